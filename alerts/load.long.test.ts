@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { until } from '../kit/until.ts';
+import { until } from '../basics/until.ts';
 import type { LoadInput } from '../loadtests/lib/environment.ts';
 import { FakeStore, type Misbehaviour } from '../loadtests/testing/fake_store.ts';
 import type { Scenario } from '../orchestrator/model/scenario.ts';

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { SAMPLES_IN_RANGE_MIN } from '../orchestrator/home/rules/short_range.ts';
+import { SAMPLES_IN_RANGE_MIN } from '../orchestrator/inputs/rules/short_range.ts';
 import { parsePrometheusDuration } from '../orchestrator/model/duration.ts';
 
 const root = join(import.meta.dirname, '..');

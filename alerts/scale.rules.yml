@@ -14,7 +14,7 @@ groups:
           description: It is {{ $value | humanize }}.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ScaleLimitExceeded.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
-          drill: orchestrator/commands/avalanche/scale/rules.integration.test.ts
+          drill: services/avalanche/commands/scale/rules.integration.test.ts
 
       - alert: ScaleFitPoor
         # A latency that grows more slowly than log N needs no straight line, unless one against N itself fits better.
@@ -28,4 +28,4 @@ groups:
           measures: R²
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ScaleFitPoor.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
-          drill: orchestrator/commands/avalanche/scale/rules.integration.test.ts
+          drill: services/avalanche/commands/scale/rules.integration.test.ts

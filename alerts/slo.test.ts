@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { SHARED_RULES } from '../orchestrator/home/manifest/systems.ts';
+import { SHARED_RULES } from '../orchestrator/inputs/manifest/systems.ts';
 import { sloRules } from './slo.ts';
 
 test.each([...sloRules()])('%s is what slo.ts generates (else run `npm run node -- alerts/slo.ts`)', (file, text) => {

@@ -1,8 +1,8 @@
 /** `gameday bench bridge`: what the bridge adds to a write, beside the same driver called directly. About a minute. */
 import { Agent, request } from 'node:http';
 import { join } from 'node:path';
-import { MODULE_ENDING } from '../kit/installation.ts';
-import { loadManifestFile } from '../orchestrator/home/manifest/file.ts';
+import { MODULE_ENDING } from '../basics/installation.ts';
+import { loadManifestFile } from '../orchestrator/inputs/manifest/file.ts';
 import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
 import { BRIDGE } from '../orchestrator/model/bridge.ts';
 import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';

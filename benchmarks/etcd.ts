@@ -1,5 +1,5 @@
 /** etcd as the peer: members with default settings, as children of the benchmark. fsync is on, which is etcd's default. */
-import type { ClusterPlan, NodePlace, SystemManifest } from '../kit/system.ts';
+import type { ClusterPlan, NodePlace, SystemManifest } from '../api/system.ts';
 
 /** @param binary etcd's path */
 export function etcdManifest(binary: string): SystemManifest {

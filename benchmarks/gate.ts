@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { judgedIn } from '../orchestrator/commands/gate/regression/outcome.ts';
+import { judgedIn } from '../orchestrator/gate/regression/outcome.ts';
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
 import type { GateRecord, Trials } from '../orchestrator/model/gate.ts';
 import { alone } from './bench.ts';

@@ -2,7 +2,7 @@
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createMetrics } from '../kit/metrics.ts';
+import { createMetrics } from '../basics/metrics.ts';
 import { historyFile } from '../orchestrator/model/segment.ts';
 import { createCheckerMetrics } from '../orchestrator/run/checkers/metrics.ts';
 import { runCheckers } from '../orchestrator/run/checkers/stage.ts';

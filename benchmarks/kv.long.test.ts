@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { until } from '../kit/until.ts';
+import { until } from '../basics/until.ts';
 import type { BenchContext } from '../orchestrator/model/benchmark.ts';
 import { readRegistry } from '../orchestrator/programs/process/registry.ts';
 import { usageIsKnown } from './kv/process_usage.ts';

@@ -5,9 +5,9 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { Prng } from '../kit/prng.ts';
-import { withTimeLimit } from '../kit/time_limit.ts';
-import { until } from '../kit/until.ts';
+import { Prng } from '../basics/prng.ts';
+import { withTimeLimit } from '../basics/time_limit.ts';
+import { until } from '../basics/until.ts';
 import type { ProcessCluster } from '../orchestrator/backends/processes/cluster.ts';
 import type { BenchContext } from '../orchestrator/model/benchmark.ts';
 import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';

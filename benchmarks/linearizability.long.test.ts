@@ -1,7 +1,7 @@
 // @needs time
 
 import { expect } from '@jest/globals';
-import { testWith } from '../kit/testing/needs.ts';
+import { testWith } from '../basics/testing/needs.ts';
 import { compareAnswers } from './linearizability.ts';
 import { buildPorcupine } from './porcupine.ts';
 

@@ -2,19 +2,12 @@
  * Our linearizability checker beside Porcupine, on the same histories: equal answers on many small ones, and the time that a
  * million operations take. `npm run node -- benchmarks/linearizability.ts`
  */
-import { Prng } from '../kit/prng.ts';
-import {
-  checkLinearizability,
-  checkLinearizabilityAtOnce,
-} from '../orchestrator/home/checkers/algorithms/linearizability.ts';
-import {
-  mutate,
-  simulate,
-  type Workload,
-} from '../orchestrator/home/checkers/algorithms/testing/simulated_register.ts';
-import { type History, historyOf } from '../orchestrator/home/checkers/history/history.ts';
+import { Prng } from '../basics/prng.ts';
+import { checkLinearizability, checkLinearizabilityAtOnce } from '../checkers/algorithms/linearizability.ts';
+import { mutate, simulate, type Workload } from '../checkers/algorithms/testing/simulated_register.ts';
+import { type History, historyOf } from '../checkers/history/history.ts';
+import type { Operation } from '../checkers/types/findings.ts';
 import type { BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
-import type { Operation } from '../orchestrator/model/checkers.ts';
 import { beside, median } from './bench.ts';
 import { buildPorcupine, PORCUPINE, Porcupine, writeHistories } from './porcupine.ts';
 

@@ -2,12 +2,12 @@
  * The processor time that the checkers of logs and queues take for 100,000 messages and for a million.
  * `npm run node -- benchmarks/messages.ts`
  */
-import { grouped } from '../kit/counted.ts';
-import { checkLog } from '../orchestrator/home/checkers/messages/log.ts';
-import { checkQueue } from '../orchestrator/home/checkers/messages/queue.ts';
-import { append, take } from '../orchestrator/home/checkers/messages/testing/histories.ts';
-import { messagesText } from '../orchestrator/home/checkers/messages/words.ts';
-import type { MessagesResult } from '../orchestrator/model/messages.ts';
+import { grouped } from '../basics/counted.ts';
+import { checkLog } from '../checkers/messages/log.ts';
+import { checkQueue } from '../checkers/messages/queue.ts';
+import { append, take } from '../checkers/messages/testing/histories.ts';
+import { messagesText } from '../checkers/messages/words.ts';
+import type { MessagesResult } from '../checkers/types/messages.ts';
 
 const CLIENTS = 50;
 const NODES = [0, 1, 2];

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { MODULE_ENDING } from '../kit/installation.ts';
+import { MODULE_ENDING } from '../basics/installation.ts';
 import type { Bench, Metric } from '../orchestrator/model/benchmark.ts';
 import { namespaceAvailable } from '../orchestrator/programs/namespaces/availability.ts';
 import { inOwn } from '../orchestrator/programs/namespaces/own.ts';

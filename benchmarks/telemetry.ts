@@ -4,7 +4,7 @@
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SystemManifest } from '../kit/system.ts';
+import type { SystemManifest } from '../api/system.ts';
 import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
 import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
 import { systems } from '../services/index.ts';

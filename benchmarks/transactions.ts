@@ -3,8 +3,8 @@
  * that are hardest for it. `npm run node -- benchmarks/transactions.ts [SHAPE]`
  */
 import { execFileSync } from 'node:child_process';
-import { checkListAppend } from '../orchestrator/home/checkers/transactions/check.ts';
-import { SHAPES } from '../orchestrator/home/checkers/transactions/testing/shapes.ts';
+import { checkListAppend } from '../checkers/transactions/check.ts';
+import { SHAPES } from '../checkers/transactions/testing/shapes.ts';
 
 const SMALL = 100_000;
 const SMALL_SECONDS_MAX = 10;

@@ -1,4 +1,4 @@
 #!/usr/bin/env node
 import { runUnderCurrentNode } from './handover.mjs';
 
-await runUnderCurrentNode('orchestrator/commands/kv/main.ts');
+await runUnderCurrentNode('services/kv/commands/main.ts');

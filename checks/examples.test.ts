@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import type { SystemManifest } from '../kit/system.ts';
+import type { SystemManifest } from '../api/system.ts';
 import {
   type AlertExpectation,
   type AlertRule,

@@ -8,7 +8,7 @@ const PURITY: readonly { readonly use: string; readonly instead: string }[] = [
     use,
     instead: 'time arrives as a tick, or as a timestamp in the input',
   })),
-  ...['Math.random', 'crypto'].map((use) => ({ use, instead: 'draw from the injected Prng (kit/prng.ts)' })),
+  ...['Math.random', 'crypto'].map((use) => ({ use, instead: 'draw from the injected Prng (basics/prng.ts)' })),
   ...['setTimeout', 'setInterval', 'setImmediate', 'queueMicrotask'].map((use) => ({
     use,
     instead: 'count ticks; the driver owns the timers',
@@ -20,7 +20,7 @@ const PURITY: readonly { readonly use: string; readonly instead: string }[] = [
   { use: 'globalThis', instead: 'take what is needed through the constructor' },
 ];
 
-const CORE_BASICS = ['kit/assert.ts', 'kit/binary.ts', 'kit/hash.ts', 'kit/prng.ts'];
+const CORE_BASICS = ['basics/assert.ts', 'basics/binary.ts', 'basics/hash.ts', 'basics/prng.ts'];
 
 /** The rooms of the orchestrator. Each imports only itself and those before it. */
 const ROOMS = ['model', 'files', 'programs', 'home', 'verdict', 'report', 'run', 'backends', 'commands'] as const;
@@ -41,7 +41,7 @@ function roomLayer(folder: string, { may, mayTypes }: Pick<Layer, 'may' | 'mayTy
     may: [
       ...rooms.map((room) => `orchestrator/${room}/`),
       'orchestrator/testing/',
-      'kit/',
+      'services/kit/',
       'tools/',
       'services/index.ts',
       'package.json',
@@ -80,22 +80,22 @@ const LAYERS: readonly Layer[] = [
   },
   {
     files: 'services/index.ts',
-    may: ['services/<name>/system.ts', 'kit/system.ts'],
+    may: ['services/<name>/system.ts', 'api/system.ts'],
     packages: /^$/,
     why: 'the registry knows manifests only',
   },
   {
     files: 'services/<name>/',
-    may: ['kit/', 'package.json', 'tools/'],
+    may: ['services/kit/', 'package.json', 'tools/'],
     mayNot: ['tools/'],
     packages: 'all',
     why: 'a service imports the kit and itself only',
   },
-  { files: 'kit/', may: [], packages: 'all', why: 'the kit imports nothing of the project' },
+  { files: 'services/kit/', may: [], packages: 'all', why: 'the kit imports nothing of the project' },
   {
     files: 'tools/',
-    may: [...CORE_BASICS, 'kit/text_stream.ts', 'kit/time_limit.ts', 'kit/until.ts'],
-    mayNot: ['kit/until.ts'],
+    may: [...CORE_BASICS, 'basics/text_stream.ts', 'basics/time_limit.ts', 'basics/until.ts'],
+    mayNot: ['basics/until.ts'],
     packages: 'all',
     why: "tools import the kit's basics only",
   },
@@ -126,32 +126,32 @@ const LAYERS: readonly Layer[] = [
   },
   {
     files: 'examples/',
-    may: ['kit/system.ts', 'kit/testing/', 'kit/until.ts', 'orchestrator/', 'tools/'],
-    mayNot: ['kit/testing/', 'kit/until.ts', 'orchestrator/', 'tools/'],
+    may: ['api/system.ts', 'services/kit/testing/', 'basics/until.ts', 'orchestrator/', 'tools/'],
+    mayNot: ['services/kit/testing/', 'basics/until.ts', 'orchestrator/', 'tools/'],
     packages: /^(node:|redis$|pg$|@nats-io\/)/,
     why: "an example knows what anybody's own system may know: the manifest's type and its driver; its tests may run the program",
   },
   {
     files: 'checks/',
-    may: ['tools/', 'kit/', 'services/index.ts'],
+    may: ['tools/', 'services/kit/', 'services/index.ts'],
     packages: 'all',
     why: 'checks know the tree, not the program',
   },
   {
     files: 'benchmarks/counter/in_process/',
-    may: ['benchmarks/', 'kit/', 'services/counter/'],
+    may: ['benchmarks/', 'services/kit/', 'services/counter/'],
     packages: 'all',
     why: 'what is measured inside one process is measured there',
   },
   {
     files: 'benchmarks/avalanche/in_process/',
-    may: ['benchmarks/', 'kit/', 'orchestrator/model/', 'services/avalanche/', 'simulator/avalanche/polling/'],
+    may: ['benchmarks/', 'services/kit/', 'orchestrator/model/', 'services/avalanche/', 'simulator/avalanche/polling/'],
     packages: 'all',
     why: 'the core, the transport and the archive are measured without a process around them',
   },
   {
     files: 'benchmarks/',
-    may: ['orchestrator/', 'simulator/', 'kit/', 'tools/', 'services/index.ts'],
+    may: ['orchestrator/', 'simulator/', 'services/kit/', 'tools/', 'services/index.ts'],
     packages: 'all',
     why: 'a benchmark measures the program from outside, and knows a system through its manifest only',
   },
@@ -159,7 +159,7 @@ const LAYERS: readonly Layer[] = [
     files: 'simulator/kv/',
     may: [
       ...CORE_BASICS,
-      'kit/errors.ts',
+      'services/kit/errors.ts',
       'simulator/',
       'services/kv/core/',
       ...['errors', 'restore', 'wal_record', 'wal_replay', 'wal_segment'].map(
@@ -174,7 +174,7 @@ const LAYERS: readonly Layer[] = [
   {
     files: 'simulator/cluster/',
     may: [...CORE_BASICS, 'simulator/'],
-    mayTypes: ['kit/'],
+    mayTypes: ['services/kit/'],
     packages: /^$/,
     why: 'simulated machines know no system',
   },
@@ -186,7 +186,7 @@ const LAYERS: readonly Layer[] = [
   },
   {
     files: 'simulator/<name>/cluster/',
-    may: ['kit/', 'simulator/', 'services/<name>/', 'loadtests/lib/operation.ts'],
+    may: ['services/kit/', 'simulator/', 'services/<name>/', 'loadtests/lib/operation.ts'],
     packages: /^$/,
     why: "a simulated process is made of the parts of its system's real one",
   },
@@ -216,7 +216,7 @@ const LAYERS: readonly Layer[] = [
     why: 'the engine of the simulator knows no system',
   },
   {
-    files: 'orchestrator/home/init/templates/',
+    files: 'orchestrator/inputs/init/templates/',
     may: [],
     packages: /^(gameday$|k6|node:)/,
     why: 'a home can be moved: its files import each other, and packages',
@@ -225,13 +225,20 @@ const LAYERS: readonly Layer[] = [
   ...ROOMS.map((room) => roomLayer(`${room}/`)),
   {
     files: 'orchestrator/testing/lines/',
-    may: ['kit/', 'services/lines/system.ts'],
+    may: ['services/kit/', 'services/lines/system.ts'],
     packages: /^node:/,
     why: "it presents the store of the drills as a user's system",
   },
   {
     files: 'orchestrator/testing/',
-    may: ['orchestrator/model/', 'orchestrator/programs/', 'orchestrator/home/', 'kit/', 'tools/', 'services/index.ts'],
+    may: [
+      'orchestrator/model/',
+      'orchestrator/programs/',
+      'orchestrator/inputs/',
+      'services/kit/',
+      'tools/',
+      'services/index.ts',
+    ],
     packages: 'all',
     why: 'the tests of all rooms use it, so it knows the first rooms only',
   },
@@ -239,7 +246,7 @@ const LAYERS: readonly Layer[] = [
 
 /** Packages with one place. */
 const ONE_PLACE: readonly { readonly specifier: string; readonly place: string }[] = [
-  { specifier: 'prom-client', place: 'kit/metrics.ts' },
+  { specifier: 'prom-client', place: 'basics/metrics.ts' },
 ];
 
 /** Files of the simulator that use the machine's clock or threads, each with its reason. */

@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { closest } from 'fastest-levenshtein';
-import { counted } from '../kit/counted.ts';
+import { counted } from '../basics/counted.ts';
 import { systems } from '../services/index.ts';
 import { allTestFiles, MODES, type Mode, type TestFile } from './modes.ts';
 import { PROGRAMS } from './needs.ts';

@@ -2,7 +2,7 @@ import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { COMPILE_CACHE } from '../kit/node_command.ts';
+import { COMPILE_CACHE } from '../basics/program_command.ts';
 
 export interface Ended {
   /** Exit code; null when a signal ended it. */

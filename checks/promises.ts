@@ -61,7 +61,7 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['leads to a found loss and a pass'],
     guards: long('docs/guides/tutorials', 'your-own-system.md'),
   },
-  { quotes: ['gameday init my-system'], guards: long('orchestrator/home/init/home') },
+  { quotes: ['gameday init my-system'], guards: long('orchestrator/inputs/init/home') },
   { quotes: ['The report of a run'], guards: long('orchestrator/report/report') },
   {
     quotes: [
@@ -91,10 +91,10 @@ export const PROMISES: readonly ReadmePromise[] = [
   },
   { quotes: ['gameday fault inject'], guards: long('orchestrator/commands/fault/command', 'faults are listed') },
   { quotes: ['gameday history check'], guards: long('orchestrator/commands/history/command') },
-  { quotes: ['gameday simulate kv'], guards: long('orchestrator/commands/simulate/command', 'pass with 0') },
+  { quotes: ['gameday simulate kv'], guards: long('simulator/command/command', 'pass with 0') },
   {
     quotes: ['gameday scale --ci'],
-    guards: long('orchestrator/commands/avalanche/scale/command', 'one run of the catalogue'),
+    guards: long('services/avalanche/commands/scale/command', 'one run of the catalogue'),
   },
   {
     // Only `npm run test:kubernetes` has a real cluster, which takes 20 minutes to build.
@@ -106,7 +106,7 @@ export const PROMISES: readonly ReadmePromise[] = [
   },
   {
     quotes: ['gameday plan --nodes'],
-    guards: long('orchestrator/commands/avalanche/plan/command', 'plans the target'),
+    guards: long('services/avalanche/commands/plan/command', 'plans the target'),
   },
   { quotes: ['gameday drill KvDiskFull'], guards: long('orchestrator/commands/drill/command') },
   { quotes: ['gameday rules export'], guards: long('orchestrator/commands/rules/export') },

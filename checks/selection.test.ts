@@ -14,7 +14,7 @@ test.each([
   ['alerts/tests/kv_storage.test.yml', 'kv'],
   ['orchestrator/cli/graph-report.test.ts', 'graph'],
   ['loadtests/testing/fake_kv.ts', undefined],
-  ['kit/http.test.ts', undefined],
+  ['services/kit/http.test.ts', undefined],
 ])('%s belongs to %s', (path, system) => {
   expect(systemOf(path, systems)).toBe(system);
 });

@@ -5,7 +5,7 @@ export const SKIPPED_GROUP = '[all of its tests]';
 
 export interface Skip {
   readonly file: string;
-  /** The full title. `kit/testing/needs.ts` ends it with `[needs NAME]`. */
+  /** The full title. `basics/testing/needs.ts` ends it with `[needs NAME]`. */
   readonly title: string;
 }
 
@@ -24,7 +24,7 @@ export function judgeSkips(skips: readonly Skip[], { strict, without }: SkipPoli
     if (need !== undefined && (!strict || without.includes(need))) return `skipped: ${file}: ${title}`;
     ok = false;
     const advice =
-      need === undefined ? 'use testWith of kit/testing/needs.ts' : `provide it, or pass --without ${need}`;
+      need === undefined ? 'use testWith of basics/testing/needs.ts' : `provide it, or pass --without ${need}`;
     return `must not be skipped: ${file}: ${title}: ${advice}`;
   });
   return { ok, lines };

@@ -1,6 +1,6 @@
 /** The stages of the checks. `plan.ts` chooses among them. */
 import { join } from 'node:path';
-import { counted } from '../kit/counted.ts';
+import { counted } from '../basics/counted.ts';
 import { type ObtainedTool, obtain, type ToolName, type ToolProgress, ToolUnavailableError } from '../tools/obtain.ts';
 import { runJest } from './jest.ts';
 import { ClusterError } from './kubernetes/command.ts';

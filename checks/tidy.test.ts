@@ -66,7 +66,10 @@ describe('a core is pure', () => {
     ['const p: unknown = Promise.resolve();', 'Promise: return the effect'],
     ["import { open } from 'node:fs';", 'imports node:fs: a core imports its own files'],
     ["import fastify from 'fastify';", 'imports fastify: a core imports its own files'],
-    ["import { counter } from '../../../../kit/metrics.ts';", 'imports kit/metrics.ts: a core imports its own files'],
+    [
+      "import { counter } from '../../../../kit/metrics.ts';",
+      'imports basics/metrics.ts: a core imports its own files',
+    ],
     ["import type { Disk } from '../../storage/disk.ts';", 'imports the types of services/kv/storage/disk.ts'],
   ])('%s', (source, sentence) => {
     expect(complaint('services/kv/core/raft/bad.ts', source)).toContain(sentence);
@@ -93,7 +96,7 @@ describe('a core is pure', () => {
 
 describe('imports', () => {
   test.each([
-    ['kit/http.ts', '../services/kv/app.ts', 'the kit imports nothing of the project'],
+    ['services/kit/http.ts', '../services/kv/app.ts', 'the kit imports nothing of the project'],
     ['services/kv/app.ts', '../graph/app.ts', 'a service imports the kit and itself only'],
     ['services/kv/app.ts', '../../orchestrator/model/record.ts', 'a service imports the kit and itself only'],
     ['services/index.ts', './kv/app.ts', 'the registry knows manifests only'],
@@ -105,7 +108,7 @@ describe('imports', () => {
       'only model, files, programs, home, verdict, report, run,',
     ],
     ['orchestrator/run/conductor.ts', '../testing/cli.ts', 'a room imports only'],
-    ['orchestrator/commands/kv/verify.ts', '../../../services/kv/app.ts', 'knows a system through its manifest only'],
+    ['services/kv/commands/verify.ts', '../../../services/kv/app.ts', 'knows a system through its manifest only'],
     ['tools/obtain.ts', '../kit/http.ts', "tools import the kit's basics only"],
     ['tools/obtain.ts', '../orchestrator/commands/cli/terminal.ts', "tools import the kit's basics only"],
     ['loadtests/kv/steady.ts', '../../kit/prng.ts', 'k6 resolves relative imports'],
@@ -117,20 +120,20 @@ describe('imports', () => {
     ['orchestrator/commands/bench.ts', '../../benchmarks/index.ts', 'a room imports only'],
     ['simulator/run.ts', './kv/driver.ts', 'the engine of the simulator knows no system'],
     ['simulator/kv/driver.ts', '../../services/kv/storage/wal.ts', 'what is pure of its system'],
-    ['services/kv/app.ts', 'prom-client', 'imports prom-client, which only kit/metrics.ts may'],
+    ['services/kv/app.ts', 'prom-client', 'imports prom-client, which only basics/metrics.ts may'],
   ])('%s may not import %s', (path, specifier, sentence) => {
     expect(complaint(path, `import { a } from '${specifier}';`)).toContain(sentence);
   });
 
   test.each([
-    ['kit/metrics.ts', "import { Counter } from 'prom-client';"],
+    ['basics/metrics.ts', "import { Counter } from 'prom-client';"],
     ['services/index.ts', "export const systems = { kv: () => import('./kv/system.ts') };"],
     ['services/kv/app.ts', "import { createApp } from '../../kit/http.ts';"],
     ['orchestrator/commands/main.ts', "import { judge } from '../verdict/judge.ts';"],
     ['orchestrator/run/conductor.ts', "import { systems } from '../../services/index.ts';"],
     ['orchestrator/verdict/judge.ts', "import type { RunRecord } from '../model/record.ts';"],
-    ['orchestrator/commands/kv/verify.ts', "import type { NodeStatus } from '../../../services/kv/api.ts';"],
-    ['benchmarks/linearizability.ts', "import { historyOf } from '../orchestrator/home/checkers/history/history.ts';"],
+    ['services/kv/commands/verify.ts', "import type { NodeStatus } from '../../../services/kv/api.ts';"],
+    ['benchmarks/linearizability.ts', "import { historyOf } from '../checkers/history/history.ts';"],
     ['loadtests/kv/steady.ts', "import http from 'k6/http'; import { a } from '../lib/a.ts';"],
   ])('%s may: %s', (path, source) => {
     expect(violations(path, source)).toEqual([]);
@@ -145,23 +148,26 @@ describe('imports', () => {
 });
 
 describe('names and sizes', () => {
-  test.each(['kit/utils.ts', 'services/kv/helpers/a.ts', 'kit/http_common.ts', 'kit/runManager.ts', 'alerts/util.yml'])(
-    '%s says nothing',
-    (path) => {
-      expect(complaint(path, '')).toContain('says nothing about its subject');
-    },
-  );
+  test.each([
+    'services/kit/utils.ts',
+    'services/kv/helpers/a.ts',
+    'services/kit/http_common.ts',
+    'services/kit/runManager.ts',
+    'alerts/util.yml',
+  ])('%s says nothing', (path) => {
+    expect(complaint(path, '')).toContain('says nothing about its subject');
+  });
 
   test('the orchestrator has no loose files', () => {
     expect(complaint('orchestrator/loose.ts', '')).toContain('it belongs into one of the rooms');
   });
 
   test('source files are named in snake_case', () => {
-    expect(complaint('kit/two-words.ts', '')).toContain('snake_case');
+    expect(complaint('services/kit/two-words.ts', '')).toContain('snake_case');
   });
 
   test('a file has at most 500 lines', () => {
-    expect(violations('kit/long.ts', '\n'.repeat(500))).toEqual([]);
-    expect(complaint('kit/long.ts', '\n'.repeat(501))).toContain('501 lines, more than 500');
+    expect(violations('services/kit/long.ts', '\n'.repeat(500))).toEqual([]);
+    expect(complaint('services/kit/long.ts', '\n'.repeat(501))).toContain('501 lines, more than 500');
   });
 });

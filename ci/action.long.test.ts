@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSy
 import { dirname, join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { nodeThat, Project } from '../orchestrator/commands/gate/testing/project.ts';
+import { nodeThat, Project } from '../orchestrator/gate/testing/project.ts';
 import { Playground, root } from '../orchestrator/testing/cli.ts';
 
 const project = new Project();

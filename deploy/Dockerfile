@@ -29,7 +29,8 @@ WORKDIR /gameday
 COPY --from=packages /gameday/node_modules node_modules/
 COPY --from=packages /gameday/tools/rocksdb/node_modules tools/rocksdb/node_modules/
 COPY package.json ./
-COPY kit/ kit/
+COPY api/ api/
+COPY basics/ basics/
 COPY services/ services/
 # Volumes take their owner from here.
 RUN mkdir /data /shared && chown node:node /data /shared
@@ -49,8 +50,10 @@ COPY --from=packages /gameday/node_modules node_modules/
 COPY --from=packages /gameday/tools/rocksdb/node_modules tools/rocksdb/node_modules/
 COPY package.json ./
 COPY tools/ tools/
-COPY kit/ kit/
+COPY api/ api/
+COPY basics/ basics/
 COPY services/ services/
+COPY checkers/ checkers/
 COPY orchestrator/ orchestrator/
 COPY simulator/ simulator/
 COPY loadtests/ loadtests/

@@ -20,6 +20,9 @@ const COPIED = [
   'SECURITY.md',
   'STYLE.md',
   'alerts',
+  'api',
+  'basics',
+  'checkers',
   'deploy/kubernetes',
   'docs',
   'examples/nats',
@@ -28,7 +31,6 @@ const COPIED = [
   'grafana/dashboards',
   'grafana/kustomization.yaml',
   'grafana/provisioning',
-  'kit',
   'loadtests',
   'orchestrator',
   'otel',
@@ -41,7 +43,7 @@ const COPIED = [
 /** Folders of which the package has the pages only. */
 const DESCRIBED = ['benchmarks', 'deploy', 'examples', 'grafana', 'simulator'];
 /** TypeScript that stays as it is: k6 runs it, or `gameday init` writes it into a home. */
-const KEPT_TYPESCRIPT = ['examples', 'loadtests', 'orchestrator/home/init/templates'];
+const KEPT_TYPESCRIPT = ['examples', 'loadtests', 'orchestrator/inputs/init/templates'];
 const LEFT_OUT =
   /(^|\/)(testing|testdata|tests|\.gameday|node_modules|browser)(\/|$)|\.test\.\w+$|tsconfig[\w.]*\.json$/;
 
@@ -75,7 +77,7 @@ function compile() {
 
 function isWanted(source) {
   const path = relative(root, source).replaceAll(sep, '/');
-  const isTemplate = path.startsWith('orchestrator/home/init/templates');
+  const isTemplate = path.startsWith('orchestrator/inputs/init/templates');
   if (LEFT_OUT.test(path) && !isTemplate) return false;
   return !path.endsWith('.ts') || KEPT_TYPESCRIPT.some((folder) => path.startsWith(`${folder}/`));
 }

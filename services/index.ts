@@ -1,5 +1,5 @@
 /** The systems under test, by name: all that the orchestrator knows of what is in this folder. `npm start` runs the first one. */
-import type { SystemManifest } from '../kit/system.ts';
+import type { SystemManifest } from '../api/system.ts';
 
 export const systems: Readonly<Record<string, () => Promise<{ readonly default: SystemManifest }>>> = {
   kv: () => import('./kv/system.ts'),

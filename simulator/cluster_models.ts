@@ -1,4 +1,4 @@
-import { avalancheCluster } from './avalanche/cluster/model.ts';
+import { avalancheCluster } from '../services/avalanche/model/model.ts';
 import type { ClusterModel } from './cluster/types.ts';
 
 /** The systems whose scenarios can run in virtual time. */

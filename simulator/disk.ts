@@ -1,4 +1,4 @@
-import type { Prng } from '../kit/prng.ts';
+import type { Prng } from '../basics/prng.ts';
 import { happens, Sampler } from './distribution.ts';
 import type { Micros } from './types.ts';
 

@@ -1,5 +1,5 @@
-import { assert } from '../kit/assert.ts';
-import type { Prng } from '../kit/prng.ts';
+import { assert } from '../basics/assert.ts';
+import type { Prng } from '../basics/prng.ts';
 import type { Distribution, Micros } from './types.ts';
 
 /** Quantiles in the table of a distribution; a power of two. The rarest sample is 1 in so many. */

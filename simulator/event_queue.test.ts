@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../kit/prng.ts';
+import { Prng } from '../basics/prng.ts';
 import { EventQueue } from './event_queue.ts';
 
 test('events come by time, those of one time as they were added, and more may be added in between', () => {

@@ -1,4 +1,4 @@
-import { assert } from '../kit/assert.ts';
+import { assert } from '../basics/assert.ts';
 import type { Micros } from './types.ts';
 
 /** A scheduled event. Event objects are reused, so do not keep one after it is handled. */

@@ -1,4 +1,4 @@
-import type { Prng } from '../kit/prng.ts';
+import type { Prng } from '../basics/prng.ts';
 
 /** For each limit, the small values that a seed may draw in place of the product's. */
 export type SmallLimits<Limits> = { readonly [Name in keyof Limits]: readonly Limits[Name][] };

@@ -1,4 +1,4 @@
-import { AssertionError } from '../kit/assert.ts';
+import { AssertionError } from '../basics/assert.ts';
 import type { Event } from './event_queue.ts';
 import { Faults } from './faults.ts';
 import { Trace } from './trace.ts';

@@ -1,4 +1,4 @@
-import { StreamHash } from '../kit/hash.ts';
+import { StreamHash } from '../basics/hash.ts';
 import type { Micros, RunOptions } from './types.ts';
 
 /** The trace of a run: a hash over all events and, on request, the last events as text. */

@@ -1,4 +1,4 @@
-import type { Prng } from '../kit/prng.ts';
+import type { Prng } from '../basics/prng.ts';
 import type { ClockWeather, Distribution, NetworkWeather, Weather } from './types.ts';
 
 const MS = 1000;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { Prng } from '../kit/prng.ts';
+import { Prng } from '../basics/prng.ts';
 import { NodeClock } from './clock.ts';
 import { NodeDisk } from './disk.ts';
 import { Sampler } from './distribution.ts';

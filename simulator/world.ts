@@ -1,4 +1,4 @@
-import { Prng } from '../kit/prng.ts';
+import { Prng } from '../basics/prng.ts';
 import { NodeClock } from './clock.ts';
 import { NodeDisk } from './disk.ts';
 import { Sampler } from './distribution.ts';

@@ -2,7 +2,7 @@
 import { join, sep } from 'node:path';
 import type { GoDistribution, ToolName } from './catalogue.ts';
 import { runClient } from './client.ts';
-import { Patience } from './patience.ts';
+import { Deadline } from './deadline.ts';
 import type { Surroundings } from './surroundings.ts';
 
 export interface BuildOptions {
@@ -126,14 +126,14 @@ export async function runGo(
   { surroundings, signal }: BuildOptions,
 ): Promise<readonly string[]> {
   const limit = surroundings.limits.build;
-  const patience = new Patience(signal, limit, `not built within ${limit / 60_000} minutes`);
+  const deadline = new Deadline(signal, limit, `not built within ${limit / 60_000} minutes`);
   const complaints: string[] = [];
   try {
     const { code, output } = await runClient(go, parameters, {
       workingDirectory: cwd,
       // The compiler collects garbage less often: a fifth less time for the large packages, and up to 800 MB for one.
       environment: { GOGC: '400', ...surroundings.environment, CGO_ENABLED: cgo ? '1' : '0', GOWORK: 'off' },
-      signal: patience.signal,
+      signal: deadline.signal,
       onErrorLine(line) {
         if (line.startsWith('go: downloading ')) onLine(line.slice('go: '.length));
         else if (/^[\w.~-]+(\/[\w.~-]+)*$/.test(line)) onLine(line);
@@ -143,6 +143,6 @@ export async function runGo(
     if (code !== 0) throw new Error(`go ${parameters[0]} in ${cwd} failed: ${complaints.slice(-5).join(' | ')}`);
     return output;
   } finally {
-    patience.end();
+    deadline.end();
   }
 }

@@ -3,8 +3,8 @@ import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type CondaDistribution, toolNames, variableOf } from './catalogue.ts';
 import { runClient } from './client.ts';
+import { Deadline } from './deadline.ts';
 import { findOnPath } from './locate.ts';
-import { Patience } from './patience.ts';
 import { cacheDirectory } from './places.mjs';
 import type { Surroundings } from './surroundings.ts';
 
@@ -50,17 +50,17 @@ export async function createEnvironment(
   { surroundings, signal }: CondaOptions,
 ): Promise<void> {
   const limit = surroundings.limits.download;
-  const patience = new Patience(signal, limit, `${client} did not end within ${limit / 60_000} minutes`);
+  const deadline = new Deadline(signal, limit, `${client} did not end within ${limit / 60_000} minutes`);
   // With `--quiet`, micromamba would not say why it failed.
   const words = ['create', '--yes', '--prefix', prefix, '--override-channels', '-c', 'conda-forge', wanted];
   try {
-    const options = { environment: { ...surroundings.environment, ...variables }, signal: patience.signal };
+    const options = { environment: { ...surroundings.environment, ...variables }, signal: deadline.signal };
     const { code, output, errors } = await runClient(client, words, options);
     if (code === 0) return;
     const complaints = (errors.length > 0 ? errors : output).slice(-4);
     throw new Error(`${client} failed: ${complaints.join(' | ') || 'it gave no reason'}`);
   } finally {
-    patience.end();
+    deadline.end();
   }
 }
 

@@ -19,6 +19,7 @@ import {
   variableOf,
 } from './catalogue.ts';
 import { type CondaClient, findConda, installFromConda, micromambaClient } from './conda.ts';
+import { Deadline } from './deadline.ts';
 import {
   type Attempt,
   findOnPath,
@@ -30,7 +31,6 @@ import {
   type Source,
 } from './locate.ts';
 import { installPackage } from './npm_package.mjs';
-import { Patience } from './patience.ts';
 import { cacheDirectory } from './places.mjs';
 import { isSkippedInCi, type Surroundings, siteOf, thisMachine } from './surroundings.ts';
 
@@ -281,12 +281,12 @@ class Obtainer {
   async #install({ distribution, label }: Order, directory: string): Promise<void> {
     const { environment, platform, limits } = this.#surroundings;
     const complaint = `npm did not end within ${limits.download / 60_000} minutes`;
-    const patience = new Patience(this.#signal, limits.download, complaint);
+    const deadline = new Deadline(this.#signal, limits.download, complaint);
     const onStep = (detail: string) => this.#onProgress({ label, step: 'installing', detail });
     try {
-      await installPackage(distribution.name, directory, { environment, platform, signal: patience.signal, onStep });
+      await installPackage(distribution.name, directory, { environment, platform, signal: deadline.signal, onStep });
     } finally {
-      patience.end();
+      deadline.end();
     }
   }
 

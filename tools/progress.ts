@@ -1,4 +1,4 @@
-import { CLEAR_LINE, createColors, type OutputStream, TextStream } from '../kit/text_stream.ts';
+import { CLEAR_LINE, createColors, type OutputStream, TextStream } from '../basics/text_stream.ts';
 import type { ToolProgress } from './obtain.ts';
 
 export interface ProgressRenderer {

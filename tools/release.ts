@@ -7,7 +7,7 @@ import { BlobReader, configure, Uint8ArrayWriter, ZipReader } from '@zip.js/zip.
 import { extract } from 'tar';
 import { type Dispatcher, EnvHttpProxyAgent, fetch } from 'undici';
 import { type ReleasedDistribution, toolNames } from './catalogue.ts';
-import { Patience } from './patience.ts';
+import { Deadline } from './deadline.ts';
 import { type Limits, releaseUrl, type Surroundings } from './surroundings.ts';
 
 export interface ReleaseOptions {
@@ -96,17 +96,17 @@ async function download(
   { dispatcher, limits, signal }: Get,
   take: (chunk: Buffer, received: number, total?: number) => Promise<void>,
 ): Promise<void> {
-  const patience = new Patience(signal, limits.download, `not complete within ${limits.download / 1000} s`);
+  const deadline = new Deadline(signal, limits.download, `not complete within ${limits.download / 1000} s`);
   try {
-    patience.expect(limits.response, `no answer within ${limits.response / 1000} s`);
-    const response = await fetch(url, { dispatcher, signal: patience.signal });
+    deadline.expect(limits.response, `no answer within ${limits.response / 1000} s`);
+    const response = await fetch(url, { dispatcher, signal: deadline.signal });
     if (!response.ok || !response.body) {
       await response.body?.cancel();
       throw new Error(`HTTP ${response.status} ${response.statusText}`.trim());
     }
     const total = Number(response.headers.get('content-length')) || undefined;
     let received = 0;
-    const stalled = () => patience.expect(limits.stall, `no data for ${limits.stall / 1000} s after ${received} bytes`);
+    const stalled = () => deadline.expect(limits.stall, `no data for ${limits.stall / 1000} s after ${received} bytes`);
     stalled();
     for await (const chunk of response.body) {
       received += chunk.byteLength;
@@ -116,9 +116,9 @@ async function download(
     if (total !== undefined && received !== total) throw new Error(`ended after ${received} of ${total} bytes`);
   } catch (error) {
     signal.throwIfAborted();
-    throw new Error(`${url}: ${causeOf(patience.signal.aborted ? patience.signal.reason : error)}`, { cause: error });
+    throw new Error(`${url}: ${causeOf(deadline.signal.aborted ? deadline.signal.reason : error)}`, { cause: error });
   } finally {
-    patience.end();
+    deadline.end();
   }
 }
 
@@ -132,7 +132,7 @@ function httpClient({ environment, limits }: Surroundings): { dispatcher: Dispat
     connect,
     proxyTls: connect,
     requestTls: connect,
-    // Time is kept by Patience, whose messages say what was waited for.
+    // Time is kept by Deadline, whose messages say what was waited for.
     headersTimeout: 0,
     bodyTimeout: 0,
   });

@@ -29,7 +29,7 @@ tests:
               description: It is 700M.
               runbook_url: docs/runbooks/ScaleLimitExceeded.md
               dashboard_url: d/gameday-avalanche
-              drill: orchestrator/commands/avalanche/scale/rules.integration.test.ts
+              drill: services/avalanche/commands/scale/rules.integration.test.ts
       - eval_time: 0s
         alertname: ScaleFitPoor
         exp_alerts:
@@ -40,7 +40,7 @@ tests:
               measures: R²
               runbook_url: docs/runbooks/ScaleFitPoor.md
               dashboard_url: d/gameday-avalanche
-              drill: orchestrator/commands/avalanche/scale/rules.integration.test.ts
+              drill: services/avalanche/commands/scale/rules.integration.test.ts
 
   - name: a latency that grows little, but in proportion to N
     input_series:
@@ -58,4 +58,4 @@ tests:
               measures: R²
               runbook_url: docs/runbooks/ScaleFitPoor.md
               dashboard_url: d/gameday-avalanche
-              drill: orchestrator/commands/avalanche/scale/rules.integration.test.ts
+              drill: services/avalanche/commands/scale/rules.integration.test.ts

@@ -1,7 +1,7 @@
 /** Real processes of QR-Avalanche under k6. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
 import { watchUsage } from '../kv/process_usage.ts';
 import { logTail, type Programs } from '../kv/programs.ts';

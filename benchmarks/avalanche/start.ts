@@ -1,7 +1,7 @@
 /** Real nodes of QR-Avalanche for a measurement, and the transactions for them. */
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 import { systems } from '../../services/index.ts';

@@ -1,6 +1,6 @@
 /** One Redis server in memory, with node-redis. It answers so quickly that the bridge's cost stands out. */
 import { createClient } from 'redis';
-import type { System } from '../../kit/system.ts';
+import type { System } from '../../api/system.ts';
 
 export default {
   version: 1,

@@ -1,5 +1,5 @@
 /** A node that was killed, and missed a million increments. */
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import type { Findings } from '../bench.ts';
 import { alone, median } from '../bench.ts';
 import { publishDeltas } from './in_process/stream.ts';

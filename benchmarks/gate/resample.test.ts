@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { judgedIn } from '../../orchestrator/commands/gate/regression/outcome.ts';
+import { judgedIn } from '../../orchestrator/gate/regression/outcome.ts';
 import { recordedPairs } from '../gate.ts';
 import { resample } from './resample.ts';
 

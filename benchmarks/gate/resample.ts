@@ -1,8 +1,8 @@
 /** Runs the gate's own sequence, with its early looks and its repeat, on pairs that are drawn from recorded ones. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { Prng } from '../../kit/prng.ts';
-import { outcomeOf } from '../../orchestrator/commands/gate/regression/outcome.ts';
-import { measureRounds, suspects } from '../../orchestrator/commands/gate/regression/sequence.ts';
+import { Prng } from '../../basics/prng.ts';
+import { outcomeOf } from '../../orchestrator/gate/regression/outcome.ts';
+import { measureRounds, suspects } from '../../orchestrator/gate/regression/sequence.ts';
 import type { Figure, Side, Trial, Trials } from '../../orchestrator/model/gate.ts';
 
 export interface Slowdown {

@@ -1,8 +1,8 @@
 /** When elements arrive at the nodes. All sides are timed by `stopwatch.ts`, on the clock that times the clients. */
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { MODULE_ENDING } from '../../kit/installation.ts';
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
+import { MODULE_ENDING } from '../../basics/installation.ts';
 
 /** The diagnostics channel on which a node of the graph names each change that it shows. The peers' nodes do the same. */
 export const CHANGES_CHANNEL = 'gameday:graph:change';

@@ -1,5 +1,5 @@
 /** How soon all nodes have many elements that were written at once. */
-import { messageOf } from '../../kit/errors.ts';
+import { messageOf } from '../../basics/message_of.ts';
 import { type Findings, median } from '../bench.ts';
 import type { GraphPlan } from './plan.ts';
 import { Side } from './side.ts';

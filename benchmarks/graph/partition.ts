@@ -1,6 +1,6 @@
 /** Two sides that are written to while they do not hear of each other, and how long they take to be one again. */
 import { connect as connectTo, createServer, type Server, type Socket } from 'node:net';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import type { Findings } from '../bench.ts';
 import { alone } from '../bench.ts';
 import type { GraphPlan } from './plan.ts';

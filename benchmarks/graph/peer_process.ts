@@ -9,8 +9,8 @@ import { createServer as createSocketServer } from 'node:net';
 import { join } from 'node:path';
 import { WebSocket } from 'ws';
 import type { Doc } from 'yjs';
-import { plainRequest } from '../../kit/fast_path/plain_request.ts';
-import { Responses } from '../../kit/fast_path/responses.ts';
+import { plainRequest } from '../../services/kit/fast_path/plain_request.ts';
+import { Responses } from '../../services/kit/fast_path/responses.ts';
 import { CHANGES_CHANNEL, type ShownChange } from './arrivals.ts';
 import { UpdateLog } from './update_log.ts';
 

@@ -1,6 +1,6 @@
 /** Others that synchronise, with the same interface and the same processes as the graph: three nodes and one server, of plain GUN or of Yjs. */
 import { join } from 'node:path';
-import type { NodePlace, SystemManifest } from '../../kit/system.ts';
+import type { NodePlace, SystemManifest } from '../../api/system.ts';
 
 export type Peer = 'gun' | 'yjs' | 'yjs-stored';
 

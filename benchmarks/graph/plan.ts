@@ -1,5 +1,5 @@
 /** The input of every part of `gameday bench graph`. */
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 

@@ -1,6 +1,6 @@
 /** A cluster for one measurement: three nodes and one server, of the graph or of a peer, in fresh directories. */
 import { join } from 'node:path';
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
 import type { ClusterOptions } from '../../orchestrator/run/cluster/types.ts';
 import { startCluster } from '../start_cluster.ts';

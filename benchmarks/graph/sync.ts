@@ -1,6 +1,6 @@
 /** How soon the other nodes have what one has written, at a steady rate. */
 import { join } from 'node:path';
-import { messageOf } from '../../kit/errors.ts';
+import { messageOf } from '../../basics/message_of.ts';
 import type { Findings } from '../bench.ts';
 import { latenciesIn, withStopwatches } from './arrivals.ts';
 import type { GraphPlan } from './plan.ts';

@@ -1,5 +1,5 @@
 /** The sides that `gameday bench graph` compares, their order, and the metrics that put them beside each other. */
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import type { Metric } from '../../orchestrator/model/benchmark.ts';
 import { alone, beside } from '../bench.ts';
 import { type Peer, peerManifest } from './peers.ts';

@@ -1,7 +1,7 @@
 /** Clients of the benchmark: they create elements at all nodes in turn, and look what came of it. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { Agent, request } from 'undici';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { machineSeconds } from './arrivals.ts';
 
 const CONNECTIONS = 32;

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 
 /** Servers that answer at once, in place of the store's nodes. */
 export function bareManifest(directory: string): SystemManifest {

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
-import { writeCertificate } from '../../kit/x509.ts';
+import { writeCertificate } from '../../services/kit/x509.ts';
 import type { Findings } from '../bench.ts';
 import { alone, median } from '../bench.ts';
 import { buildGoClient, measureGoLoad, NO_GO } from './go_load.ts';

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from '@jest/globals';
-import { testWith } from '../../kit/testing/needs.ts';
+import { testWith } from '../../basics/testing/needs.ts';
 import { parseBusy, parseResident, parseStat, usageIsKnown, watchUsage } from './process_usage.ts';
 
 describe('what /proc says', () => {

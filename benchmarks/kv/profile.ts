@@ -1,7 +1,7 @@
 /** Profiles the store's nodes under the write load: one CPU profile per node, and a summary. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import type { Findings } from '../bench.ts';
 import { alone } from '../bench.ts';
 import { warmUp } from './closed_loop.ts';

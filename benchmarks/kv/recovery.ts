@@ -1,6 +1,6 @@
 /** A cluster of the store after much was written: the memory of its nodes, and how a follower that lacks something gets it. */
-import { Prng } from '../../kit/prng.ts';
-import { until } from '../../kit/until.ts';
+import { Prng } from '../../basics/prng.ts';
+import { until } from '../../basics/until.ts';
 import type { ClusterNode } from '../../orchestrator/run/cluster/types.ts';
 import { chooseTargets } from '../../orchestrator/run/faults/target.ts';
 import type { Findings } from '../bench.ts';

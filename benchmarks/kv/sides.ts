@@ -1,7 +1,7 @@
 /** The two that are compared: three nodes of the store, and three members of etcd, each as it is when nothing is tuned. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';

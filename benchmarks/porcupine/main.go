@@ -65,7 +65,7 @@ type input struct {
 // The register holds nothing.
 const nothing int32 = -1
 
-// The register of orchestrator/home/checkers/algorithms/transitions.ts.
+// The register of checkers/algorithms/transitions.ts.
 func step(state, in, _ any) (bool, any) {
 	held := state.(int32)
 	operation := in.(input)

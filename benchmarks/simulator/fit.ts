@@ -1,6 +1,6 @@
 /** Fits the simulator's costs to what real nodes did on this machine. */
 import { availableParallelism } from 'node:os';
-import { COSTS, type CostTable } from '../../simulator/avalanche/cluster/costs.ts';
+import { COSTS, type CostTable } from '../../services/avalanche/model/costs.ts';
 import { HARDWARE, type Hardware } from '../../simulator/cluster/hardware.ts';
 import { leastSquares } from './least_squares.ts';
 import { simulate } from './run.ts';

@@ -1,6 +1,6 @@
 /** Two figures that others have published. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { Prng } from '../../kit/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { overturn } from '../../simulator/avalanche/polling/attacks.ts';
 import { PROFILES } from '../../simulator/cluster/profiles.ts';

@@ -1,7 +1,7 @@
 /** One steady load in the simulator. */
 import { setImmediate as turn } from 'node:timers/promises';
-import type { CostTable } from '../../simulator/avalanche/cluster/costs.ts';
-import { createSystem } from '../../simulator/avalanche/cluster/model.ts';
+import type { CostTable } from '../../services/avalanche/model/costs.ts';
+import { createSystem } from '../../services/avalanche/model/model.ts';
 import type { Hardware } from '../../simulator/cluster/hardware.ts';
 import { Machines } from '../../simulator/cluster/machines.ts';
 import { PROFILES } from '../../simulator/cluster/profiles.ts';

@@ -1,6 +1,6 @@
 /** Loaded into a node with `--import`: its metrics record nothing, and nothing watches its event loop or its garbage collector. The nodes have no such setting. */
 import { monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks';
-import { createMetrics } from '../../kit/metrics.ts';
+import { createMetrics } from '../../basics/metrics.ts';
 
 const metrics = createMetrics({ info: { system: '', node: '', version: '' }, runtime: false });
 

@@ -1,7 +1,7 @@
 /** Starts and stops the local cluster: one node, made of processes of this machine. */
 import { existsSync } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { lockCache } from '../../tools/cache.mjs';
 import { createCertificates } from './certificates.ts';
 import { createCgroups, removeCgroups } from './cgroups.ts';

@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, globSync, mkdirSync, openSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { processesInCgroups } from './cgroups.ts';
 import { ClusterError, run } from './command.ts';
 import { STATE } from './layout.ts';

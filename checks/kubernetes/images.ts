@@ -37,7 +37,9 @@ const PATH = 'PATH=/usr/local/bin:/usr/bin:/bin';
 
 export const SOURCE_FOLDERS = [
   'tools',
-  'kit',
+  'api',
+  'basics',
+  'checkers',
   'services',
   'orchestrator',
   'simulator',

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { PROJECT_ROOT } from '../../orchestrator/home/project.ts';
+import { PROJECT_ROOT } from '../../orchestrator/inputs/project.ts';
 import { FAULT_KINDS, FAULTS } from '../../orchestrator/model/fault_kinds.ts';
 
 export const SCENARIO_SCHEMA = 'scenarios/scenario.schema.json';

@@ -3,7 +3,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import standalone from 'ajv/dist/standalone/index.js';
 import { SCENARIO_SCHEMA, scenarioSchema } from './scenario_schema.ts';
 
-export const SCENARIO_VALIDATOR = 'orchestrator/home/scenario/generated/validate.cjs';
+export const SCENARIO_VALIDATOR = 'orchestrator/inputs/scenario/generated/validate.cjs';
 
 export function scenarioValidator(): string {
   const code = { source: true, lines: true };

@@ -1,5 +1,5 @@
 /** How the checkers look at etcd after the load of a script: every entry, and the hash of a member's keys. */
-import type { SystemCheckers } from '../../kit/system.ts';
+import type { SystemCheckers } from '../../api/system.ts';
 import { entriesOf, hashOfKeys } from './entries.ts';
 import { type Ask, ask } from './gateway.ts';
 

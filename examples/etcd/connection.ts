@@ -1,5 +1,5 @@
 /** A client of one member for the ready-made workloads: etcd's ways to write and to read a key. */
-import type { Connection, NodePlace } from '../../kit/system.ts';
+import type { Connection, NodePlace } from '../../api/system.ts';
 import { entriesOf, hashOfKeys } from './entries.ts';
 import {
   type Ask,

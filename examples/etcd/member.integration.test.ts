@@ -10,9 +10,9 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import type { ClusterPlan, LinkPlan, NodePlace } from '../../kit/system.ts';
-import { freePorts } from '../../kit/testing/ports.ts';
-import { until } from '../../kit/until.ts';
+import type { ClusterPlan, LinkPlan, NodePlace } from '../../api/system.ts';
+import { freePorts } from '../../basics/testing/ports.ts';
+import { until } from '../../basics/until.ts';
 import { distributionOf } from '../../tools/catalogue.ts';
 import { obtainPrograms, programFolders } from '../../tools/programs/obtain.ts';
 import { ask, type EtcdRange } from './gateway.ts';

@@ -1,6 +1,6 @@
 /** etcd 3.5 to 3.7 as a system under test, talked to through its JSON gateway. */
 import { join } from 'node:path';
-import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../kit/system.ts';
+import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../api/system.ts';
 import { checkers } from './checked.ts';
 import { connect } from './connection.ts';
 import { ask, type EtcdStatus } from './gateway.ts';

@@ -1,7 +1,7 @@
 /** A client of one server: it publishes to the stream, and reads that server's own copy. */
 import { type ConsumerInfo, jetstream, jetstreamManager, type StreamInfo } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
-import type { ClusterPlan, Connection, NodePlace } from '../../kit/system.ts';
+import type { ClusterPlan, Connection, NodePlace } from '../../api/system.ts';
 
 const READER = { ack_policy: 'none', num_replicas: 1, mem_storage: true } as const;
 

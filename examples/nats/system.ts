@@ -1,5 +1,5 @@
 /** A JetStream stream with a replica on each node. With `sync_interval=always` a server syncs before it acknowledges. */
-import type { System } from '../../kit/system.ts';
+import type { System } from '../../api/system.ts';
 import { connectClient } from './client.ts';
 
 export default {

@@ -1,5 +1,5 @@
 /** The SQL of the example. One table holds entries, and lists as texts with a space between their elements. */
-import type { IsolationLevel, TransactionStep } from '../../kit/system.ts';
+import type { IsolationLevel, TransactionStep } from '../../api/system.ts';
 
 export const TABLE =
   'SET synchronous_commit = local; CREATE TABLE IF NOT EXISTS data (key text PRIMARY KEY, value text)';

@@ -1,6 +1,6 @@
 /** PostgreSQL with a streaming standby. `sync` is its `synchronous_commit`: with `on`, commits wait for the standby. */
 import pg from 'pg';
-import type { System } from '../../kit/system.ts';
+import type { System } from '../../api/system.ts';
 import { LEVELS, SELECT, TABLE, transact, UPSERT } from './sql.ts';
 
 const INITDB = 'echo "$PGPASSWORD" | initdb -U postgres --pwfile=/dev/stdin --auth=scram-sha-256 --no-sync "$0"';

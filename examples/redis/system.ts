@@ -1,6 +1,6 @@
 /** Redis with a Sentinel on each node. A write is acknowledged once `wait` replicas have it. */
 import { createClient } from 'redis';
-import type { System } from '../../kit/system.ts';
+import type { System } from '../../api/system.ts';
 
 export default {
   version: 1,

@@ -58,7 +58,7 @@ export function send<T>(url: string, call: Call, timeoutSeconds: number, tracepa
 function hasChangedConnection(response: RefinedResponse<'text'>): boolean {
   // Only a request that had a connection has an address.
   if (hasFailedToDial(response.error_code)) return response.remote_ip !== '';
-  // `connecting` is that of the first connection. The header is from kit/http_errors.ts.
+  // `connecting` is that of the first connection. The header is from services/kit/http_errors.ts.
   return response.timings.connecting === 0 && response.headers['X-New-Connection'] !== undefined;
 }
 
@@ -66,7 +66,7 @@ function json<T>(response: RefinedResponse<'text'>): T | null {
   return response.status >= 200 && response.status < 300 ? (parsed(response) as T | null) : null;
 }
 
-/** Whether an error says that the request has not been and will not be executed (kit/errors.ts). */
+/** Whether an error says that the request has not been and will not be executed (services/kit/errors.ts). */
 function isDefinite(response: RefinedResponse<'text'>): boolean {
   if (response.status < 400) return false;
   return (parsed(response) as { error?: { definite?: unknown } } | null)?.error?.definite === true;

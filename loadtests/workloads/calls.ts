@@ -9,7 +9,7 @@ export interface Write {
   readonly value: string;
 }
 
-/** As in `kit/connection.ts`, which k6's scripts do not import. */
+/** As in `api/connection.ts`, which k6's scripts do not import. */
 export type TransactionStep =
   | { readonly operation: 'append'; readonly key: string; readonly value: string }
   | { readonly operation: 'read'; readonly key: string };

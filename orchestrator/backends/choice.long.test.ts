@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { Systems } from '../home/manifest/systems.ts';
-import { PROJECT_ROOT, scenarioLoader } from '../home/project.ts';
+import { Systems } from '../inputs/manifest/systems.ts';
+import { PROJECT_ROOT, scenarioLoader } from '../inputs/project.ts';
 import type { RunRecord } from '../model/record.ts';
 import { repeatCommand } from '../model/repetition.ts';
 import type { Backend, Host } from '../run/backend.ts';

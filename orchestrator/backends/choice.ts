@@ -1,11 +1,11 @@
 /** Chooses the backend from the command line, and refuses what that backend cannot do. */
 
 import type { Option } from 'commander';
-import { listText } from '../../kit/list_text.ts';
-import type { SystemManifest } from '../../kit/system.ts';
-import type { Systems } from '../home/manifest/systems.ts';
-import type { LoadedScenario } from '../home/scenario/load.ts';
-import type { ScenarioOptions } from '../home/scenario/resolve.ts';
+import type { SystemManifest } from '../../api/system.ts';
+import { listText } from '../../basics/list_text.ts';
+import type { Systems } from '../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
 import { GamedayError } from '../model/error.ts';
 import type { RunRecord } from '../model/record.ts';
 import { backendOf, flagWords } from '../model/repetition.ts';

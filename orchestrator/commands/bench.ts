@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { availableParallelism, totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { IS_CLONE, MODULE_ENDING } from '../../kit/installation.ts';
+import { IS_CLONE, MODULE_ENDING } from '../../basics/installation.ts';
 import { makeFolder } from '../files/data_directory.ts';
 import { tidyAway } from '../files/housekeeping.ts';
 import type { Bench, BenchContext, BenchRegistry, BenchResult, BenchSettings, Metric } from '../model/benchmark.ts';

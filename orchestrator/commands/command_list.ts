@@ -1,7 +1,7 @@
 /** The commands of `gameday`, under the headings of its help. A command's flags and code are loaded only when it is called. */
 
 import type { Command } from 'commander';
-import { IS_CLONE } from '../../kit/installation.ts';
+import { IS_CLONE } from '../../basics/installation.ts';
 import type { Cli } from './cli/cli.ts';
 import { BOMBARDER_SUMMARY, COMPLETION_SUMMARY } from './cli/help.ts';
 
@@ -61,15 +61,15 @@ export const COMMANDS: Readonly<Record<string, Readonly<Record<string, CommandEn
     },
     simulate: {
       summary: 'Run a system in simulated time under random faults',
-      load: async () => (await import('./simulate/flags.ts')).declareSimulate,
+      load: async () => (await import('../../simulator/command/flags.ts')).declareSimulate,
     },
     scale: {
       summary: 'Simulate QR-Avalanche with up to 10,000 nodes',
-      load: async () => (await import('./avalanche/scale/flags.ts')).declareScale,
+      load: async () => (await import('../../services/avalanche/commands/scale/flags.ts')).declareScale,
     },
     plan: {
       summary: 'Estimate machines and cost of QR-Avalanche in a cloud',
-      load: async () => (await import('./avalanche/plan/flags.ts')).declarePlan,
+      load: async () => (await import('../../services/avalanche/commands/plan/flags.ts')).declarePlan,
     },
     gate: {
       summary: 'Fail when a change makes a system at least 10% slower',
@@ -149,7 +149,7 @@ export const COMMANDS: Readonly<Record<string, Readonly<Record<string, CommandEn
     },
     bombarder: {
       summary: BOMBARDER_SUMMARY,
-      load: async () => (await import('./kv/program.ts')).declareBombarder,
+      load: async () => (await import('../../services/kv/commands/program.ts')).declareBombarder,
     },
   },
 };

@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { availableParallelism, freemem, release, totalmem, type } from 'node:os';
-import { freeBytes } from '../../kit/free_bytes.ts';
-import { listText } from '../../kit/list_text.ts';
-import { portOwner } from '../../kit/port_owner.ts';
+import { freeBytes } from '../../basics/free_bytes.ts';
+import { listText } from '../../basics/list_text.ts';
+import { portOwner } from '../../basics/port_owner.ts';
 import { distributionOf, isOptional } from '../../tools/catalogue.ts';
 import { isSwitchedOff } from '../../tools/locate.ts';
 import { survey } from '../../tools/survey.ts';

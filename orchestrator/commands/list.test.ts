@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { createColors } from '../../kit/text_stream.ts';
-import { ScenarioCatalogue } from '../home/scenario/catalogue.ts';
+import { createColors } from '../../basics/text_stream.ts';
+import { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import { scenarioTables } from './list.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'list-'));

@@ -1,8 +1,8 @@
 /** `list`: shows the scenarios, or with `--runs` the stored runs. */
 
-import { counted } from '../../kit/counted.ts';
-import { groupBy } from '../../kit/group_by.ts';
-import { type CatalogueEntry, folderOf, isDrill, type LoadLength } from '../home/scenario/catalogue.ts';
+import { counted } from '../../basics/counted.ts';
+import { groupBy } from '../../basics/group_by.ts';
+import { type CatalogueEntry, folderOf, isDrill, type LoadLength } from '../inputs/scenario/catalogue.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { durationLiteral } from '../model/units.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';

@@ -26,10 +26,10 @@ const gameday = (...words: string[]) => loadedBy('bin/gameday.mjs', ...words);
 const FOR_HELP = [
   'bin/gameday.mjs',
   'bin/handover.mjs',
-  'kit/installation.ts',
-  'kit/printable.ts',
-  'kit/text_stream.ts',
-  'kit/version.ts',
+  'basics/installation.ts',
+  'basics/printable.ts',
+  'basics/text_stream.ts',
+  'basics/version.ts',
   'orchestrator/commands/cli/context.ts',
   'orchestrator/commands/cli/help.ts',
   'orchestrator/commands/cli/terminal.ts',
@@ -50,7 +50,7 @@ test('a mistyped command loads only what shows an error besides', () => {
   const { status, files } = gameday('chek');
   expect(status).toBe(2);
   expect(files.filter((file) => !FOR_HELP.includes(file))).toEqual([
-    'kit/errors.ts',
+    'services/kit/errors.ts',
     'orchestrator/commands/cli/error_document.ts',
     'orchestrator/commands/cli/exit_code.ts',
     'orchestrator/model/error.ts',
@@ -109,10 +109,10 @@ test('a run starts its nodes before it loads what queries, judges and reports', 
 });
 
 test('the key of a kept analysis covers every file and package that the analysis loads', () => {
-  const analysis = 'orchestrator/home/rules/analysis.ts';
+  const analysis = 'orchestrator/inputs/rules/analysis.ts';
   const { packages, files } = loadedBy(analysis);
   const covered = [...codeOf(join(root, analysis)).keys()];
-  expect(files).toContain('orchestrator/home/rules/expression.ts');
+  expect(files).toContain('orchestrator/inputs/rules/expression.ts');
   expect(files.filter((file) => !covered.includes(join(root, file)))).toEqual([]);
   expect(packages.filter((name) => !covered.some((file) => file.endsWith(`/${name}/package.json`)))).toEqual([]);
   // A module that is loaded later would be in neither list.

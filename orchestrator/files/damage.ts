@@ -4,8 +4,8 @@ import { constants, createReadStream } from 'node:fs';
 import { type FileHandle, lstat, open, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { glob } from 'tinyglobby';
-import { counted } from '../../kit/counted.ts';
-import type { Prng } from '../../kit/prng.ts';
+import { counted } from '../../basics/counted.ts';
+import type { Prng } from '../../basics/prng.ts';
 import type { FileDamage } from '../model/fault_kinds.ts';
 
 export interface Damage {

@@ -4,7 +4,7 @@
  */
 import { channel } from 'node:diagnostics_channel';
 import { rmSync } from 'node:fs';
-import { messageOf } from '../../kit/errors.ts';
+import { messageOf } from '../../basics/message_of.ts';
 
 const warnings = channel('gameday:housekeeping');
 const writes = channel('gameday:written');

@@ -1,7 +1,7 @@
 /** What the orchestrator and the bridge say to each other. The bridge serves a manifest's `connect` over HTTP. */
-import type { TransactionStep } from '../../kit/connection.ts';
-import { listText } from '../../kit/list_text.ts';
-import type { ClusterPlan } from '../../kit/system.ts';
+import type { TransactionStep } from '../../api/connection.ts';
+import type { ClusterPlan } from '../../api/system.ts';
+import { listText } from '../../basics/list_text.ts';
 import type { Span } from './verdict.ts';
 
 /** The name of its process. */

@@ -1,4 +1,4 @@
-import { counted } from '../../kit/counted.ts';
+import { counted } from '../../basics/counted.ts';
 import type { RunRecord } from './record.ts';
 import { backendOf } from './repetition.ts';
 

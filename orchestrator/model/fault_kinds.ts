@@ -2,7 +2,7 @@
  * The table of fault kinds. Scenarios, the schema, `gameday fault`, `resume` and the manual all read it. Each
  * permission is opt-in, so a new kind is allowed nowhere until its row says so.
  */
-import { type Elsewhere, FSYNC_LIES, type FaultKind as PublishedKind, type SystemManifest } from '../../kit/system.ts';
+import { type Elsewhere, FSYNC_LIES, type FaultKind as PublishedKind, type SystemManifest } from '../../api/system.ts';
 
 /** The parameters of faults, as a scenario names them. */
 export const PARAMETER_NAMES = [

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import { describeNodes, hostingMistake, processesOf } from './hosting.ts';
 
 const alone = { name: 'kv' } as SystemManifest;

@@ -1,5 +1,5 @@
 /** Process counts and size limits for systems whose processes host several nodes each. */
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import type { Scenario } from './scenario.ts';
 
 type Size = Pick<Scenario, 'nodes' | 'hostNodes' | 'simulator'>;

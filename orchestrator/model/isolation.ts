@@ -1,5 +1,5 @@
 /** Decides whether the nodes of a run get network namespaces, in which nftables injects the faults of the network. */
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import { GamedayError } from './error.ts';
 import { FAULTS, type FaultKind } from './fault_kinds.ts';
 import { hasLinks } from './links.ts';

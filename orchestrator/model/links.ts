@@ -1,5 +1,5 @@
 /** Derives from a manifest which members of a cluster connect to which. */
-import type { ClusterPlan, LinkPlan, NodePlace, SystemManifest } from '../../kit/system.ts';
+import type { ClusterPlan, LinkPlan, NodePlace, SystemManifest } from '../../api/system.ts';
 
 /** A directed pair of positions in the cluster. Positions number the nodes first, then the backing servers. */
 export type Link = Pick<LinkPlan, 'from' | 'to'>;

@@ -1,5 +1,5 @@
 /** The address of a node, in the one form in which it is shown, stored and compared. */
-import type { ElsewhereTarget, SystemManifest } from '../../kit/system.ts';
+import type { ElsewhereTarget, SystemManifest } from '../../api/system.ts';
 
 /**
  * Normalises a URL: lower-case scheme and host; no default port, credentials or trailing slash. For example,

@@ -1,5 +1,5 @@
 /** Says which faults can strike a node that another fault holds. The checks of a scenario and the scheduler both ask here. */
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import { FAULTS, type FaultKind, familyOf } from './fault_kinds.ts';
 import { stopsNodes } from './permanent_faults.ts';
 

@@ -1,5 +1,5 @@
 /** The parameters of a system: the manifest's defaults, overridden by the scenario and then by `--set`. */
-import type { ParameterValues, SystemManifest } from '../../kit/system.ts';
+import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import { GamedayError } from './error.ts';
 import { suggestion } from './problems.ts';
 

@@ -2,8 +2,8 @@
  * Orders the reasons why a run did not pass by severity: lost or wrong data, unavailability, latency, then the rest.
  * Reasons of equal severity are ordered by time. Pure.
  */
-import { groupBy } from '../../kit/group_by.ts';
-import { listText } from '../../kit/list_text.ts';
+import { groupBy } from '../../basics/group_by.ts';
+import { listText } from '../../basics/list_text.ts';
 import type { CriterionResult, Result, Verdict } from './verdict.ts';
 
 export interface Reason {

@@ -1,9 +1,9 @@
 /** `run.json`: the record of one run. The file is replaced atomically whenever the record changes. */
 
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
+import type { CheckerName, CheckersRecord } from '../../checkers/types/findings.ts';
 import type { Program } from '../../tools/programs/types.ts';
 import type { BridgeRecord } from './bridge.ts';
-import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ErrorRecord } from './error.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import type { InterruptionSignal } from './interruption.ts';

@@ -2,7 +2,7 @@
  * A scenario as the rest of the orchestrator sees it: parsed, checked, the `ci` overlay and the time scale applied.
  * Every duration is in milliseconds from the start of the load, every share is a ratio in [0, 1].
  */
-import type { ParameterValues } from '../../kit/system.ts';
+import type { ParameterValues } from '../../api/system.ts';
 import type { FaultKind } from './fault_kinds.ts';
 
 export interface Scenario {

@@ -1,5 +1,5 @@
 /** The scrape interval of the nodes, and the times derived from it. */
-import type { SystemMetrics } from '../../kit/system.ts';
+import type { SystemMetrics } from '../../api/system.ts';
 
 /** The default scrape interval. It is short because the failures in a run last only seconds. */
 export const SCRAPE_MS = 1000;

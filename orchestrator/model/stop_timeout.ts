@@ -1,5 +1,5 @@
 /** How long the processes of a node may take to end after SIGTERM. */
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 
 /** The grace period for processes that outlive their node's command, before the node is started again. */
 export const REMAINS_GRACE_MS = 5000;

@@ -1,5 +1,5 @@
 /** The targets that mean the same for every system, unless its manifest has a role or a backing service of that name. */
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import type { FaultPlan } from './scenario.ts';
 
 /** In a fault with `after`: the nodes that the other fault struck. */

@@ -1,7 +1,7 @@
 /** Requests to the bridge. Each uses a new connection and no proxy. */
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { withTimeLimit } from '../../kit/time_limit.ts';
+import { withTimeLimit } from '../../basics/time_limit.ts';
 import { type Calls, type ConnectionMethods, LEADER, TIMEOUT_HEADER } from '../model/bridge.ts';
 
 /** How much longer than its call to the driver the bridge may take to answer. */

@@ -1,6 +1,6 @@
 import { get } from 'node:http';
 import { get as getSecurely } from 'node:https';
-import { withTimeLimit } from '../../kit/time_limit.ts';
+import { withTimeLimit } from '../../basics/time_limit.ts';
 
 /**
  * Returns the status of a GET, or the error. It uses a new connection and no proxy, to test whether the node answers a

@@ -1,7 +1,7 @@
 /** Starts Toxiproxy and calls its HTTP API. https://github.com/Shopify/toxiproxy#http-api */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import type { LinkPlan } from '../../kit/system.ts';
+import type { LinkPlan } from '../../api/system.ts';
 import { GamedayError } from '../model/error.ts';
 import type { DialledLink, Link } from '../model/links.ts';
 import type { Child, ChildOptions } from './process/child.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { checkListAppend } from '../home/checkers/transactions/check.ts';
-import { transaction as t } from '../home/checkers/transactions/testing/notation.ts';
-import { SHAPES } from '../home/checkers/transactions/testing/shapes.ts';
-import type { TitledAnomaly, Transaction } from '../model/transactions.ts';
+import { checkListAppend } from '../../checkers/transactions/check.ts';
+import { transaction as t } from '../../checkers/transactions/testing/notation.ts';
+import { SHAPES } from '../../checkers/transactions/testing/shapes.ts';
+import type { TitledAnomaly, Transaction } from '../../checkers/types/transactions.ts';
 import { describeExample } from './anomaly.ts';
 import { renderAnomaly } from './page/anomaly.ts';
 

@@ -1,6 +1,6 @@
 /** A checker's example as text, for the terminal and for Markdown. */
-import type { Example } from '../home/checkers/checker.ts';
-import type { TitledAnomaly } from '../model/transactions.ts';
+import type { Example } from '../../checkers/checker.ts';
+import type { TitledAnomaly } from '../../checkers/types/transactions.ts';
 import { describeViolation } from './violation.ts';
 
 export function isAnomaly(example: Example): example is TitledAnomaly {

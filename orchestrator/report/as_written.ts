@@ -1,5 +1,5 @@
 /** Text of users and nodes in Markdown: shown as it was written, also on GitHub, where it may not mention people or issues. */
-import { printable, withoutColors } from '../../kit/printable.ts';
+import { printable, withoutColors } from '../../basics/printable.ts';
 
 /**
  * Patterns that GitHub turns into links or markup: people (`@name`), issues (`#12`, `GH-12`, `org/repo#1`), commits, URLs (that of an issue

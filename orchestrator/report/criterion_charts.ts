@@ -2,11 +2,17 @@
 
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { messageOf } from '../../kit/errors.ts';
-import { type Condition, conditionsOf } from '../home/rules/conditions.ts';
-import { type Expression, forRangeQuery, readExpression } from '../home/rules/expression.ts';
-import { dependencies, parseRules, type RecordingRule, type RuleSet, readRuleSources } from '../home/rules/rule_set.ts';
-import { paceOf, shortened, variantOf } from '../home/rules/stretch/shorten.ts';
+import { messageOf } from '../../basics/message_of.ts';
+import { type Condition, conditionsOf } from '../inputs/rules/conditions.ts';
+import { type Expression, forRangeQuery, readExpression } from '../inputs/rules/expression.ts';
+import {
+  dependencies,
+  parseRules,
+  type RecordingRule,
+  type RuleSet,
+  readRuleSources,
+} from '../inputs/rules/rule_set.ts';
+import { paceOf, shortened, variantOf } from '../inputs/rules/stretch/shorten.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { SCRAPE_MS } from '../model/scrape_times.ts';
 import type { CriterionResult } from '../model/verdict.ts';

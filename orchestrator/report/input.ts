@@ -1,7 +1,7 @@
 /** The input of a report, and the texts and times that its formats share. */
 
-import { counted } from '../../kit/counted.ts';
-import { expandTemplate, labelsText } from '../home/rules/text.ts';
+import { counted } from '../../basics/counted.ts';
+import { expandTemplate, labelsText } from '../inputs/rules/text.ts';
 import { compareReasons, type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
 import { loadedMs, type RunRecord } from '../model/record.ts';
 import type { Criterion } from '../model/scenario.ts';

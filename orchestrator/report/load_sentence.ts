@@ -1,5 +1,5 @@
 /** The load of a scenario in a few words. */
-import { counted } from '../../kit/counted.ts';
+import { counted } from '../../basics/counted.ts';
 import { type LoadPlan, percent } from '../model/scenario.ts';
 import { formatSeconds } from './format.ts';
 

@@ -1,6 +1,6 @@
 /** `report.md`: the verdict for a comment on a pull request. */
 
-import { counted } from '../../kit/counted.ts';
+import { counted } from '../../basics/counted.ts';
 import { EVIDENCE_TITLES } from '../model/evidence.ts';
 import { existingText } from '../model/existing_text.ts';
 import { describeNodes } from '../model/hosting.ts';

@@ -1,7 +1,7 @@
 /** Reads the last log lines of the nodes that a failing criterion points to. */
 import { open } from 'node:fs/promises';
 import path from 'node:path';
-import { printable, withoutColors } from '../../kit/printable.ts';
+import { printable, withoutColors } from '../../basics/printable.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { endOf, type NodeLog, sortedCriteria } from './input.ts';

@@ -1,5 +1,5 @@
 /** A dot for each operation of the history, thinned where a run has more of them than a chart has room for. */
-import { readTimings, type Timing } from '../home/checkers/history/timings.ts';
+import { readTimings, type Timing } from '../../checkers/history/timings.ts';
 import type { Span } from '../model/verdict.ts';
 
 /** Up to this many operations of one outcome are all kept. */

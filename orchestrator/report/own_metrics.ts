@@ -2,7 +2,7 @@
  * Panels for whatever a system exports, without a dashboard: what a metric is follows from its name, by the conventions of Prometheus
  * (https://prometheus.io/docs/practices/naming/).
  */
-import { mapConcurrently } from '../../kit/map_concurrently.ts';
+import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import { jobMatcher } from '../model/jobs.ts';
 import type { MatrixSeries } from '../programs/prometheus/api.ts';
 import { promDuration, type QueryWindow } from './interpolate.ts';

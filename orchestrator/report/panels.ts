@@ -1,6 +1,6 @@
 /** Turns the dashboards' queries into plain series for one run's window, by range queries on the run's stored data. */
 
-import { mapConcurrently } from '../../kit/map_concurrently.ts';
+import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { findPage } from '../home/pages.ts';
-import { PROJECT_ROOT } from '../home/project.ts';
+import { findPage } from '../inputs/pages.ts';
+import { PROJECT_ROOT } from '../inputs/project.ts';
 import { loadRunbooks, renderRunbook } from './runbooks.ts';
 
 const outside = mkdtempSync(join(tmpdir(), 'gameday-pages-'));

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { CheckersRecord, Operation, Violation } from '../model/checkers.ts';
+import type { CheckersRecord, Operation, Violation } from '../../checkers/types/findings.ts';
 import { FINAL_READER } from '../model/record.ts';
 import { renderHtml } from './html.ts';
 import { renderMarkdown } from './markdown.ts';

@@ -1,5 +1,5 @@
 /** Describes a violation of linearizability as text. The drawing uses the same labels and moments. */
-import type { Operation, Violation } from '../model/checkers.ts';
+import type { Operation, Violation } from '../../checkers/types/findings.ts';
 import { FINAL_READER } from '../model/record.ts';
 
 /** Longer values are shortened. A load script may write values of any length. */

@@ -2,7 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { messageOf } from '../../kit/errors.ts';
+import { messageOf } from '../../basics/message_of.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { withoutSecrets } from '../model/secret.ts';

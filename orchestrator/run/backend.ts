@@ -1,11 +1,11 @@
 /** A backend decides where the nodes of a run are, and how its series are gathered. `backends/index.ts` lists them. */
 
 import type { Option } from 'commander';
-import type { SystemManifest } from '../../kit/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
-import type { Systems } from '../home/manifest/systems.ts';
-import type { LoadedScenario } from '../home/scenario/load.ts';
-import type { ScenarioOptions } from '../home/scenario/resolve.ts';
+import type { Systems } from '../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Namespace } from '../programs/namespaces/own.ts';

@@ -4,14 +4,14 @@
  */
 
 import { join } from 'node:path';
-import { withTimeLimit } from '../../kit/time_limit.ts';
+import { withTimeLimit } from '../../basics/time_limit.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
 import { type ObtainOptions, obtain } from '../../tools/obtain.ts';
 import { obtainPrograms } from '../../tools/programs/obtain.ts';
-import { programsOf } from '../home/manifest/programs.ts';
-import type { Systems } from '../home/manifest/systems.ts';
-import { limitsOfSystem, projectVersion, rulesOf } from '../home/project.ts';
-import type { LoadedScenario } from '../home/scenario/load.ts';
+import { programsOf } from '../inputs/manifest/programs.ts';
+import type { Systems } from '../inputs/manifest/systems.ts';
+import { limitsOfSystem, projectVersion, rulesOf } from '../inputs/project.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { lackOfCores } from '../model/cores.ts';
 import { errorRecord } from '../model/error.ts';
 import { interruptedBy } from '../model/interruption.ts';

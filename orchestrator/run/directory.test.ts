@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { testWith } from '../../kit/testing/needs.ts';
+import { testWith } from '../../basics/testing/needs.ts';
 import { DataDirectory } from '../files/data_directory.ts';
 import type { RunRecord } from '../model/record.ts';
 import { newSecret } from '../model/secret.ts';

@@ -5,10 +5,10 @@
 
 import { join } from 'node:path';
 import { programFolders } from '../../tools/programs/obtain.ts';
-import { claimsOf } from '../home/manifest/claims.ts';
-import { ownCheckersOf } from '../home/manifest/own_checkers.ts';
-import { toolPaths } from '../home/manifest/systems.ts';
-import { scriptFile } from '../home/scenario/script_file.ts';
+import { claimsOf } from '../inputs/manifest/claims.ts';
+import { ownCheckersOf } from '../inputs/manifest/own_checkers.ts';
+import { toolPaths } from '../inputs/manifest/systems.ts';
+import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { processesOf } from '../model/hosting.ts';
 import { withCredentials } from '../model/node_address.ts';
 import { remainingNodes } from '../model/permanent_faults.ts';
@@ -19,9 +19,9 @@ import type { ClusterDriver, RunContext } from './backend.ts';
 import { assertMethods } from './bridge/in_run.ts';
 import type { CheckerMetrics } from './checkers/metrics.ts';
 import { runCheckers } from './checkers/stage.ts';
+import { checkFinalHealth } from './cluster/final_health.ts';
 import { nodeRecords } from './cluster/node_records.ts';
 import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
-import { rollCall } from './cluster/roll_call.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
 import { faultStep } from './events.ts';
 import { RunFaults } from './faults/run_faults.ts';
@@ -227,8 +227,8 @@ export class Experiment {
     const { faults, load } = journal.record;
     if (scenario.judge !== 'safety') return { nodes: remainingNodes(this.cluster.nodes, faults) };
     const giveUpAt = load!.to! + scenario.settleMs;
-    const called = await rollCall(this.cluster.all, faults, manifest, giveUpAt, options.signal);
-    const { casualties, servesNobody, ...witnesses } = called;
+    const health = await checkFinalHealth(this.cluster.all, faults, manifest, giveUpAt, options.signal);
+    const { casualties, servesNobody, ...witnesses } = health;
     if (casualties.length > 0) journal.update({ casualties });
     if (servesNobody) journal.update({ servesNobody });
     return witnesses;

@@ -1,6 +1,6 @@
 /** Keeps `run.json` up to date: every change is on disk before the run goes on. */
 import { availableParallelism, cpus, totalmem } from 'node:os';
-import type { LoadedScenario } from '../home/scenario/load.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { type FaultRecord, injectionName, type PhaseName, plannedInjections, type RunRecord } from '../model/record.ts';
 import { scrapeTimes } from '../model/scrape_times.ts';
 import { type RunDirectory, writeRecord } from './directory.ts';

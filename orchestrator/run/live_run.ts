@@ -4,10 +4,10 @@
  */
 
 import { join } from 'node:path';
-import { messageOf } from '../../kit/errors.ts';
-import { isProbed } from '../home/manifest/connected.ts';
-import { ruleFilesOfRun } from '../home/manifest/systems.ts';
-import { seriesRules } from '../home/rules/series_rules.ts';
+import { messageOf } from '../../basics/message_of.ts';
+import { isProbed } from '../inputs/manifest/connected.ts';
+import { ruleFilesOfRun } from '../inputs/manifest/systems.ts';
+import { seriesRules } from '../inputs/rules/series_rules.ts';
 import { processesOf } from '../model/hosting.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { RESULTS_SEEN_MS, type ScrapeTimes, scrapeTimes } from '../model/scrape_times.ts';

@@ -1,7 +1,7 @@
 /** Shows a run while it is under way: serves its live page, and reports its alerts as events. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { messageOf } from '../../kit/errors.ts';
+import { messageOf } from '../../basics/message_of.ts';
 import { describeNodes } from '../model/hosting.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { SCRAPE_MS } from '../model/scrape_times.ts';

@@ -2,8 +2,8 @@
  * The orchestrator's own metrics: phase, objectives, faults and recoveries. Rules join them with the system's metrics.
  */
 
-import { createMetrics, type Metrics } from '../../kit/metrics.ts';
-import type { CheckerName } from '../model/checkers.ts';
+import { createMetrics, type Metrics } from '../../basics/metrics.ts';
+import type { CheckerName } from '../../checkers/types/findings.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
 import { type PeakRecord, speedRatio } from '../model/peak.ts';
 import { lostNodes, recoveryStart, stopsNodes } from '../model/permanent_faults.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Worker } from 'node:worker_threads';
-import type { Metrics } from '../../kit/metrics.ts';
+import type { Metrics } from '../../basics/metrics.ts';
 
 const HOST = '127.0.0.1';
 

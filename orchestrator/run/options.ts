@@ -1,7 +1,7 @@
 /** The input of a run, and of its last two stages. */
 
 import type { LocatedAhead, ObtainedTool, ToolName } from '../../tools/obtain.ts';
-import type { LoadedScenario } from '../home/scenario/load.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Routes } from '../programs/alertmanager/routes.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, realpathSync, renameSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { writeHome } from '../home/init/home.ts';
+import { writeHome } from '../inputs/init/home.ts';
 import type { RunDirectory } from './directory.ts';
 import { keepOwnFiles, ownFilesOf } from './own_files.ts';
 

@@ -5,7 +5,7 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { DATA_FOLDER } from '../files/data_directory.ts';
-import { RUNBOOKS } from '../home/project.ts';
+import { RUNBOOKS } from '../inputs/project.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { RunDirectory } from './directory.ts';
 

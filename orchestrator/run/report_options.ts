@@ -1,7 +1,7 @@
 /** Chooses the dashboards, runbooks and settings for the pages of a run: the live page and the reports. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { RUNBOOKS } from '../home/project.ts';
+import { RUNBOOKS } from '../inputs/project.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import type { ReportOptions } from '../report/write.ts';

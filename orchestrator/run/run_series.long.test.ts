@@ -2,7 +2,7 @@ import { existsSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { obtain } from '../../tools/obtain.ts';
 import { identify } from '../programs/process/identity.ts';
 import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';

@@ -1,5 +1,5 @@
 /** The second Prometheus of a run. It opens a clone of the stored series once, for the judge and then for the report. */
-import { deferred } from '../../kit/deferred.ts';
+import { deferred } from '../../basics/deferred.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { openStoredSeries, type StoredOptions, type StoredSeries } from '../programs/prometheus/stored.ts';
 

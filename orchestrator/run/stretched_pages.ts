@@ -3,10 +3,10 @@
  * its route.
  */
 
-import { rulesOf } from '../home/project.ts';
-import { LINKS } from '../home/rules/link_bases.ts';
-import type { AlertingRule } from '../home/rules/rule_set.ts';
-import { expandTemplate } from '../home/rules/text.ts';
+import { rulesOf } from '../inputs/project.ts';
+import { LINKS } from '../inputs/rules/link_bases.ts';
+import type { AlertingRule } from '../inputs/rules/rule_set.ts';
+import { expandTemplate } from '../inputs/rules/text.ts';
 import { Rehearsal } from '../programs/alertmanager/rehearsal.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
 import type { Journal } from './journal.ts';

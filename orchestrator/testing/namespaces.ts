@@ -1,5 +1,5 @@
 /** For tests that need network namespaces. */
-import { describeWith } from '../../kit/testing/needs.ts';
+import { describeWith } from '../../basics/testing/needs.ts';
 import { namespaceAvailable } from '../programs/namespaces/availability.ts';
 
 export const describeWithNamespaces = describeWith('namespaces', namespaceAvailable('network') === true);

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../kit/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import { type Comparison, disagreement } from './agreement.ts';
 import { spansOfSamples } from './spans.ts';
 

@@ -13,8 +13,8 @@ import {
   parseExpression,
   selectorsOf,
   textOf,
-} from '../home/rules/expression.ts';
-import { dependencies, type RecordingRule, type Rule, type RuleSet } from '../home/rules/rule_set.ts';
+} from '../inputs/rules/expression.ts';
+import { dependencies, type RecordingRule, type Rule, type RuleSet } from '../inputs/rules/rule_set.ts';
 import { judgedName } from './materialise.ts';
 
 export interface Uncapped {

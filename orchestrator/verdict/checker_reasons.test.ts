@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { occurrencesOf } from '../home/checkers/history/occurrences.ts';
+import { occurrencesOf } from '../../checkers/history/occurrences.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { withCheckerReasons } from './checker_reasons.ts';

@@ -1,7 +1,7 @@
 /** The reason of a criterion that needs a checker's result: what the checker found and when that happened, or why there is no result. Pure. */
 
-import type { Checker, Finding } from '../home/checkers/checker.ts';
-import { CHECKERS, recordedResult } from '../home/checkers/list.ts';
+import type { Checker, Finding } from '../../checkers/checker.ts';
+import { CHECKERS, recordedResult } from '../../checkers/list.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { faultWindows } from './facts.ts';

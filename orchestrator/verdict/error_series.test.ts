@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { parseExpression } from '../home/rules/expression.ts';
+import { parseExpression } from '../inputs/rules/expression.ts';
 import { errorSelector, mismatches, selectsErrors, withSelectors } from './error_series.ts';
 
 function isAccepted(matchers: string, ...values: string[]): boolean {

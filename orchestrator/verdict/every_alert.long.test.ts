@@ -8,10 +8,10 @@ import { afterAll, expect, test } from '@jest/globals';
 import { globSync } from 'tinyglobby';
 import { parse } from 'yaml';
 import { obtain } from '../../tools/obtain.ts';
-import { parseExpression } from '../home/rules/expression.ts';
-import { comparisonsOf, limitExpression } from '../home/rules/limit.ts';
-import { lowIsBad } from '../home/rules/required_series.ts';
-import { expandTemplate, isMeasure } from '../home/rules/text.ts';
+import { parseExpression } from '../inputs/rules/expression.ts';
+import { comparisonsOf, limitExpression } from '../inputs/rules/limit.ts';
+import { lowIsBad } from '../inputs/rules/required_series.ts';
+import { expandTemplate, isMeasure } from '../inputs/rules/text.ts';
 import { describeFirings } from './firing_text.ts';
 import { RUN } from './testing/judgement.ts';
 

@@ -3,10 +3,10 @@
  * may have missed scrapes and may use other labels. Each of these could be mistaken for silence or for a firing.
  */
 
-import { groupBy } from '../../kit/group_by.ts';
-import { type Selector, selectorsOf } from '../home/rules/expression.ts';
-import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../home/rules/rule_set.ts';
-import { shortRange } from '../home/rules/short_range.ts';
+import { groupBy } from '../../basics/group_by.ts';
+import { type Selector, selectorsOf } from '../inputs/rules/expression.ts';
+import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../inputs/rules/rule_set.ts';
+import { shortRange } from '../inputs/rules/short_range.ts';
 import type { Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { slowestCadenceMs } from './cadence.ts';

@@ -1,7 +1,7 @@
 /** Describes the firings of an alert: when, for how long, with which value against which limit, and where. Pure. */
-import { counted } from '../../kit/counted.ts';
-import { readExpression } from '../home/rules/expression.ts';
-import { comparisonOf } from '../home/rules/limit.ts';
+import { counted } from '../../basics/counted.ts';
+import { readExpression } from '../inputs/rules/expression.ts';
+import { comparisonOf } from '../inputs/rules/limit.ts';
 import {
   formatApart,
   formatRuleValue,
@@ -10,7 +10,7 @@ import {
   objectiveIn,
   objectiveText,
   ruleUnit,
-} from '../home/rules/text.ts';
+} from '../inputs/rules/text.ts';
 import { formatDuration } from '../model/duration.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { RuleFacts, RunFacts } from './inputs.ts';

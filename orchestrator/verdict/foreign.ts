@@ -1,6 +1,6 @@
 /** Translates a rule's selectors for an external Prometheus, and the labels of the results back. */
 
-import { type LabelMatcher, labelMatchers, type Selector } from '../home/rules/expression.ts';
+import { type LabelMatcher, labelMatchers, type Selector } from '../inputs/rules/expression.ts';
 import { GamedayError } from '../model/error.ts';
 
 /** Parses `cluster="prod"`, also with braces or several of them with commas. Throws EXPRESSION_INVALID. */

@@ -1,7 +1,7 @@
 /** What the judge asks of Prometheus, and how often it looks at a thing, grows no faster than the run. */
 import { expect, test } from '@jest/globals';
 import { stringify } from 'yaml';
-import { parseRules } from '../home/rules/rule_set.ts';
+import { parseRules } from '../inputs/rules/rule_set.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Grid, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';

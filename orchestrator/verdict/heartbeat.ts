@@ -3,8 +3,8 @@
  * reveals missed evaluations, which `ALERTS` cannot, since a silent alert stores nothing.
  */
 
-import { type FileRule, readRuleFile, rulesYaml } from '../home/rules/file.ts';
-import { groupKey } from '../home/rules/rule_set.ts';
+import { type FileRule, readRuleFile, rulesYaml } from '../inputs/rules/file.ts';
+import { groupKey } from '../inputs/rules/rule_set.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { samplesInPieces } from '../programs/prometheus/pieces.ts';

@@ -4,10 +4,10 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Prng } from '../../kit/prng.ts';
-import { until } from '../../kit/until.ts';
+import { Prng } from '../../basics/prng.ts';
+import { until } from '../../basics/until.ts';
 import { obtain } from '../../tools/obtain.ts';
-import { parseRules } from '../home/rules/rule_set.ts';
+import { parseRules } from '../inputs/rules/rule_set.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Interval } from '../model/verdict.ts';
 import { encodeWriteRequest } from '../programs/prometheus/remote_write.ts';

@@ -5,8 +5,8 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { mapConcurrently } from '../../kit/map_concurrently.ts';
-import { needs, parseRules, type RuleSet, readRuleSources } from '../home/rules/rule_set.ts';
+import { mapConcurrently } from '../../basics/map_concurrently.ts';
+import { needs, parseRules, type RuleSet, readRuleSources } from '../inputs/rules/rule_set.ts';
 import { GamedayError } from '../model/error.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
 import { isAutomatic, isOwnRule, withOthers } from '../model/other_alerts.ts';

@@ -3,7 +3,7 @@
  * recorded.
  */
 
-import { isDuration } from '../home/rules/text.ts';
+import { isDuration } from '../inputs/rules/text.ts';
 import { formatDuration } from '../model/duration.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';

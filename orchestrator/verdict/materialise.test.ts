@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import protobuf from 'protobufjs';
 import { uncompress } from 'snappyjs';
-import { parseRules } from '../home/rules/rule_set.ts';
+import { parseRules } from '../inputs/rules/rule_set.ts';
 import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
 import { encodeWriteRequest } from '../programs/prometheus/remote_write.ts';
 import { judgedExpression, recorded, refuseOverLimit } from './materialise.ts';

@@ -3,8 +3,8 @@
  * `judged:`. The series that the run recorded are never read, so a run can be judged by rules that it did not have.
  */
 
-import { type Expression, forRangeQuery } from '../home/rules/expression.ts';
-import type { RecordingRule, Rule, RuleSet } from '../home/rules/rule_set.ts';
+import { type Expression, forRangeQuery } from '../inputs/rules/expression.ts';
+import type { RecordingRule, Rule, RuleSet } from '../inputs/rules/rule_set.ts';
 import { GamedayError } from '../model/error.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { obtain } from '../../tools/obtain.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import type { Prometheus } from '../programs/prometheus/server.ts';

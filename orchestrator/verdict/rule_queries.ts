@@ -1,9 +1,9 @@
 /** Queries the judge's Prometheus for everything that evaluate.ts needs to know about one rule. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { parseExpression, type Selector } from '../home/rules/expression.ts';
-import { limitExpression } from '../home/rules/limit.ts';
-import { lowIsBad } from '../home/rules/required_series.ts';
+import { parseExpression, type Selector } from '../inputs/rules/expression.ts';
+import { limitExpression } from '../inputs/rules/limit.ts';
+import { lowIsBad } from '../inputs/rules/required_series.ts';
 import {
   type AlertingRule,
   definition,
@@ -13,7 +13,7 @@ import {
   type RecordingRule,
   type RuleSet,
   recordingLag,
-} from '../home/rules/rule_set.ts';
+} from '../inputs/rules/rule_set.ts';
 import { GamedayError } from '../model/error.ts';
 import type { Grid, Interval, Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';

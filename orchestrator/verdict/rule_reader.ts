@@ -1,16 +1,16 @@
 /** Queries alerting rules of one rule set against one Prometheus, after computing the recording rules that they read. */
 
-import { groupBy } from '../../kit/group_by.ts';
-import { mapConcurrently } from '../../kit/map_concurrently.ts';
-import { selectorsOf } from '../home/rules/expression.ts';
+import { groupBy } from '../../basics/group_by.ts';
+import { mapConcurrently } from '../../basics/map_concurrently.ts';
+import { selectorsOf } from '../inputs/rules/expression.ts';
 import {
   type AlertingRule,
   checkJudgeable,
   dependencies,
   type RecordingRule,
   type RuleSet,
-} from '../home/rules/rule_set.ts';
-import { shortRangeOfNodes } from '../home/rules/short_range.ts';
+} from '../inputs/rules/rule_set.ts';
+import { shortRangeOfNodes } from '../inputs/rules/short_range.ts';
 import { type ErrorCode, GamedayError } from '../model/error.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';

@@ -1,6 +1,6 @@
 /** Finds gaps in the scrapes of a run from `up`, which has a sample for every scrape, even a failed one. */
 
-import { groupBy } from '../../kit/group_by.ts';
+import { groupBy } from '../../basics/group_by.ts';
 import { instanceOf } from '../model/node_address.ts';
 import type { NodeRecord } from '../model/record.ts';
 import type { Span } from '../model/verdict.ts';

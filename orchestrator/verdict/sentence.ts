@@ -1,6 +1,6 @@
 /** The parts that reasons share: a time, the faults that were active at it, and the series that a rule lacks. */
 
-import { listText } from '../../kit/list_text.ts';
+import { listText } from '../../basics/list_text.ts';
 import { formatDuration } from '../model/duration.ts';
 import type { Span } from '../model/verdict.ts';
 import type { FaultWindow, RunFacts } from './inputs.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { parseRules } from '../home/rules/rule_set.ts';
+import { parseRules } from '../inputs/rules/rule_set.ts';
 import type { Span } from '../model/verdict.ts';
 import { missedEvaluations, withHeartbeats } from './heartbeat.ts';
 import { gaps } from './scrapes.ts';

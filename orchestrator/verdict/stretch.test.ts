@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { parseRules } from '../home/rules/rule_set.ts';
+import { parseRules } from '../inputs/rules/rule_set.ts';
 import { Stretch, stretchableSelectors } from './stretch.ts';
 
 const END = 1_000_000;

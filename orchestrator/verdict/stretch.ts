@@ -12,8 +12,8 @@
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { selectorsOf } from '../home/rules/expression.ts';
-import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../home/rules/rule_set.ts';
+import { selectorsOf } from '../inputs/rules/expression.ts';
+import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../inputs/rules/rule_set.ts';
 import { formatDuration } from '../model/duration.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';

@@ -3,12 +3,12 @@
  * on the run's samples. docs/guides/stretch.md says what that proves.
  */
 
-import { listText } from '../../kit/list_text.ts';
-import { type Expression, isAbsent, parseExpression, selectorsOf } from '../home/rules/expression.ts';
-import { type AlertingRule, dependencies, needs } from '../home/rules/rule_set.ts';
-import { partsOf } from '../home/rules/stretch/parts.ts';
-import { planStretch, type StretchPlan } from '../home/rules/stretch/plan.ts';
-import { type Pace, paceOf, type Reading, rewritten, shortened, variantOf } from '../home/rules/stretch/shorten.ts';
+import { listText } from '../../basics/list_text.ts';
+import { type Expression, isAbsent, parseExpression, selectorsOf } from '../inputs/rules/expression.ts';
+import { type AlertingRule, dependencies, needs } from '../inputs/rules/rule_set.ts';
+import { partsOf } from '../inputs/rules/stretch/parts.ts';
+import { planStretch, type StretchPlan } from '../inputs/rules/stretch/plan.ts';
+import { type Pace, paceOf, type Reading, rewritten, shortened, variantOf } from '../inputs/rules/stretch/shorten.ts';
 import { formatDuration } from '../model/duration.ts';
 import type { Criterion } from '../model/scenario.ts';
 import { noticeMs } from '../model/scrape_times.ts';

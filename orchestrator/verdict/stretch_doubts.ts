@@ -3,8 +3,8 @@
  * the run goes on for minutes. Where the result rests on that assumption alone, it is a doubt, which makes the
  * criterion inconclusive. Pure.
  */
-import { groupBy } from '../../kit/group_by.ts';
-import type { Traits } from '../home/rules/stretch/traits.ts';
+import { groupBy } from '../../basics/group_by.ts';
+import type { Traits } from '../inputs/rules/stretch/traits.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { AlertLife } from './alert_state.ts';
 import type { Doubt, RuleData, RunFacts } from './inputs.ts';

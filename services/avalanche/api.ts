@@ -1,8 +1,8 @@
 /** The methods that the HTTP interface calls on a process, and the types of its responses. */
 
-import type { ServiceError } from '../../kit/errors.ts';
-import type { Readiness } from '../../kit/http.ts';
-import type { Trace } from '../../kit/spans.ts';
+import type { ServiceError } from '../kit/errors.ts';
+import type { Readiness } from '../kit/http.ts';
+import type { Trace } from '../kit/spans.ts';
 import type { ConsensusConfig, Height, Id, NodeIndex } from './core/types.ts';
 
 /** A transaction as a client sends it: bytes in base64. */

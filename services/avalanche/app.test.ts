@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { ServiceError } from '../../kit/errors.ts';
-import { createLogger } from '../../kit/logger.ts';
-import { createMetrics } from '../../kit/metrics.ts';
+import { createMetrics } from '../../basics/metrics.ts';
+import { ServiceError } from '../kit/errors.ts';
+import { createLogger } from '../kit/logger.ts';
 import type { AvalancheNodeApi, TransactionBody } from './api.ts';
 import { createAvalancheApp } from './app.ts';
 import { PAYLOAD_BYTES_MAX, SEQUENCES_MAX } from './core/types.ts';

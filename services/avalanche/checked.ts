@@ -1,6 +1,7 @@
 /** How the checkers read a process after the load: each spent input is an entry, with the id of the final transaction that spent it. */
-import { ask, pages } from '../../kit/pages.ts';
-import type { SystemCheckers } from '../../kit/system.ts';
+
+import type { SystemCheckers } from '../../api/system.ts';
+import { ask, pages } from '../kit/pages.ts';
 import type { AvalancheStatus, LedgerPage } from './api.ts';
 
 export const checkers: SystemCheckers = {

@@ -1,5 +1,5 @@
-import type { ConfigurationSchema } from '../../kit/configuration.ts';
-import { FAULT_SETTINGS, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../../kit/node_settings.ts';
+import type { ConfigurationSchema } from '../kit/configuration.ts';
+import { FAULT_SETTINGS, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
 import { UNFINISHED_MAX } from './host/parameters.ts';
 import { TRANSPORTS } from './transport/choice.ts';
 import { MESH_MAX_PER_NODE } from './transport/tls/grid.ts';

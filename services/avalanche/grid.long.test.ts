@@ -1,7 +1,7 @@
 // @needs time
 
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { Account } from './client/account.ts';
 import { TestCluster } from './testing/cluster.ts';
 

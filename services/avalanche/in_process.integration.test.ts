@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { Account } from './client/account.ts';
 import { type Member, startMember } from './testing/in_process.ts';
 import { inProcessNetwork } from './transport/in_process.ts';

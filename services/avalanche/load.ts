@@ -1,7 +1,7 @@
 /** Prepares the transactions that the load scripts send. k6 cannot sign with ML-DSA, so they are signed beforehand. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { LoadRequest } from '../../kit/system.ts';
+import type { LoadRequest } from '../../api/system.ts';
 import { Account } from './client/account.ts';
 import { SEQUENCE_WINDOW } from './core/types.ts';
 

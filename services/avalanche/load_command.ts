@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { memoryLimitBytes } from '../../kit/memory_limit.ts';
-import { programCommand } from '../../kit/node_command.ts';
-import type { LoadRequest } from '../../kit/system.ts';
+import type { LoadRequest } from '../../api/system.ts';
+import { memoryLimitBytes } from '../../basics/memory_limit.ts';
+import { programCommand } from '../../basics/program_command.ts';
 
 /** A signed transaction has 7.4 KB, and k6 holds it about three times while it starts. */
 const BYTES_EACH = 22_000;

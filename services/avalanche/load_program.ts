@@ -1,7 +1,7 @@
 /** Prepares a load, `--load` as JSON, and prints the variables for the load script. */
 import { constants, setPriority } from 'node:os';
 import { parseArgs } from 'node:util';
-import type { LoadRequest } from '../../kit/system.ts';
+import type { LoadRequest } from '../../api/system.ts';
 import { prepareLoad } from './load.ts';
 
 // In a chain of k6 processes this runs beside the nodes.

@@ -1,11 +1,11 @@
 /** The program `avalanche_node`: reads the environment, handles signals and listens. */
 import { randomInt } from 'node:crypto';
 import { setFlagsFromString } from 'node:v8';
-import { createMetrics } from '../../kit/metrics.ts';
-import { Prng } from '../../kit/prng.ts';
-import { type Running, runProgram } from '../../kit/program.ts';
-import { startTelemetry } from '../../kit/telemetry.ts';
-import { VERSION } from '../../kit/version.ts';
+import { createMetrics } from '../../basics/metrics.ts';
+import { Prng } from '../../basics/prng.ts';
+import { VERSION } from '../../basics/version.ts';
+import { type Running, runProgram } from '../kit/program.ts';
+import { startTelemetry } from '../kit/telemetry.ts';
 import { createAvalancheApp } from './app.ts';
 import { type AvalancheConfig, parseAvalancheConfig } from './config.ts';
 import { AvalancheFaults } from './faults/avalanche_faults.ts';

@@ -1,4 +1,4 @@
-import type { Metrics } from '../../kit/metrics.ts';
+import type { Metrics } from '../../basics/metrics.ts';
 
 /**
  * Seconds. The edges are the targets for a fast network (50 to 500 ms) and those of scenarios on one machine, where 150 nodes share two

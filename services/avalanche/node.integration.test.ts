@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { Account, type AvalancheClient } from './client/client.ts';
 import { SEQUENCE_WINDOW } from './core/types.ts';
 import { TestCluster } from './testing/cluster.ts';

@@ -1,11 +1,11 @@
-import { DirectoryLock } from '../../kit/directory_lock.ts';
-import { ServiceError } from '../../kit/errors.ts';
-import type { Readiness } from '../../kit/http.ts';
-import type { Logger } from '../../kit/logger.ts';
-import type { Metrics } from '../../kit/metrics.ts';
-import type { Prng } from '../../kit/prng.ts';
-import type { Trace } from '../../kit/spans.ts';
-import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
+import type { Metrics } from '../../basics/metrics.ts';
+import type { Prng } from '../../basics/prng.ts';
+import { DirectoryLock } from '../kit/directory_lock.ts';
+import { ServiceError } from '../kit/errors.ts';
+import type { Readiness } from '../kit/http.ts';
+import type { Logger } from '../kit/logger.ts';
+import type { Trace } from '../kit/spans.ts';
+import { makeSyncedDirectory } from '../kit/synced_directory.ts';
 import type {
   AvalancheNodeApi,
   AvalancheStatus,

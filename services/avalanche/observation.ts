@@ -1,4 +1,4 @@
-import { freeBytes } from '../../kit/free_bytes.ts';
+import { freeBytes } from '../../basics/free_bytes.ts';
 import type { PeerView } from './api.ts';
 import type { Height, Statement } from './core/types.ts';
 import type { Host } from './host/host.ts';

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { Account } from './client/account.ts';
 import { VERTEX_HEIGHTS_MAX } from './core/types.ts';
 import { type Member, startMember } from './testing/in_process.ts';

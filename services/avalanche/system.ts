@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { faultsByHttp } from '../../kit/admin_routes.ts';
-import { nodeCommand } from '../../kit/node_command.ts';
-import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../kit/system.ts';
+import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../api/system.ts';
+import { faultsByHttp } from '../kit/admin_routes.ts';
+import { nodeCommand } from '../kit/node_command.ts';
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 import { prepareLoad } from './load_command.ts';
@@ -39,7 +39,7 @@ function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
 
 async function share(node: NodePlace, plan: ClusterPlan, secret: string): Promise<void> {
   const [{ deriveAuthority }, { deriveValidators }] = await Promise.all([
-    import('../../kit/certificates.ts'),
+    import('../kit/certificates.ts'),
     import('./signatures/validators.ts'),
   ]);
   const { sharedDirectory, nodes, hostNodes = HOST_NODES } = plan;

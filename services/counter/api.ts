@@ -2,11 +2,11 @@
  * The methods that the HTTP application calls on a node, and the types of its responses. Values are exact integers of
  * any size: JSON carries all their digits, which JavaScript's own parser would round beyond 2^53.
  *
- * Expected failures are `ServiceError`s (kit/errors.ts): VALIDATION, NOT_FOUND, IDEMPOTENCY_KEY_REUSED, UNAVAILABLE, OVERLOADED, TIMEOUT,
+ * Expected failures are `ServiceError`s (services/kit/errors.ts): VALIDATION, NOT_FOUND, IDEMPOTENCY_KEY_REUSED, UNAVAILABLE, OVERLOADED, TIMEOUT,
  * SHUTTING_DOWN. `definite` is true only when the operation certainly never counts.
  */
-import type { Readiness } from '../../kit/http.ts';
-import type { RequestOptions } from '../../kit/request_options.ts';
+import type { Readiness } from '../kit/http.ts';
+import type { RequestOptions } from '../kit/request_options.ts';
 
 export interface CounterValue {
   readonly name: string;

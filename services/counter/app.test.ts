@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { FastifyInstance } from 'fastify';
-import { ServiceError } from '../../kit/errors.ts';
-import { createLogger } from '../../kit/logger.ts';
-import { createMetrics } from '../../kit/metrics.ts';
-import type { RequestOptions } from '../../kit/request_options.ts';
+import { createMetrics } from '../../basics/metrics.ts';
+import { ServiceError } from '../kit/errors.ts';
+import { createLogger } from '../kit/logger.ts';
+import type { RequestOptions } from '../kit/request_options.ts';
 import type { CounterNodeApi } from './api.ts';
 import { createCounterApp } from './app.ts';
 

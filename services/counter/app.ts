@@ -1,10 +1,10 @@
 import type { FastifyInstance } from 'fastify';
-import { addFaultRoutes } from '../../kit/admin_routes.ts';
-import { createApp } from '../../kit/http.ts';
-import type { Logger } from '../../kit/logger.ts';
-import type { Metrics } from '../../kit/metrics.ts';
-import { requestOptions } from '../../kit/request_options.ts';
-import type { RequestTracing } from '../../kit/request_spans.ts';
+import type { Metrics } from '../../basics/metrics.ts';
+import { addFaultRoutes } from '../kit/admin_routes.ts';
+import { createApp } from '../kit/http.ts';
+import type { Logger } from '../kit/logger.ts';
+import { requestOptions } from '../kit/request_options.ts';
+import type { RequestTracing } from '../kit/request_spans.ts';
 import type { CounterNodeApi } from './api.ts';
 import type { CounterConfig } from './config.ts';
 import type { CounterFaults } from './faults/counter_faults.ts';

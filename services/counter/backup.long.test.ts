@@ -4,7 +4,7 @@ import { afterAll, expect, test } from '@jest/globals';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { Objm } from '@nats-io/obj';
 import { connect } from '@nats-io/transport-node';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { backUp, restore } from './testing/backup.ts';
 import { CounterCluster } from './testing/counter_cluster.ts';
 import type { CounterProcess } from './testing/counter_process.ts';

@@ -1,6 +1,7 @@
 /** How the checkers look at the counters once the load is over. */
-import { ask, pages } from '../../kit/pages.ts';
-import type { SystemCheckers } from '../../kit/system.ts';
+
+import type { SystemCheckers } from '../../api/system.ts';
+import { ask, pages } from '../kit/pages.ts';
 
 const PAGE = 1000;
 

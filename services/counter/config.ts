@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { type Parsed, parseConfiguration, type Values } from '../../kit/configuration.ts';
+import { type Parsed, parseConfiguration, type Values } from '../kit/configuration.ts';
 import { COUNTER_SCHEMA } from './flags.ts';
 
 type CounterValues = Values<typeof COUNTER_SCHEMA>;

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { v4 as uuid } from 'uuid';
-import { replaceFile } from '../../kit/durable_files.ts';
-import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
+import { replaceFile } from '../kit/durable_files.ts';
+import { makeSyncedDirectory } from '../kit/synced_directory.ts';
 
 /** The identity of a data directory, created with it. A node with another directory is another one: it does not have the journal. */
 export async function identityIn(directory: string): Promise<string> {

@@ -1,9 +1,9 @@
 import { type FileHandle, open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { v4 as uuid } from 'uuid';
-import { BinaryReader, BinaryWriter, MalformedError } from '../../kit/binary.ts';
-import { syncDirectory } from '../../kit/durable_files.ts';
-import { hash64 } from '../../kit/hash.ts';
+import { BinaryReader, BinaryWriter, MalformedError } from '../../basics/binary.ts';
+import { hash64 } from '../../basics/hash.ts';
+import { syncDirectory } from '../kit/durable_files.ts';
 import type { Operation } from './core/author.ts';
 import type { KeyWords } from './core/key_table.ts';
 import type { JournalPlace } from './core/messages.ts';

@@ -1,11 +1,11 @@
 /** The program `counter_node`: the only file of this system that reads the environment, handles signals and listens. */
 import { randomInt } from 'node:crypto';
-import type { Logger } from '../../kit/logger.ts';
-import { createMetrics, type Metrics } from '../../kit/metrics.ts';
-import { Prng } from '../../kit/prng.ts';
-import { type Running, runProgram } from '../../kit/program.ts';
-import { startTelemetry } from '../../kit/telemetry.ts';
-import { VERSION } from '../../kit/version.ts';
+import { createMetrics, type Metrics } from '../../basics/metrics.ts';
+import { Prng } from '../../basics/prng.ts';
+import { VERSION } from '../../basics/version.ts';
+import type { Logger } from '../kit/logger.ts';
+import { type Running, runProgram } from '../kit/program.ts';
+import { startTelemetry } from '../kit/telemetry.ts';
 import { createCounterApp } from './app.ts';
 import { type CounterConfig, parseCounterConfig } from './config.ts';
 import { CounterFaults } from './faults/counter_faults.ts';

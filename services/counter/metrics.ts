@@ -1,4 +1,4 @@
-import type { Metrics } from '../../kit/metrics.ts';
+import type { Metrics } from '../../basics/metrics.ts';
 import { PnCounter } from './core/pn_counter.ts';
 
 const MEASURED = 100_000;

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterAll, expect, test } from '@jest/globals';
-import { createLogger } from '../../kit/logger.ts';
-import { createMetrics } from '../../kit/metrics.ts';
-import { until } from '../../kit/until.ts';
+import { createMetrics } from '../../basics/metrics.ts';
+import { until } from '../../basics/until.ts';
+import { createLogger } from '../kit/logger.ts';
 import { parseCounterConfig } from './config.ts';
 import { CounterNode } from './node.ts';
 import { CounterCluster } from './testing/counter_cluster.ts';

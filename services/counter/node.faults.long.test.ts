@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { Objm } from '@nats-io/obj';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { encodeMessage } from './core/messages.ts';
 import { CounterCluster } from './testing/counter_cluster.ts';
 import { sees } from './testing/counter_process.ts';

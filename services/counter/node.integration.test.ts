@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { CounterCluster } from './testing/counter_cluster.ts';
 import { sees } from './testing/counter_process.ts';
 

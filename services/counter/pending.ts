@@ -1,7 +1,7 @@
-import { deferred } from '../../kit/deferred.ts';
-import { ServiceError } from '../../kit/errors.ts';
-import type { RequestOptions } from '../../kit/request_options.ts';
-import type { Trace } from '../../kit/spans.ts';
+import { deferred } from '../../basics/deferred.ts';
+import { ServiceError } from '../kit/errors.ts';
+import type { RequestOptions } from '../kit/request_options.ts';
+import type { Trace } from '../kit/spans.ts';
 import type { CounterAnswer } from './api.ts';
 import type { Operation, Outcome } from './core/author.ts';
 import type { Timeout, Timeouts } from './timeouts.ts';

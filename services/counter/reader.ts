@@ -1,6 +1,6 @@
 import type { JsMsg } from '@nats-io/jetstream';
-import { messageOf } from '../../kit/errors.ts';
-import type { Logger } from '../../kit/logger.ts';
+import { messageOf } from '../../basics/message_of.ts';
+import type { Logger } from '../kit/logger.ts';
 import type { Author } from './core/author.ts';
 import { Inbox } from './core/inbox.ts';
 import { decodeMessage, type Message, NewerFormatError } from './core/messages.ts';

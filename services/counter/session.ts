@@ -1,5 +1,5 @@
 import type { MsgHdrs } from '@nats-io/transport-node';
-import type { Logger } from '../../kit/logger.ts';
+import type { Logger } from '../kit/logger.ts';
 import type { CounterConfig } from './config.ts';
 import type { Publication, Reply } from './core/author.ts';
 import { encodeMessage } from './core/messages.ts';

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { faultsByHttp } from '../../kit/admin_routes.ts';
-import { nodeCommand } from '../../kit/node_command.ts';
-import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
-import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../kit/system.ts';
+import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../api/system.ts';
+import { faultsByHttp } from '../kit/admin_routes.ts';
+import { nodeCommand } from '../kit/node_command.ts';
+import { makeSyncedDirectory } from '../kit/synced_directory.ts';
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 

@@ -2,7 +2,7 @@
 
 import { headers, type MsgHdrs } from '@nats-io/transport-node';
 import { SpanKind } from '@opentelemetry/api';
-import { recordSpan } from '../../kit/spans.ts';
+import { recordSpan } from '../kit/spans.ts';
 import type { PendingOperation } from './pending.ts';
 
 /**

@@ -5,7 +5,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { DeltaStream } from './jetstream/delta_stream.ts';
 import { CounterCluster } from './testing/counter_cluster.ts';
 import type { CounterProcess } from './testing/counter_process.ts';

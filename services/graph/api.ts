@@ -1,6 +1,6 @@
 /** The methods that the HTTP interface calls on a node, and the types of its responses. */
-import type { Readiness } from '../../kit/http.ts';
-import type { RequestOptions } from '../../kit/request_options.ts';
+import type { Readiness } from '../kit/http.ts';
+import type { RequestOptions } from '../kit/request_options.ts';
 import type { ChangeRequest } from './core/author.ts';
 import type { ElementKind, Properties } from './core/operation.ts';
 import type { ListQuery } from './core/replica.ts';

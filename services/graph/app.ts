@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify';
-import { addFaultRoutes } from '../../kit/admin_routes.ts';
-import { createApp } from '../../kit/http.ts';
-import type { Logger } from '../../kit/logger.ts';
-import type { Metrics } from '../../kit/metrics.ts';
-import type { RequestTracing } from '../../kit/request_spans.ts';
+import type { Metrics } from '../../basics/metrics.ts';
+import { addFaultRoutes } from '../kit/admin_routes.ts';
+import { createApp } from '../kit/http.ts';
+import type { Logger } from '../kit/logger.ts';
+import type { RequestTracing } from '../kit/request_spans.ts';
 import type { GraphNodeApi } from './api.ts';
 import { changeRoutes, TIME } from './change_routes.ts';
 import type { GraphConfig } from './config.ts';

@@ -1,7 +1,7 @@
 /** The routes that create, change and remove elements. */
 import { createHash, randomUUID } from 'node:crypto';
-import { ServiceError } from '../../kit/errors.ts';
-import type { JsonRequest, JsonRoute } from '../../kit/json_route.ts';
+import { ServiceError } from '../kit/errors.ts';
+import type { JsonRequest, JsonRoute } from '../kit/json_route.ts';
 import type { ChangeAnswer, GraphNodeApi } from './api.ts';
 import type { ChangeRequest } from './core/author.ts';
 import { type Action, type ElementKind, isPropertyValue, type PropertyValue } from './core/operation.ts';

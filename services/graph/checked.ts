@@ -1,6 +1,7 @@
 /** How the checkers read the graph after the load: each node and edge is an entry, with the value that the load has written. */
-import { ask, pages } from '../../kit/pages.ts';
-import type { SystemCheckers } from '../../kit/system.ts';
+
+import type { SystemCheckers } from '../../api/system.ts';
+import { ask, pages } from '../kit/pages.ts';
 import type { GraphEdgeView, GraphNodeView, GraphStatus } from './api.ts';
 
 const PAGE = 5000;

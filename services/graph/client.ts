@@ -1,7 +1,8 @@
 /** Typed client of the graph, for scripts and tests that run in Node. `gameday script` runs a file that uses it. */
-import type { ErrorBody } from '../../kit/errors.ts';
-import { nodeUrls } from '../../kit/script.ts';
-import { until } from '../../kit/until.ts';
+
+import { nodeUrls } from '../../api/script.ts';
+import { until } from '../../basics/until.ts';
+import type { ErrorBody } from '../kit/errors.ts';
 import type { GraphEdgeView, GraphNodeView, GraphStats, GraphStatus, SyncStatus } from './api.ts';
 import type { Properties, PropertyValue } from './core/operation.ts';
 

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { type Parsed, parseConfiguration, type Values } from '../../kit/configuration.ts';
+import { type Parsed, parseConfiguration, type Values } from '../kit/configuration.ts';
 import { NODE_SCHEMA, RELAY_SCHEMA } from './flags.ts';
 
 type NodeValues = Values<typeof NODE_SCHEMA>;

@@ -1,5 +1,5 @@
-import type { ConfigurationSchema } from '../../kit/configuration.ts';
-import { FAULT_SETTINGS, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../../kit/node_settings.ts';
+import type { ConfigurationSchema } from '../kit/configuration.ts';
+import { FAULT_SETTINGS, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
 
 /** The flags of `graph_node`, their variables and defaults. */
 export const NODE_SCHEMA = {

@@ -1,11 +1,11 @@
 /** The program `graph_node`: reads the environment, handles signals and listens. */
 import { randomInt } from 'node:crypto';
-import type { Logger } from '../../kit/logger.ts';
-import { createMetrics, type Metrics } from '../../kit/metrics.ts';
-import { Prng } from '../../kit/prng.ts';
-import { type Running, runProgram } from '../../kit/program.ts';
-import { startTelemetry } from '../../kit/telemetry.ts';
-import { VERSION } from '../../kit/version.ts';
+import { createMetrics, type Metrics } from '../../basics/metrics.ts';
+import { Prng } from '../../basics/prng.ts';
+import { VERSION } from '../../basics/version.ts';
+import type { Logger } from '../kit/logger.ts';
+import { type Running, runProgram } from '../kit/program.ts';
+import { startTelemetry } from '../kit/telemetry.ts';
 import { createGraphApp } from './app.ts';
 import { type GraphConfig, parseGraphConfig } from './config.ts';
 import { GraphFaults } from './faults/graph_faults.ts';

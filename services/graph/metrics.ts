@@ -1,4 +1,4 @@
-import type { Metrics } from '../../kit/metrics.ts';
+import type { Metrics } from '../../basics/metrics.ts';
 
 /** Seconds. The edges are the objectives (0.5, 1, 2 s) and of the benchmark (50 ms); wall clocks have milliseconds. */
 const SYNC_SECONDS = [

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { everywhere } from './client.ts';
 import { type GraphProcess, settled, TestCluster } from './testing/cluster.ts';
 

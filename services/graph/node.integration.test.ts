@@ -3,8 +3,8 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { WebSocket } from 'ws';
-import type { NodeProcess } from '../../kit/testing/node_process.ts';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
+import type { NodeProcess } from '../kit/testing/node_process.ts';
 import { everywhere, type GraphClient, type Properties } from './client.ts';
 import { type GraphProcess, settled, TestCluster } from './testing/cluster.ts';
 

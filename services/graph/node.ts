@@ -1,11 +1,11 @@
 import { hash } from 'node:crypto';
 import { channel } from 'node:diagnostics_channel';
-import { DirectoryLock } from '../../kit/directory_lock.ts';
-import { ServiceError } from '../../kit/errors.ts';
-import type { Readiness } from '../../kit/http.ts';
-import type { Logger } from '../../kit/logger.ts';
-import type { Metrics } from '../../kit/metrics.ts';
-import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
+import type { Metrics } from '../../basics/metrics.ts';
+import { DirectoryLock } from '../kit/directory_lock.ts';
+import { ServiceError } from '../kit/errors.ts';
+import type { Readiness } from '../kit/http.ts';
+import type { Logger } from '../kit/logger.ts';
+import { makeSyncedDirectory } from '../kit/synced_directory.ts';
 import type {
   ChangeAnswer,
   ChangeRequestOptions,

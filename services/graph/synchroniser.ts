@@ -1,5 +1,5 @@
-import type { Logger } from '../../kit/logger.ts';
-import { recordSpan } from '../../kit/spans.ts';
+import type { Logger } from '../kit/logger.ts';
+import { recordSpan } from '../kit/spans.ts';
 import { Exchange, inMessages } from './core/exchange.ts';
 import { EMPTY_ROOT } from './core/hash_tree.ts';
 import { forgettable, mayBringBack } from './core/memory.ts';

@@ -1,10 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { faultsByHttp } from '../../kit/admin_routes.ts';
-import { derive } from '../../kit/derive.ts';
-import { nodeCommand, programCommand } from '../../kit/node_command.ts';
-import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../kit/system.ts';
+import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../api/system.ts';
+import { programCommand } from '../../basics/program_command.ts';
+import { faultsByHttp } from '../kit/admin_routes.ts';
+import { derive } from '../kit/derive.ts';
+import { nodeCommand } from '../kit/node_command.ts';
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 

@@ -1,6 +1,6 @@
-import { ServiceError } from '../../kit/errors.ts';
-import type { RequestOptions } from '../../kit/request_options.ts';
-import { recordSpan } from '../../kit/spans.ts';
+import { ServiceError } from '../kit/errors.ts';
+import type { RequestOptions } from '../kit/request_options.ts';
+import { recordSpan } from '../kit/spans.ts';
 import { type ChangeRequest, type Proposal, type Refusal, SENT_AGO_MS_MAX } from './core/author.ts';
 import { type Entry, LIMITS } from './core/operation.ts';
 import { StoreRefusedError } from './storage/operation_store.ts';

@@ -2,10 +2,10 @@
  * The methods that the HTTP application calls on a node (`KvNodeApi`, implemented by the driver), and the JSON types of
  * its responses.
  *
- * Expected failures are `ServiceError`s (kit/errors.ts): NOT_FOUND, IDEMPOTENCY_KEY_REUSED, NO_QUORUM, TIMEOUT, OVERLOADED, STORAGE_FULL,
+ * Expected failures are `ServiceError`s (services/kit/errors.ts): NOT_FOUND, IDEMPOTENCY_KEY_REUSED, NO_QUORUM, TIMEOUT, OVERLOADED, STORAGE_FULL,
  * SHUTTING_DOWN, VALIDATION, CONFLICT. `definite` is true only when the operation certainly never takes effect.
  */
-import type { RequestOptions } from '../../kit/request_options.ts';
+import type { RequestOptions } from '../kit/request_options.ts';
 import type { MembershipChange, NodeId, Role } from './core/raft/types.ts';
 
 /** One entry, exactly as it appears in JSON. */

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { FastifyInstance, InjectOptions } from 'fastify';
-import { type ErrorCode, ServiceError } from '../../kit/errors.ts';
+import { type ErrorCode, ServiceError } from '../kit/errors.ts';
 import { appOverFake } from './testing/app.ts';
 import type { FakeNode } from './testing/fake_node.ts';
 

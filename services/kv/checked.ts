@@ -1,6 +1,7 @@
 /** How the checkers look at the store once the load is over: all entries by linearizable reads, and the hash of a node's state. */
-import { ask, pages } from '../../kit/pages.ts';
-import type { SystemCheckers } from '../../kit/system.ts';
+
+import type { SystemCheckers } from '../../api/system.ts';
+import { ask, pages } from '../kit/pages.ts';
 import type { KVEntry, NodeStatus } from './api.ts';
 
 const PAGE_ENTRIES = 1000;

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify';
-import { requireToken } from '../../kit/admin_routes.ts';
-import { ServiceError } from '../../kit/errors.ts';
-import { requestOptions } from '../../kit/request_options.ts';
+import { requireToken } from '../kit/admin_routes.ts';
+import { ServiceError } from '../kit/errors.ts';
+import { requestOptions } from '../kit/request_options.ts';
 import type { KvNodeApi } from './api.ts';
 import * as schemas from './schemas.ts';
 

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
-import { flagOf, type Parsed, parseConfiguration, type Values } from '../../kit/configuration.ts';
-import type { LogLevel } from '../../kit/logger.ts';
+import { flagOf, type Parsed, parseConfiguration, type Values } from '../kit/configuration.ts';
+import type { LogLevel } from '../kit/logger.ts';
 import {
   AddressError,
   type InitialMember,

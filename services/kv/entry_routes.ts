@@ -1,5 +1,5 @@
 /** The routes below `/api/kv`. */
-import type { JsonRequest, JsonRoute } from '../../kit/json_route.ts';
+import type { JsonRequest, JsonRoute } from '../kit/json_route.ts';
 import type { Consistency, KvNodeApi, ListQuery } from './api.ts';
 import * as schemas from './schemas.ts';
 

@@ -1,6 +1,6 @@
-import type { ConfigurationSchema } from '../../kit/configuration.ts';
-import { LOG_LEVELS } from '../../kit/logger.ts';
-import { FAULT_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../../kit/node_settings.ts';
+import type { ConfigurationSchema } from '../kit/configuration.ts';
+import { LOG_LEVELS } from '../kit/logger.ts';
+import { FAULT_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
 import { PEER_PORT_OFFSET } from './addresses.ts';
 
 /** The flags of `stress_node`, their variables and defaults. */

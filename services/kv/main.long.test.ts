@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { freePorts } from '../../kit/testing/ports.ts';
-import { until } from '../../kit/until.ts';
+import { freePorts } from '../../basics/testing/ports.ts';
+import { until } from '../../basics/until.ts';
 import type { KVEntry, SyncStatus } from './api.ts';
 import { StressNode } from './testing/stress_node.ts';
 

@@ -2,12 +2,12 @@
 
 import { randomInt } from 'node:crypto';
 import { setFlagsFromString } from 'node:v8';
-import type { Logger } from '../../kit/logger.ts';
-import { createMetrics, type Metrics } from '../../kit/metrics.ts';
-import { Prng } from '../../kit/prng.ts';
-import { type Running, runProgram } from '../../kit/program.ts';
-import { startTelemetry } from '../../kit/telemetry.ts';
-import { VERSION } from '../../kit/version.ts';
+import { createMetrics, type Metrics } from '../../basics/metrics.ts';
+import { Prng } from '../../basics/prng.ts';
+import { VERSION } from '../../basics/version.ts';
+import type { Logger } from '../kit/logger.ts';
+import { type Running, runProgram } from '../kit/program.ts';
+import { startTelemetry } from '../kit/telemetry.ts';
 import { createKvApp } from './app.ts';
 import { type KvConfig, parseKvConfig } from './config.ts';
 import { FaultSwitches } from './faults/fault_switches.ts';

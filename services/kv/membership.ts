@@ -1,4 +1,4 @@
-import type { BinaryReader, BinaryWriter } from '../../kit/binary.ts';
+import type { BinaryReader, BinaryWriter } from '../../basics/binary.ts';
 import type { Membership, SnapshotMeta } from './core/raft/types.ts';
 
 /** Binary form of a configuration, for snapshots and for the peers' messages. */

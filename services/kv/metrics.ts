@@ -1,5 +1,5 @@
-import type { Metrics } from '../../kit/metrics.ts';
-import { byKey, type Tally } from '../../kit/tallies.ts';
+import type { Metrics } from '../../basics/metrics.ts';
+import { byKey, type Tally } from '../../basics/tallies.ts';
 import type { Message, Role } from './core/raft/types.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
-import { createLogger } from '../../kit/logger.ts';
-import { createMetrics } from '../../kit/metrics.ts';
-import { Prng } from '../../kit/prng.ts';
-import type { NodeFaultSet } from '../../kit/system.ts';
+import type { NodeFaultSet } from '../../api/system.ts';
+import { createMetrics } from '../../basics/metrics.ts';
+import { Prng } from '../../basics/prng.ts';
+import { createLogger } from '../kit/logger.ts';
 import { LocalCluster, type LocalNode, metric } from './driver/testing/nodes.ts';
 import { until } from './driver/testing/processes.ts';
 import { FaultSwitches } from './faults/fault_switches.ts';

@@ -2,7 +2,7 @@
 
 import { rm } from 'node:fs/promises';
 import { afterEach, expect, test } from '@jest/globals';
-import type { NodeFaultSet } from '../../kit/system.ts';
+import type { NodeFaultSet } from '../../api/system.ts';
 import { type NodeProcess, ProcessCluster, until } from './driver/testing/processes.ts';
 import manifest from './system.ts';
 import { ADMIN_TOKEN } from './testing/app.ts';

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { afterEach, describe, expect, test } from '@jest/globals';
-import { testWith } from '../../kit/testing/needs.ts';
+import { testWith } from '../../basics/testing/needs.ts';
 import type { NodeStatus, SyncStatus } from './api.ts';
 import { type NodeProcess, ProcessCluster, until } from './driver/testing/processes.ts';
 

@@ -1,7 +1,7 @@
-import { ServiceError } from '../../kit/errors.ts';
-import type { Logger } from '../../kit/logger.ts';
-import type { Metrics } from '../../kit/metrics.ts';
-import type { RequestOptions } from '../../kit/request_options.ts';
+import type { Metrics } from '../../basics/metrics.ts';
+import { ServiceError } from '../kit/errors.ts';
+import type { Logger } from '../kit/logger.ts';
+import type { RequestOptions } from '../kit/request_options.ts';
 import type {
   Consistency,
   EntryPage,

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { describe, expect, test } from '@jest/globals';
-import type { ClusterPlan, NodeCommand, NodePlace } from '../../kit/system.ts';
+import type { ClusterPlan, NodeCommand, NodePlace } from '../../api/system.ts';
 import { parseKvConfig } from './config.ts';
 import manifest from './system.ts';
 

@@ -1,6 +1,4 @@
 import { join } from 'node:path';
-import { faultsByHttp } from '../../kit/admin_routes.ts';
-import { nodeCommand } from '../../kit/node_command.ts';
 import {
   type ClusterPlan,
   type LinkPlan,
@@ -8,7 +6,9 @@ import {
   type NodeCommand,
   type NodePlace,
   type SystemManifest,
-} from '../../kit/system.ts';
+} from '../../api/system.ts';
+import { faultsByHttp } from '../kit/admin_routes.ts';
+import { nodeCommand } from '../kit/node_command.ts';
 import type { RaftHealth } from './api.ts';
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS } from './faults/fault_set.ts';
@@ -71,7 +71,7 @@ function command(flags: Readonly<Record<string, string | number>>, plan: Cluster
 
 async function share(_: NodePlace, { sharedDirectory }: ClusterPlan, secret: string): Promise<void> {
   // The library for certificates is slow to load.
-  const { deriveAuthority } = await import('../../kit/certificates.ts');
+  const { deriveAuthority } = await import('../kit/certificates.ts');
   await deriveAuthority(join(sharedDirectory, 'ca'), secret);
 }
 

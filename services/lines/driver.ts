@@ -2,7 +2,7 @@
 import { EventEmitter, once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import { type Deferred, deferred } from '../../kit/deferred.ts';
+import { type Deferred, deferred } from '../../basics/deferred.ts';
 
 export class LinesClient extends EventEmitter {
   readonly #socket: Socket;

@@ -7,7 +7,7 @@ import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { TransactionStep } from '../../kit/connection.ts';
+import type { TransactionStep } from '../../api/connection.ts';
 import { type Change, DEFECTS, type Defect, LinesStore } from './store.ts';
 
 const [directory, index, defect, ...addresses] = process.argv.slice(2) as [string, string, Defect, ...string[]];

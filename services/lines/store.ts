@@ -1,5 +1,5 @@
 /** What a node of `lines` holds, and how it answers: correctly, or with one defect. Pure. */
-import type { TransactionStep } from '../../kit/connection.ts';
+import type { TransactionStep } from '../../api/connection.ts';
 
 /** The values of the parameter `defect`. Most strike every tenth time. */
 export const DEFECTS = [

@@ -1,8 +1,8 @@
 /** A store with planted defects, for drills. It has neither HTTP nor metrics: Gameday reaches it only through `connect`. */
 import { join } from 'node:path';
-import type { TransactionAnswers } from '../../kit/connection.ts';
-import { MODULE_ENDING } from '../../kit/installation.ts';
-import type { System } from '../../kit/system.ts';
+import type { TransactionAnswers } from '../../api/connection.ts';
+import type { System } from '../../api/system.ts';
+import { MODULE_ENDING } from '../../basics/installation.ts';
 import { LinesClient } from './driver.ts';
 import { unseenAppends } from './unseen_appends.ts';
 

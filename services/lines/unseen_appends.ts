@@ -1,5 +1,5 @@
 /** The store's own checker: a transaction reads what it has appended. */
-import type { RecordedOperation } from '../../kit/checkers.ts';
+import type { RecordedOperation } from '../../api/checkers.ts';
 
 /** A sentence for each append that a later read of the same committed transaction lacks. */
 export function unseenAppends(operations: readonly RecordedOperation[]): string[] {

@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { Electorate } from '../../services/avalanche/core/agreement.ts';
 import { Accomplices } from '../../services/avalanche/core/byzantine/accomplices.ts';
 import { type Attacks, misbehave } from '../../services/avalanche/core/byzantine/misbehave.ts';

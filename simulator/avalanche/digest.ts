@@ -1,4 +1,4 @@
-import { hash64, hashToHex } from '../../kit/hash.ts';
+import { hash64, hashToHex } from '../../basics/hash.ts';
 import type { Digest, Id, Transaction } from '../../services/avalanche/core/types.ts';
 
 function idOf(text: string): Id {

@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import type { Electorate } from '../../services/avalanche/core/agreement.ts';
 import { idOf, signersOf, UNSIGNED } from '../../services/avalanche/core/statements.ts';
 import type {

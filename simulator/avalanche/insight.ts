@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { inputsOf } from '../../services/avalanche/core/conflicts.ts';
 import type {
   Height,

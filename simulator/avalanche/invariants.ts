@@ -1,4 +1,4 @@
-import { hash64, hashToHex } from '../../kit/hash.ts';
+import { hash64, hashToHex } from '../../basics/hash.ts';
 import { Electorate } from '../../services/avalanche/core/agreement.ts';
 import { inputsOf } from '../../services/avalanche/core/conflicts.ts';
 import { toleratedBy } from '../../services/avalanche/core/parameters.ts';

@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { LIMITS } from '../../services/avalanche/core/limits.ts';
 import type { Limits } from '../../services/avalanche/core/types.ts';
 import { drawLimits, type SmallLimits } from '../limits.ts';

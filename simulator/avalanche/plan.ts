@@ -1,4 +1,4 @@
-import { Prng } from '../../kit/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import { LIMITS } from '../../services/avalanche/core/limits.ts';
 import {
   CONFIRMED_HOSTILE_SHARE_MAX,

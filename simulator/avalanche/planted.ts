@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { StakeSampler } from '../../services/avalanche/core/sampler.ts';
 import type { PlantedBug } from '../planted.ts';
 import type { AvalancheVariation } from './types.ts';

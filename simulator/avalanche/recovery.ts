@@ -1,4 +1,4 @@
-import { Prng } from '../../kit/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import { Consensus } from '../../services/avalanche/core/consensus.ts';
 import { replay } from '../../services/avalanche/core/replay.ts';
 import type { ConsensusConfig, Restored } from '../../services/avalanche/core/types.ts';

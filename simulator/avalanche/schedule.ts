@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import type { Electorate } from '../../services/avalanche/core/agreement.ts';
 import type { Ballot, NodeIndex, Transaction, Vertex } from '../../services/avalanche/core/types.ts';
 import { happens } from '../distribution.ts';

@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { UNSIGNED } from '../../services/avalanche/core/statements.ts';
 import type { Id, Limits, NodeIndex, Output, Transaction, Vertex } from '../../services/avalanche/core/types.ts';
 import { simulatedDigest, transactionOf } from './digest.ts';

@@ -1,10 +1,10 @@
-import type { Prng } from '../../kit/prng.ts';
-import type { NodeFaultSet } from '../../kit/system.ts';
+import type { NodeFaultSet } from '../../api/system.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { happens } from '../distribution.ts';
 import type { Micros } from '../types.ts';
 import type { NetworkProfile } from './profiles.ts';
 
-/** As in `kit/fault_switches.ts`. */
+/** As in `services/kit/fault_switches.ts`. */
 const REORDERED_US = 20_000;
 export const LOST = -1;
 

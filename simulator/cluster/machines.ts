@@ -1,4 +1,4 @@
-import { Prng } from '../../kit/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import type { Micros } from '../types.ts';
 import { HARDWARE, type Hardware } from './hardware.ts';
 import { Links, LOST } from './links.ts';

@@ -1,6 +1,7 @@
 /** The interfaces that a system implements so that `gameday run --backend simulator` can run its scenarios. */
-import type { Metrics } from '../../kit/metrics.ts';
-import type { NodeFaultSet } from '../../kit/system.ts';
+
+import type { NodeFaultSet } from '../../api/system.ts';
+import type { Metrics } from '../../basics/metrics.ts';
 import type { Micros } from '../types.ts';
 import type { Machines } from './machines.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../kit/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import { SLOT_US, Wheel } from './wheel.ts';
 
 test('every event comes once, within a slot of its time: in crowded slots, and many laps ahead', () => {

@@ -1,4 +1,4 @@
-import { hash64 } from '../../kit/hash.ts';
+import { hash64 } from '../../basics/hash.ts';
 import type { Outcome } from '../../services/counter/core/author.ts';
 import type { KeyWords } from '../../services/counter/core/key_table.ts';
 import { happens } from '../distribution.ts';

@@ -1,4 +1,4 @@
-import { hash64 } from '../../kit/hash.ts';
+import { hash64 } from '../../basics/hash.ts';
 import type { MessageFormat } from '../run.ts';
 import type { CounterMessage } from './types.ts';
 

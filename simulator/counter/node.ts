@@ -1,5 +1,5 @@
-import { assert } from '../../kit/assert.ts';
-import { MalformedError } from '../../kit/binary.ts';
+import { assert } from '../../basics/assert.ts';
+import { MalformedError } from '../../basics/binary.ts';
 import {
   Author,
   type Operation,

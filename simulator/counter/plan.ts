@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { DELTA_LIMITS } from '../../services/counter/core/author.ts';
 import { UNHASHED_MAX } from '../../services/counter/core/replica.ts';
 import { drawLimits } from '../limits.ts';

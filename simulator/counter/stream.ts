@@ -1,5 +1,5 @@
-import { assert } from '../../kit/assert.ts';
-import { hash64 } from '../../kit/hash.ts';
+import { assert } from '../../basics/assert.ts';
+import { hash64 } from '../../basics/hash.ts';
 import type { PlacedReply } from '../../services/counter/core/author.ts';
 import { encodeMessage, type Message } from '../../services/counter/core/messages.ts';
 import { happens } from '../distribution.ts';

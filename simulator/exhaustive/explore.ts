@@ -1,4 +1,4 @@
-import { assert } from '../../kit/assert.ts';
+import { assert } from '../../basics/assert.ts';
 import type { Counterexample, Explored, Space } from '../space.ts';
 import { InvariantError } from '../types.ts';
 import { copyState, Fingerprints } from './states.ts';

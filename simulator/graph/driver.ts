@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { happens } from '../distribution.ts';
 import { SERVER, StarDriver } from '../star/driver.ts';
 import { InvariantError, type NodeNumber } from '../types.ts';

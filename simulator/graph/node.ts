@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { type ChangeRequest, propose, type Refusal } from '../../services/graph/core/author.ts';
 import { Exchange, inMessages } from '../../services/graph/core/exchange.ts';
 import { type DiskChange, Ledger } from '../../services/graph/core/ledger.ts';

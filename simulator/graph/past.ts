@@ -1,6 +1,6 @@
 /** The time of a run, and the removals that were made long before it. */
 
-import { hash64, hashToHex } from '../../kit/hash.ts';
+import { hash64, hashToHex } from '../../basics/hash.ts';
 import { type Entry, seal } from '../../services/graph/core/operation.ts';
 import { SHARED_IDS } from './requests.ts';
 

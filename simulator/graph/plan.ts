@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { CORE_LIMITS, type CoreLimits } from '../../services/graph/core/limits.ts';
 import { drawLimits, type SmallLimits } from '../limits.ts';
 import { generateStarPlan, START_US } from '../star/plan.ts';

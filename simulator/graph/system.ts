@@ -1,4 +1,4 @@
-import { hash64 } from '../../kit/hash.ts';
+import { hash64 } from '../../basics/hash.ts';
 import { describeTarget } from '../describe.ts';
 import { type MessageFormat, simulate } from '../run.ts';
 import type { SimulatedSystem } from '../simulated_system.ts';

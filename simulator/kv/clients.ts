@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import type { Message, NodeId } from '../../services/kv/core/raft/types.ts';
 import { ByteWriter } from '../../services/kv/core/store/bytes.ts';
 import { type Command, encodeCommand } from '../../services/kv/core/store/command.ts';

@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import type { Fault, Micros, Target } from '../types.ts';
 import type { KvAction } from './types.ts';
 

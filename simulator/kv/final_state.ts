@@ -1,6 +1,6 @@
 /** Compares the stores of a cluster at rest with each other and with the reference. */
 
-import { hashToHex } from '../../kit/hash.ts';
+import { hashToHex } from '../../basics/hash.ts';
 import type { KvStore } from '../../services/kv/core/store/store.ts';
 import type { EntryPage, KVEntry, ListQuery } from '../../services/kv/core/store/types.ts';
 import { idOf } from './messages.ts';

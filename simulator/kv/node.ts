@@ -1,5 +1,5 @@
-import { assert } from '../../kit/assert.ts';
-import type { ServiceError } from '../../kit/errors.ts';
+import { assert } from '../../basics/assert.ts';
+import type { ServiceError } from '../../services/kit/errors.ts';
 import type {
   Entry,
   Input,

@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import { isJoint, members } from '../../services/kv/core/raft/membership.ts';
 import type { Membership, MembershipChange, Message, NodeId } from '../../services/kv/core/raft/types.ts';
 import { happens } from '../distribution.ts';

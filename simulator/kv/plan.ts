@@ -1,4 +1,4 @@
-import { Prng } from '../../kit/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import { STORE_LIMITS } from '../../services/kv/core/store/limits.ts';
 import { GROUP_BYTES_MAX } from '../../services/kv/driver/group_commit.ts';
 import { drawLimits } from '../limits.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { Prng } from '../../kit/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import type { Entry } from '../../services/kv/core/raft/types.ts';
 import { StorageCorruptError } from '../../services/kv/storage/errors.ts';
 import { type LogRecord, StoredLog } from './stored_log.ts';

@@ -1,5 +1,5 @@
-import { BinaryWriter } from '../../kit/binary.ts';
-import type { Prng } from '../../kit/prng.ts';
+import { BinaryWriter } from '../../basics/binary.ts';
+import type { Prng } from '../../basics/prng.ts';
 import type { HardState, LogIndex, Persist, Restored, SnapshotMeta } from '../../services/kv/core/raft/types.ts';
 import { restore } from '../../services/kv/storage/restore.ts';
 import { type LogWrite, writeRecord } from '../../services/kv/storage/wal_record.ts';

@@ -1,4 +1,4 @@
-import type { Prng } from '../../kit/prng.ts';
+import type { Prng } from '../../basics/prng.ts';
 import type { Rules } from '../../services/kv/core/raft/rules.ts';
 import type { NodeId, RaftConfig, Restored } from '../../services/kv/core/raft/types.ts';
 import type { StoreLimits } from '../../services/kv/core/store/limits.ts';

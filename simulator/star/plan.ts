@@ -1,4 +1,4 @@
-import { Prng } from '../../kit/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import type { Fault, Micros, Plan, Scheduled } from '../types.ts';
 import { generateWeather } from '../weather.ts';
 

@@ -7,7 +7,7 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { pathOf } from '../../grafana/generate.ts';
 import { RUN } from '../../grafana/variables.ts';
-import { parseExpression, selectorsOf } from '../../orchestrator/home/rules/expression.ts';
+import { parseExpression, selectorsOf } from '../../orchestrator/inputs/rules/expression.ts';
 import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
 import { tileValue } from '../../orchestrator/report/page/tiles.ts';
 import { checkPanels, collectFiring, collectPanels, windowOf } from '../../orchestrator/report/panels.ts';

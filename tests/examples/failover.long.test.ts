@@ -9,7 +9,7 @@ import { cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } 
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect } from '@jest/globals';
 import { globSync } from 'tinyglobby';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { testWithDisks } from '../../orchestrator/programs/disk/testing/needs.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 

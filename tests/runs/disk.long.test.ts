@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { describeWithDisks } from '../../orchestrator/programs/disk/testing/needs.ts';
 import { identify } from '../../orchestrator/programs/process/identity.ts';
 import { DiskRuns } from './testing/disk_runs.ts';

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
-import { testWith } from '../../kit/testing/needs.ts';
+import { testWith } from '../../basics/testing/needs.ts';
 import { root } from '../../orchestrator/testing/cli.ts';
 import { DiskRuns } from './testing/disk_runs.ts';
 

@@ -12,8 +12,8 @@ import { prometheus as prometheusBackend } from '../../orchestrator/backends/pro
 import type { ExistingSystem } from '../../orchestrator/backends/prometheus/existing.ts';
 import { existingSystem } from '../../orchestrator/backends/prometheus/existing.ts';
 import { exitCodeOfRun } from '../../orchestrator/commands/cli/exit_code.ts';
-import { Systems } from '../../orchestrator/home/manifest/systems.ts';
-import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/home/project.ts';
+import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
+import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/inputs/project.ts';
 import type { RunRecord } from '../../orchestrator/model/record.ts';
 import { parseEndpoint } from '../../orchestrator/programs/prometheus/endpoint.ts';
 import type { WrittenSeries } from '../../orchestrator/programs/prometheus/remote_write.ts';

@@ -19,7 +19,7 @@ const gameday = (...words: string[]) => shared.run(...words);
 /** What is wrong with each file, as Node itself imports it; all in one process. */
 async function refusals(files: readonly string[]): Promise<string[]> {
   const script = `
-    import { loadManifestFile } from ${JSON.stringify(join(root, 'orchestrator/home/manifest/file.ts'))};
+    import { loadManifestFile } from ${JSON.stringify(join(root, 'orchestrator/inputs/manifest/file.ts'))};
     for (const file of ${JSON.stringify(files)})
       console.log(JSON.stringify(await loadManifestFile(file, '/').then(() => 'accepted', ({ message }) => message)));`;
   const child = spawn(process.execPath, ['--no-warnings', '--input-type=module', '--eval', script]);

@@ -8,7 +8,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import type { RunRecord } from '../../orchestrator/model/record.ts';
 import { installRelease } from '../../orchestrator/programs/grafana/testing/installations.ts';
 import { type Gameday, Playground, root } from '../../orchestrator/testing/cli.ts';

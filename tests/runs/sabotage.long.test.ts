@@ -5,7 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import type { Verdict } from '../../orchestrator/model/verdict.ts';
 import { reservePorts } from '../../orchestrator/programs/process/ports.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';

@@ -4,7 +4,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { Homes } from '../../orchestrator/testing/bare/home.ts';
 import { Playground, portForUp } from '../../orchestrator/testing/cli.ts';
 

@@ -4,7 +4,7 @@ import { chownSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { describeWith } from '../../kit/testing/needs.ts';
+import { describeWith } from '../../basics/testing/needs.ts';
 
 const root = join(import.meta.dirname, '../..');
 const USER = 4711;

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { parseYaml, YAML_LIMITS } from '../../orchestrator/files/yaml_limits.ts';
-import { Systems } from '../../orchestrator/home/manifest/systems.ts';
-import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/home/project.ts';
-import { whyUnjudged } from '../../orchestrator/home/rules/catalogue.ts';
-import { readRuleFile } from '../../orchestrator/home/rules/file.ts';
-import { parseRules, readRuleSources, ruleSpan } from '../../orchestrator/home/rules/rule_set.ts';
+import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
+import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/inputs/project.ts';
+import { whyUnjudged } from '../../orchestrator/inputs/rules/catalogue.ts';
+import { readRuleFile } from '../../orchestrator/inputs/rules/file.ts';
+import { parseRules, readRuleSources, ruleSpan } from '../../orchestrator/inputs/rules/rule_set.ts';
 import { formatProblem } from '../../orchestrator/model/problems.ts';
 import { readRoutes } from '../../orchestrator/programs/alertmanager/routes.ts';
 

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { Systems } from '../../orchestrator/home/manifest/systems.ts';
-import { scenarioLoader } from '../../orchestrator/home/project.ts';
+import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
+import { scenarioLoader } from '../../orchestrator/inputs/project.ts';
 import { root } from '../../orchestrator/testing/cli.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'avalanche-ranges-'));

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { Systems } from '../../orchestrator/home/manifest/systems.ts';
-import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/home/project.ts';
+import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
+import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/inputs/project.ts';
 
 test('a load with more operations than the checkers take is refused, unless it records none', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'gameday-long-'));

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { globSync } from 'tinyglobby';
-import { createMetrics } from '../../kit/metrics.ts';
-import { CHECKERS } from '../../orchestrator/home/checkers/list.ts';
-import { parseExpression, selectorsOf } from '../../orchestrator/home/rules/expression.ts';
-import { readRuleFile } from '../../orchestrator/home/rules/file.ts';
+import { createMetrics } from '../../basics/metrics.ts';
+import { CHECKERS } from '../../checkers/list.ts';
+import { parseExpression, selectorsOf } from '../../orchestrator/inputs/rules/expression.ts';
+import { readRuleFile } from '../../orchestrator/inputs/rules/file.ts';
 import { LEADER_METRIC } from '../../orchestrator/model/bridge.ts';
 import { interpolate } from '../../orchestrator/report/interpolate.ts';
 
@@ -31,7 +31,7 @@ const read = new Set(
     .flatMap(({ name }) => name?.replace(/_(bucket|sum|count)$/, '') ?? []),
 );
 
-const sources = texts('{kit,services,orchestrator}/**/*.ts').filter((text) =>
+const sources = texts('{basics,checkers,services,orchestrator}/**/*.ts').filter((text) =>
   /\b(counter|gauge|histogram)\(/.test(text),
 );
 const K6_ENDINGS = { Counter: '_total', Gauge: '', Trend: '_seconds' };

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { marked, type Tokens } from 'marked';
-import { Systems } from '../../orchestrator/home/manifest/systems.ts';
-import { scenarioLoader } from '../../orchestrator/home/project.ts';
+import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
+import { scenarioLoader } from '../../orchestrator/inputs/project.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { ruleFiles, Systems } from '../../orchestrator/home/manifest/systems.ts';
+import { ruleFiles, Systems } from '../../orchestrator/inputs/manifest/systems.ts';
 import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
 import { loadReference } from '../../orchestrator/report/reference.ts';
 

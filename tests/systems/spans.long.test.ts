@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
 import { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 import { Account } from '../../services/avalanche/client/account.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { buffer, json } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { uncompress } from 'snappyjs';
-import { withTimeLimit } from '../../kit/time_limit.ts';
+import { withTimeLimit } from '../../basics/time_limit.ts';
 import { type ClientResult, runClient } from '../client.ts';
 import type { Environment } from '../distribution.ts';
 import {

@@ -4,20 +4,20 @@ import { basename, join } from 'node:path';
 import { type CondaClient, createEnvironment } from '../conda.ts';
 import { obtainConda, type ToolProgress, whyNoConda } from '../obtain.ts';
 import type { CondaName } from './name.ts';
-import { Shelf } from './shelf.ts';
+import { ProgramCache } from './program_cache.ts';
 import { type Errand, type Program, Unobtainable } from './types.ts';
 
 const STEP_INTERVAL_MS = 1000;
 
 export async function fromConda(wanted: CondaName, errand: Errand): Promise<Program> {
-  const shelf = new Shelf('conda', errand);
+  const cache = new ProgramCache('conda', errand);
   const key = `${wanted.name}+${wanted.version ?? 'any'}`;
-  const kept = await shelf.find(key);
+  const kept = await cache.find(key);
   if (kept !== undefined) return kept;
   const onProgress = ({ step, detail }: ToolProgress) => step === 'downloading' && errand.onStep(step, detail);
   const client = await obtainConda({ ...errand, onProgress });
   if ('remedy' in client) throw new Unobtainable(whyNoConda(client), client.remedy);
-  return shelf.add(key, async (prefix) => {
+  return cache.add(key, async (prefix) => {
     await install(client, wanted, prefix, errand);
     return installed(wanted.name, prefix);
   });

@@ -7,19 +7,19 @@ import { catalogue, distributionOf, isGo, type ToolName, toolNames } from '../ca
 import { findOnPath, locate, locateInCache } from '../locate.ts';
 import { obtainAvailable } from '../obtain.ts';
 import type { GoName } from './name.ts';
-import { Shelf } from './shelf.ts';
+import { ProgramCache } from './program_cache.ts';
 import { type Errand, type Program, Unobtainable } from './types.ts';
 
 export async function fromGo(wanted: GoName, errand: Errand): Promise<Program> {
-  const shelf = new Shelf('go', errand);
+  const cache = new ProgramCache('go', errand);
   // Two modules may have binaries of one name.
   const hash = createHash('sha256').update(wanted.name).digest('hex').slice(0, 8);
   const key = `${binaryName(wanted)}+${wanted.version}+${hash}`;
-  const kept = (await shelf.find(key)) ?? (await fromCatalogue(wanted, errand));
+  const kept = (await cache.find(key)) ?? (await fromCatalogue(wanted, errand));
   if (kept !== undefined) return kept;
   const go = await findOnPath('go', errand.surroundings);
   if (go === undefined) throw new Unobtainable('there is no go on the PATH', 'install Go (https://go.dev/dl)');
-  return shelf.add(key, (folder, scratch) => build(go, wanted, { folder, scratch }, errand));
+  return cache.add(key, (folder, scratch) => build(go, wanted, { folder, scratch }, errand));
 }
 
 /** The binary has its name in the catalogue, such as `etcd`, or else the name that `go install` would give it. */

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { globSync } from 'tinyglobby';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import type { ObtainOptions, ToolProgress } from '../obtain.ts';
 import { thisMachine } from '../surroundings.ts';
 import { obtainPrograms, programFolders } from './obtain.ts';

@@ -2,7 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { withTimeLimit } from '../../kit/time_limit.ts';
+import { withTimeLimit } from '../../basics/time_limit.ts';
 import { runClient } from '../client.ts';
 import { findOnPath } from '../locate.ts';
 import type { PathName } from './name.ts';

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../../kit/until.ts';
+import { until } from '../../basics/until.ts';
 import { obtain } from '../obtain.ts';
 
 /** A real NATS server, on a port that stays the same when it is started again. */

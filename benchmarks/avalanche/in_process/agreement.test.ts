@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { agree } from './agreement.ts';
 
 test('from an even split all nodes accept the same of two rivals', () => {

@@ -1,5 +1,5 @@
 /** Avalanche's sampled polls in a loop without messages: nodes ask each other which of two rivals they prefer, until all have accepted one. */
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { StakeSampler } from '../../../services/avalanche/core/sampler.ts';
 import { Snowflake } from '../../../simulator/avalanche/polling/snowflake.ts';
 

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { freeBytes } from '../../../kit/free_bytes.ts';
+import { freeBytes } from '../../../basics/free_bytes.ts';
 import type { BenchContext } from '../../../orchestrator/model/benchmark.ts';
 import { Account } from '../../../services/avalanche/client/account.ts';
 import { type Id, SEQUENCE_WINDOW, VERTEX_HEIGHTS_MAX, type Vertex } from '../../../services/avalanche/core/types.ts';

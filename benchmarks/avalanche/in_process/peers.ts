@@ -3,8 +3,8 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { programCommand } from '../../../kit/node_command.ts';
-import { freePorts } from '../../../kit/testing/ports.ts';
+import { programCommand } from '../../../basics/program_command.ts';
+import { freePorts } from '../../../basics/testing/ports.ts';
 import type { BenchContext } from '../../../orchestrator/model/benchmark.ts';
 import { alone, type Findings } from '../../bench.ts';
 

@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import { Grid } from '../../../services/avalanche/transport/tls/grid.ts';
 import { openTlsTransport } from '../../../services/avalanche/transport/tls/tls_transport.ts';
 

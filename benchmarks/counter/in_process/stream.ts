@@ -1,12 +1,12 @@
 /** In-process benchmarks that need a NATS server: messages, durable increments and convergence of three nodes. */
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
-import { createLogger } from '../../../kit/logger.ts';
-import { createMetrics } from '../../../kit/metrics.ts';
-import { until } from '../../../kit/until.ts';
+import { createMetrics } from '../../../basics/metrics.ts';
+import { until } from '../../../basics/until.ts';
 import { type CounterConfig, parseCounterConfig } from '../../../services/counter/config.ts';
 import { encodeMessage } from '../../../services/counter/core/messages.ts';
 import { CounterNode } from '../../../services/counter/node.ts';
+import { createLogger } from '../../../services/kit/logger.ts';
 
 export interface Quantiles {
   readonly p50: number;

@@ -1,6 +1,6 @@
 /** The JSON of `history check`. */
 import { z } from 'zod';
-import { MODEL_NAMES } from '../../../orchestrator/home/checkers/jepsen/settings.ts';
+import { MODEL_NAMES } from '../../../checkers/jepsen/settings.ts';
 import { exitCode, flag, list, number, numbers, text, texts } from './fields.ts';
 
 export const HISTORY_DOCUMENTS = {

@@ -1,7 +1,7 @@
 /** The ports on loopback through which k6, Prometheus and Gameday reach the containers of a run. */
 
-import type { SystemMetrics } from '../../../kit/system.ts';
-import { type Layout, type ReplicaPort, replicaPorts } from '../../home/compose/layout.ts';
+import type { SystemMetrics } from '../../../api/system.ts';
+import { type Layout, type ReplicaPort, replicaPorts } from '../../inputs/compose/layout.ts';
 import {
   type Endpoint,
   endpointAt,
@@ -11,7 +11,7 @@ import {
   publishedAs,
   runsK6,
   tcpPorts,
-} from '../../home/compose/services.ts';
+} from '../../inputs/compose/services.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
 import { isAddressName } from '../../programs/k6/address_variables.ts';
 import type { Front } from '../../run/cluster/types.ts';

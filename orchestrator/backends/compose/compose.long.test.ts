@@ -4,7 +4,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { expect } from '@jest/globals';
-import { testWith } from '../../../kit/testing/needs.ts';
+import { testWith } from '../../../basics/testing/needs.ts';
 import { Playground } from '../../testing/cli.ts';
 
 const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;

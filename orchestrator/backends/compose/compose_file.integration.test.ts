@@ -7,7 +7,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { testWith } from '../../../kit/testing/needs.ts';
+import { testWith } from '../../../basics/testing/needs.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { root } from '../../testing/cli.ts';

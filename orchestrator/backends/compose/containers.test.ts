@@ -2,7 +2,7 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { inContainers } from './containers.ts';
 
 const PATH = process.env.PATH;

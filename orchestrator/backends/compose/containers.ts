@@ -2,8 +2,8 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { IS_CLONE, PROJECT_ROOT } from '../../../kit/installation.ts';
-import type { Elsewhere, ElsewhereTarget, SystemManifest } from '../../../kit/system.ts';
+import type { Elsewhere, ElsewhereTarget, SystemManifest } from '../../../api/system.ts';
+import { IS_CLONE, PROJECT_ROOT } from '../../../basics/installation.ts';
 import { GamedayError } from '../../model/error.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import { docker, stopContainer } from '../../programs/docker.ts';

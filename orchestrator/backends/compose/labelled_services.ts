@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ClusterDriver, Source, StoredRun } from '../../run/backend.ts';
 import type { RunDirectory } from '../../run/directory.ts';

@@ -7,10 +7,10 @@ import { spawn } from 'node:child_process';
 import { chmodSync, copyFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { DATA_FOLDER } from '../../files/data_directory.ts';
-import type { Layout } from '../../home/compose/layout.ts';
-import type { Mount, Service } from '../../home/compose/project.ts';
+import type { Layout } from '../../inputs/compose/layout.ts';
+import type { Mount, Service } from '../../inputs/compose/project.ts';
 import { GamedayError } from '../../model/error.ts';
 import { docker } from '../../programs/docker.ts';
 

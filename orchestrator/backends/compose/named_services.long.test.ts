@@ -9,9 +9,9 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
-import { describeWith } from '../../../kit/testing/needs.ts';
-import { until } from '../../../kit/until.ts';
-import { writeRepository } from '../../home/init/testing/repository.ts';
+import { describeWith } from '../../../basics/testing/needs.ts';
+import { until } from '../../../basics/until.ts';
+import { writeRepository } from '../../inputs/init/testing/repository.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';
 

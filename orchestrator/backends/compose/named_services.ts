@@ -1,11 +1,11 @@
 /** Nodes that are the services which the manifest's `compose` names. They run in the run's own copy of the project. */
 
 import { dirname, resolve } from 'node:path';
-import { listText } from '../../../kit/list_text.ts';
-import type { ComposeNodes, Elsewhere, SystemManifest } from '../../../kit/system.ts';
-import { within } from '../../../kit/within.ts';
-import { type Layout, type ReplicaPort, readLayout, replicaPorts } from '../../home/compose/layout.ts';
-import { healthRequest } from '../../home/compose/services.ts';
+import type { ComposeNodes, Elsewhere, SystemManifest } from '../../../api/system.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { within } from '../../../basics/within.ts';
+import { type Layout, type ReplicaPort, readLayout, replicaPorts } from '../../inputs/compose/layout.ts';
+import { healthRequest } from '../../inputs/compose/services.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import type { ClusterDriver, RunContext } from '../../run/backend.ts';

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { layoutOf } from '../../home/compose/layout.ts';
-import type { ComposeProject } from '../../home/compose/project.ts';
-import { readScrapeJobs } from '../../home/compose/scrape_jobs.ts';
+import { layoutOf } from '../../inputs/compose/layout.ts';
+import type { ComposeProject } from '../../inputs/compose/project.ts';
+import { readScrapeJobs } from '../../inputs/compose/scrape_jobs.ts';
 import { Addresses, portsToPublish, scriptVariables } from './addresses.ts';
 import { OwnMounts } from './mounts.ts';
 import { ownCopy } from './own_copy.ts';

@@ -3,9 +3,9 @@
  * writable file with the original, so both can run at the same time.
  */
 
-import type { Layout, ReplicaPort } from '../../home/compose/layout.ts';
-import type { ComposeProject, Service } from '../../home/compose/project.ts';
-import { replicaNames, replicasOf } from '../../home/compose/services.ts';
+import type { Layout, ReplicaPort } from '../../inputs/compose/layout.ts';
+import type { ComposeProject, Service } from '../../inputs/compose/project.ts';
+import { replicaNames, replicasOf } from '../../inputs/compose/services.ts';
 import type { OwnMounts } from './mounts.ts';
 
 /** A container's port with the port on loopback that leads to it. */

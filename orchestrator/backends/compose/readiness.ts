@@ -2,7 +2,7 @@
 
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import { httpAnswer, isSuccess } from '../../programs/http_answer.ts';
 import { NodeClient } from '../../run/cluster/node_client.ts';

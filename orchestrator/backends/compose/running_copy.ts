@@ -3,7 +3,7 @@
 import { addAbortListener } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Elsewhere } from '../../../kit/system.ts';
+import type { Elsewhere } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import { withoutSecrets } from '../../model/secret.ts';
 import { docker, dockerError, stopContainer } from '../../programs/docker.ts';

@@ -1,7 +1,7 @@
 /** Nodes that Gameday did not start. It sends them load and scrapes them; only the manifest's hooks can stop, pause and start them. */
 
-import type { ClusterPlan, ElsewhereTarget, NodeFaultSet, NodePlace, SystemManifest } from '../../../kit/system.ts';
-import { within } from '../../../kit/within.ts';
+import type { ClusterPlan, ElsewhereTarget, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
+import { within } from '../../../basics/within.ts';
 import type { Hook } from '../../model/fault_kinds.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';

@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import type { Elsewhere, SystemManifest } from '../../../kit/system.ts';
+import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
 import { NodeFaultState } from '../../run/faults/node_faults.ts';
 import { processFaults } from '../../run/faults/process.ts';
 import type { Finding } from '../../run/faults/types.ts';

@@ -1,7 +1,7 @@
 /** The source of a run whose nodes are already running. */
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { storedSecret } from '../../files/stored_secret.ts';
-import { systemTools } from '../../home/manifest/systems.ts';
+import { systemTools } from '../../inputs/manifest/systems.ts';
 import type { ClusterDriver, Source } from '../../run/backend.ts';
 import { Bridge } from '../../run/bridge/bridge.ts';
 import type { NodeClient } from '../../run/cluster/node_client.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { atTargets } from './targets.ts';
 
 const ports = [

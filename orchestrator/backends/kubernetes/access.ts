@@ -1,8 +1,8 @@
 /** Checks before a run creates anything: the cluster answers, has what the scenario needs, and grants this user the rights. */
 
 import semver from 'semver';
-import { messageOf } from '../../../kit/errors.ts';
-import { groupBy } from '../../../kit/group_by.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';
 import { type Kubectl, listOf } from './kubectl.ts';

@@ -1,7 +1,7 @@
 /** Reserves a namespace for one run. The namespace must be unused, and is left as it was found. */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import type { KubernetesRecord } from '../../model/record.ts';
 import { shellWord } from '../../model/shell_word.ts';

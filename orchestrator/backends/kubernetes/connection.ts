@@ -1,6 +1,6 @@
 /** What the backend does with a connection to the cluster: it prepares a run, and cleans up after one. */
-import { withTimeLimit } from '../../../kit/time_limit.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
 import type { Host, Source, StoredRun } from '../../run/backend.ts';

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect } from '@jest/globals';
 import { parseAllDocuments } from 'yaml';
-import { testWith } from '../../../kit/testing/needs.ts';
+import { testWith } from '../../../basics/testing/needs.ts';
 import { root } from '../../testing/cli.ts';
 import { listOf } from './kubectl.ts';
 import { NETWORK_CHAOS_KINDS, networkChaos } from './network_chaos.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { unsentFile } from './limits.ts';
 
 test.each([

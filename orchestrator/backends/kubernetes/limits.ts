@@ -1,8 +1,8 @@
 /** The limits that pods and Chaos Mesh put on a scenario. */
 
 import { join } from 'node:path';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
-import { plannedWindows } from '../../home/scenario/planned_faults.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { plannedWindows } from '../../inputs/scenario/planned_faults.ts';
 import { FAULTS, faultOfOwnDisks } from '../../model/fault_kinds.ts';
 import { changedParameters, describeValues } from '../../model/parameters.ts';
 import type { FaultPlan, Scenario } from '../../model/scenario.ts';

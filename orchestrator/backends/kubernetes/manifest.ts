@@ -1,4 +1,4 @@
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 
 /**
  * The system as a scenario may use it on Kubernetes. The pods say how a node starts, and the network between them can be

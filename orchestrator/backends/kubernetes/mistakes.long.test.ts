@@ -3,7 +3,7 @@
 /** What goes wrong in a real cluster: each gets a message that says what to do, and leaves nothing behind. */
 import { relative } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import { type Gameday, root } from '../../testing/cli.ts';
 import { ClusterPlayground, context } from './testing/cluster.ts';
 

@@ -1,5 +1,5 @@
 /** A fault of the network as NetworkChaos of Chaos Mesh. Only traffic between the given pods suffers, not that of clients and Prometheus. */
-import { groupBy } from '../../../kit/group_by.ts';
+import { groupBy } from '../../../basics/group_by.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { manifest } from '../../home/scenario/testing/scenario.ts';
+import { manifest } from '../../inputs/scenario/testing/scenario.ts';
 import { find, podCount, runObjects } from './objects.ts';
 import type { KubernetesObject, StatefulSet } from './types.ts';
 

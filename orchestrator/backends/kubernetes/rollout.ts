@@ -1,7 +1,7 @@
 /** Waits until the pods of a run are ready, and reports why they are not. */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { RunEvent } from '../../run/events.ts';

@@ -3,10 +3,10 @@
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
-import { withTimeLimit } from '../../../kit/time_limit.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
 import type { KubernetesRecord } from '../../model/record.ts';
 import { RUN_FILES } from '../../model/record.ts';

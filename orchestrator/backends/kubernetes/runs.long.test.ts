@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { testWith } from '../../../kit/testing/needs.ts';
+import { testWith } from '../../../basics/testing/needs.ts';
 import { Homes } from '../../testing/bare/home.ts';
 import { type Gameday, root } from '../../testing/cli.ts';
 import { ClusterPlayground, context } from './testing/cluster.ts';

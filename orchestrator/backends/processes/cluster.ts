@@ -2,7 +2,7 @@
 
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan, LinkPlan, NodePlace, PortPlan } from '../../../kit/system.ts';
+import type { ClusterPlan, LinkPlan, NodePlace, PortPlan } from '../../../api/system.ts';
 import { ensureSecret, storedSecret } from '../../files/stored_secret.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { assertFitsLoopback } from '../../model/isolation.ts';

@@ -3,7 +3,7 @@
 import { constants, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import type { NodeCommand } from '../../../kit/system.ts';
+import type { NodeCommand } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import { listeningPorts } from '../../programs/process/listening.ts';
 import { markOf } from '../../programs/process/mark.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import type { SystemManifest } from '../../../kit/system.ts';
-import { missingFor } from '../../home/scenario/fault_support.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { missingFor } from '../../inputs/scenario/fault_support.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import { assertFitsLoopback } from '../../model/isolation.ts';
 import type { Scenario } from '../../model/scenario.ts';

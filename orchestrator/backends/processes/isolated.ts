@@ -1,5 +1,5 @@
 /** The nodes of a run in network namespaces: when they get them, and how they start there. */
-import type { PortPlan } from '../../../kit/system.ts';
+import type { PortPlan } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import { isolationOf } from '../../model/isolation.ts';
 import { THIS_MACHINE } from '../../programs/namespaces/availability.ts';

@@ -2,7 +2,7 @@
 
 import { appendFileSync, closeSync, constants, fchmodSync, openSync } from 'node:fs';
 import { delimiter } from 'node:path';
-import type { ClusterPlan, NodeCommand, NodePlace } from '../../../kit/system.ts';
+import type { ClusterPlan, NodeCommand, NodePlace } from '../../../api/system.ts';
 import { giveTree } from '../../files/owned_tree.ts';
 import {
   type Account,

@@ -1,7 +1,6 @@
 /** A node that runs as processes of this machine. */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { portOwner } from '../../../kit/port_owner.ts';
 import type {
   BackingService,
   ClusterPlan,
@@ -9,7 +8,8 @@ import type {
   NodeFaultSet,
   NodePlace,
   SystemManifest,
-} from '../../../kit/system.ts';
+} from '../../../api/system.ts';
+import { portOwner } from '../../../basics/port_owner.ts';
 import type { GamedayError } from '../../model/error.ts';
 import { hasSecret } from '../../model/secret.ts';
 import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';

@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
-import type { NodeCommand } from '../../../kit/system.ts';
+import type { NodeCommand } from '../../../api/system.ts';
 import { giveTree } from '../../files/owned_tree.ts';
 import { SECRET_FILE } from '../../files/stored_secret.ts';
 import { GamedayError } from '../../model/error.ts';

@@ -1,5 +1,5 @@
 /** What this machine may lack for a scenario: namespaces, and disks of their own for the nodes. */
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { faultOfOwnDisks } from '../../model/fault_kinds.ts';
 import { isAlwaysIsolated, isFilterFault, isolationOf } from '../../model/isolation.ts';
 import { whyNoOwnDisks } from '../../programs/disk/availability.ts';

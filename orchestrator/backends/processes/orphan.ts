@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan } from '../../../kit/system.ts';
+import type { ClusterPlan } from '../../../api/system.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { BRIDGE } from '../../model/bridge.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { type FaultKind, faultOfOwnDisks } from '../../model/fault_kinds.ts';
 import { root } from '../../testing/cli.ts';
 import { needOfOwnDisks } from '../kubernetes/limits.ts';

@@ -1,7 +1,7 @@
 /** Whether the nodes of a run get disks of their own, and whether this machine can make them. */
 
 import { join } from 'node:path';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
 import { faultOfOwnDisks } from '../../model/fault_kinds.ts';
 import { RUN_FILES } from '../../model/record.ts';

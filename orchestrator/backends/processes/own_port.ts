@@ -1,6 +1,6 @@
 /** Finds a node whose command ignores the port that it was given. */
 
-import type { NodePlace } from '../../../kit/system.ts';
+import type { NodePlace } from '../../../api/system.ts';
 import { listeningPorts } from '../../programs/process/listening.ts';
 
 export interface StrayPort {

@@ -1,7 +1,7 @@
 /** What a command with a `user` needs to reach, even where it lies below a folder that is closed to that account. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
-import type { ClusterPlan } from '../../../kit/system.ts';
+import type { ClusterPlan } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import { shellWord } from '../../model/shell_word.ts';
 import type { Account } from '../../programs/process/account.ts';

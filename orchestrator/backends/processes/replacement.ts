@@ -1,7 +1,7 @@
 /** A node whose data are damaged is replaced by an empty one at the same place, under an id that no member ever had. */
 import { readdirSync, renameSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import type { NodePlace } from '../../../kit/system.ts';
+import type { NodePlace } from '../../../api/system.ts';
 
 /**
  * Moves the data of a node aside, for examination.

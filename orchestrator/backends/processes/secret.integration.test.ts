@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import type { System } from '../../../kit/system.ts';
-import { until } from '../../../kit/until.ts';
+import type { System } from '../../../api/system.ts';
+import { until } from '../../../basics/until.ts';
 import { inData, ShortClusters, server } from './testing/short_cluster.ts';
 
 let clusters: ShortClusters;

@@ -1,5 +1,5 @@
 /** How a command may use `plan.secret`. */
-import type { NodeCommand } from '../../../kit/system.ts';
+import type { NodeCommand } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import { hasSecret } from '../../model/secret.ts';
 

@@ -3,9 +3,9 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import type { NodePlace, System } from '../../../kit/system.ts';
-import { describeWith } from '../../../kit/testing/needs.ts';
-import { until } from '../../../kit/until.ts';
+import type { NodePlace, System } from '../../../api/system.ts';
+import { describeWith } from '../../../basics/testing/needs.ts';
+import { until } from '../../../basics/until.ts';
 import { accountOf } from '../../programs/process/account.ts';
 import { identify } from '../../programs/process/identity.ts';
 import { coversOf } from './reach.ts';

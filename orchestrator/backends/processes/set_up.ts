@@ -2,7 +2,7 @@
 
 import { appendFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { NodeCommand } from '../../../kit/system.ts';
+import type { NodeCommand } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import { shellWord } from '../../model/shell_word.ts';
 import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';

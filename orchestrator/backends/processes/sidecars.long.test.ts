@@ -1,8 +1,8 @@
 /** Sidecars, with real processes. */
 
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import type { System } from '../../../kit/system.ts';
-import { until } from '../../../kit/until.ts';
+import type { System } from '../../../api/system.ts';
+import { until } from '../../../basics/until.ts';
 import { identify } from '../../programs/process/identity.ts';
 import { endLeftovers, findLeftovers } from '../../programs/process/leftovers.ts';
 import { reservePorts } from '../../programs/process/ports.ts';

@@ -1,6 +1,6 @@
 /** The sidecars of one node. They start with the node, and whatever Gameday does to its processes, it does to theirs. */
 
-import type { NodeCommand } from '../../../kit/system.ts';
+import type { NodeCommand } from '../../../api/system.ts';
 import type { GamedayError } from '../../model/error.ts';
 import { sidecarName } from '../../model/sidecar_name.ts';
 import { AdoptedProcess } from '../../programs/process/adopted.ts';

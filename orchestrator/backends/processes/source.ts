@@ -1,7 +1,7 @@
 /** The source of a run whose nodes are processes of this machine. */
-import type { SystemManifest } from '../../../kit/system.ts';
-import { systemTools } from '../../home/manifest/systems.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { systemTools } from '../../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import type { ClusterDriver, RunContext, Source } from '../../run/backend.ts';
 import { needsLinks } from '../../run/faults/run_faults.ts';
 import { liveSource, runLive } from '../../run/live_run.ts';

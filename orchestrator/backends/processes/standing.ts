@@ -2,8 +2,8 @@
 
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { portOwner } from '../../../kit/port_owner.ts';
-import type { ClusterPlan, LinkPlan, PortPlan, SystemManifest } from '../../../kit/system.ts';
+import type { ClusterPlan, LinkPlan, PortPlan, SystemManifest } from '../../../api/system.ts';
+import { portOwner } from '../../../basics/port_owner.ts';
 import { makeFolder } from '../../files/data_directory.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import { BRIDGE } from '../../model/bridge.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import type { Systems } from '../../home/manifest/systems.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { Systems } from '../../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { prometheus, windowOf } from './backend.ts';
 
 const NOW = Date.UTC(2026, 0, 31, 12);

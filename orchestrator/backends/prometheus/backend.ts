@@ -1,7 +1,7 @@
 /** Judges a running system by the series in its own Prometheus. Nothing is started, loaded or broken. */
 
 import { InvalidArgumentError, Option } from 'commander';
-import type { LabelMatcher } from '../../home/rules/expression.ts';
+import type { LabelMatcher } from '../../inputs/rules/expression.ts';
 import { GamedayError } from '../../model/error.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { Span } from '../../model/verdict.ts';

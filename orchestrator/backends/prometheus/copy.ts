@@ -3,7 +3,7 @@
  * only the query API, which compatible servers have too.
  */
 
-import type { LabelMatcher, Selector } from '../../home/rules/expression.ts';
+import type { LabelMatcher, Selector } from '../../inputs/rules/expression.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { Span } from '../../model/verdict.ts';

@@ -3,9 +3,9 @@
  * rules and objectives. Nothing is started, loaded or broken.
  */
 
-import { rulesOf } from '../../home/project.ts';
-import { type LabelMatcher, type Selector, selectorsOf } from '../../home/rules/expression.ts';
-import { type AlertingRule, dependencies, type RuleSet, reactionTime } from '../../home/rules/rule_set.ts';
+import { rulesOf } from '../../inputs/project.ts';
+import { type LabelMatcher, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
+import { type AlertingRule, dependencies, type RuleSet, reactionTime } from '../../inputs/rules/rule_set.ts';
 import type { ErrorCode } from '../../model/error.ts';
 import { GamedayError } from '../../model/error.ts';
 import { existingText } from '../../model/existing_text.ts';

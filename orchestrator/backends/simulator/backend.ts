@@ -3,7 +3,7 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Option } from 'commander';
-import type { SimulatorOptions } from '../../home/scenario/virtual_time.ts';
+import type { SimulatorOptions } from '../../inputs/scenario/virtual_time.ts';
 import type { Backend, Host } from '../../run/backend.ts';
 import { share } from '../flag_values.ts';
 

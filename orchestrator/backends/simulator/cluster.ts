@@ -1,6 +1,6 @@
 /** A `Cluster` of simulated nodes. */
 
-import type { NodeFaultSet, NodePlace, SystemCheckers, SystemManifest } from '../../../kit/system.ts';
+import type { NodeFaultSet, NodePlace, SystemCheckers, SystemManifest } from '../../../api/system.ts';
 import type { Machines } from '../../../simulator/cluster/machines.ts';
 import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
 import type { ModelProcess } from '../../../simulator/cluster/types.ts';

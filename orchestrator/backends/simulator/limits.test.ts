@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { Systems } from '../../home/manifest/systems.ts';
-import { scenarioLoader } from '../../home/project.ts';
-import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
-import type { ScenarioOptions } from '../../home/scenario/resolve.ts';
+import { Systems } from '../../inputs/manifest/systems.ts';
+import { scenarioLoader } from '../../inputs/project.ts';
+import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
+import type { ScenarioOptions } from '../../inputs/scenario/resolve.ts';
 import { root } from '../../testing/cli.ts';
 import { refuseFullDisk, whyNotSimulated } from './limits.ts';
 

@@ -1,13 +1,13 @@
 /** Which scenarios the simulator can run. */
 
 import { getHeapStatistics } from 'node:v8';
-import { freeBytes } from '../../../kit/free_bytes.ts';
-import { listText } from '../../../kit/list_text.ts';
+import { freeBytes } from '../../../basics/free_bytes.ts';
+import { listText } from '../../../basics/list_text.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import { MACHINES_MAX } from '../../../simulator/cluster/machines.ts';
 import { CLUSTER_MODELS } from '../../../simulator/cluster_models.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
-import { lastHealMs } from '../../home/scenario/planned_faults.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { lastHealMs } from '../../inputs/scenario/planned_faults.ts';
 import { GamedayError } from '../../model/error.ts';
 import { processesOf } from '../../model/hosting.ts';
 import { processesIn } from '../../model/process_share.ts';

@@ -1,12 +1,12 @@
 /** The network of a simulated run. */
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
-import { listText } from '../../../kit/list_text.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { type NetworkProfile, PROFILES, parseMatrix } from '../../../simulator/cluster/profiles.ts';
 import { readText } from '../../files/read_text.ts';
 import { YAML_LIMITS } from '../../files/yaml_limits.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { suggestion } from '../../model/problems.ts';
 
 /** The profile that the scenario names, or that of a file beside the scenario. Returns a message if there is none. */

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { HARDWARE, type Hardware } from '../../../simulator/cluster/hardware.ts';
 import { Machines } from '../../../simulator/cluster/machines.ts';
 import type { NetworkProfile } from '../../../simulator/cluster/profiles.ts';

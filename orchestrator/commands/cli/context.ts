@@ -1,6 +1,6 @@
 import { join, sep } from 'node:path';
-import type { Systems } from '../../home/manifest/systems.ts';
-import type { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
+import type { Systems } from '../../inputs/manifest/systems.ts';
+import type { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
 import { pathFrom, shellWord } from '../../model/shell_word.ts';
 import type { RunDirectories } from '../../run/directory.ts';
 import type { SignalWatch } from './signals.ts';

@@ -1,7 +1,7 @@
 /** Shows the error that ended a command: as text for stderr, and as the one document of `--json`. */
 
 import { CommanderError } from 'commander';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import type { ErrorRecord } from '../../model/error.ts';
 import { errorRecord, errorText, GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';

@@ -1,7 +1,7 @@
 /** Flags and help texts that several commands share. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { ParameterValues } from '../../../kit/system.ts';
+import type { ParameterValues } from '../../../api/system.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Command } from 'commander';
-import { createBombarder } from '../kv/program.ts';
+import { createBombarder } from '../../../services/kv/commands/program.ts';
 import { createProgram } from '../program.ts';
 import { root } from '../testing/command_line.ts';
 import type { Cli } from './cli.ts';

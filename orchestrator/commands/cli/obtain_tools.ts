@@ -1,6 +1,6 @@
 /** Obtains tools and programs for commands other than runs. A run shows this progress itself. */
 
-import type { ParameterValues, SystemManifest } from '../../../kit/system.ts';
+import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
 import {
   type ObtainedTool,
   type ObtainOptions,
@@ -10,7 +10,7 @@ import {
 } from '../../../tools/obtain.ts';
 import { obtainPrograms, programFolders } from '../../../tools/programs/obtain.ts';
 import { createProgressRenderer } from '../../../tools/progress.ts';
-import { programsOf } from '../../home/manifest/programs.ts';
+import { programsOf } from '../../inputs/manifest/programs.ts';
 import { isEnclosed } from '../../programs/namespaces/own.ts';
 import type { Context } from './context.ts';
 

@@ -3,8 +3,8 @@
 import { resolve } from 'node:path';
 import { DataDirectory } from '../../files/data_directory.ts';
 import { onHousekeepingWarning } from '../../files/housekeeping.ts';
-import { Systems } from '../../home/manifest/systems.ts';
-import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
+import { Systems } from '../../inputs/manifest/systems.ts';
+import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
 import { EXIT } from '../../model/exit_code.ts';
 import { RunDirectories } from '../../run/directory.ts';
 import type { Cli } from './cli.ts';

@@ -1,14 +1,14 @@
 /** Writes the scenario, and if need be the manifest, for a k6 script on the command line. */
 import { createHash } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { makeFolder } from '../../files/data_directory.ts';
 import { replaceFile } from '../../files/replace_file.ts';
-import { readLayout } from '../../home/compose/layout.ts';
-import { adoptedFiles, scenarioName, scenarioText } from '../../home/init/adopted_files.ts';
-import { adopt, assertAddressable } from '../../home/init/adoption.ts';
-import { Repository } from '../../home/init/search.ts';
-import { readTeamRules, unfitAlerts } from '../../home/init/team_rules.ts';
+import { readLayout } from '../../inputs/compose/layout.ts';
+import { adoptedFiles, scenarioName, scenarioText } from '../../inputs/init/adopted_files.ts';
+import { adopt, assertAddressable } from '../../inputs/init/adoption.ts';
+import { Repository } from '../../inputs/init/search.ts';
+import { readTeamRules, unfitAlerts } from '../../inputs/init/team_rules.ts';
 import { GamedayError } from '../../model/error.ts';
 import { nameOf, summaryOf } from '../init/from_repository.ts';
 import { checkedTargets } from '../init/options.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { Command } from 'commander';
-import type { SystemManifest } from '../../../kit/system.ts';
-import { load, manifest, mistakes, VALID } from '../../home/scenario/testing/scenario.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { load, manifest, mistakes, VALID } from '../../inputs/scenario/testing/scenario.ts';
 import { setWords } from '../../model/parameters.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { repeatCommand } from '../../model/repetition.ts';

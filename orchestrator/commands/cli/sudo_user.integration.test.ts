@@ -14,8 +14,8 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { describeWith } from '../../../kit/testing/needs.ts';
-import { until } from '../../../kit/until.ts';
+import { describeWith } from '../../../basics/testing/needs.ts';
+import { until } from '../../../basics/until.ts';
 import { giveTree } from '../../files/owned_tree.ts';
 import { identify } from '../../programs/process/identity.ts';
 import { SudoUser } from './sudo_user.ts';

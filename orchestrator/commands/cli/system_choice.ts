@@ -5,9 +5,9 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { knownRuleFiles, Systems, unknownSystem } from '../../home/manifest/systems.ts';
-import { readRules } from '../../home/rules/catalogue.ts';
-import { type CatalogueEntry, ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
+import { knownRuleFiles, Systems, unknownSystem } from '../../inputs/manifest/systems.ts';
+import { readRules } from '../../inputs/rules/catalogue.ts';
+import { type CatalogueEntry, ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import { RunDirectories } from '../../run/directory.ts';
 import { type Context, commandFor, MANIFEST } from './context.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
 import { yamlOf } from '../../backends/kubernetes/yaml_of.ts';
-import { rulesYaml } from '../../home/rules/file.ts';
+import { rulesYaml } from '../../inputs/rules/file.ts';
 import { createTerminal } from './terminal.ts';
 
 test.each([

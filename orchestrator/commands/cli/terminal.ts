@@ -1,6 +1,6 @@
 /** The CLI's output: results go to stdout, progress and errors to stderr. */
-import { printableLine } from '../../../kit/printable.ts';
-import { type Colors, createColors, type OutputStream, TextStream } from '../../../kit/text_stream.ts';
+import { printableLine } from '../../../basics/printable.ts';
+import { type Colors, createColors, type OutputStream, TextStream } from '../../../basics/text_stream.ts';
 
 export type { Colors, OutputStream };
 

@@ -1,6 +1,6 @@
 /** `down`: stops standing clusters, and with `--all` removes what killed runs have left. */
 
-import { counted } from '../../../kit/counted.ts';
+import { counted } from '../../../basics/counted.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { endLeftovers, type Leftover, removeJudgeCopies } from '../../programs/process/leftovers.ts';

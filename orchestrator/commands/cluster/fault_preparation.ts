@@ -1,7 +1,7 @@
 /** Prepares the proxies of `up --links` and the token of `up --faults`, so that faults can be injected later. */
 
 import { join } from 'node:path';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import type { UpOptions } from '../../backends/processes/standing.ts';
 import { GamedayError } from '../../model/error.ts';
 import { hasLinks } from '../../model/links.ts';

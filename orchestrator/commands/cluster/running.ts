@@ -1,6 +1,6 @@
 /** Finds the running cluster that a command is about, and words the hints for clusters and nodes that are down. */
 
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import type { StandingCluster } from '../../backends/processes/standing.ts';
 import { GamedayError } from '../../model/error.ts';
 import { standingSystem } from '../cli/cluster_choice.ts';

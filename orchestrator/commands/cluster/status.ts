@@ -1,7 +1,7 @@
 /** `status`: lists the standing clusters and their nodes. */
 
-import { messageOf } from '../../../kit/errors.ts';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { manifestOfServers } from '../../backends/processes/node.ts';
 import { BRIDGE, bridgeUrlOf, LEADER, rivalsText } from '../../model/bridge.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';

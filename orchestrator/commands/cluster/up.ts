@@ -1,5 +1,5 @@
-import type { SystemManifest } from '../../../kit/system.ts';
-import { systemTools, toolPaths } from '../../home/manifest/systems.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { systemTools, toolPaths } from '../../inputs/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { hostingMistake, processesOf } from '../../model/hosting.ts';

@@ -2,8 +2,8 @@
 
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { counted } from '../../../kit/counted.ts';
-import { messageOf } from '../../../kit/errors.ts';
+import { counted } from '../../../basics/counted.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { yamlOf } from '../../backends/kubernetes/yaml_of.ts';
 import { noteWritten } from '../../files/housekeeping.ts';
 import { GamedayError } from '../../model/error.ts';

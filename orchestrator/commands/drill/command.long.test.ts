@@ -2,9 +2,9 @@
 
 /** One drill, as a person runs it: the shortest one. All of them: the test of each system in this folder. */
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import type { DrillOutcome } from '../../drill/outcome.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type Ended, Playground } from '../../testing/cli.ts';
-import type { DrillOutcome } from './outcome.ts';
 
 /** All that one scenario drills: a node that acknowledges writes and never makes them. */
 const LOSES = 'misbehave node:1 (lose-writes)';

@@ -2,11 +2,18 @@
 
 import { join, resolve } from 'node:path';
 import type { BackendChoice, BackendFlagValues } from '../../backends/choice.ts';
-import { knownRuleFiles } from '../../home/manifest/systems.ts';
-import { readRules } from '../../home/rules/catalogue.ts';
-import type { RuleSet } from '../../home/rules/rule_set.ts';
-import { seriesRules } from '../../home/rules/series_rules.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { DrillHomes, type HomeScenario } from '../../drill/homes.ts';
+import { DrillLedger } from '../../drill/ledger.ts';
+import { causeOf, type DrillOutcome, describeFault, drillOutcome } from '../../drill/outcome.ts';
+import { withPaging } from '../../drill/paged.ts';
+import { type Drill, expectedMs, healthyBeside, planDrills } from '../../drill/plan.ts';
+import { DrilledRunbooks } from '../../drill/runbook/drilled.ts';
+import { type RunbookResult, withRunbook } from '../../drill/runbook/result.ts';
+import { knownRuleFiles } from '../../inputs/manifest/systems.ts';
+import { readRules } from '../../inputs/rules/catalogue.ts';
+import type { RuleSet } from '../../inputs/rules/rule_set.ts';
+import { seriesRules } from '../../inputs/rules/series_rules.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
@@ -24,13 +31,6 @@ import { columns } from '../cli/terminal.ts';
 import { runOne } from '../run/command.ts';
 import { conductEach } from '../run/enclosure/each_run.ts';
 import { enclosedScenario } from '../run/enclosure/inside.ts';
-import { DrillHomes, type HomeScenario } from './homes.ts';
-import { DrillLedger } from './ledger.ts';
-import { causeOf, type DrillOutcome, describeFault, drillOutcome } from './outcome.ts';
-import { withPaging } from './paged.ts';
-import { type Drill, expectedMs, healthyBeside, planDrills } from './plan.ts';
-import { DrilledRunbooks } from './runbook/drilled.ts';
-import { type RunbookResult, withRunbook } from './runbook/result.ts';
 import { drillTable } from './table.ts';
 
 export interface DrillFlags extends SystemFlags, SetFlags, BackendFlagValues {

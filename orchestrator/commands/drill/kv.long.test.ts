@@ -1,5 +1,5 @@
 // @needs quiet-machine alertmanager
 
-import { testDrills } from './testing/drills.ts';
+import { testDrills } from '../../drill/testing/drills.ts';
 
 testDrills('kv', 'KvNoLeader');

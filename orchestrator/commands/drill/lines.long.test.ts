@@ -4,9 +4,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
+import type { DrillOutcome } from '../../drill/outcome.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { Playground } from '../../testing/cli.ts';
-import type { DrillOutcome } from './outcome.ts';
 
 const ALERTS = [
   'IsolationViolated',

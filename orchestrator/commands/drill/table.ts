@@ -1,11 +1,11 @@
 /** The table of drills for the terminal: alert, fault, expectation, time to detect and time to resolve. */
 
-import { groupBy } from '../../../kit/group_by.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import type { DrillOutcome } from '../../drill/outcome.ts';
+import { oneLine, stepSentence } from '../../drill/runbook/result.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { Result } from '../../model/verdict.ts';
 import { type Colors, columns } from '../cli/terminal.ts';
-import type { DrillOutcome } from './outcome.ts';
-import { oneLine, stepSentence } from './runbook/result.ts';
 
 const HEAD = ['alert', 'fault', 'expected', 'fired after', 'resolved after', 'without fault'];
 const SYMBOL: Readonly<Record<Result, string>> = { pass: '✔', fail: '✘', inconclusive: '?' };

@@ -1,12 +1,12 @@
 /** What the clusters of `up` say about an alert. */
 import { join } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { type KnownCluster, type Variables, variablesOf } from '../../drill/runbook/variables.ts';
 import { type ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
 import { systemsSeen } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note } from '../cli/context.ts';
 import { type ChosenSystem, oneSystem } from '../cli/system_choice.ts';
-import { type KnownCluster, type Variables, variablesOf } from '../drill/runbook/variables.ts';
 
 export interface ClusterState {
   readonly system: string;

@@ -4,7 +4,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import { type Ended, Playground, portForUp } from '../../testing/cli.ts';
 
 const playground = new Playground();

@@ -2,12 +2,12 @@
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { Prng } from '../../../kit/prng.ts';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { Prng } from '../../../basics/prng.ts';
 import type { ProcessNode } from '../../backends/processes/node.ts';
 import type { AttachedCluster } from '../../backends/processes/standing.ts';
-import { missingFor } from '../../home/scenario/fault_support.ts';
-import { parseLoneFault } from '../../home/scenario/lone_fault.ts';
+import { missingFor } from '../../inputs/scenario/fault_support.ts';
+import { parseLoneFault } from '../../inputs/scenario/lone_fault.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { ParameterName } from '../../model/fault_kinds.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { nodeThat, Project } from './testing/project.ts';
+import { nodeThat, Project } from '../../gate/testing/project.ts';
 
 let project: Project;
 beforeEach(() => {

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { nodeThat, Project } from './testing/project.ts';
+import { nodeThat, Project } from '../../gate/testing/project.ts';
 
 let project: Project;
 beforeEach(() => {

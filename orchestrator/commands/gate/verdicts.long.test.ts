@@ -2,7 +2,7 @@
 
 /** The drill of RegressionOver10Percent: real slowdowns, found by real measurements. */
 import { afterAll, expect, test } from '@jest/globals';
-import { nodeThat, Project, working } from './testing/project.ts';
+import { nodeThat, Project, working } from '../../gate/testing/project.ts';
 
 const project = new Project();
 afterAll(() => project.remove());

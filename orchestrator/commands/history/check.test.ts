@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from '@jest/globals';
-import { done, edn } from '../../home/checkers/jepsen/testing/judged.ts';
+import { done, edn } from '../../../checkers/jepsen/testing/judged.ts';
 import { createTerminal } from '../cli/terminal.ts';
 import { checkCommand } from './check.ts';
 import type { CheckFlags } from './check_flags.ts';

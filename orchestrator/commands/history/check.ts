@@ -1,7 +1,7 @@
 /** `history check`: judges each file, and prints the answers. */
-import { counted, grouped } from '../../../kit/counted.ts';
-import { printableLine } from '../../../kit/printable.ts';
-import { type Judgement, judge } from '../../home/checkers/jepsen/judge.ts';
+import { counted, grouped } from '../../../basics/counted.ts';
+import { printableLine } from '../../../basics/printable.ts';
+import { type Judgement, judge } from '../../../checkers/jepsen/judge.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
 import type { Colors, Terminal } from '../cli/terminal.ts';

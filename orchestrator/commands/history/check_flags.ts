@@ -1,9 +1,9 @@
 /** The arguments and flags of `history check`. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { EdnReader, END, SyntaxProblem } from '../../../checkers/jepsen/reading/edn.ts';
+import { nameOf, textOf } from '../../../checkers/jepsen/reading/value.ts';
+import { CHOICES, DEFAULTS, type Settings } from '../../../checkers/jepsen/settings.ts';
 import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
-import { EdnReader, END, SyntaxProblem } from '../../home/checkers/jepsen/reading/edn.ts';
-import { nameOf, textOf } from '../../home/checkers/jepsen/reading/value.ts';
-import { CHOICES, DEFAULTS, type Settings } from '../../home/checkers/jepsen/settings.ts';
 import { secondsFrom } from '../cli/duration_flags.ts';
 
 export interface CheckFlags extends Settings {

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
-import { done, edn } from '../../home/checkers/jepsen/testing/judged.ts';
+import { done, edn } from '../../../checkers/jepsen/testing/judged.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
 const workingDirectory = mkdtempSync(join(tmpdir(), 'gameday-history-'));

@@ -2,12 +2,12 @@
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { globSync } from 'tinyglobby';
-import { counted } from '../../../kit/counted.ts';
-import { operationAt } from '../../home/checkers/history/history.ts';
-import { readHistory } from '../../home/checkers/history/read_history.ts';
-import { entriesOf, linesOf } from '../../home/checkers/jepsen/writing/entries.ts';
-import { FORMS, type Form } from '../../home/checkers/jepsen/writing/forms.ts';
-import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
+import { counted } from '../../../basics/counted.ts';
+import { operationAt } from '../../../checkers/history/history.ts';
+import { readHistory } from '../../../checkers/history/read_history.ts';
+import { entriesOf, linesOf } from '../../../checkers/jepsen/writing/entries.ts';
+import { FORMS, type Form } from '../../../checkers/jepsen/writing/forms.ts';
+import { CHECKERS, recordedResult } from '../../../checkers/list.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';

@@ -1,7 +1,7 @@
 /** Gets the text of a history from a file, a folder of Jepsen's store or stdin, whatever its packing and encoding. */
 import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Input, type Judgement, unjudged } from '../../home/checkers/jepsen/judge.ts';
+import { type Input, type Judgement, unjudged } from '../../../checkers/jepsen/judge.ts';
 
 export const STDIN = '-';
 export const MEGABYTE = 1 << 20;

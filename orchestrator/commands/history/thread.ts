@@ -1,8 +1,8 @@
 /** Judges a large history on a thread, which is ended when it has used up its time or its memory. */
 import { Worker } from 'node:worker_threads';
-import { MODULE_ENDING } from '../../../kit/installation.ts';
-import { type Input, type Judgement, unjudged } from '../../home/checkers/jepsen/judge.ts';
-import type { Limits, Settings } from '../../home/checkers/jepsen/settings.ts';
+import { MODULE_ENDING } from '../../../basics/installation.ts';
+import { type Input, type Judgement, unjudged } from '../../../checkers/jepsen/judge.ts';
+import type { Limits, Settings } from '../../../checkers/jepsen/settings.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { MEGABYTE } from './input.ts';
 

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { writeHomeLibrary } from '../../files/home_library.ts';
-import { exampleFiles, exampleNames, examplePackages, PACKAGE_FILE } from '../../home/init/examples.ts';
+import { exampleFiles, exampleNames, examplePackages, PACKAGE_FILE } from '../../inputs/init/examples.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { suggestion } from '../../model/problems.ts';

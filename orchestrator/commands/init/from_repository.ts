@@ -2,13 +2,13 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { counted } from '../../../kit/counted.ts';
-import { listText } from '../../../kit/list_text.ts';
-import { adoptedFiles } from '../../home/init/adopted_files.ts';
-import { type Adoption, adopt } from '../../home/init/adoption.ts';
-import { nearestName } from '../../home/init/home.ts';
-import { Repository } from '../../home/init/search.ts';
-import { jobsNamedBy } from '../../home/init/team_rules.ts';
+import { counted } from '../../../basics/counted.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { adoptedFiles } from '../../inputs/init/adopted_files.ts';
+import { type Adoption, adopt } from '../../inputs/init/adoption.ts';
+import { nearestName } from '../../inputs/init/home.ts';
+import { Repository } from '../../inputs/init/search.ts';
+import { jobsNamedBy } from '../../inputs/init/team_rules.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { addressVariables } from '../../programs/k6/address_variables.ts';

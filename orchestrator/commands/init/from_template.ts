@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { writeHomeLibrary } from '../../files/home_library.ts';
-import { homeFiles } from '../../home/init/home.ts';
+import { homeFiles } from '../../inputs/init/home.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { type Context, print } from '../cli/context.ts';
 import { checkedName, type Destination, type InitFlags, nodesOf } from './options.ts';

@@ -2,8 +2,8 @@
 
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
-import { type HomeOptions, nearestName } from '../../home/init/home.ts';
-import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../../home/manifest/targets.ts';
+import { type HomeOptions, nearestName } from '../../inputs/init/home.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../../inputs/manifest/targets.ts';
 import { GamedayError } from '../../model/error.ts';
 import { withoutPassword } from '../../model/node_address.ts';
 

@@ -1,7 +1,7 @@
 /** Writes the files of `init`, all or none, and says how to go on. */
 
 import { join } from 'node:path';
-import { existingFiles, type HomeFile, writeHome } from '../../home/init/home.ts';
+import { existingFiles, type HomeFile, writeHome } from '../../inputs/init/home.ts';
 import { GamedayError } from '../../model/error.ts';
 import { type Context, commandOn, MANIFEST, pathWord, print } from '../cli/context.ts';
 import type { Destination } from './options.ts';

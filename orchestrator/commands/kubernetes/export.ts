@@ -1,13 +1,13 @@
 /** `kubernetes export`: writes a scenario as objects of k6-operator and Chaos Mesh, for nodes that are already deployed. */
 
 import { randomInt } from 'node:crypto';
-import { listText } from '../../../kit/list_text.ts';
+import { listText } from '../../../basics/list_text.ts';
 import { BackendChoice } from '../../backends/choice.ts';
 import { kubernetes } from '../../backends/kubernetes/backend.ts';
 import { testRun } from '../../backends/kubernetes/experiment/test_run.ts';
 import { workflow } from '../../backends/kubernetes/experiment/workflow.ts';
 import { yamlOf } from '../../backends/kubernetes/yaml_of.ts';
-import { scenarioLoader } from '../../home/project.ts';
+import { scenarioLoader } from '../../inputs/project.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import type { Scenario } from '../../model/scenario.ts';

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { rulesYaml } from '../../home/rules/file.ts';
+import { rulesYaml } from '../../inputs/rules/file.ts';
 import { root } from '../testing/command_line.ts';
 
 const FILE = join(root, 'deploy/kubernetes/monitoring/alertmanager.values.yaml');

@@ -1,6 +1,6 @@
 /** Serves a finished run until Ctrl-C: its report, its stored series, and Grafana. */
 import { once } from 'node:events';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { dashboardLink } from '../../programs/grafana/server.ts';
 import { shownWindowOf } from '../../report/input.ts';

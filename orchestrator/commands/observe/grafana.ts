@@ -1,6 +1,6 @@
 /** Starts Grafana for a command that goes on without it. */
 import { join } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import type { ObtainedTool } from '../../../tools/obtain.ts';
 import { readDashboards, type SharedDashboard, sharedDashboardFiles } from '../../programs/grafana/dashboard_files.ts';
 import { installationOf } from '../../programs/grafana/installation.ts';

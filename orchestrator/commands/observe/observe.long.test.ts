@@ -7,7 +7,7 @@ import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import { globSync } from 'tinyglobby';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import { grafana } from '../../../tools/grafana.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { serveRelease } from '../../../tools/testing/release_server.ts';

@@ -1,7 +1,7 @@
 /** `run --observe`: one Grafana follows all runs of the command. In a terminal it then stays, as with `open`. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { isCi } from '../../../tools/surroundings.ts';
 import { EXIT } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { Ajv } from 'ajv';
 import { parse } from 'yaml';
-import { exportRules } from '../../home/rules/export.ts';
+import { exportRules } from '../../inputs/rules/export.ts';
 import { commandLine } from '../testing/command_line.ts';
 import { exportRemarks } from './remarks.ts';
 

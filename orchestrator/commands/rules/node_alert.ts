@@ -1,9 +1,9 @@
 /** The alert for dead nodes in an export. Its runbook is Gameday's, so the repository of a user's system needs a copy. */
 import { join, posix } from 'node:path';
-import { type RuleSource, readRuleFile } from '../../home/rules/file.ts';
-import { pathOfLink, RUNBOOK_LINK } from '../../home/rules/link_bases.ts';
-import { isInRepository } from '../../home/rules/links.ts';
-import { nodeRules, type WatchedNodes } from '../../home/rules/node_rules.ts';
+import { type RuleSource, readRuleFile } from '../../inputs/rules/file.ts';
+import { pathOfLink, RUNBOOK_LINK } from '../../inputs/rules/link_bases.ts';
+import { isInRepository } from '../../inputs/rules/links.ts';
+import { nodeRules, type WatchedNodes } from '../../inputs/rules/node_rules.ts';
 import { NODE_ALERT } from '../../model/other_alerts.ts';
 import type { Context } from '../cli/context.ts';
 

@@ -1,12 +1,12 @@
 /** The remarks of `rules export` on stderr: what it wrote, changed and left out. */
-import { counted } from '../../../kit/counted.ts';
-import { groupBy } from '../../../kit/group_by.ts';
-import { listText } from '../../../kit/list_text.ts';
-import { LATER_DOCUMENT } from '../../home/rules/documents.ts';
-import type { Export, ExportOptions, LeftOut } from '../../home/rules/export.ts';
-import { type FileRule, type RuleFile, warningsOf } from '../../home/rules/file.ts';
-import { LINKS, pathOfLink } from '../../home/rules/link_bases.ts';
-import { SAMPLES_IN_RANGE_MIN } from '../../home/rules/short_range.ts';
+import { counted } from '../../../basics/counted.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { LATER_DOCUMENT } from '../../inputs/rules/documents.ts';
+import type { Export, ExportOptions, LeftOut } from '../../inputs/rules/export.ts';
+import { type FileRule, type RuleFile, warningsOf } from '../../inputs/rules/file.ts';
+import { LINKS, pathOfLink } from '../../inputs/rules/link_bases.ts';
+import { SAMPLES_IN_RANGE_MIN } from '../../inputs/rules/short_range.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { formatProblem } from '../../model/problems.ts';
 

@@ -1,6 +1,6 @@
 /** The checkers' results for the terminal: one line each, with the first example of what is wrong. */
 
-import { CHECKERS_IN_RUN_ORDER, recordedResult } from '../../home/checkers/list.ts';
+import { CHECKERS_IN_RUN_ORDER, recordedResult } from '../../../checkers/list.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { describeExample } from '../../report/anomaly.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { createColors } from '../../../kit/text_stream.ts';
+import { createColors } from '../../../basics/text_stream.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { Figures } from '../../report/figures.ts';

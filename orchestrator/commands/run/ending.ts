@@ -4,9 +4,9 @@
  */
 
 import { join } from 'node:path';
-import { counted } from '../../../kit/counted.ts';
-import { printableLine } from '../../../kit/printable.ts';
-import { wrap } from '../../../kit/wrap.ts';
+import { counted } from '../../../basics/counted.ts';
+import { printableLine } from '../../../basics/printable.ts';
+import { wrap } from '../../../basics/wrap.ts';
 import { errorText } from '../../model/error.ts';
 import { reasonsOf, withCausesOnce } from '../../model/reasons.ts';
 import { describeFaultRecord, injectionName, RUN_FILES, type RunRecord, sampledText } from '../../model/record.ts';

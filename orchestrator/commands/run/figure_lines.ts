@@ -1,5 +1,5 @@
 /** What the clients saw, for the end of a run: throughput, latency and availability. */
-import { counted } from '../../../kit/counted.ts';
+import { counted } from '../../../basics/counted.ts';
 import type { Figures } from '../../report/figures.ts';
 import { formatSeconds, formatValue } from '../../report/format.ts';
 

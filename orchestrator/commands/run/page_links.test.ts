@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@jest/globals';
-import { PROJECT_ROOT } from '../../home/project.ts';
+import { PROJECT_ROOT } from '../../inputs/project.ts';
 import { linkLines } from './page_links.ts';
 
 const run = { directory: '/runs/a', live: 'http://127.0.0.1:1/' };

@@ -1,8 +1,8 @@
 /** Makes the links of a rehearsed page open on this machine. Without a base, an alert has only their paths. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { findPage } from '../../home/pages.ts';
-import { PROJECT_ROOT } from '../../home/project.ts';
+import { findPage } from '../../inputs/pages.ts';
+import { PROJECT_ROOT } from '../../inputs/project.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { decoded, isRelative } from '../../model/runbook_links.ts';
 

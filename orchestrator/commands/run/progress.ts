@@ -3,8 +3,8 @@
  * runs.
  */
 
-import { printableLine } from '../../../kit/printable.ts';
-import { CLEAR_LINE } from '../../../kit/text_stream.ts';
+import { printableLine } from '../../../basics/printable.ts';
+import { CLEAR_LINE } from '../../../basics/text_stream.ts';
 import { createProgressRenderer, type ProgressRenderer } from '../../../tools/progress.ts';
 import { rivalsText } from '../../model/bridge.ts';
 import { describeValues } from '../../model/parameters.ts';

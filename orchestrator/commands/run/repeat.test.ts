@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { ScenarioCatalogue } from '../../home/scenario/catalogue.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { repeatOf } from './repeat.ts';
 
 const project = mkdtempSync(join(tmpdir(), 'gameday-repeat-'));

@@ -1,5 +1,5 @@
 /** The end of several runs: one line each, then why each one did not pass. Failures come last, where a log ends. */
-import { counted } from '../../../kit/counted.ts';
+import { counted } from '../../../basics/counted.ts';
 import { repeatCommand } from '../../model/repetition.ts';
 import { formatValue } from '../../report/format.ts';
 import { OUTCOMES, type Outcome, outcomeOf, sentenceOf } from '../../report/input.ts';

@@ -2,9 +2,9 @@
  * The details of a verdict for a terminal: slow traces, one line a criterion, and the evidence. Alerts that the scenario does not name share
  * a line when they were silent, and so do all that were not judged.
  */
-import { counted } from '../../../kit/counted.ts';
-import { printableLine } from '../../../kit/printable.ts';
-import { wrap } from '../../../kit/wrap.ts';
+import { counted } from '../../../basics/counted.ts';
+import { printableLine } from '../../../basics/printable.ts';
+import { wrap } from '../../../basics/wrap.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { durationLiteral } from '../../model/units.ts';

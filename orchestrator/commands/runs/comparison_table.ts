@@ -1,5 +1,5 @@
 /** Two runs side by side for a terminal. */
-import { wrap } from '../../../kit/wrap.ts';
+import { wrap } from '../../../basics/wrap.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { ComparedFigure, Comparison } from '../../report/comparison.ts';

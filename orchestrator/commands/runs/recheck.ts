@@ -1,4 +1,4 @@
-import { ownCheckersOf } from '../../home/manifest/own_checkers.ts';
+import { ownCheckersOf } from '../../inputs/manifest/own_checkers.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';

@@ -1,9 +1,9 @@
 /** `search`: random trials until a safety checker objects. */
 import { randomBytes, randomInt } from 'node:crypto';
 import { join } from 'node:path';
-import type { ParameterValues, SystemManifest } from '../../../kit/system.ts';
-import { checkPromises } from '../../home/manifest/claims.ts';
-import { forWorkloads } from '../../home/manifest/connected.ts';
+import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
+import { checkPromises } from '../../inputs/manifest/claims.ts';
+import { forWorkloads } from '../../inputs/manifest/connected.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import { describeValues, parameterValues, setWords } from '../../model/parameters.ts';
@@ -11,21 +11,21 @@ import { flagWords } from '../../model/repetition.ts';
 import { shellWord } from '../../model/shell_word.ts';
 import { isEnclosed } from '../../programs/namespaces/own.ts';
 import { runId } from '../../run/directory.ts';
+import { SEARCHES, SearchFolder } from '../../search/folder.ts';
+import { Generator } from '../../search/generator.ts';
+import { Offer, type Wishes } from '../../search/offer.ts';
+import { scriptLoads } from '../../search/script_loads.ts';
+import { type SearchResult, search } from '../../search/search.ts';
+import type { Space } from '../../search/space.ts';
+import { TrialLab } from '../../search/trial_lab.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, commandOn, pathWord, printJson, programName } from '../cli/context.ts';
 import { obtainProgramFolders } from '../cli/obtain_tools.ts';
 import { manifestHere, type SystemFlags } from '../cli/system_choice.ts';
 import { widthOf } from '../cli/terminal.ts';
 import { encloseTrials } from '../run/enclosure/whole_command.ts';
-import { SEARCHES, SearchFolder } from './folder.ts';
-import { Generator } from './generator.ts';
-import { Offer, type Wishes } from './offer.ts';
 import { SearchProgress } from './progress.ts';
-import { scriptLoads } from './script_loads.ts';
-import { type SearchResult, search } from './search.ts';
-import type { Space } from './space.ts';
 import { summaryText } from './summary.ts';
-import { TrialLab } from './trial_lab.ts';
 
 export interface SearchFlags extends SystemFlags, Wishes {
   readonly minutes: number;

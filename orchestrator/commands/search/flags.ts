@@ -3,11 +3,11 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
 import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
 import { suggestion } from '../../model/problems.ts';
+import { SEARCHED_FAULTS } from '../../search/searched_faults.ts';
 import type { Cli } from '../cli/cli.ts';
 import { JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import type { SearchFlags } from './command.ts';
-import { SEARCHED_FAULTS } from './searched_faults.ts';
 
 /** A week. */
 const MINUTES_MAX = 10_080;

@@ -1,10 +1,10 @@
 /** Shows a search on stderr: two lines for each trial, and on a terminal a live line for the one under way. */
 
-import { printableLine } from '../../../kit/printable.ts';
-import { CLEAR_LINE } from '../../../kit/text_stream.ts';
+import { printableLine } from '../../../basics/printable.ts';
+import { CLEAR_LINE } from '../../../basics/text_stream.ts';
+import type { Watcher } from '../../search/lab.ts';
 import { type Context, pathWord } from '../cli/context.ts';
 import { shorten, widthOf } from '../cli/terminal.ts';
-import type { Watcher } from './lab.ts';
 
 const LABEL_WIDTH = 11;
 const LIVE_MS = 1000;

@@ -1,12 +1,12 @@
 /** The end of a search in the terminal. */
-import { counted, grouped } from '../../../kit/counted.ts';
-import { printableLine } from '../../../kit/printable.ts';
-import { wrap } from '../../../kit/wrap.ts';
+import { counted, grouped } from '../../../basics/counted.ts';
+import { printableLine } from '../../../basics/printable.ts';
+import { wrap } from '../../../basics/wrap.ts';
 import { durationLiteral } from '../../model/units.ts';
+import type { Incident } from '../../search/exploration.ts';
+import type { FindingResult, SearchResult } from '../../search/search.ts';
 import type { Page } from '../run/ending.ts';
 import { SYMBOL } from '../run/verdict_table.ts';
-import type { Incident } from './exploration.ts';
-import type { FindingResult, SearchResult } from './search.ts';
 
 const LABEL_WIDTH = 13;
 const INCIDENTS_SHOWN = 5;

@@ -1,7 +1,7 @@
 /** `verify`: checks that all nodes of a standing cluster have the same state. It reads them through the manifest only. */
 
-import type { SystemManifest } from '../../../kit/system.ts';
-import { withTimeLimit } from '../../../kit/time_limit.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import { NodeClient } from '../../run/cluster/node_client.ts';

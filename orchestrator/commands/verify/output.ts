@@ -1,6 +1,6 @@
 /** Prints the result of `gameday verify` and `bombarder verify`. */
 
-import { printableLine } from '../../../kit/printable.ts';
+import { printableLine } from '../../../basics/printable.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { type Context, print, printJson } from '../cli/context.ts';
 import { columns } from '../cli/terminal.ts';

@@ -1,7 +1,7 @@
 /** `watch`: shows a run in progress, or a standing cluster, live. */
 import { mkdtempSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { makeFolder } from '../../files/data_directory.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import type { ExitCode } from '../../model/exit_code.ts';

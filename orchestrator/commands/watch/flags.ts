@@ -13,7 +13,7 @@ export function declareWatch(command: Command, cli: Cli): void {
       cli.run(async (context) => {
         const [{ watchCommand }, { kvScreen }] = await Promise.all([
           import('./command.ts'),
-          import('../kv/watch/watch.ts'),
+          import('../../../services/kv/commands/watch/watch.ts'),
         ]);
         return watchCommand(context, system ?? flags.system, flags.interval, new Map([['kv', kvScreen]]));
       }),

@@ -1,7 +1,7 @@
 /** Polls until q or Ctrl-C. On a terminal it redraws one screen; elsewhere it prints lines. */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { control } from '../../../kit/text_stream.ts';
+import { control } from '../../../basics/text_stream.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { interruptedBy } from '../../model/interruption.ts';
 import { type Context, print } from '../cli/context.ts';

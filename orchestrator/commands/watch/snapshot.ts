@@ -1,5 +1,5 @@
 /** Reads the current state of any system from a Prometheus and from the nodes. */
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { bridgeUrlOf } from '../../model/bridge.ts';
 import { instanceOf } from '../../model/node_address.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';

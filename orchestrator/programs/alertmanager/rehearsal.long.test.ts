@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import type { Notification } from '../../model/paging.ts';
 import { ProcessRegistry } from '../process/registry.ts';

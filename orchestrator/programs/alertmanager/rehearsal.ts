@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
-import { within } from '../../../kit/within.ts';
+import { within } from '../../../basics/within.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { Notification, PagingRecord } from '../../model/paging.ts';
 import { RUN_FILES } from '../../model/record.ts';

@@ -3,7 +3,7 @@
  */
 
 import { stringify } from 'yaml';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { readText } from '../../files/read_text.ts';
 import { parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { testWith } from '../../../kit/testing/needs.ts';
-import { until } from '../../../kit/until.ts';
+import { testWith } from '../../../basics/testing/needs.ts';
+import { until } from '../../../basics/until.ts';
 import { identify } from '../process/identity.ts';
 import { DiskImage } from './image.ts';
 import { findProgram } from './system_programs.ts';

@@ -2,7 +2,7 @@
 import { mkdirSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { DiskFault } from '../../model/overlap.ts';
 import { type FileList, type FileLoss, hasNewWrites, listFiles, lossesBetween } from './file_list.ts';

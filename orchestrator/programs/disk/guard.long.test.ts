@@ -3,7 +3,7 @@ import { fstatSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, jest, test } from '@jest/globals';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import { loopDeviceOf, onOwnDisk } from './guard.ts';
 import { type Started, startProgram } from './system_programs.ts';
 import { describeWithDisks } from './testing/needs.ts';

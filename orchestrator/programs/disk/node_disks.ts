@@ -1,5 +1,5 @@
 /** The disks of all nodes of a run. */
-import { counted } from '../../../kit/counted.ts';
+import { counted } from '../../../basics/counted.ts';
 import { GamedayError } from '../../model/error.ts';
 import { whyNoOwnDisks } from './availability.ts';
 import type { Disk } from './disk.ts';

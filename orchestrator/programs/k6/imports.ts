@@ -1,7 +1,7 @@
 /** Checks that k6 will find a load script's imports. k6 itself would fail only after the nodes have started. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve, sep } from 'node:path';
-import { nearestName } from '../../../kit/schema.ts';
+import { nearestName } from '../../../basics/nearest_name.ts';
 import { filesBelow } from '../../files/files_below.ts';
 import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/home_library.ts';
 

@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { deferred } from '../../../kit/deferred.ts';
-import { until } from '../../../kit/until.ts';
+import { deferred } from '../../../basics/deferred.ts';
+import { until } from '../../../basics/until.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { Child } from '../process/child.ts';
 import { reservePorts } from '../process/ports.ts';

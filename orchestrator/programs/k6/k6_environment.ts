@@ -2,7 +2,7 @@
  * Keeps the shell's `K6_…` variables from k6, because they override the script's options. `K6_VUS` and `K6_DURATION`
  * would replace the scenario's load, and `K6_NO_THRESHOLDS` would hide failures.
  */
-import { memoryLimitBytes } from '../../../kit/memory_limit.ts';
+import { memoryLimitBytes } from '../../../basics/memory_limit.ts';
 import type { LoadInput } from './environment.ts';
 
 /**

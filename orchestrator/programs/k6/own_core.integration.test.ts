@@ -1,7 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { testWith } from '../../../kit/testing/needs.ts';
+import { testWith } from '../../../basics/testing/needs.ts';
 import type { ChildOptions } from '../process/child.ts';
 import { onOwnCore, splitCores } from './own_core.ts';
 

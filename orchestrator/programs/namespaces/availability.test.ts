@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { testOnLinux } from '../../../kit/testing/needs.ts';
+import { testOnLinux } from '../../../basics/testing/needs.ts';
 import { type Machine, namespaceAvailable } from './availability.ts';
 import { inOwn, unshareWords } from './own.ts';
 

@@ -4,7 +4,7 @@ import { appendFileSync, statSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gunzipSync } from 'node:zlib';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import type { TraceSpan } from '../../model/traces.ts';
 
 export interface SpanReceiverOptions {

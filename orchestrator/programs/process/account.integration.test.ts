@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
-import { testWith } from '../../../kit/testing/needs.ts';
+import { testWith } from '../../../basics/testing/needs.ts';
 
 /** As `unshareWords` does for an ordinary user, whoever runs this test. */
 const ENCLOSURE = ['--map-user=1000', '--map-group=1000', '--keep-caps', '--'];

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { testOnLinux } from '../../../kit/testing/needs.ts';
+import { testOnLinux } from '../../../basics/testing/needs.ts';
 import { identify, isRunning } from './identity.ts';
 import { endLeftovers, findLeftovers, removeJudgeCopies } from './leftovers.ts';
 import { ProcessRegistry, RUN_DIRECTORY_VARIABLE, RUN_ID_VARIABLE, readRegistry } from './registry.ts';

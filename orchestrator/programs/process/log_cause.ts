@@ -1,6 +1,6 @@
 /** Extracts the cause of a process's failure from the end of its log, as one readable line, for any log format. */
 import { readFileSync } from 'node:fs';
-import { withoutColors } from '../../../kit/printable.ts';
+import { withoutColors } from '../../../basics/printable.ts';
 import { withoutSecrets } from '../../model/secret.ts';
 
 const SERIOUS =

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import { identify } from './identity.ts';
 import { untilPidFilesAreStale } from './pid_files.ts';
 import { isStopped, readProcess } from './process_table.ts';

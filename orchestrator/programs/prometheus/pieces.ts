@@ -1,5 +1,5 @@
 /** Cuts a long time into pieces, so that the memory for one query does not grow with the length of a run. */
-import { groupBy } from '../../../kit/group_by.ts';
+import { groupBy } from '../../../basics/group_by.ts';
 import type { Grid, Span } from '../../model/verdict.ts';
 
 /**

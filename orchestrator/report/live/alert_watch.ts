@@ -3,7 +3,7 @@
  * and no firing is missed between two polls.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { groupBy } from '../../../kit/group_by.ts';
+import { groupBy } from '../../../basics/group_by.ts';
 import type { ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
 import type { Expectation } from './expectation.ts';
 

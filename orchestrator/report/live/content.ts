@@ -1,6 +1,6 @@
 /** The parts of a live page that do not change. They are read when the page is first opened. */
 import { basename } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { type DashboardModel, loadDashboards } from '../dashboards.ts';
 import type { PageAssets } from '../page/assets.ts';
 import { loadRunbooks } from '../runbooks.ts';

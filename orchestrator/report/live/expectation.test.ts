@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { parseRules } from '../../home/rules/rule_set.ts';
+import { parseRules } from '../../inputs/rules/rule_set.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Criterion } from '../../model/scenario.ts';
 import { conclude, during, RULE, s } from '../../verdict/testing/judgement.ts';

@@ -2,10 +2,10 @@
  * Says whether the scenario lets an alert fire at a given time, while the run is under way. It follows the table of
  * criteria in `../../verdict/README.md`. Pure.
  */
-import { whyUnjudged } from '../../home/rules/catalogue.ts';
-import { judgedSpan, type RuleSet } from '../../home/rules/rule_set.ts';
-import { planStretch } from '../../home/rules/stretch/plan.ts';
-import { plannedSchedule } from '../../home/scenario/check_criteria_stretch.ts';
+import { whyUnjudged } from '../../inputs/rules/catalogue.ts';
+import { judgedSpan, type RuleSet } from '../../inputs/rules/rule_set.ts';
+import { planStretch } from '../../inputs/rules/stretch/plan.ts';
+import { plannedSchedule } from '../../inputs/scenario/check_criteria_stretch.ts';
 import { isAutomatic, isOwnRule } from '../../model/other_alerts.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { type Criterion, isExcused, type Scenario } from '../../model/scenario.ts';

@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
 import type { Browser, Page } from 'playwright-core';
-import { until } from '../../../kit/until.ts';
-import { PROJECT_ROOT } from '../../home/project.ts';
+import { until } from '../../../basics/until.ts';
+import { PROJECT_ROOT } from '../../inputs/project.ts';
 import { launchChromium, withBrowser } from '../testing/chromium.ts';
 import { LivePage } from './server.ts';
 import { forbiddenFiring, runningRecord, SteadyMonitoring, subjectOf } from './testing/invented.ts';

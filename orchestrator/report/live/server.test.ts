@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Script } from 'node:vm';
 import { afterEach, expect, test } from '@jest/globals';
 import { request } from 'undici';
-import { PROJECT_ROOT, RUNBOOKS } from '../../home/project.ts';
+import { PROJECT_ROOT, RUNBOOKS } from '../../inputs/project.ts';
 import { committedScript, generatedScript } from '../page/generate.ts';
 import type { LiveCharts } from './data.ts';
 import { LivePage } from './server.ts';

@@ -7,9 +7,9 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { basename } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { messageOf } from '../../../kit/errors.ts';
-import { findPage } from '../../home/pages.ts';
-import { PROJECT_ROOT } from '../../home/project.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { findPage } from '../../inputs/pages.ts';
+import { PROJECT_ROOT } from '../../inputs/project.ts';
 import { decoded } from '../../model/runbook_links.ts';
 import { refusalOf } from '../../programs/loopback.ts';
 import { loadRunbook } from '../runbooks.ts';

@@ -1,10 +1,10 @@
 /** Prepares the process that serves the live page of a standing cluster; `standing_main.ts` is its program. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { counted } from '../../../kit/counted.ts';
-import { programCommand } from '../../../kit/node_command.ts';
-import type { SystemManifest } from '../../../kit/system.ts';
-import { RUNBOOKS } from '../../home/project.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { counted } from '../../../basics/counted.ts';
+import { programCommand } from '../../../basics/program_command.ts';
+import { RUNBOOKS } from '../../inputs/project.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
 import { FAULTS_FILE } from './faults_by_hand.ts';
 import type { Subject } from './subject.ts';

@@ -1,6 +1,6 @@
 /** Words what the live page says: the headline, and the lists of alerts and faults. Pure. */
-import { counted } from '../../../kit/counted.ts';
-import { groupBy } from '../../../kit/group_by.ts';
+import { counted } from '../../../basics/counted.ts';
+import { groupBy } from '../../../basics/group_by.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { formatClock, formatOffset, formatSeconds } from '../format.ts';
 import { progressOf } from '../input.ts';

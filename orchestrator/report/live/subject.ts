@@ -1,5 +1,5 @@
 /** What a live page shows: a run, or a standing cluster. */
-import { parseRules, type RuleSet, readRuleSources } from '../../home/rules/rule_set.ts';
+import { parseRules, type RuleSet, readRuleSources } from '../../inputs/rules/rule_set.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import { readConfiguration } from '../../verdict/configuration.ts';

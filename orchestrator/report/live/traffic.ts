@@ -1,5 +1,5 @@
 /** The queries for rates and latencies, from whichever metrics a load or a cluster has. */
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
 import { ADDRESS_TAG, OUTSIDE_LOAD } from '../../model/traffic.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';

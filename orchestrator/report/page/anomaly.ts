@@ -1,7 +1,7 @@
 /** An anomaly of transactions in words. A cycle is also drawn: a card for each transaction, an arrow for each dependency. */
-import { counted } from '../../../kit/counted.ts';
+import { counted } from '../../../basics/counted.ts';
+import type { AnomalyExample, CycleLink, DependencyKind, TitledAnomaly } from '../../../checkers/types/transactions.ts';
 import { processName } from '../../model/record.ts';
-import type { AnomalyExample, CycleLink, DependencyKind, TitledAnomaly } from '../../model/transactions.ts';
 import { html, type Markup } from '../markup.ts';
 
 /** Of the monospace font in `style.css`. */

@@ -1,6 +1,6 @@
 /** The dashboards' panels: their frames here, their series as data for the page's script. */
 
-import { counted } from '../../../kit/counted.ts';
+import { counted } from '../../../basics/counted.ts';
 import { injectionName } from '../../model/record.ts';
 import { endOf, firingSpansOf, originOf } from '../input.ts';
 import { html, json, type Markup } from '../markup.ts';

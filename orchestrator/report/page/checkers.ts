@@ -1,7 +1,7 @@
 /** The section with the checkers' results and their examples. */
-import { counted } from '../../../kit/counted.ts';
-import type { Examples } from '../../home/checkers/checker.ts';
-import type { Violation } from '../../model/checkers.ts';
+import { counted } from '../../../basics/counted.ts';
+import type { Examples } from '../../../checkers/checker.ts';
+import type { Violation } from '../../../checkers/types/findings.ts';
 import { isAnomaly } from '../anomaly.ts';
 import { checkerExamples, checkerRows } from '../checkers.ts';
 import type { ReportInput } from '../input.ts';

@@ -1,7 +1,7 @@
 /** The criteria that the verdict is made of: what was asked of each alert, what it did, its chart and its runbook. */
 
-import { counted } from '../../../kit/counted.ts';
-import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../home/rules/text.ts';
+import { counted } from '../../../basics/counted.ts';
+import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inputs/rules/text.ts';
 import type { CriterionResult, Interval } from '../../model/verdict.ts';
 import { formatSeconds } from '../format.ts';
 import {

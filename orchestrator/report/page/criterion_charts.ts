@@ -1,7 +1,7 @@
 /** The charts beside a criterion that was not met: their frames, and their data for the page's script. */
-import type { Condition, Operator } from '../../home/rules/conditions.ts';
-import { labelsText, ruleUnit } from '../../home/rules/text.ts';
-import { type Unit, unitOf } from '../../home/rules/unit.ts';
+import type { Condition, Operator } from '../../inputs/rules/conditions.ts';
+import { labelsText, ruleUnit } from '../../inputs/rules/text.ts';
+import { type Unit, unitOf } from '../../inputs/rules/unit.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import { union } from '../../verdict/spans.ts';
 import type { ConditionChart, LabelledSeries } from '../criterion_charts.ts';

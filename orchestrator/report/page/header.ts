@@ -1,6 +1,6 @@
 /** The top of the page: the verdict, its reason, and the main figures. */
 
-import { counted } from '../../../kit/counted.ts';
+import { counted } from '../../../basics/counted.ts';
 import { errorText } from '../../model/error.ts';
 import { existingText } from '../../model/existing_text.ts';
 import { describeNodes } from '../../model/hosting.ts';

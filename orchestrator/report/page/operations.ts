@@ -1,5 +1,5 @@
 /** The chart under the timeline: a dot for each operation at its start and its latency, coloured by its outcome. */
-import { counted } from '../../../kit/counted.ts';
+import { counted } from '../../../basics/counted.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { formatSeconds, formatValue } from '../format.ts';
 import { html, type Markup } from '../markup.ts';

@@ -1,8 +1,8 @@
 /** The timeline of phases, faults and alerts, and the table of recoveries. */
 
-import { counted } from '../../../kit/counted.ts';
-import { groupBy } from '../../../kit/group_by.ts';
-import type { Moment } from '../../model/checkers.ts';
+import { counted } from '../../../basics/counted.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import type { Moment } from '../../../checkers/types/findings.ts';
 import { recoveryStart } from '../../model/permanent_faults.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';

@@ -1,5 +1,5 @@
 /** A violation of linearizability drawn: a lane for each process, a bar for each operation, the impossible one in red. */
-import type { Operation, Violation } from '../../model/checkers.ts';
+import type { Operation, Violation } from '../../../checkers/types/findings.ts';
 import { processName } from '../../model/record.ts';
 import { formatSeconds } from '../format.ts';
 import { html, type Markup } from '../markup.ts';

@@ -2,7 +2,7 @@
 import { accessSync, constants } from 'node:fs';
 import path from 'node:path';
 import { type Browser, chromium } from 'playwright-core';
-import { describeWith } from '../../../kit/testing/needs.ts';
+import { describeWith } from '../../../basics/testing/needs.ts';
 
 const FLAGS = [
   '--no-sandbox',

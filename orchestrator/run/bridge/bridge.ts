@@ -5,9 +5,9 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { programCommand } from '../../../kit/node_command.ts';
-import type { ClusterPlan, SystemManifest } from '../../../kit/system.ts';
-import { fileOfConnect } from '../../home/manifest/connected.ts';
+import type { ClusterPlan, SystemManifest } from '../../../api/system.ts';
+import { programCommand } from '../../../basics/program_command.ts';
+import { fileOfConnect } from '../../inputs/manifest/connected.ts';
 import {
   BRIDGE,
   type BridgeOrder,

@@ -1,7 +1,7 @@
 /** A cluster behind the bridge is ready for load when a write succeeds, what was written can be read, and no two nodes lead. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { messageOf } from '../../../kit/errors.ts';
-import { withTimeLimit } from '../../../kit/time_limit.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { rivalsText } from '../../model/bridge.ts';
 import { GamedayError } from '../../model/error.ts';
 import { askBridge, entriesAtBridge } from '../../programs/bridge_api.ts';

@@ -1,8 +1,9 @@
 /** What a run adds to its cluster's bridge: the metric of leaders, a check of the scenario, and the record. */
-import { messageOf } from '../../../kit/errors.ts';
-import type { Metrics } from '../../../kit/metrics.ts';
-import type { SystemManifest } from '../../../kit/system.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+
+import type { SystemManifest } from '../../../api/system.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import type { Metrics } from '../../../basics/metrics.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { type ConnectionMethods, LEADER, LEADER_METRIC } from '../../model/bridge.ts';
 import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';

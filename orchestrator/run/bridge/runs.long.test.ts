@@ -3,7 +3,7 @@
 /** Whole runs and standing clusters of a system with `connect`. */
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import { Playground, portForUp } from '../../testing/cli.ts';
 import { linesHome } from '../../testing/lines/home.ts';
 

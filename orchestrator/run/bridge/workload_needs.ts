@@ -1,5 +1,5 @@
 /** What a connection lacks for a scenario's workload. Pure. */
-import { listText } from '../../../kit/list_text.ts';
+import { listText } from '../../../basics/list_text.ts';
 import {
   choicesOf,
   isOffered,

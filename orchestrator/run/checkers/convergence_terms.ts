@@ -1,6 +1,6 @@
 /** When the replicas of a run must converge, and how long they may take. A fault that is still there excuses them. */
-import type { Claims } from '../../../kit/system.ts';
-import type { Terms } from '../../home/checkers/replicas/watch.ts';
+import type { Claims } from '../../../api/system.ts';
+import type { Terms } from '../../../checkers/replicas/watch.ts';
 import { LEADER } from '../../model/bridge.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { lostNodes } from '../../model/permanent_faults.ts';

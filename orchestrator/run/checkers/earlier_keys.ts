@@ -4,8 +4,8 @@
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
-import { withTimeLimit } from '../../../kit/time_limit.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 

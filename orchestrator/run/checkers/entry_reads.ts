@@ -1,8 +1,8 @@
 /** The final reads of the models whose data are values by key. */
-import type { EntryModel } from '../../../kit/checkers.ts';
-import type { History } from '../../home/checkers/history/history.ts';
-import { DURABILITY_BY_MODEL } from '../../home/checkers/kinds/durability.ts';
-import { ReplicaWatch } from '../../home/checkers/replicas/watch.ts';
+import type { EntryModel } from '../../../api/checkers.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { DURABILITY_BY_MODEL } from '../../../checkers/kinds/durability.ts';
+import { ReplicaWatch } from '../../../checkers/replicas/watch.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 import { earlierKeys } from './earlier_keys.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';

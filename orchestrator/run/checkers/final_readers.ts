@@ -1,5 +1,5 @@
 /** The final reads of each model. */
-import type { Model } from '../../../kit/checkers.ts';
+import type { Model } from '../../../api/checkers.ts';
 import { readEntries } from './entry_reads.ts';
 import type { FinalReader } from './final_reader.ts';
 import { readLists } from './list_reads.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, jest, test } from '@jest/globals';
-import type { SystemCheckers } from '../../../kit/system.ts';
+import type { SystemCheckers } from '../../../api/system.ts';
 import { readFinalStates } from './final_reads.ts';
 
 afterEach(() => void jest.useRealTimers());

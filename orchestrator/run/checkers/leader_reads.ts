@@ -3,9 +3,9 @@
  * that it will drop when it resynchronises. Without a leader, those of every node that answers do.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { messageOf } from '../../../kit/errors.ts';
-import { listText } from '../../../kit/list_text.ts';
-import { isSame } from '../../home/checkers/replicas/watch.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { isSame } from '../../../checkers/replicas/watch.ts';
 import { LEADER } from '../../model/bridge.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
 import {

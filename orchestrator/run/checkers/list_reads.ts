@@ -1,6 +1,6 @@
 /** The final reads of the model `list-append`: every list that a client appended to, read by `transaction`. */
-import { transactionsOf } from '../../home/checkers/transactions/recorded.ts';
-import type { Operation } from '../../model/checkers.ts';
+import { transactionsOf } from '../../../checkers/transactions/recorded.ts';
+import type { Operation } from '../../../checkers/types/findings.ts';
 import { FINAL_READER } from '../../model/record.ts';
 import { callAtBridge } from '../../programs/bridge_api.ts';
 import { watchEntries } from './entry_reads.ts';

@@ -5,13 +5,13 @@
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { messageOf } from '../../../kit/errors.ts';
-import { groupBy } from '../../../kit/group_by.ts';
-import { listText } from '../../../kit/list_text.ts';
-import { inspectLogs, type LogCopy } from '../../home/checkers/messages/log.ts';
-import { type LogRead, linesOfRead, operationsOf } from '../../home/checkers/messages/recorded.ts';
-import { quoted } from '../../home/checkers/messages/words.ts';
-import type { Operation } from '../../model/checkers.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { inspectLogs, type LogCopy } from '../../../checkers/messages/log.ts';
+import { type LogRead, linesOfRead, operationsOf } from '../../../checkers/messages/recorded.ts';
+import { quoted } from '../../../checkers/messages/words.ts';
+import type { Operation } from '../../../checkers/types/findings.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { readTimeoutMs } from './final_reads.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';

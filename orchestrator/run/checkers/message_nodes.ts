@@ -1,8 +1,8 @@
 /** The running nodes as the final reads of logs and queues use them. */
-import { messageOf } from '../../../kit/errors.ts';
-import { withTimeLimit } from '../../../kit/time_limit.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
+import type { Operation } from '../../../checkers/types/findings.ts';
 import { LEADER } from '../../model/bridge.ts';
-import type { Operation } from '../../model/checkers.ts';
 import { FINAL_READER } from '../../model/record.ts';
 import { BridgeCallError, callAtBridge, logAtBridge } from '../../programs/bridge_api.ts';
 import type { FinalReaderInput } from './final_reader.ts';

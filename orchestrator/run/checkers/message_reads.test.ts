@@ -1,11 +1,11 @@
 /** The final reads of logs and queues, judged by their checkers. */
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import type { Claims } from '../../../kit/claims.ts';
-import type { HistoryInput } from '../../home/checkers/checker.ts';
-import { historyOf } from '../../home/checkers/history/history.ts';
-import { MESSAGE_CHECKERS } from '../../home/checkers/kinds/messages.ts';
-import { append, take } from '../../home/checkers/messages/testing/histories.ts';
-import type { Operation } from '../../model/checkers.ts';
+import type { Claims } from '../../../api/claims.ts';
+import type { HistoryInput } from '../../../checkers/checker.ts';
+import { historyOf } from '../../../checkers/history/history.ts';
+import { MESSAGE_CHECKERS } from '../../../checkers/kinds/messages.ts';
+import { append, take } from '../../../checkers/messages/testing/histories.ts';
+import type { Operation } from '../../../checkers/types/findings.ts';
 import { BridgeCallError } from '../../programs/bridge_api.ts';
 import { readLogsAt } from './log_reads.ts';
 import type { MessageNodes } from './message_nodes.ts';

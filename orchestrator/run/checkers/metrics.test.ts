@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { PROJECT_ROOT } from '../../home/project.ts';
-import { readRules } from '../../home/rules/catalogue.ts';
-import { needs } from '../../home/rules/rule_set.ts';
+import { PROJECT_ROOT } from '../../inputs/project.ts';
+import { readRules } from '../../inputs/rules/catalogue.ts';
+import { needs } from '../../inputs/rules/rule_set.ts';
 
 test.each([
   ['NotLinearizable', 'gameday_linearizability_violations'],

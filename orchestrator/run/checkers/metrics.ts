@@ -3,9 +3,9 @@
  * rule on it would be taken for a proof.
  */
 
-import type { Metrics } from '../../../kit/metrics.ts';
-import type { Checker } from '../../home/checkers/checker.ts';
-import type { CheckerName } from '../../model/checkers.ts';
+import type { Metrics } from '../../../basics/metrics.ts';
+import type { Checker } from '../../../checkers/checker.ts';
+import type { CheckerName } from '../../../checkers/types/findings.ts';
 
 export interface CheckerMetrics {
   /** Exports the checker's own metrics and its duration. */

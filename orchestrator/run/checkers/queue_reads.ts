@@ -1,11 +1,11 @@
 /** The final reads of queues: takes until every node that serves them says that they are empty. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { counted } from '../../../kit/counted.ts';
-import { groupBy } from '../../../kit/group_by.ts';
-import { EQUAL_WITHIN_MS } from '../../home/checkers/checker.ts';
-import { inspectQueues } from '../../home/checkers/messages/queue.ts';
-import { operationsOf } from '../../home/checkers/messages/recorded.ts';
-import type { Operation } from '../../model/checkers.ts';
+import { counted } from '../../../basics/counted.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { EQUAL_WITHIN_MS } from '../../../checkers/checker.ts';
+import { inspectQueues } from '../../../checkers/messages/queue.ts';
+import { operationsOf } from '../../../checkers/messages/recorded.ts';
+import type { Operation } from '../../../checkers/types/findings.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
 import { Waited } from './waited.ts';

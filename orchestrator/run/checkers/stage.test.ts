@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { createMetrics } from '../../../kit/metrics.ts';
-import type { SystemCheckers, SystemManifest } from '../../../kit/system.ts';
+import type { SystemCheckers, SystemManifest } from '../../../api/system.ts';
+import { createMetrics } from '../../../basics/metrics.ts';
 import { createCheckerMetrics } from './metrics.ts';
 import { type CheckersStageOptions, expectedCheckers, runCheckers } from './stage.ts';
 

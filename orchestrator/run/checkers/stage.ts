@@ -6,8 +6,8 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
-import type { Claims, SystemCheckers, SystemManifest } from '../../../kit/system.ts';
+import type { Claims, SystemCheckers, SystemManifest } from '../../../api/system.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import {
   type Cases,
   type Checker,
@@ -17,14 +17,14 @@ import {
   type NodesChecker,
   type NoResult,
   type Replicas,
-} from '../../home/checkers/checker.ts';
-import { workloadWritesMin } from '../../home/checkers/history/answered.ts';
-import type { History } from '../../home/checkers/history/history.ts';
-import { HistoryReader } from '../../home/checkers/history/read_history.ts';
-import { CHECKERS, runsBeforeFinalReads } from '../../home/checkers/list.ts';
-import { appliesTo, missingHook } from '../../home/checkers/scopes.ts';
-import type { CheckerName, CheckersRecord } from '../../model/checkers.ts';
-import type { OwnCheckersSource } from '../../model/own_checkers.ts';
+} from '../../../checkers/checker.ts';
+import { workloadWritesMin } from '../../../checkers/history/answered.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { HistoryReader } from '../../../checkers/history/read_history.ts';
+import { CHECKERS, runsBeforeFinalReads } from '../../../checkers/list.ts';
+import { appliesTo, missingHook } from '../../../checkers/scopes.ts';
+import type { CheckerName, CheckersRecord } from '../../../checkers/types/findings.ts';
+import type { OwnCheckersSource } from '../../../checkers/types/own_checkers.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import { type RunTerms, termsOf } from './convergence_terms.ts';
 import type { FinalReads } from './final_reader.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { createMetrics } from '../../../kit/metrics.ts';
+import { createMetrics } from '../../../basics/metrics.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 import { noteEarlierKeys } from './earlier_keys.ts';

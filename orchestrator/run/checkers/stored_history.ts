@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { ENTRY_MODELS } from '../../../kit/checkers.ts';
-import type { Tally } from '../../home/checkers/checker.ts';
-import { readHistory } from '../../home/checkers/history/read_history.ts';
-import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
-import type { CheckerName } from '../../model/checkers.ts';
-import type { OwnCheckersSource } from '../../model/own_checkers.ts';
+import { ENTRY_MODELS } from '../../../api/checkers.ts';
+import type { Tally } from '../../../checkers/checker.ts';
+import { readHistory } from '../../../checkers/history/read_history.ts';
+import { CHECKERS, recordedResult } from '../../../checkers/list.ts';
+import type { CheckerName } from '../../../checkers/types/findings.ts';
+import type { OwnCheckersSource } from '../../../checkers/types/own_checkers.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
 import { FINAL_FILE, storedFinalStates } from './final_reads.ts';

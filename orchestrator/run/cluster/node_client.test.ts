@@ -1,7 +1,7 @@
 import { createServer } from 'node:https';
 import { type AddressInfo, createServer as createTcpServer } from 'node:net';
 import { expect, test } from '@jest/globals';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { selfSigned } from '../../../tools/testing/self_signed.ts';
 import { NodeClient } from './node_client.ts';
 

@@ -1,8 +1,8 @@
 /** Queries a node by its URL, regardless of who started the node. */
 import { connect } from 'node:net';
-import { messageOf } from '../../../kit/errors.ts';
-import type { SystemManifest } from '../../../kit/system.ts';
-import { within } from '../../../kit/within.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { within } from '../../../basics/within.ts';
 import { withCredentials } from '../../model/node_address.ts';
 import { askBridge, isLeaderAtBridge } from '../../programs/bridge_api.ts';
 import { httpAnswer, isSuccess } from '../../programs/http_answer.ts';

@@ -1,7 +1,7 @@
 /** The nodes of a cluster as `run.json` lists them. */
 
 import { relative } from 'node:path';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import type { NodeRecord } from '../../model/record.ts';
 import type { Cluster } from './types.ts';
 

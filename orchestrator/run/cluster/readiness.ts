@@ -1,7 +1,7 @@
 /** Waits until nodes can serve, and says why they cannot. */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitStatus } from '../../programs/process/exit_status.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';

@@ -2,9 +2,9 @@
 
 import satisfies from 'semver/functions/satisfies.js';
 import valid from 'semver/functions/valid.js';
-import { messageOf } from '../../../kit/errors.ts';
-import type { SystemRelease } from '../../../kit/system.ts';
-import { within } from '../../../kit/within.ts';
+import type { SystemRelease } from '../../../api/system.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { within } from '../../../basics/within.ts';
 import { GamedayError } from '../../model/error.ts';
 
 const RELEASE_MS = 10_000;

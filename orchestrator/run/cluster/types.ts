@@ -1,6 +1,6 @@
 /** The interfaces of a cluster and its nodes, which each backend with real nodes implements. */
 
-import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../../kit/system.ts';
+import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
 import type { GamedayError } from '../../model/error.ts';
 import type { DialledLink } from '../../model/links.ts';
 import type { Disk } from '../../programs/disk/disk.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import type { SystemManifest } from '../../../kit/system.ts';
-import { within } from '../../../kit/within.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { within } from '../../../basics/within.ts';
 import { NodeClient } from './node_client.ts';
 
 const never = () => new Promise<never>(() => {});

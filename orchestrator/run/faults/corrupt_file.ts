@@ -1,5 +1,5 @@
 /** The fault `corrupt_file`: a node starts on data of which one file is damaged. */
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { type Damage, damageFile } from '../../files/damage.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { injectIntoEach, type RestartListener } from './process.ts';

@@ -1,8 +1,8 @@
 /** Faults of a node's own disk: `power_failure`, `disk_stall` and `disk_full`. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { counted } from '../../../kit/counted.ts';
-import { listText } from '../../../kit/list_text.ts';
+import { counted } from '../../../basics/counted.ts';
+import { listText } from '../../../basics/list_text.ts';
 import type { Disk, PowerLoss } from '../../programs/disk/disk.ts';
 import { forAll } from '../../programs/disk/node_disks.ts';
 import { readProcessTable } from '../../programs/process/process_table.ts';

@@ -1,7 +1,7 @@
 /** One injector for each row of `model/fault_kinds.ts`. The type checker names a row that has none. */
 
-import type { SystemManifest } from '../../../kit/system.ts';
-import { missingFor } from '../../home/scenario/fault_support.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { missingFor } from '../../inputs/scenario/fault_support.ts';
 import { familyOf } from '../../model/fault_kinds.ts';
 import { hasLinks } from '../../model/links.ts';
 import { stopTimeoutMs } from '../../model/stop_timeout.ts';

@@ -4,9 +4,9 @@
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { groupBy } from '../../../kit/group_by.ts';
-import { Prng } from '../../../kit/prng.ts';
-import type { LinkFaultKind } from '../../../kit/system.ts';
+import type { LinkFaultKind } from '../../../api/system.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { Link } from '../../model/links.ts';
 import { proxyName, type Stream, type Toxic, type ToxiproxyApi } from '../../programs/toxiproxy.ts';

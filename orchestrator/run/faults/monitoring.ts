@@ -3,7 +3,7 @@
  * silent alert. With the target `orchestrator`, /metrics answers 500, so rules have no objectives or phases. With the
  * target `load`, k6 is paused and sends nothing.
  */
-import type { Observer } from '../../../kit/system.ts';
+import type { Observer } from '../../../api/system.ts';
 import type { Fault, Heal } from './types.ts';
 
 /** For each source of metrics, a function that silences it. */

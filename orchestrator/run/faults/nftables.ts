@@ -2,8 +2,9 @@
  * Faults of the network between nodes that have namespaces. Each injection is a table of nftables in the namespace of
  * each receiver, so any number can be in force at once, and a sender gets no error. Its counters are the evidence.
  */
-import { messageOf } from '../../../kit/errors.ts';
-import { groupBy } from '../../../kit/group_by.ts';
+
+import { groupBy } from '../../../basics/group_by.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { FilterFaultKind } from '../../model/isolation.ts';
 import type { NodeNetwork } from '../../programs/namespaces/node_network.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import type { NodeFaultKind, NodeFaultSet } from '../../../kit/system.ts';
+import type { NodeFaultKind, NodeFaultSet } from '../../../api/system.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { mergeParts, NodeFaultState, nodeFaults, partOf } from './node_faults.ts';

@@ -4,8 +4,8 @@
  */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import { messageOf } from '../../../kit/errors.ts';
-import { FSYNC_LIES, type NodeFaultKind, type NodeFaultSet } from '../../../kit/system.ts';
+import { FSYNC_LIES, type NodeFaultKind, type NodeFaultSet } from '../../../api/system.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { FaultParameters } from '../../model/scenario.ts';
 import type { ClusterNode } from '../cluster/types.ts';

@@ -1,6 +1,7 @@
 /** Faults that kill, pause, restart or upgrade the process of a node. */
-import { listText } from '../../../kit/list_text.ts';
-import type { ProcessFaultKind } from '../../../kit/system.ts';
+
+import type { ProcessFaultKind } from '../../../api/system.ts';
+import { listText } from '../../../basics/list_text.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Fault, Heal, Strike } from './types.ts';
 

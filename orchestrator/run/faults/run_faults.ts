@@ -2,10 +2,10 @@
 
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import { Prng } from '../../../kit/prng.ts';
-import type { LinkPlan } from '../../../kit/system.ts';
-import { isProbed } from '../../home/manifest/connected.ts';
-import type { LoadedScenario } from '../../home/scenario/load.ts';
+import type { LinkPlan } from '../../../api/system.ts';
+import { Prng } from '../../../basics/prng.ts';
+import { isProbed } from '../../inputs/manifest/connected.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
 import { familyOf, hasFamily } from '../../model/fault_kinds.ts';
 import type { DialledLink } from '../../model/links.ts';

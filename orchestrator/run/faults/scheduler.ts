@@ -9,10 +9,10 @@
  * A *round* is one injection of a repeated fault, with those that follow it each time. The next round waits for its recovery.
  */
 
-import { type Deferred, deferred } from '../../../kit/deferred.ts';
-import { messageOf } from '../../../kit/errors.ts';
-import type { Prng } from '../../../kit/prng.ts';
-import { OBSERVERS } from '../../../kit/system.ts';
+import { OBSERVERS } from '../../../api/system.ts';
+import { type Deferred, deferred } from '../../../basics/deferred.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import type { Prng } from '../../../basics/prng.ts';
 import { changesNode, whyUnstrikable } from '../../model/overlap.ts';
 import { lostBy, lostNodes, remainingNodes } from '../../model/permanent_faults.ts';
 import { roundingOf } from '../../model/process_share.ts';

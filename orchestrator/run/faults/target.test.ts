@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { struckLinks } from './struck_links.ts';
 import { divide, type TargetNode, targetsOf } from './target.ts';

@@ -1,6 +1,6 @@
 /** Resolves a fault's target to nodes at the time of the injection. */
 
-import type { Prng } from '../../../kit/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { processesIn } from '../../model/process_share.ts';
 import type { FaultGroup, FaultPlan } from '../../model/scenario.ts';

@@ -1,5 +1,5 @@
 /** Lets overlapping faults change a node one after the other: nothing kills a node while another fault starts it. */
-import { deferred } from '../../../kit/deferred.ts';
+import { deferred } from '../../../basics/deferred.ts';
 
 /** Ends a turn. */
 export type Release = () => void;

@@ -1,4 +1,4 @@
-import type { LinkPlan, Observer } from '../../../kit/system.ts';
+import type { LinkPlan, Observer } from '../../../api/system.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { FaultRecord } from '../../model/record.ts';
 import type { FaultParameters } from '../../model/scenario.ts';

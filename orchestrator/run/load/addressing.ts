@@ -1,7 +1,7 @@
 /** Sends a script that knows nothing of Gameday to the nodes, through the variables that it reads, and keeps it from other hosts. */
 
-import { listText } from '../../../kit/list_text.ts';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { listText } from '../../../basics/list_text.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { addressValues, addressVariablesIn, writtenAddresses } from '../../programs/k6/address_variables.ts';

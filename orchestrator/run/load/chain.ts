@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
-import { toolPaths } from '../../home/manifest/systems.ts';
-import { loadTimeMaxMs } from '../../home/scenario/load_plan.ts';
-import { scriptFile } from '../../home/scenario/script_file.ts';
+import { toolPaths } from '../../inputs/manifest/systems.ts';
+import { loadTimeMaxMs } from '../../inputs/scenario/load_plan.ts';
+import { scriptFile } from '../../inputs/scenario/script_file.ts';
 import { GamedayError } from '../../model/error.ts';
 import { loadedMs, RUN_FILES } from '../../model/record.ts';
 import { historyFile, loadFiles, type Segment } from '../../model/segment.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
-import type { LoadRequest } from '../../../kit/system.ts';
+import type { LoadRequest } from '../../../api/system.ts';
 import { LoadFiles } from './files.ts';
 
 test('files are made ahead and once, again for another size, and removed after their process', async () => {

@@ -5,7 +5,7 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { LoadRequest, SystemManifest } from '../../../kit/system.ts';
+import type { LoadRequest, SystemManifest } from '../../../api/system.ts';
 
 type Variables = Readonly<Record<string, string>> | undefined;
 type Common = Omit<LoadRequest, 'operations'> & { readonly signal: AbortSignal };

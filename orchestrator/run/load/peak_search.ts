@@ -3,9 +3,9 @@
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { highestRate, plannedOperations } from '../../../loadtests/profiles.ts';
-import { toolPaths } from '../../home/manifest/systems.ts';
-import { loadTimeMaxMs } from '../../home/scenario/load_plan.ts';
-import { scriptFile } from '../../home/scenario/script_file.ts';
+import { toolPaths } from '../../inputs/manifest/systems.ts';
+import { loadTimeMaxMs } from '../../inputs/scenario/load_plan.ts';
+import { scriptFile } from '../../inputs/scenario/script_file.ts';
 import { GamedayError } from '../../model/error.ts';
 import { fastestPeak, type PeakStep } from '../../model/peak.ts';
 import { RUN_FILES } from '../../model/record.ts';

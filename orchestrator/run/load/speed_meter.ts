@@ -3,7 +3,7 @@
  * no sign in its counters, and a peak measured earlier is then no longer valid.
  */
 import { join } from 'node:path';
-import { programCommand } from '../../../kit/node_command.ts';
+import { programCommand } from '../../../basics/program_command.ts';
 import { mean } from '../../model/statistics.ts';
 import { Child } from '../../programs/process/child.ts';
 import type { ProcessRegistry } from '../../programs/process/registry.ts';

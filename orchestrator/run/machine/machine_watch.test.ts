@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { createMetrics } from '../../../kit/metrics.ts';
+import { createMetrics } from '../../../basics/metrics.ts';
 import { MachineWatch } from './machine_watch.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'machine-'));

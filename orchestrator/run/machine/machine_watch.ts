@@ -5,7 +5,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { type FileHandle, open, rm } from 'node:fs/promises';
-import type { Metrics } from '../../../kit/metrics.ts';
+import type { Metrics } from '../../../basics/metrics.ts';
 import { processStat } from '../../programs/process/process_stat.ts';
 import { watchBusyShare } from './processors.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { isBaseUrl } from '../../home/manifest/targets.ts';
+import { isBaseUrl } from '../../inputs/manifest/targets.ts';
 import { baseUrl, instanceOf, withCredentials, withoutPassword } from '../../model/node_address.ts';
 import { nodeTarget } from './scrape.ts';
 

@@ -1,8 +1,8 @@
 /** Writes rules and series to the directory of a run that no Prometheus scraped live. */
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ruleFilesOfRun } from '../../home/manifest/systems.ts';
-import { seriesRules } from '../../home/rules/series_rules.ts';
+import { ruleFilesOfRun } from '../../inputs/manifest/systems.ts';
+import { seriesRules } from '../../inputs/rules/series_rules.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';

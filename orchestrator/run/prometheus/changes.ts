@@ -1,14 +1,14 @@
 /** Finds the changes that a run makes to a system's rules and series: the entries of `RunRecord.changes`. */
 
 import { join, relative } from 'node:path';
-import { messageOf } from '../../../kit/errors.ts';
-import { listText } from '../../../kit/list_text.ts';
-import type { SystemManifest } from '../../../kit/system.ts';
-import { EVALUATION_INTERVAL_MS, whyUnjudged } from '../../home/rules/catalogue.ts';
-import { labelMatchers, type Selector } from '../../home/rules/expression.ts';
-import { type RuleSource, readRuleFile, warningsOf } from '../../home/rules/file.ts';
-import { dependencies, parseRules, type Rule, type RuleSet, readRuleSources } from '../../home/rules/rule_set.ts';
-import { seriesRules } from '../../home/rules/series_rules.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { EVALUATION_INTERVAL_MS, whyUnjudged } from '../../inputs/rules/catalogue.ts';
+import { labelMatchers, type Selector } from '../../inputs/rules/expression.ts';
+import { type RuleSource, readRuleFile, warningsOf } from '../../inputs/rules/file.ts';
+import { dependencies, parseRules, type Rule, type RuleSet, readRuleSources } from '../../inputs/rules/rule_set.ts';
+import { seriesRules } from '../../inputs/rules/series_rules.ts';
 import { jobMatcher } from '../../model/jobs.ts';
 import type { Change } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';

@@ -1,7 +1,7 @@
 /** Lets Prometheus evaluate the rules of a command on figures that the command has gathered. */
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { readRules } from '../../home/rules/catalogue.ts';
+import { readRules } from '../../inputs/rules/catalogue.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import type { StageInput } from '../options.ts';

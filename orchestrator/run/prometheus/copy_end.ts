@@ -1,5 +1,5 @@
 /** The last two steps of `--remote-write`. What goes wrong in them is a warning, and does not affect the verdict. */
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { type StoredOptions, withStoredSeries } from '../../programs/prometheus/stored.ts';
 import type { Journal } from '../journal.ts';

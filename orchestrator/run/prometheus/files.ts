@@ -8,7 +8,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { type Document, parseDocument } from 'yaml';
 import { readText } from '../../files/read_text.ts';
 import { replaceFile } from '../../files/replace_file.ts';
-import { type RuleSource, readRuleFile } from '../../home/rules/file.ts';
+import { type RuleSource, readRuleFile } from '../../inputs/rules/file.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { withHeartbeats } from '../../verdict/heartbeat.ts';
 import { ruleOfRun } from './run_rules.ts';

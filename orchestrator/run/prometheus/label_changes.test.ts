@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { dependencies, parseRules } from '../../home/rules/rule_set.ts';
+import { dependencies, parseRules } from '../../inputs/rules/rule_set.ts';
 import { labelChanges } from './label_changes.ts';
 
 /** The series that each of two nodes exports, as a run stores them. */

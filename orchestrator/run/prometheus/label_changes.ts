@@ -1,9 +1,9 @@
 /** Finds alerts that read a label of the nodes which the run's Prometheus has replaced with a target label. */
-import { groupBy } from '../../../kit/group_by.ts';
-import { listText } from '../../../kit/list_text.ts';
-import { type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../home/rules/expression.ts';
-import { groupingLabels } from '../../home/rules/label_use.ts';
-import type { Rule } from '../../home/rules/rule_set.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
+import { groupingLabels } from '../../inputs/rules/label_use.ts';
+import type { Rule } from '../../inputs/rules/rule_set.ts';
 import type { Change } from '../../model/record.ts';
 import { nodeNumberEdits } from './run_rules.ts';
 

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { parseDocument } from 'yaml';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import type { RemoteWriteRecord } from '../../model/record.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';

@@ -8,7 +8,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
-import { withTimeLimit } from '../../../kit/time_limit.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { type RemoteWriteRecord, RUN_FILES } from '../../model/record.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';

@@ -15,9 +15,9 @@ import {
   readExpression,
   selectorsOf,
   textOf,
-} from '../../home/rules/expression.ts';
-import type { FileRule } from '../../home/rules/file.ts';
-import { droppedLabels, groupingLabels } from '../../home/rules/label_use.ts';
+} from '../../inputs/rules/expression.ts';
+import type { FileRule } from '../../inputs/rules/file.ts';
+import { droppedLabels, groupingLabels } from '../../inputs/rules/label_use.ts';
 
 /** The parts of a rule that determine its meaning. */
 interface RuleParts {

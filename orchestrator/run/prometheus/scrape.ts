@@ -2,7 +2,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
-import type { NodePlace, SystemManifest, SystemMetrics } from '../../../kit/system.ts';
+import type { NodePlace, SystemManifest, SystemMetrics } from '../../../api/system.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { baseUrl, instanceOf } from '../../model/node_address.ts';

@@ -4,7 +4,7 @@
  */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan } from '../../../kit/system.ts';
+import type { ClusterPlan } from '../../../api/system.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import type { Segment } from '../../model/segment.ts';
 import { isEnclosed } from '../../programs/namespaces/own.ts';

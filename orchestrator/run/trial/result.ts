@@ -1,6 +1,6 @@
 /** The result of a trial from its record. Pure. */
-import { groupBy } from '../../../kit/group_by.ts';
-import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { CHECKERS, recordedResult } from '../../../checkers/list.ts';
 import { errorText } from '../../model/error.ts';
 import { injectionName, type RunRecord } from '../../model/record.ts';
 import { hasFailedToHeal, lastingDamage, tookEffect } from '../../model/safety.ts';

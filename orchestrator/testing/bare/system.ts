@@ -1,6 +1,6 @@
 /** A system with as little in its manifest as a run can do with, and what tests of manifests change in it. */
 import { join } from 'node:path';
-import type { SystemManifest } from '../../../kit/system.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 
 const ask = async (url: string) => (await fetch(url, { signal: AbortSignal.timeout(1000) })).text();
 

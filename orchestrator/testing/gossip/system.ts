@@ -1,6 +1,6 @@
 /** A system without `links` whose nodes find each other by broadcast. It must only run in network namespaces. */
 import { join } from 'node:path';
-import type { System } from '../../../kit/system.ts';
+import type { System } from '../../../api/system.ts';
 
 export default {
   version: 1,

@@ -1,5 +1,5 @@
 /** Matches the addresses that the load used to the nodes. */
-import { groupBy } from '../../../kit/group_by.ts';
+import { groupBy } from '../../../basics/group_by.ts';
 import type { RunRecord } from '../../model/record.ts';
 
 const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'http:': '80', 'ws:': '80', 'https:': '443', 'wss:': '443' };

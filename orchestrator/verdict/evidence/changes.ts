@@ -2,8 +2,8 @@
  * Lists everything that Gameday changed or left out. A change that affects the meaning of a judged alert makes the run
  * inconclusive.
  */
-import { groupBy } from '../../../kit/group_by.ts';
-import { listText } from '../../../kit/list_text.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { listText } from '../../../basics/list_text.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { injectionName } from '../../model/record.ts';
 import { ADDRESS_TAG } from '../../model/traffic.ts';

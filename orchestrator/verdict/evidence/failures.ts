@@ -1,6 +1,6 @@
 /** Finds failures outside faults that no objective, alert or threshold judges. */
-import { counted, grouped } from '../../../kit/counted.ts';
-import { groupBy } from '../../../kit/group_by.ts';
+import { counted, grouped } from '../../../basics/counted.ts';
+import { groupBy } from '../../../basics/group_by.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadCheck, LoadSummary } from '../../programs/k6/summary.ts';

@@ -2,7 +2,7 @@
  * Evidence that each fault had its effect while it lasted. The code that injects a fault verifies the effect and stores
  * it in the fault's record.
  */
-import { listText } from '../../../kit/list_text.ts';
+import { listText } from '../../../basics/list_text.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { processesOf } from '../../model/hosting.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';

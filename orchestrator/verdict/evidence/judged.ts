@@ -2,8 +2,8 @@
  * Evidence that the run was monitored to its end, and that the criteria, the system's own alerts and the objectives
  * were judged.
  */
-import { counted } from '../../../kit/counted.ts';
-import { listText } from '../../../kit/list_text.ts';
+import { counted } from '../../../basics/counted.ts';
+import { listText } from '../../../basics/list_text.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { sentenceOf } from '../../model/reasons.ts';
 import type { CriterionResult } from '../../model/verdict.ts';

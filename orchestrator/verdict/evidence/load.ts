@@ -3,8 +3,8 @@
  * none, and such silence proves nothing.
  */
 
-import { counted } from '../../../kit/counted.ts';
-import { listText } from '../../../kit/list_text.ts';
+import { counted } from '../../../basics/counted.ts';
+import { listText } from '../../../basics/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';

@@ -2,8 +2,8 @@
  * Evidence that each objective was judged: by an alert that compares with it or, failing that, by the counts of k6 and
  * the orchestrator.
  */
-import { counted, grouped } from '../../../kit/counted.ts';
-import { listText } from '../../../kit/list_text.ts';
+import { counted, grouped } from '../../../basics/counted.ts';
+import { listText } from '../../../basics/list_text.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { recoveryStart } from '../../model/permanent_faults.ts';

@@ -1,5 +1,5 @@
 /** Evidence that a load with `of_peak` reached the multiple of the measured peak that the scenario asks for. */
-import { counted } from '../../../kit/counted.ts';
+import { counted } from '../../../basics/counted.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { fastestPeak, speedRatio } from '../../model/peak.ts';
 import type { RunRecord } from '../../model/record.ts';

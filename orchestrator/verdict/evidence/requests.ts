@@ -1,7 +1,7 @@
 /** Checks where the requests of the load went, and whether the nodes served them. */
-import { counted } from '../../../kit/counted.ts';
-import { groupBy } from '../../../kit/group_by.ts';
-import { listText } from '../../../kit/list_text.ts';
+import { counted } from '../../../basics/counted.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { listText } from '../../../basics/list_text.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { totalOf } from '../k6_output.ts';

@@ -2,9 +2,9 @@
  * The evidence of a run with `judge: safety`. Its brisk faults may miss a round, but each has to strike, the nodes have to
  * come back, and the checkers need enough to judge.
  */
-import { counted } from '../../../kit/counted.ts';
-import { listText } from '../../../kit/list_text.ts';
-import { CHECKERS, recordedResult } from '../../home/checkers/list.ts';
+import { counted } from '../../../basics/counted.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { CHECKERS, recordedResult } from '../../../checkers/list.ts';
 import type { Finding } from '../../model/evidence.ts';
 import { injectionName, type RunRecord } from '../../model/record.ts';
 import { hasFailedToHeal, lastingDamage, tookEffect } from '../../model/safety.ts';

@@ -1,6 +1,6 @@
 /** Finds the slowest traces from the time in which an alert on latency or errors fired. */
 
-import { groupBy } from '../../../kit/group_by.ts';
+import { groupBy } from '../../../basics/group_by.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import { describeFaultRecord, type FaultRecord, injectionName } from '../../model/record.ts';
 import { isExcused } from '../../model/scenario.ts';

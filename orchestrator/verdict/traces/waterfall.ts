@@ -1,5 +1,5 @@
 /** Puts the spans of one trace in the order in which they are drawn. */
-import { groupBy } from '../../../kit/group_by.ts';
+import { groupBy } from '../../../basics/group_by.ts';
 import type { TraceSpan, Waterfall } from '../../model/traces.ts';
 import type { Span } from '../../model/verdict.ts';
 

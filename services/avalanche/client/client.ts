@@ -1,7 +1,8 @@
 /** Typed client of a process, for scripts and tests that run in Node. `gameday script` runs a file that uses it. */
-import type { ErrorBody } from '../../../kit/errors.ts';
-import { nodeUrls } from '../../../kit/script.ts';
-import { until } from '../../../kit/until.ts';
+
+import { nodeUrls } from '../../../api/script.ts';
+import { until } from '../../../basics/until.ts';
+import type { ErrorBody } from '../../kit/errors.ts';
 import type { AvalancheStatus, TransactionBody, TransactionStatus, TransactionView, WaitFor } from '../api.ts';
 
 export { Account } from './account.ts';

@@ -1,4 +1,4 @@
-import { hash64 } from '../../../kit/hash.ts';
+import { hash64 } from '../../../basics/hash.ts';
 import type { Rules } from './rules.ts';
 import { Signed } from './signed.ts';
 import { signersOf } from './statements.ts';

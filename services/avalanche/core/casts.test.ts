@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { BEGINNING } from './chain.ts';
 import { Consensus } from './consensus.ts';
 import { authorsOf, ballotBy, reportBy, UNSIGNED } from './statements.ts';

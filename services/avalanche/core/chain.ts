@@ -1,4 +1,4 @@
-import { fail } from '../../../kit/assert.ts';
+import { fail } from '../../../basics/assert.ts';
 import type { ChainSnapshot, Height, Id, Limits, Spending, Vertex } from './types.ts';
 
 /** The changes that a checkpoint makes. They are the same at every node; see `resolve.ts`. */

@@ -1,4 +1,4 @@
-import { fail } from '../../../kit/assert.ts';
+import { fail } from '../../../basics/assert.ts';
 import type { Height, Id, Limits, Spending, Transaction, TransactionPlace } from './types.ts';
 
 /** A transaction that is not final yet, as one node sees it. */

@@ -1,4 +1,4 @@
-import type { Prng } from '../../../kit/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 import { Electorate } from './agreement.ts';
 import { Chain } from './chain.ts';
 import { Conflicts } from './conflicts.ts';

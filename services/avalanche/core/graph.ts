@@ -1,4 +1,4 @@
-import type { Prng } from '../../../kit/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 import type { Chain } from './chain.ts';
 import type { Candidate, Conflicts } from './conflicts.ts';
 import { consensusRules, type Rules } from './rules.ts';

@@ -1,4 +1,4 @@
-import type { Prng } from '../../../kit/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 import type { Chain } from './chain.ts';
 import { type Conflicts, inputsOf } from './conflicts.ts';
 import type { Graph } from './graph.ts';

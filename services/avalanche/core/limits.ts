@@ -1,4 +1,4 @@
-import { assert } from '../../../kit/assert.ts';
+import { assert } from '../../../basics/assert.ts';
 import { VERTICES_OF_ISSUER_MAX, VERTICES_VOTED_MAX } from './graph.ts';
 import {
   type Limits,

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { Conflicts } from './conflicts.ts';
 import { Consensus } from './consensus.ts';
 import { digest, report, transaction, vertex } from './testing/content.ts';

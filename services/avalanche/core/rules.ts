@@ -1,4 +1,4 @@
-import type { Prng } from '../../../kit/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 
 /** Decisions on which safety rests, apart from the rest so that a test can replace one and see that it is noticed. */
 export interface Rules {

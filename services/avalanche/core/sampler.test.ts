@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { StakeSampler } from './sampler.ts';
 
 test('draws each node as often as its stake says, never more units than it has', () => {

@@ -1,5 +1,5 @@
-import { assert } from '../../../kit/assert.ts';
-import type { Prng } from '../../../kit/prng.ts';
+import { assert } from '../../../basics/assert.ts';
+import type { Prng } from '../../../basics/prng.ts';
 
 /** Units of stake that a sampler can tell apart. */
 const STAKE_MAX = 2 ** 24;

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { Consensus } from './consensus.ts';
 import { authorsOf } from './statements.ts';
 import { digest, transaction } from './testing/content.ts';

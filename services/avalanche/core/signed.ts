@@ -1,4 +1,4 @@
-import { fail } from '../../../kit/assert.ts';
+import { fail } from '../../../basics/assert.ts';
 import { signersOf } from './statements.ts';
 import type { Ballot, NodeIndex, Report } from './types.ts';
 

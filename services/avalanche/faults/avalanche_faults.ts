@@ -1,5 +1,5 @@
-import { FaultSwitches, type FaultSwitchesParts } from '../../../kit/fault_switches.ts';
-import type { NodeFaultSet } from '../../../kit/system.ts';
+import type { NodeFaultSet } from '../../../api/system.ts';
+import { FaultSwitches, type FaultSwitchesParts } from '../../kit/fault_switches.ts';
 import type { Attacks } from '../core/byzantine/misbehave.ts';
 import type { NodeIndex } from '../core/types.ts';
 import type { Envelope } from '../wire/envelope.ts';

@@ -1,4 +1,4 @@
-import { messages, misbehaviour, object, share } from '../../../kit/fault_schema.ts';
+import { messages, misbehaviour, object, share } from '../../kit/fault_schema.ts';
 import type { Attacks } from '../core/byzantine/misbehave.ts';
 
 /**

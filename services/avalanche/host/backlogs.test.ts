@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { deferred } from '../../../kit/deferred.ts';
+import { deferred } from '../../../basics/deferred.ts';
 import { Backlogs } from './backlogs.ts';
 
 function create(stakes = [1, 1, 1]) {

@@ -1,5 +1,5 @@
-import { ServiceError } from '../../../kit/errors.ts';
-import type { Trace } from '../../../kit/spans.ts';
+import { ServiceError } from '../../kit/errors.ts';
+import type { Trace } from '../../kit/spans.ts';
 import type { Submission, TransactionBody, TransactionView } from '../api.ts';
 import type { Id, Transaction } from '../core/types.ts';
 import type { AvalancheMetrics } from '../metrics.ts';

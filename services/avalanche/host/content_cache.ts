@@ -1,4 +1,4 @@
-import { forgetOldest } from '../../../kit/forget_oldest.ts';
+import { forgetOldest } from '../../kit/forget_oldest.ts';
 import { type Height, type Id, type Report, VERTEX_HEIGHTS_MAX, type Vertex } from '../core/types.ts';
 import type { Content, TolerantArchive } from './tolerant_archive.ts';
 

@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { BinaryWriter } from '../../../kit/binary.ts';
-import { deferred } from '../../../kit/deferred.ts';
-import { Prng } from '../../../kit/prng.ts';
-import { until } from '../../../kit/until.ts';
+import { BinaryWriter } from '../../../basics/binary.ts';
+import { deferred } from '../../../basics/deferred.ts';
+import { Prng } from '../../../basics/prng.ts';
+import { until } from '../../../basics/until.ts';
 import { Account } from '../client/account.ts';
 import type { TransactionEvent } from '../core/types.ts';
 import { SigningKeys } from '../signatures/keys.ts';

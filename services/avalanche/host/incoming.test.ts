@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { BinaryWriter } from '../../../kit/binary.ts';
+import { BinaryWriter } from '../../../basics/binary.ts';
 import { idOf } from '../core/statements.ts';
 import type { Input, Report, Statement } from '../core/types.ts';
 import { decodeEnvelope, type Envelope, encodeEnvelope } from '../wire/envelope.ts';

@@ -1,4 +1,4 @@
-import { MalformedError } from '../../../kit/binary.ts';
+import { MalformedError } from '../../../basics/binary.ts';
 import { heightOf } from '../core/statements.ts';
 import type { Height, Message, NodeIndex, Report, Statement, Vertex } from '../core/types.ts';
 import type { NodeDecorators } from '../faults/avalanche_faults.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import type { Input } from '../core/types.ts';
 import { Accepting } from './accepting.ts';
 import { InputScheduler } from './input_scheduler.ts';

@@ -1,4 +1,4 @@
-import type { Prng } from '../../../kit/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 import { Accomplices, type Spoken } from '../core/byzantine/accomplices.ts';
 import type { Attacks } from '../core/byzantine/misbehave.ts';
 import { Consensus } from '../core/consensus.ts';

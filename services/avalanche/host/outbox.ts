@@ -1,4 +1,4 @@
-import { BinaryReader, BinaryWriter, MalformedError } from '../../../kit/binary.ts';
+import { BinaryReader, BinaryWriter, MalformedError } from '../../../basics/binary.ts';
 import type { NodeDecorators } from '../faults/avalanche_faults.ts';
 import type { Transport } from '../transport/transport.ts';
 import { type Envelope, encodeEnvelope } from '../wire/envelope.ts';

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { Consensus } from '../core/consensus.ts';
 import { digest, transaction, vertex } from '../core/testing/content.ts';
 import { Network } from '../core/testing/network.ts';

@@ -1,5 +1,5 @@
-import type { Logger } from '../../../kit/logger.ts';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
+import type { Logger } from '../../kit/logger.ts';
 import { BEGINNING } from '../core/chain.ts';
 import { Consensus } from '../core/consensus.ts';
 import { replay } from '../core/replay.ts';

@@ -1,4 +1,4 @@
-import { ServiceError, type ServiceErrorOptions } from '../../../kit/errors.ts';
+import { ServiceError, type ServiceErrorOptions } from '../../kit/errors.ts';
 import type { TransactionBody } from '../api.ts';
 import { PAYLOAD_BYTES_MAX, SEQUENCES_MAX, type Transaction } from '../core/types.ts';
 import type { Refusal } from '../metrics.ts';

@@ -1,5 +1,5 @@
 /** The life of a sampled transaction as spans below the request that brought it: `vertex`, `polls`, `checkpoint`. */
-import { recordSpan, type Trace } from '../../../kit/spans.ts';
+import { recordSpan, type Trace } from '../../kit/spans.ts';
 import type { Id, TransactionEvent } from '../core/types.ts';
 
 /** A confirmation is part of the wait for the checkpoint. */

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { createMetrics } from '../../../kit/metrics.ts';
+import { createMetrics } from '../../../basics/metrics.ts';
 import { createAvalancheMetrics } from '../metrics.ts';
 import { Transactions } from './transactions.ts';
 

@@ -1,5 +1,5 @@
-import { deferred } from '../../../kit/deferred.ts';
-import { forgetOldest } from '../../../kit/forget_oldest.ts';
+import { deferred } from '../../../basics/deferred.ts';
+import { forgetOldest } from '../../kit/forget_oldest.ts';
 import type { TransactionView, WaitFor } from '../api.ts';
 import { inputsOf } from '../core/conflicts.ts';
 import type { Resumed } from '../core/consensus.ts';

@@ -1,4 +1,4 @@
-import { hash64 } from '../../../kit/hash.ts';
+import { hash64 } from '../../../basics/hash.ts';
 import type { Id } from '../core/types.ts';
 
 /** With no more processes than this, a vertex reaches all sooner if its issuer sends it to each. */

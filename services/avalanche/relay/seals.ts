@@ -1,5 +1,5 @@
 import { hash, randomBytes, timingSafeEqual } from 'node:crypto';
-import { BinaryWriter } from '../../../kit/binary.ts';
+import { BinaryWriter } from '../../../basics/binary.ts';
 import type { Id } from '../core/types.ts';
 import { writeId, writeNodes } from '../wire/contents.ts';
 import { SEAL_BYTES, type SealedVotes } from '../wire/envelope.ts';

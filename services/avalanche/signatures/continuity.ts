@@ -1,8 +1,8 @@
 /** Whether the keys in a data directory may sign: only where everything is known that they have signed, and for the same validators. */
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { replaceFile } from '../../../kit/durable_files.ts';
-import { makeSyncedDirectory } from '../../../kit/synced_directory.ts';
+import { replaceFile } from '../../kit/durable_files.ts';
+import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
 
 /** The files of the validators cannot be used; the message says what to do. */
 export class ValidatorsError extends Error {

@@ -1,5 +1,5 @@
 import { createPrivateKey, createPublicKey, type KeyObject, randomBytes, sign } from 'node:crypto';
-import { assert } from '../../../kit/assert.ts';
+import { assert } from '../../../basics/assert.ts';
 import type { Id } from '../core/types.ts';
 import { ALGORITHM, CONTEXT } from './algorithm.ts';
 import { ThreadShare } from './thread_share.ts';

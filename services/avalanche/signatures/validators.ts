@@ -1,10 +1,10 @@
 import { hkdfSync, randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { derive } from '../../../kit/derive.ts';
-import { replaceFile } from '../../../kit/durable_files.ts';
-import { makeSyncedDirectory } from '../../../kit/synced_directory.ts';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
+import { derive } from '../../kit/derive.ts';
+import { replaceFile } from '../../kit/durable_files.ts';
+import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
 import type { NodeIndex } from '../core/types.ts';
 import { PUBLIC_KEY_BYTES } from './algorithm.ts';
 import { readText, refuseOldArchive, refuseOtherValidators, ValidatorsError } from './continuity.ts';

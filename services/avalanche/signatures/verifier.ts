@@ -1,5 +1,5 @@
 import { hash, type KeyObject, verify } from 'node:crypto';
-import { forgetOldest } from '../../../kit/forget_oldest.ts';
+import { forgetOldest } from '../../kit/forget_oldest.ts';
 import type { Id } from '../core/types.ts';
 import { CONTEXT, importPublicKey } from './algorithm.ts';
 import { ThreadShare, type Urgency } from './thread_share.ts';

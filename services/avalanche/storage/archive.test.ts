@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import { type Statement, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import { Archive, type ArchiveOptions } from './archive.ts';
 import { memoryKey } from './keys.ts';

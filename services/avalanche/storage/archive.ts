@@ -1,4 +1,4 @@
-import { assert } from '../../../kit/assert.ts';
+import { assert } from '../../../basics/assert.ts';
 import { heightOf } from '../core/statements.ts';
 import {
   type Certificate,

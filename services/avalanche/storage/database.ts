@@ -2,7 +2,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type RocksDB from 'rocksdb-native';
 import type { IteratorOptions } from 'rocksdb-native';
-import { makeSyncedDirectory } from '../../../kit/synced_directory.ts';
+import { makeSyncedDirectory } from '../../kit/synced_directory.ts';
 import { ArchiveDamagedError, explain } from './errors.ts';
 import { findLogDamage } from './log_damage.ts';
 import { type Datasync, LogSync } from './log_sync.ts';

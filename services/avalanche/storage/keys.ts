@@ -1,4 +1,4 @@
-import { BinaryReader, BinaryWriter } from '../../../kit/binary.ts';
+import { BinaryReader, BinaryWriter } from '../../../basics/binary.ts';
 import type { Height, Id } from '../core/types.ts';
 import type { KeyRange } from './database.ts';
 

@@ -1,7 +1,7 @@
 import { fstatSync } from 'node:fs';
 import { type FileHandle, open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { syncDirectory } from '../../../kit/durable_files.ts';
+import { syncDirectory } from '../../kit/durable_files.ts';
 
 /** Returns when all that was written to the file survives a power cut. */
 export type Datasync = (file: FileHandle, path: string) => Promise<void>;

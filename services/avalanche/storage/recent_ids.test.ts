@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { RecentIds } from './recent_ids.ts';
 
 test('nothing that is stored is taken for new, however little is remembered', () => {

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { NodeFaultSet } from '../../../kit/system.ts';
-import { NodeProcess } from '../../../kit/testing/node_process.ts';
-import { freePorts } from '../../../kit/testing/ports.ts';
+import type { NodeFaultSet } from '../../../api/system.ts';
+import { freePorts } from '../../../basics/testing/ports.ts';
+import { NodeProcess } from '../../kit/testing/node_process.ts';
 import { AvalancheClient } from '../client/client.ts';
 
 const TOKEN = 'a token of the tests';

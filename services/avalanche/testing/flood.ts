@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, type TLSSocket } from 'node:tls';
-import { BinaryWriter } from '../../../kit/binary.ts';
-import { obtainCertificates } from '../../../kit/certificates.ts';
+import { BinaryWriter } from '../../../basics/binary.ts';
+import { obtainCertificates } from '../../kit/certificates.ts';
 import { SIGNATURE_BYTES } from '../signatures/algorithm.ts';
 import { tlsOptions } from '../transport/tls/protocol.ts';
 import { type Envelope, encodeEnvelope } from '../wire/envelope.ts';

@@ -1,6 +1,6 @@
-import { createLogger } from '../../../kit/logger.ts';
-import { createMetrics } from '../../../kit/metrics.ts';
-import { Prng } from '../../../kit/prng.ts';
+import { createMetrics } from '../../../basics/metrics.ts';
+import { Prng } from '../../../basics/prng.ts';
+import { createLogger } from '../../kit/logger.ts';
 import { createAvalancheApp } from '../app.ts';
 import { type AvalancheConfig, parseAvalancheConfig } from '../config.ts';
 import { AvalancheNode } from '../node.ts';

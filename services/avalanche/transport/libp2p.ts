@@ -7,9 +7,9 @@ import { tcp } from '@libp2p/tcp';
 import { yamux } from '@libp2p/yamux';
 import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p, type Libp2p } from 'libp2p';
-import { replaceFile } from '../../../kit/durable_files.ts';
-import { messageOf } from '../../../kit/errors.ts';
-import { FrameSplitter } from '../../../kit/frame_splitter.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { replaceFile } from '../../kit/durable_files.ts';
+import { FrameSplitter } from '../../kit/frame_splitter.ts';
 import { type Peer, peersOf } from './peer.ts';
 import {
   CHECK_MS,

@@ -1,7 +1,7 @@
 /** Core NATS: a frame is published on `<protocol>.<cluster>.<from>.<to>`. The server is trusted to let each process publish only with its own `from`, and read only its own `to`. */
 import { connect, type NatsConnection } from '@nats-io/transport-node';
-import { obtainCertificates } from '../../../kit/certificates.ts';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { obtainCertificates } from '../../kit/certificates.ts';
 import { peersOf } from './peer.ts';
 import { PieceReader, PieceWriter } from './pieces.ts';
 import {

@@ -1,5 +1,5 @@
 /** The interface of every transport. `contract.long.test.ts` tests all transports against it. */
-import type { Logger } from '../../../kit/logger.ts';
+import type { Logger } from '../../kit/logger.ts';
 
 /** Processes of another version get no connection. */
 export const PROTOCOL = 'gameday-avalanche/4';

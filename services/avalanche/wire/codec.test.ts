@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from '@jest/globals';
-import { BinaryWriter, MalformedError } from '../../../kit/binary.ts';
+import { BinaryWriter, MalformedError } from '../../../basics/binary.ts';
 import { PARENTS_MAX, PAYLOAD_BYTES_MAX, type Transaction, type Vertex } from '../core/types.ts';
 import * as codec from './codec.ts';
 import { accountOf, digest, transactionId } from './digest.ts';

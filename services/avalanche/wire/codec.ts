@@ -1,5 +1,5 @@
-import { assert } from '../../../kit/assert.ts';
-import { BinaryReader, BinaryWriter, MalformedError } from '../../../kit/binary.ts';
+import { assert } from '../../../basics/assert.ts';
+import { BinaryReader, BinaryWriter, MalformedError } from '../../../basics/binary.ts';
 import {
   type Ballot,
   type Certificate,

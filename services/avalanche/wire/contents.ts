@@ -1,5 +1,5 @@
-import { fail } from '../../../kit/assert.ts';
-import type { BinaryWriter } from '../../../kit/binary.ts';
+import { fail } from '../../../basics/assert.ts';
+import type { BinaryWriter } from '../../../basics/binary.ts';
 import type { Ballot, Checkpoint, Id, NodeIndex, Report, Transaction, TransactionPlace } from '../core/types.ts';
 
 /** Length of an id in bytes. Its text has two hexadecimal digits per byte. */

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { BinaryWriter } from '../../../kit/binary.ts';
+import { BinaryWriter } from '../../../basics/binary.ts';
 import type { Digest, Id, NodeIndex, Transaction } from '../core/types.ts';
 import {
   writeBallotContent,

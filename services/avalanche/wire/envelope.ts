@@ -1,4 +1,4 @@
-import { type BinaryReader, type BinaryWriter, MalformedError } from '../../../kit/binary.ts';
+import { type BinaryReader, type BinaryWriter, MalformedError } from '../../../basics/binary.ts';
 import type { Certificate, Height, Id, Message, NodeIndex, Report, Statement, Vertex } from '../core/types.ts';
 import {
   BALLOT_BYTES_MIN,

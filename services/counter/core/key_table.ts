@@ -1,5 +1,5 @@
-import { assert } from '../../../kit/assert.ts';
-import { HashSum } from '../../../kit/hash.ts';
+import { assert } from '../../../basics/assert.ts';
+import { HashSum } from '../../../basics/hash.ts';
 
 /** Four 32-bit words: 96 bits of the hash of an idempotency key, and 32 of what was asked for with it. */
 export type KeyWords = readonly [number, number, number, number];

@@ -2,8 +2,8 @@
  * The messages that nodes exchange through the stream, and their encoding: version, kind, fields, checksum. Numbers are
  * LEB128.
  */
-import { BinaryReader, BinaryWriter, MalformedError } from '../../../kit/binary.ts';
-import { hash64 } from '../../../kit/hash.ts';
+import { BinaryReader, BinaryWriter, MalformedError } from '../../../basics/binary.ts';
+import { hash64 } from '../../../basics/hash.ts';
 import type { KeyWords } from './key_table.ts';
 import type { Count } from './totals.ts';
 

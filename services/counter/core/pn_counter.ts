@@ -1,4 +1,4 @@
-import { assert } from '../../../kit/assert.ts';
+import { assert } from '../../../basics/assert.ts';
 import { type Count, Totals } from './totals.ts';
 
 export type Sign = 1 | -1;

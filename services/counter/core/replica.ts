@@ -3,7 +3,7 @@
  * part is joined as a PN-Counter is; the order of the stream adds what a CRDT alone cannot have, namely that a departed actor is folded
  * away exactly once, and that an operation whose key was seen before is taken back everywhere.
  */
-import { type Hash64, HashSum, hash64, hashToHex } from '../../../kit/hash.ts';
+import { type Hash64, HashSum, hash64, hashToHex } from '../../../basics/hash.ts';
 import { KeyTable } from './key_table.ts';
 import type { Delta, Join, JournalPlace, KeyedOperation, Message } from './messages.ts';
 import { PnCounter } from './pn_counter.ts';

@@ -1,5 +1,5 @@
 /** The whole state of a replica at one sequence, as bytes. */
-import { MalformedError } from '../../../kit/binary.ts';
+import { MalformedError } from '../../../basics/binary.ts';
 import { beginFormat, endFormat, openFormat, readCount, readKey, writeCount } from './messages.ts';
 import { PnCounter } from './pn_counter.ts';
 import { BASE, type Member, Replica } from './replica.ts';

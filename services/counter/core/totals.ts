@@ -1,4 +1,4 @@
-import { assert } from '../../../kit/assert.ts';
+import { assert } from '../../../basics/assert.ts';
 
 /** A double is exact below this. */
 const WORD = 2 ** 53;

@@ -1,5 +1,5 @@
 import type { JsMsg } from '@nats-io/jetstream';
-import { FaultSwitches, type FaultSwitchesParts } from '../../../kit/fault_switches.ts';
+import { FaultSwitches, type FaultSwitchesParts } from '../../kit/fault_switches.ts';
 import type { Message } from '../core/messages.ts';
 import { BASE, type Replica } from '../core/replica.ts';
 import type { NodeDecorators } from '../reader.ts';

@@ -1,4 +1,4 @@
-import { messages, misbehaviour, object } from '../../../kit/fault_schema.ts';
+import { messages, misbehaviour, object } from '../../kit/fault_schema.ts';
 
 /**
  * Misbehaviours of a node, for alerts that no fault from outside can trigger.

@@ -1,4 +1,4 @@
-import type { RequestOptions } from '../../../kit/request_options.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 import type { CounterAnswer, CounterNodeApi } from '../api.ts';
 import type { Misbehaviour } from './fault_set.ts';
 

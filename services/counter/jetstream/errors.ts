@@ -1,5 +1,5 @@
 import { errors } from '@nats-io/transport-node';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 
 /** Why the stream cannot be used. `isFinal`: waiting does not help. */
 export class StreamError extends Error {

@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import { JetStreamApiCodes, type JetStreamApiError, type JetStreamClient, jetstream } from '@nats-io/jetstream';
 import { nanos } from '@nats-io/transport-node';
-import { messageOf } from '../../../kit/errors.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import type { CounterConfig } from '../config.ts';
 import type { DeltaStream } from './delta_stream.ts';
 import { StreamError } from './errors.ts';

@@ -1,6 +1,6 @@
-import { messageOf } from '../../../kit/errors.ts';
-import type { Logger } from '../../../kit/logger.ts';
-import { within } from '../../../kit/within.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { within } from '../../../basics/within.ts';
+import type { Logger } from '../../kit/logger.ts';
 import type { Replica } from '../core/replica.ts';
 import { decodeSnapshot } from '../core/snapshot.ts';
 import type { DeltaStream, Extent } from './delta_stream.ts';

@@ -1,6 +1,6 @@
 import type { StreamConfig, StreamState } from '@nats-io/jetstream';
 import { createInbox, type NatsConnection } from '@nats-io/transport-node';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 
 /** A stream's backup, with the same contents as one from `nats stream backup`. */
 export interface Backup {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
-import { freePorts } from '../../../kit/testing/ports.ts';
+import { freePorts } from '../../../basics/testing/ports.ts';
 import { NatsServer } from '../../../tools/testing/nats_server.ts';
 import { CounterProcess } from './counter_process.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { NodeProcess } from '../../../kit/testing/node_process.ts';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
+import { NodeProcess } from '../../kit/testing/node_process.ts';
 import type { CounterNodeStatus } from '../api.ts';
 
 /** A real `counter_node`. */

@@ -1,4 +1,4 @@
-import { type Hash64, HashSum, hashToHex } from '../../../kit/hash.ts';
+import { type Hash64, HashSum, hashToHex } from '../../../basics/hash.ts';
 import { CORE_LIMITS } from './limits.ts';
 import type { Entry } from './operation.ts';
 

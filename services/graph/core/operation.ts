@@ -3,7 +3,7 @@
  * follows from the order of all operations (`compare`), not from the order in which they arrive.
  */
 
-import { assert } from '../../../kit/assert.ts';
+import { assert } from '../../../basics/assert.ts';
 
 /** As in other property graphs: one value, or a list of them. */
 export type PropertyValue = string | number | boolean | readonly (string | number | boolean)[];

@@ -1,4 +1,4 @@
-import { HashSum, hash64 } from '../../../kit/hash.ts';
+import { HashSum, hash64 } from '../../../basics/hash.ts';
 import { HybridClock } from './clock.ts';
 import { Element, type ElementState } from './element.ts';
 import { ElementIndex, type Filter } from './element_index.ts';

@@ -1,4 +1,4 @@
-import { clockSkew, messages, misbehaviour, object } from '../../../kit/fault_schema.ts';
+import { clockSkew, messages, misbehaviour, object } from '../../kit/fault_schema.ts';
 
 /**
  * The misbehaviours that a node can be told to show: one for each condition that an alert watches and that no external

@@ -1,4 +1,4 @@
-import { FaultSwitches, type FaultSwitchesParts } from '../../../kit/fault_switches.ts';
+import { FaultSwitches, type FaultSwitchesParts } from '../../kit/fault_switches.ts';
 import type { Message } from '../core/messages.ts';
 import type { Entry } from '../core/operation.ts';
 import type { NodeDecorators } from '../node.ts';

@@ -1,4 +1,4 @@
-import type { Logger } from '../../../kit/logger.ts';
+import type { Logger } from '../../kit/logger.ts';
 
 /** GUN prints a greeting when it is loaded. Its authors want that to be seen, so it goes to the log. */
 export async function greeted<Module>(logger: Logger, load: () => Promise<Module>): Promise<Module> {

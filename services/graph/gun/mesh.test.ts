@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { afterEach, expect, jest, test } from '@jest/globals';
 import { WebSocket } from 'ws';
-import { createLogger } from '../../../kit/logger.ts';
+import { createLogger } from '../../kit/logger.ts';
 import { graphOf, readFrames } from './frames.ts';
 import { greeted } from './greeting.ts';
 import { SeenIds } from './seen_ids.ts';

@@ -1,5 +1,5 @@
 import { WebSocket } from 'ws';
-import type { Logger } from '../../../kit/logger.ts';
+import type { Logger } from '../../kit/logger.ts';
 import type { Mesh } from './mesh.ts';
 
 export interface RelayLinkOptions {

@@ -1,7 +1,7 @@
 /** The program `graph_relay`: reads the environment, handles signals and listens. */
-import { createMetrics } from '../../../kit/metrics.ts';
-import { type Running, runProgram } from '../../../kit/program.ts';
-import { VERSION } from '../../../kit/version.ts';
+import { createMetrics } from '../../../basics/metrics.ts';
+import { VERSION } from '../../../basics/version.ts';
+import { type Running, runProgram } from '../../kit/program.ts';
 import { parseRelayConfig, type RelayConfig } from '../config.ts';
 import { greeted } from '../gun/greeting.ts';
 

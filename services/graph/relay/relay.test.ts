@@ -1,8 +1,8 @@
 import { get } from 'node:http';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { FastifyInstance } from 'fastify';
-import { createLogger } from '../../../kit/logger.ts';
-import { createMetrics } from '../../../kit/metrics.ts';
+import { createMetrics } from '../../../basics/metrics.ts';
+import { createLogger } from '../../kit/logger.ts';
 import { greeted } from '../gun/greeting.ts';
 
 let relay: FastifyInstance;

@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { MODULE_ENDING } from '../../../kit/installation.ts';
+import { MODULE_ENDING } from '../../../basics/installation.ts';
 import type { Memory } from '../core/memory.ts';
 import { type Entry, type HashText, unseal } from '../core/operation.ts';
 import { openDatabase } from './database.ts';

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Logger } from '../../../kit/logger.ts';
+import type { Logger } from '../../kit/logger.ts';
 import { type DiskChange, Ledger, type OnEffect } from '../core/ledger.ts';
 import type { Memory } from '../core/memory.ts';
 import type { Entry, HashText } from '../core/operation.ts';

@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { NodeProcess } from '../../../kit/testing/node_process.ts';
-import { freePorts } from '../../../kit/testing/ports.ts';
-import { until } from '../../../kit/until.ts';
+import { freePorts } from '../../../basics/testing/ports.ts';
+import { until } from '../../../basics/until.ts';
+import { NodeProcess } from '../../kit/testing/node_process.ts';
 import { GraphClient } from '../client.ts';
 
 const MAIN = join(import.meta.dirname, '../main.ts');

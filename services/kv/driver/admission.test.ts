@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { createLogger } from '../../../kit/logger.ts';
+import { createLogger } from '../../kit/logger.ts';
 import { Admission, type AdmissionParts } from './admission.ts';
 
 /** Starts node 0 with a directory whose members are 0, 1, 2, and with these members on its command line. */

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Logger } from '../../../kit/logger.ts';
+import type { Logger } from '../../kit/logger.ts';
 import type { KvConfig } from '../config.ts';
 import type { Membership, NodeId } from '../core/raft/types.ts';
 import type { Identity } from '../storage/identity.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import { hashToHex } from '../../../kit/hash.ts';
+import { hashToHex } from '../../../basics/hash.ts';
 import { Checkpoints } from './checkpoints.ts';
 
 let compared: number;

@@ -1,4 +1,4 @@
-import { type Hash64, hashToHex } from '../../../kit/hash.ts';
+import { type Hash64, hashToHex } from '../../../basics/hash.ts';
 import type { LogIndex, NodeId } from '../core/raft/types.ts';
 import type { Checkpoint } from '../transport/frame.ts';
 

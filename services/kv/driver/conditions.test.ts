@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { ServiceError } from '../../../kit/errors.ts';
+import { ServiceError } from '../../kit/errors.ts';
 import { Conditions } from './conditions.ts';
 
 test('whoever begins to wait wakes a node that rests, or its deadline would be noticed when the rest is over', async () => {

@@ -1,4 +1,4 @@
-import type { ServiceError } from '../../../kit/errors.ts';
+import type { ServiceError } from '../../kit/errors.ts';
 
 interface Waiting {
   readonly condition: () => boolean;

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { Raft } from '../core/raft/raft.ts';
 import type { NodeId, Persist } from '../core/raft/types.ts';
 import { Engine, type EngineOutputs } from './engine.ts';

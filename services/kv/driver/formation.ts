@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { ServiceError } from '../../../kit/errors.ts';
+import { ServiceError } from '../../kit/errors.ts';
 import { clientAddress, type InitialMember, type MemberAddress } from '../addresses.ts';
 import { nextNodeId } from '../core/raft/membership.ts';
 import type { Membership, NodeId } from '../core/raft/types.ts';

@@ -1,5 +1,5 @@
-import { type ErrorCode, ServiceError } from '../../../kit/errors.ts';
-import type { RequestOptions } from '../../../kit/request_options.ts';
+import { type ErrorCode, ServiceError } from '../../kit/errors.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 
 import type { MembershipChange, NodeId } from '../core/raft/types.ts';
 import { CallError } from '../transport/call.ts';

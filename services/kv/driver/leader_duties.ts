@@ -1,4 +1,4 @@
-import { ServiceError } from '../../../kit/errors.ts';
+import { ServiceError } from '../../kit/errors.ts';
 import { AddressError, clientAddress, type MemberAddress, parseAddress } from '../addresses.ts';
 import type { LeadershipTransfer, MembershipResult, ResyncAccepted, SyncStatus } from '../api.ts';
 import { isJoint, members as memberIds } from '../core/raft/membership.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { createLogger } from '../../../kit/logger.ts';
-import { createMetrics } from '../../../kit/metrics.ts';
+import { createMetrics } from '../../../basics/metrics.ts';
+import { createLogger } from '../../kit/logger.ts';
 import { createKvMetrics } from '../metrics.ts';
 import { MemoryDisk } from '../storage/memory_disk.ts';
 import { openStorage } from '../storage/storage.ts';

@@ -1,8 +1,8 @@
-import { type Deferred, deferred } from '../../../kit/deferred.ts';
-import { type ErrorCode, ServiceError } from '../../../kit/errors.ts';
-import type { Logger } from '../../../kit/logger.ts';
-import { Prng } from '../../../kit/prng.ts';
-import type { RequestOptions } from '../../../kit/request_options.ts';
+import { type Deferred, deferred } from '../../../basics/deferred.ts';
+import { Prng } from '../../../basics/prng.ts';
+import { type ErrorCode, ServiceError } from '../../kit/errors.ts';
+import type { Logger } from '../../kit/logger.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 import { Raft } from '../core/raft/raft.ts';
 import type {
   Input,

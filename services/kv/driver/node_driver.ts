@@ -1,10 +1,10 @@
 import { randomInt, randomUUID } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { obtainCertificates } from '../../../kit/certificates.ts';
-import { DirectoryLock } from '../../../kit/directory_lock.ts';
-import { ServiceError } from '../../../kit/errors.ts';
-import type { Logger } from '../../../kit/logger.ts';
+import { obtainCertificates } from '../../kit/certificates.ts';
+import { DirectoryLock } from '../../kit/directory_lock.ts';
+import { ServiceError } from '../../kit/errors.ts';
+import type { Logger } from '../../kit/logger.ts';
 import type { MemberAddress } from '../addresses.ts';
 import type { KvConfig } from '../config.ts';
 import { isQuorum } from '../core/raft/membership.ts';

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
-import { ServiceError } from '../../../kit/errors.ts';
-import type { Logger } from '../../../kit/logger.ts';
+import { ServiceError } from '../../kit/errors.ts';
+import type { Logger } from '../../kit/logger.ts';
 import type { Message, NodeId } from '../core/raft/types.ts';
 import { countMessages, type KvMetrics } from '../metrics.ts';
 import type { SnapshotStore } from '../storage/snapshots.ts';

@@ -1,4 +1,4 @@
-import type { Logger } from '../../../kit/logger.ts';
+import type { Logger } from '../../kit/logger.ts';
 import type { ResyncStats } from '../api.ts';
 import type { NodeId, RaftEvent } from '../core/raft/types.ts';
 import type { KvMetrics } from '../metrics.ts';

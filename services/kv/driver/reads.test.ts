@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import type { ServiceError } from '../../../kit/errors.ts';
+import type { ServiceError } from '../../kit/errors.ts';
 import { Reads } from './reads.ts';
 
 let now: number;

@@ -1,4 +1,4 @@
-import { type ErrorCode, ServiceError } from '../../../kit/errors.ts';
+import { type ErrorCode, ServiceError } from '../../kit/errors.ts';
 import type { LogIndex } from '../core/raft/types.ts';
 import { Deadlines } from './deadlines.ts';
 

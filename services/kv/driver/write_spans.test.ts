@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import type { SpanSink } from '../../../kit/span_sink.ts';
-import { recordSpansIn } from '../../../kit/spans.ts';
+import type { SpanSink } from '../../kit/span_sink.ts';
+import { recordSpansIn } from '../../kit/spans.ts';
 import type { Entry, Message } from '../core/raft/types.ts';
 import { encodeCommand } from '../core/store/command.ts';
 import { WriteSpans } from './write_spans.ts';

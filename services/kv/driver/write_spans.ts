@@ -2,7 +2,7 @@
  * The way of a traced write: `forward` at the node that was asked, `append` at the leader, then `fsync`, `commit` and `apply` at each node.
  * The trace travels at the end of the command's request id, which other nodes do not interpret, so the protocol and the log stay as they are.
  */
-import { recordSpan, TRACEPARENT_LENGTH, type Trace } from '../../../kit/spans.ts';
+import { recordSpan, TRACEPARENT_LENGTH, type Trace } from '../../kit/spans.ts';
 import type { Entry, LogIndex, Message, Persist } from '../core/raft/types.ts';
 import { longRequestId } from '../core/store/command.ts';
 

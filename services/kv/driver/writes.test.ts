@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from '@jest/globals';
-import type { ServiceError } from '../../../kit/errors.ts';
+import type { ServiceError } from '../../kit/errors.ts';
 import type { Proposal } from '../core/raft/types.ts';
 import { Writes } from './writes.ts';
 

@@ -1,5 +1,5 @@
-import { type ErrorCode, ServiceError } from '../../../kit/errors.ts';
-import type { RequestOptions } from '../../../kit/request_options.ts';
+import { type ErrorCode, ServiceError } from '../../kit/errors.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 
 import type { LogIndex, Proposal, RefusalReason, Term } from '../core/raft/types.ts';
 import { Deadlines } from './deadlines.ts';

@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { FastifyInstance, InjectOptions } from 'fastify';
-import { createLogger } from '../../../kit/logger.ts';
-import { createMetrics, type Metrics } from '../../../kit/metrics.ts';
-import { Prng } from '../../../kit/prng.ts';
-import type { NodeFaultSet } from '../../../kit/system.ts';
+import type { NodeFaultSet } from '../../../api/system.ts';
+import { createMetrics, type Metrics } from '../../../basics/metrics.ts';
+import { Prng } from '../../../basics/prng.ts';
+import { createLogger } from '../../kit/logger.ts';
 import { ADMIN_TOKEN, appOverFake } from '../testing/app.ts';
 import { FaultSwitches } from './fault_switches.ts';
 

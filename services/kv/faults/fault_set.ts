@@ -1,5 +1,5 @@
-import { clockSkew, messages, misbehaviour, object, share } from '../../../kit/fault_schema.ts';
-import type { NodeFaultKind, NodeFaultSet } from '../../../kit/system.ts';
+import type { NodeFaultKind, NodeFaultSet } from '../../../api/system.ts';
+import { clockSkew, messages, misbehaviour, object, share } from '../../kit/fault_schema.ts';
 import type { DiskFaults } from '../storage/faulty_disk.ts';
 import { FSYNC_LIES } from '../storage/faulty_disk.ts';
 

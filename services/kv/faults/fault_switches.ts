@@ -1,8 +1,8 @@
-import { ServiceError } from '../../../kit/errors.ts';
-import type { Logger } from '../../../kit/logger.ts';
-import type { Metrics } from '../../../kit/metrics.ts';
-import type { Prng } from '../../../kit/prng.ts';
-import type { NodeFaultSet } from '../../../kit/system.ts';
+import type { NodeFaultSet } from '../../../api/system.ts';
+import type { Metrics } from '../../../basics/metrics.ts';
+import type { Prng } from '../../../basics/prng.ts';
+import { ServiceError } from '../../kit/errors.ts';
+import type { Logger } from '../../kit/logger.ts';
 import type { Decorators } from '../driver/decorators.ts';
 import { flipBit } from '../storage/bit_flip.ts';
 import { FileSystemDisk } from '../storage/disk.ts';

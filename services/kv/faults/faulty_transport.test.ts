@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import type { Message, NodeId } from '../core/raft/types.ts';
 import type { Transport } from '../transport/transport.ts';
 import { FaultyTransport, type MessageFaults } from './faulty_transport.ts';

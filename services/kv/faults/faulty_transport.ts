@@ -1,4 +1,4 @@
-import type { Prng } from '../../../kit/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 import type { Message, NodeId } from '../core/raft/types.ts';
 import type { CallTarget } from '../transport/call.ts';
 import type { PeerPlace } from '../transport/peer_stream.ts';

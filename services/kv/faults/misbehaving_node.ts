@@ -1,5 +1,5 @@
 import { v7 as uuidV7 } from 'uuid';
-import type { RequestOptions } from '../../../kit/request_options.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 import type { Consistency, KVEntry, KvNodeApi } from '../api.ts';
 import type { Misbehaviour } from './fault_set.ts';
 

@@ -1,4 +1,4 @@
-import type { Prng } from '../../../kit/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 import type { Disk } from './disk.ts';
 import { readRecord } from './wal_record.ts';
 import { decodeSegmentHeader, SEGMENT_HEADER_BYTES, segmentSequence } from './wal_segment.ts';

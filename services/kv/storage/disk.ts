@@ -1,6 +1,6 @@
 import { constants, fdatasync, writeSync } from 'node:fs';
 import { type FileHandle, mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises';
-import { freeBytes } from '../../../kit/free_bytes.ts';
+import { freeBytes } from '../../../basics/free_bytes.ts';
 import { DiskFullError, isDiskFull } from './errors.ts';
 
 /** An open file. One writer at a time: calls are not made concurrently, except `readAt`. */

@@ -1,7 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { flipBit } from './bit_flip.ts';
 import { FileSystemDisk } from './disk.ts';
 import { DiskFullError, StorageCorruptError } from './errors.ts';

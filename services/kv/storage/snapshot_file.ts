@@ -1,6 +1,6 @@
 import { crc32c } from '@node-rs/crc32';
-import { assert } from '../../../kit/assert.ts';
-import { BinaryReader, BinaryWriter, MalformedError } from '../../../kit/binary.ts';
+import { assert } from '../../../basics/assert.ts';
+import { BinaryReader, BinaryWriter, MalformedError } from '../../../basics/binary.ts';
 import type { SnapshotMeta } from '../core/raft/types.ts';
 import { readSnapshotMeta, writeSnapshotMeta } from '../membership.ts';
 import type { Disk, DiskFile } from './disk.ts';

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { assert } from '../../../kit/assert.ts';
+import { assert } from '../../../basics/assert.ts';
 import type { LogIndex, SnapshotMeta } from '../core/raft/types.ts';
 import type { Disk } from './disk.ts';
 import { SnapshotReader, SnapshotWriter } from './snapshot_file.ts';

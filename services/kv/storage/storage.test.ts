@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { expect, test } from '@jest/globals';
-import { DirectoryLock } from '../../../kit/directory_lock.ts';
+import { DirectoryLock } from '../../kit/directory_lock.ts';
 import type { Entry, SnapshotMeta } from '../core/raft/types.ts';
 import { MemoryDisk } from './memory_disk.ts';
 import { openStorage } from './storage.ts';

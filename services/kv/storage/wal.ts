@@ -1,5 +1,5 @@
-import { assert, fail } from '../../../kit/assert.ts';
-import { BinaryWriter } from '../../../kit/binary.ts';
+import { assert, fail } from '../../../basics/assert.ts';
+import { BinaryWriter } from '../../../basics/binary.ts';
 import type { HardState, LogIndex } from '../core/raft/types.ts';
 import { type Disk, type DiskFile, replaceFile } from './disk.ts';
 import { DiskFullError, isDiskFull } from './errors.ts';

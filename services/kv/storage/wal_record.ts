@@ -1,5 +1,5 @@
 import { crc32c } from '@node-rs/crc32';
-import { BinaryReader, type BinaryWriter, MalformedError } from '../../../kit/binary.ts';
+import { BinaryReader, type BinaryWriter, MalformedError } from '../../../basics/binary.ts';
 import type { Entry, EntryKind, HardState, LogIndex, Term } from '../core/raft/types.ts';
 
 /** One step of the log, as one Raft `Persist` asks for it. All steps of one record become durable together or not at all. */

@@ -1,5 +1,5 @@
 import { crc32c } from '@node-rs/crc32';
-import { BinaryReader, BinaryWriter, MalformedError } from '../../../kit/binary.ts';
+import { BinaryReader, BinaryWriter, MalformedError } from '../../../basics/binary.ts';
 
 /** Opens every segment: `magic u32 | version u32 | CRC32C u32 | length u32 | cluster text, sequence, first record number`, zero-padded. */
 export const SEGMENT_HEADER_BYTES = 256;

@@ -1,5 +1,5 @@
-import { createLogger } from '../../../kit/logger.ts';
-import { createMetrics } from '../../../kit/metrics.ts';
+import { createMetrics } from '../../../basics/metrics.ts';
+import { createLogger } from '../../kit/logger.ts';
 import { createKvApp, type KvAppOptions } from '../app.ts';
 import { FakeNode } from './fake_node.ts';
 

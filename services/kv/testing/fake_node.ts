@@ -1,5 +1,5 @@
-import { ServiceError } from '../../../kit/errors.ts';
-import type { RequestOptions } from '../../../kit/request_options.ts';
+import { ServiceError } from '../../kit/errors.ts';
+import type { RequestOptions } from '../../kit/request_options.ts';
 import type { Consistency, EntryPage, KVEntry, KvNodeApi, ListQuery } from '../api.ts';
 import type { MembershipChange, NodeId } from '../core/raft/types.ts';
 

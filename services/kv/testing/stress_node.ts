@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { until } from '../../../kit/until.ts';
+import { until } from '../../../basics/until.ts';
 import type { NodeStatus } from '../api.ts';
 
 const COMMAND = join(import.meta.dirname, '../../../bin/stress_node.mjs');

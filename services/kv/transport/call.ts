@@ -1,5 +1,5 @@
 import { request } from 'node:https';
-import type { NodeCertificates } from '../../../kit/certificates.ts';
+import type { NodeCertificates } from '../../kit/certificates.ts';
 import type { NodeId } from '../core/raft/types.ts';
 import { peerTls } from './peer_stream.ts';
 import { PROTOCOL_HEADERS } from './protocol.ts';

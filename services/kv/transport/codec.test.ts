@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
-import { BinaryReader, BinaryWriter, MalformedError } from '../../../kit/binary.ts';
-import { Prng } from '../../../kit/prng.ts';
+import { BinaryReader, BinaryWriter, MalformedError } from '../../../basics/binary.ts';
+import { Prng } from '../../../basics/prng.ts';
 import type { Message } from '../core/raft/types.ts';
 import { MESSAGE_TYPES, readMessage, writeMessage } from './codec.ts';
 import { type Frame, FrameReader, readFrame, writeFrame } from './frame.ts';

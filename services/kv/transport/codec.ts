@@ -1,4 +1,4 @@
-import { type BinaryReader, type BinaryWriter, MalformedError } from '../../../kit/binary.ts';
+import { type BinaryReader, type BinaryWriter, MalformedError } from '../../../basics/binary.ts';
 import type { Entry, EntryKind, Message, NodeId, Proposal, RefusalReason, Term } from '../core/raft/types.ts';
 import { readSnapshotMeta, writeSnapshotMeta } from '../membership.ts';
 

@@ -1,5 +1,5 @@
-import { BinaryReader, type BinaryWriter, MalformedError } from '../../../kit/binary.ts';
-import { FrameSplitter } from '../../../kit/frame_splitter.ts';
+import { BinaryReader, type BinaryWriter, MalformedError } from '../../../basics/binary.ts';
+import { FrameSplitter } from '../../kit/frame_splitter.ts';
 import type { LogIndex, Message, NodeId } from '../core/raft/types.ts';
 import { readMessage, writeMessage } from './codec.ts';
 

@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { TLSSocket } from 'node:tls';
-import { MalformedError } from '../../../kit/binary.ts';
-import { type NodeCertificates, type PeerIdentity, peerIdentity } from '../../../kit/certificates.ts';
-import { errorBody, ServiceError } from '../../../kit/errors.ts';
-import { PeerSockets } from '../../../kit/peer_sockets.ts';
+import { MalformedError } from '../../../basics/binary.ts';
+import { type NodeCertificates, type PeerIdentity, peerIdentity } from '../../kit/certificates.ts';
+import { errorBody, ServiceError } from '../../kit/errors.ts';
+import { PeerSockets } from '../../kit/peer_sockets.ts';
 import type { NodeId } from '../core/raft/types.ts';
 import { CALL_BYTES_MAX } from './call.ts';
 import { type Frame, FrameReader } from './frame.ts';

@@ -1,6 +1,6 @@
 import type { ClientRequest } from 'node:http';
 import { request } from 'node:https';
-import { type NodeCertificates, peerIdentity } from '../../../kit/certificates.ts';
+import { type NodeCertificates, peerIdentity } from '../../kit/certificates.ts';
 import type { NodeId } from '../core/raft/types.ts';
 
 export interface PeerPlace {

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { ServiceError } from '../../../kit/errors.ts';
+import { ServiceError } from '../../kit/errors.ts';
 
 /** Every stream and every call between members says which version of the peer protocol its sender speaks: `MAJOR.MINOR`. */
 export const PROTOCOL_HEADER = 'x-gameday-protocol';

@@ -1,5 +1,5 @@
-import { BinaryWriter } from '../../../kit/binary.ts';
-import type { NodeCertificates } from '../../../kit/certificates.ts';
+import { BinaryWriter } from '../../../basics/binary.ts';
+import type { NodeCertificates } from '../../kit/certificates.ts';
 import type { Message, NodeId } from '../core/raft/types.ts';
 import { type CallTarget, callPeer } from './call.ts';
 import { type SenderState, writeFrame } from './frame.ts';

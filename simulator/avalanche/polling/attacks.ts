@@ -1,4 +1,4 @@
-import type { Prng } from '../../../kit/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 import { PollingNetwork } from './network.ts';
 import type { Side, SnowflakeParameters } from './snowflake.ts';
 

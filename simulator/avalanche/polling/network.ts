@@ -1,4 +1,4 @@
-import type { Prng } from '../../../kit/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 import { StakeSampler } from '../../../services/avalanche/core/sampler.ts';
 import { type Side, Snowflake, type SnowflakeParameters } from './snowflake.ts';
 

@@ -1,4 +1,4 @@
-import { Prng } from '../../../kit/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { Consensus } from '../../../services/avalanche/core/consensus.ts';
 import {
   contentOf,

@@ -1,5 +1,5 @@
 /** Made-up series of three nodes, with values that are easy to work out. There is one for each metric on a dashboard. */
-import { labelMatchers, parseExpression, selectorsOf } from '../../../orchestrator/home/rules/expression.ts';
+import { labelMatchers, parseExpression, selectorsOf } from '../../../orchestrator/inputs/rules/expression.ts';
 import type { DashboardJson } from './grafana.ts';
 import type { Labels, Recording } from './recording.ts';
 

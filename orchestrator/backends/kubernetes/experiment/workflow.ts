@@ -1,7 +1,7 @@
 /** The faults of a scenario as a Workflow of Chaos Mesh. Its times count from when it is created. */
 
-import { Prng } from '../../../../kit/prng.ts';
-import type { LoadedScenario } from '../../../home/scenario/load.ts';
+import { Prng } from '../../../../basics/prng.ts';
+import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { injectionName, plannedInjections } from '../../../model/record.ts';
 import type { FaultPlan } from '../../../model/scenario.ts';

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { messageOf } from '../../../../kit/errors.ts';
+import { messageOf } from '../../../../basics/message_of.ts';
 import type { ClusterDriver } from '../../../run/backend.ts';
 import { waitUntilReady } from '../../../run/cluster/readiness.ts';
 import type { Cluster, ClusterOptions } from '../../../run/cluster/types.ts';

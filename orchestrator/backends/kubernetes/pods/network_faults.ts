@@ -1,7 +1,7 @@
 /** Faults of the network between pods, by Chaos Mesh. */
 
 import { randomBytes } from 'node:crypto';
-import { messageOf } from '../../../../kit/errors.ts';
+import { messageOf } from '../../../../basics/message_of.ts';
 import { GamedayError } from '../../../model/error.ts';
 import type { Fault, Faults, Heal, Strike } from '../../../run/faults/types.ts';
 import type { Kubectl } from '../kubectl.ts';

@@ -1,8 +1,8 @@
 /** `node_main.ts SYSTEM`: finds the node or backing server by this pod's host name, and executes the manifest's command for it. */
 import { mkdirSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { messageOf } from '../../../../kit/errors.ts';
-import type { ClusterPlan } from '../../../../kit/system.ts';
+import type { ClusterPlan } from '../../../../api/system.ts';
+import { messageOf } from '../../../../basics/message_of.ts';
 import { systems } from '../../../../services/index.ts';
 import { secretFrom } from '../../../model/secret.ts';
 import { podsOf } from '../layout.ts';

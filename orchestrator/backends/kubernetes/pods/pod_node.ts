@@ -1,8 +1,8 @@
 /** A node that runs as a pod of a StatefulSet. */
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import type { NodeFaultSet, SystemManifest } from '../../../../kit/system.ts';
-import { until } from '../../../../kit/until.ts';
+import type { NodeFaultSet, SystemManifest } from '../../../../api/system.ts';
+import { until } from '../../../../basics/until.ts';
 import type { Ending } from '../../../programs/process/process_tree.ts';
 import { NodeClient } from '../../../run/cluster/node_client.ts';
 import { untilOutOfService } from '../../../run/cluster/out_of_service.ts';

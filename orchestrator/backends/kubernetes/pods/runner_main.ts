@@ -3,11 +3,11 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
-import { memoryLimitBytes } from '../../../../kit/memory_limit.ts';
-import { until } from '../../../../kit/until.ts';
+import { memoryLimitBytes } from '../../../../basics/memory_limit.ts';
+import { until } from '../../../../basics/until.ts';
 import { obtain } from '../../../../tools/obtain.ts';
-import { Systems } from '../../../home/manifest/systems.ts';
-import { PROJECT_ROOT, projectVersion } from '../../../home/project.ts';
+import { Systems } from '../../../inputs/manifest/systems.ts';
+import { PROJECT_ROOT, projectVersion } from '../../../inputs/project.ts';
 import { errorRecord, GamedayError } from '../../../model/error.ts';
 import { RUN_FILES } from '../../../model/record.ts';
 import { runRegistry } from '../../../run/conductor.ts';

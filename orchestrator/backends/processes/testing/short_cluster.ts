@@ -2,8 +2,8 @@
 import { mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { NodePlace, System, SystemManifest } from '../../../../kit/system.ts';
-import { completeManifest } from '../../../home/manifest/complete.ts';
+import type { NodePlace, System, SystemManifest } from '../../../../api/system.ts';
+import { completeManifest } from '../../../inputs/manifest/complete.ts';
 import { endLeftovers, findLeftovers } from '../../../programs/process/leftovers.ts';
 import { ProcessRegistry } from '../../../programs/process/registry.ts';
 import type { ClusterOptions } from '../../../run/cluster/types.ts';

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { until } from '../../../../kit/until.ts';
+import { until } from '../../../../basics/until.ts';
 import { PromApi } from '../../../programs/prometheus/api.ts';
 import { loadDashboards } from '../../../report/dashboards.ts';
 import { checkPanels, windowOf } from '../../../report/panels.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { obtain } from '../../../../tools/obtain.ts';
-import type { FileGroup } from '../../../home/rules/file.ts';
+import type { FileGroup } from '../../../inputs/rules/file.ts';
 
 /** A gauge, a counter, or a function of the time in seconds. Null is a series that has ended. */
 export type Value = number | { readonly perSecond: number } | ((seconds: number) => number) | null;

@@ -1,7 +1,7 @@
 /** Passes the samples of a run in a network namespace on to the receiver of `--remote-write`. */
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { messageOf } from '../../../../kit/errors.ts';
+import { messageOf } from '../../../../basics/message_of.ts';
 import { authorization, type Endpoint } from '../../../programs/prometheus/endpoint.ts';
 
 const REQUEST_HEADERS = /^(content-type|content-encoding|user-agent|retry-attempt|x-prometheus-.*)$/;

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import { until } from '../../../../kit/until.ts';
+import { until } from '../../../../basics/until.ts';
 import { describeWithDisks } from '../../../programs/disk/testing/needs.ts';
 import { readRegistry } from '../../../programs/process/registry.ts';
 import { Playground } from '../../../testing/cli.ts';

@@ -1,5 +1,5 @@
 import { afterAll, expect } from '@jest/globals';
-import { testOnLinux } from '../../../../kit/testing/needs.ts';
+import { testOnLinux } from '../../../../basics/testing/needs.ts';
 import { Playground } from '../../../testing/cli.ts';
 import { resultsOf, startTrials, trialHome } from './testing/trial_home.ts';
 

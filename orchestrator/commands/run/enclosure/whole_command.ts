@@ -1,7 +1,7 @@
 /** Starts a command that makes many trials again once, in all the namespaces that its system's faults may need. */
 import type { BackendChoice } from '../../../backends/choice.ts';
-import { supportedFaults } from '../../../home/scenario/fault_support.ts';
-import type { LoadedScenario } from '../../../home/scenario/load.ts';
+import { supportedFaults } from '../../../inputs/scenario/fault_support.ts';
+import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
 import type { ExitCode } from '../../../model/exit_code.ts';
 import { FAULTS, type FaultKind } from '../../../model/fault_kinds.ts';
 import { processesOf } from '../../../model/hosting.ts';

@@ -1,4 +1,4 @@
-import { describeWith, testWith } from '../../../../kit/testing/needs.ts';
+import { describeWith, testWith } from '../../../../basics/testing/needs.ts';
 import { whyNoOwnDisks } from '../availability.ts';
 
 const hasDisks = whyNoOwnDisks() === undefined;

@@ -3,7 +3,7 @@
  * data may run on this machine.
  */
 import { resolve, sep } from 'node:path';
-import type { ClusterPlan } from '../../../../kit/system.ts';
+import type { ClusterPlan } from '../../../../api/system.ts';
 import { Mistake } from './mistakes.ts';
 import type { Address } from './sockets.ts';
 

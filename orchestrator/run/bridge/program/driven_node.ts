@@ -1,8 +1,8 @@
 /** A node as the bridge reaches it through the user's driver. */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Connection } from '../../../../kit/system.ts';
-import { within } from '../../../../kit/within.ts';
+import type { Connection } from '../../../../api/system.ts';
+import { within } from '../../../../basics/within.ts';
 import { type ConnectionMethods, LEADER, PROBE_PREFIX } from '../../../model/bridge.ts';
 import { MethodCall, methodsOf, Unsupported } from './methods.ts';
 import { checkedEntries, checkedMessages, checkedRole, checkedState, type Entry, mistakeIn } from './mistakes.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { Connection } from '../../../../kit/connection.ts';
+import type { Connection } from '../../../../api/connection.ts';
 import { BadCall, MethodCall, methodsOf } from './methods.ts';
 import { checkedConnection, Mistake } from './mistakes.ts';
 

@@ -1,6 +1,6 @@
 /** Tells a mistake in the manifest's `connect` from a failure of the system, and checks what its methods return. */
 import { inspect } from 'node:util';
-import type { Connection, TransactionStep } from '../../../../kit/connection.ts';
+import type { Connection, TransactionStep } from '../../../../api/connection.ts';
 
 /** The manifest is wrong. A retry cannot help, and the system is not to blame. */
 export class Mistake extends Error {}

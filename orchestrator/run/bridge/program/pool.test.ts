@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import { deferred } from '../../../../kit/deferred.ts';
-import type { Connection } from '../../../../kit/system.ts';
+import type { Connection } from '../../../../api/system.ts';
+import { deferred } from '../../../../basics/deferred.ts';
 import { type CallError, Pool } from './pool.ts';
 
 beforeEach(() => void jest.useFakeTimers());

@@ -2,7 +2,7 @@
  * Connections to one node. Each carries one call at a time, so a blocked call holds up no other. A connection whose call
  * hangs is closed. One whose call was rejected is kept for a while, since the node may just have said no.
  */
-import type { Connection } from '../../../../kit/system.ts';
+import type { Connection } from '../../../../api/system.ts';
 import { reasonOf } from './mistakes.ts';
 import type { Session } from './session.ts';
 

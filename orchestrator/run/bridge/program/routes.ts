@@ -1,7 +1,7 @@
 /** The bridge's HTTP interface. `docs/guides/connect.md` lists it. */
 import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
-import { messageOf } from '../../../../kit/errors.ts';
+import { messageOf } from '../../../../basics/message_of.ts';
 import { type BridgeState, LEADS_HEADER, TIMEOUT_HEADER, VALUE_SIZE_HEADER } from '../../../model/bridge.ts';
 import { withoutSecrets } from '../../../model/secret.ts';
 import type { DrivenNode } from './driven_node.ts';

@@ -1,6 +1,6 @@
 import { Socket } from 'node:net';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import { deferred } from '../../../../kit/deferred.ts';
+import { deferred } from '../../../../basics/deferred.ts';
 import { openSession } from './session.ts';
 
 beforeEach(() => void jest.useFakeTimers());

@@ -1,7 +1,7 @@
 /** One connection of the user's driver, from its opening to its end. */
 import type { Socket } from 'node:net';
-import type { Connection } from '../../../../kit/system.ts';
-import { within } from '../../../../kit/within.ts';
+import type { Connection } from '../../../../api/system.ts';
+import { within } from '../../../../basics/within.ts';
 import { checkedConnection } from './mistakes.ts';
 import type { WatchSockets } from './sockets.ts';
 

@@ -5,8 +5,8 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { assert } from '../../../../kit/assert.ts';
-import { until } from '../../../../kit/until.ts';
+import { assert } from '../../../../basics/assert.ts';
+import { until } from '../../../../basics/until.ts';
 import { isInOwn } from '../../../programs/namespaces/own.ts';
 import { runProgram, systemProgram } from '../../../programs/namespaces/system_programs.ts';
 import { Child, type ChildOptions } from '../../../programs/process/child.ts';

@@ -1,6 +1,7 @@
 /** A scheduler on a fake clock and a fake cluster. */
-import { Prng } from '../../../../kit/prng.ts';
-import type { NodeFaultSet, SystemManifest } from '../../../../kit/system.ts';
+
+import type { NodeFaultSet, SystemManifest } from '../../../../api/system.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import type { FaultRecord } from '../../../model/record.ts';
 import type { FaultPlan } from '../../../model/scenario.ts';
 import type { ClusterNode } from '../../cluster/types.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import { Prng } from '../../../../kit/prng.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import { Consensus } from '../consensus.ts';
 import { authorsOf, idOf, withSignature } from '../statements.ts';
 import { digest, transaction, vertex } from '../testing/content.ts';

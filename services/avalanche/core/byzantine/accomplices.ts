@@ -1,4 +1,4 @@
-import type { Prng } from '../../../../kit/prng.ts';
+import type { Prng } from '../../../../basics/prng.ts';
 import { authorsOf, heightOf, idOf, inNameOf, isSigned } from '../statements.ts';
 import type { ConsensusNode, Digest, Height, Id, Input, Message, NodeIndex, Output } from '../types.ts';
 import { Equivocator, NOTHING } from './checkpoints.ts';

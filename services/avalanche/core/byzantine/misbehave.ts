@@ -1,4 +1,4 @@
-import type { Prng } from '../../../../kit/prng.ts';
+import type { Prng } from '../../../../basics/prng.ts';
 import type { ConsensusNode, Digest, NodeIndex } from '../types.ts';
 import { type CheckpointAttack, Equivocator, Withholder } from './checkpoints.ts';
 import { LyingVoter, type VoteAttack } from './votes.ts';

@@ -1,5 +1,5 @@
-import { hash64 } from '../../../../kit/hash.ts';
-import type { Prng } from '../../../../kit/prng.ts';
+import { hash64 } from '../../../../basics/hash.ts';
+import type { Prng } from '../../../../basics/prng.ts';
 import type { ConsensusNode, Id, Input, Message, NodeIndex, Output } from '../types.ts';
 
 /**

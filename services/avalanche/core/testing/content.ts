@@ -1,4 +1,4 @@
-import { hash64, hashToHex } from '../../../../kit/hash.ts';
+import { hash64, hashToHex } from '../../../../basics/hash.ts';
 import type { Digest, Id, NodeIndex, Report, Transaction, TransactionPlace, Vertex } from '../types.ts';
 
 const EMPTY = new Uint8Array(0);

@@ -1,4 +1,4 @@
-import { Prng } from '../../../../kit/prng.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import { BEGINNING } from '../chain.ts';
 import { Consensus } from '../consensus.ts';
 import { LIMITS } from '../limits.ts';

@@ -1,9 +1,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
-import { deferred } from '../../../../kit/deferred.ts';
-import { freePorts } from '../../../../kit/testing/ports.ts';
-import { until } from '../../../../kit/until.ts';
+import { deferred } from '../../../../basics/deferred.ts';
+import { freePorts } from '../../../../basics/testing/ports.ts';
+import { until } from '../../../../basics/until.ts';
 import { FRAME_BYTES_MAX, type Transport, type TransportOptions } from '../transport.ts';
 import { openTlsTransport } from './tls_transport.ts';
 

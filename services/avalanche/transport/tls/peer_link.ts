@@ -1,5 +1,5 @@
 import { connect, type SecureContext, type TLSSocket } from 'node:tls';
-import type { NodeCertificates } from '../../../../kit/certificates.ts';
+import type { NodeCertificates } from '../../../kit/certificates.ts';
 import { QUEUE_BYTES_MAX, SILENT_CHECKS_MAX } from '../transport.ts';
 import { FRAME_HEAD, groupOf, NOTHING, processOf, tlsOptions } from './protocol.ts';
 import { WriteQueue } from './write_queue.ts';

@@ -1,8 +1,8 @@
 import { createServer, type Server, type TLSSocket } from 'node:tls';
-import { MalformedError } from '../../../../kit/binary.ts';
-import type { NodeCertificates } from '../../../../kit/certificates.ts';
-import { FrameSplitter } from '../../../../kit/frame_splitter.ts';
-import { PeerSockets } from '../../../../kit/peer_sockets.ts';
+import { MalformedError } from '../../../../basics/binary.ts';
+import type { NodeCertificates } from '../../../kit/certificates.ts';
+import { FrameSplitter } from '../../../kit/frame_splitter.ts';
+import { PeerSockets } from '../../../kit/peer_sockets.ts';
 import { PROTOCOL } from '../transport.ts';
 import { ANSWER, processOf, SENT_BYTES_MAX, tlsOptions } from './protocol.ts';
 

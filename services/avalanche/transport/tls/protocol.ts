@@ -1,5 +1,5 @@
 import type { TLSSocket } from 'node:tls';
-import { type NodeCertificates, peerIdentity } from '../../../../kit/certificates.ts';
+import { type NodeCertificates, peerIdentity } from '../../../kit/certificates.ts';
 import { FRAME_BYTES_MAX, PROTOCOL } from '../transport.ts';
 
 /** The only key exchange: classical and quantum-resistant at once (draft-ietf-tls-ecdhe-mlkem). */

@@ -1,4 +1,4 @@
-import { MalformedError } from '../../../../kit/binary.ts';
+import { MalformedError } from '../../../../basics/binary.ts';
 import { FrameQueue } from '../frame_queue.ts';
 import { FRAME_BYTES_MAX, QUEUE_BYTES_MAX, type TransportOptions } from '../transport.ts';
 import type { FarPeer } from './far_peer.ts';

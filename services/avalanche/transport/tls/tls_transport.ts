@@ -1,5 +1,5 @@
 import { createSecureContext } from 'node:tls';
-import { obtainCertificates } from '../../../../kit/certificates.ts';
+import { obtainCertificates } from '../../../kit/certificates.ts';
 import { CHECK_MS, FRAME_BYTES_MAX, type Transport, type TransportOptions } from '../transport.ts';
 import { FarPeer } from './far_peer.ts';
 import { tendFarPeers } from './far_peers.ts';

@@ -1,5 +1,5 @@
-import { MalformedError } from '../../../../kit/binary.ts';
-import { Prng } from '../../../../kit/prng.ts';
+import { MalformedError } from '../../../../basics/binary.ts';
+import { Prng } from '../../../../basics/prng.ts';
 
 /**
  * Reads changed, cut, lengthened and random bytes. Throws whatever is not a `MalformedError`.

@@ -1,4 +1,4 @@
-import { Prng } from '../../../../kit/prng.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import type { Ballot, Certificate, Checkpoint, Id, Proposal, Report, Transaction, Vertex } from '../../core/types.ts';
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from '../../signatures/algorithm.ts';
 import { ID_BYTES } from '../contents.ts';

@@ -1,4 +1,4 @@
-import { fail } from '../../../../kit/assert.ts';
+import { fail } from '../../../../basics/assert.ts';
 import type { LogIndex, SnapshotMeta } from './types.ts';
 
 interface Waiting {

@@ -1,4 +1,4 @@
-import { assert } from '../../../../kit/assert.ts';
+import { assert } from '../../../../basics/assert.ts';
 import type { Replica } from './replica.ts';
 import type { MessageOf } from './rules.ts';
 import type { LogIndex, SnapshotMeta, Term } from './types.ts';

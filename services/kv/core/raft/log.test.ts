@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { Prng } from '../../../../kit/prng.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import { Log } from './log.ts';
 import type { Entry } from './types.ts';
 

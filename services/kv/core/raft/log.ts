@@ -1,4 +1,4 @@
-import { assert, fail } from '../../../../kit/assert.ts';
+import { assert, fail } from '../../../../basics/assert.ts';
 import type { Entry, LogIndex, Term } from './types.ts';
 
 /** A maximal stretch of entries with one term; ends where the next run begins. */

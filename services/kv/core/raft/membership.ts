@@ -1,4 +1,4 @@
-import { assert } from '../../../../kit/assert.ts';
+import { assert } from '../../../../basics/assert.ts';
 import type { LogIndex, Membership, MembershipChange, NodeId } from './types.ts';
 
 /** While joint, both sets of voters decide (thesis §4.3). */

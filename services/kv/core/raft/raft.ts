@@ -1,5 +1,5 @@
-import { assert, fail } from '../../../../kit/assert.ts';
-import type { Prng } from '../../../../kit/prng.ts';
+import { assert, fail } from '../../../../basics/assert.ts';
+import type { Prng } from '../../../../basics/prng.ts';
 import { Election } from './election.ts';
 import { Follower } from './follower.ts';
 import { Forwarding } from './forwarding.ts';

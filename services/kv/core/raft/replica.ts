@@ -1,5 +1,5 @@
-import { assert, fail } from '../../../../kit/assert.ts';
-import type { Prng } from '../../../../kit/prng.ts';
+import { assert, fail } from '../../../../basics/assert.ts';
+import type { Prng } from '../../../../basics/prng.ts';
 import { Durability } from './durability.ts';
 import { Log } from './log.ts';
 import { decodeMembership, isVoter, MembershipHistory } from './membership.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { Prng } from '../../../../kit/prng.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import { Raft } from './raft.ts';
 import { type ClusterOptions, TestCluster, testConfig } from './testing/cluster.ts';
 import type { Message, NodeId } from './types.ts';

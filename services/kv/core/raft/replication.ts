@@ -1,4 +1,4 @@
-import { assert, fail } from '../../../../kit/assert.ts';
+import { assert, fail } from '../../../../basics/assert.ts';
 import { members } from './membership.ts';
 import { FollowerProgress } from './progress.ts';
 import type { Replica } from './replica.ts';

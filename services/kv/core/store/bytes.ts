@@ -1,4 +1,4 @@
-import { assert, fail } from '../../../../kit/assert.ts';
+import { assert, fail } from '../../../../basics/assert.ts';
 
 const encoder = new TextEncoder();
 /** With `ignoreBOM` a text keeps a U+FEFF at its beginning. */

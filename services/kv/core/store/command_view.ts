@@ -1,5 +1,5 @@
-import { assert } from '../../../../kit/assert.ts';
-import { type Hash64, hash64 } from '../../../../kit/hash.ts';
+import { assert } from '../../../../basics/assert.ts';
+import { type Hash64, hash64 } from '../../../../basics/hash.ts';
 import { ByteReader, type ByteWriter } from './bytes.ts';
 import { HAS_IDEMPOTENCY_KEY, HAS_KEY, HAS_VALUE, TYPES, VERSION } from './command.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../../../kit/prng.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import { Entries, NO_ENTRY } from './entries.ts';
 
 /** 16 bytes behind a few others; low and high numbers differ in each of the words. */

@@ -1,4 +1,4 @@
-import { assert } from '../../../../kit/assert.ts';
+import { assert } from '../../../../basics/assert.ts';
 import { HashTable } from './hash_table.ts';
 import { STORE_LIMITS } from './limits.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../../../kit/prng.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import { isoTime } from './iso_time.ts';
 
 test('a time reads as toISOString writes it', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../../../kit/prng.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import { OrderedEntries } from './ordered_entries.ts';
 
 test('behaves like a sorted array through random additions, removals and pages', () => {

@@ -1,4 +1,4 @@
-import { type Hash64, hash64 } from '../../../../kit/hash.ts';
+import { type Hash64, hash64 } from '../../../../basics/hash.ts';
 import type { ByteWriter } from './bytes.ts';
 import type { CommandView } from './command_view.ts';
 import { HashTable } from './hash_table.ts';

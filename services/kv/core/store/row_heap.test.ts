@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { Prng } from '../../../../kit/prng.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import { RowHeap } from './row_heap.ts';
 
 const HASH = { hi: 1, lo: 2 };

@@ -1,5 +1,5 @@
-import { assert } from '../../../../kit/assert.ts';
-import type { Hash64 } from '../../../../kit/hash.ts';
+import { assert } from '../../../../basics/assert.ts';
+import type { Hash64 } from '../../../../basics/hash.ts';
 import { STORE_LIMITS, type StoreLimits } from './limits.ts';
 
 /** In front of each row: its slot and its length, both u32, big-endian. */

@@ -1,5 +1,5 @@
-import { assert } from '../../../../kit/assert.ts';
-import type { Hash64 } from '../../../../kit/hash.ts';
+import { assert } from '../../../../basics/assert.ts';
+import type { Hash64 } from '../../../../basics/hash.ts';
 import { ByteReader, type ByteWriter } from './bytes.ts';
 import type { CommandView } from './command_view.ts';
 import { isoTime } from './iso_time.ts';

@@ -1,4 +1,4 @@
-import { assert } from '../../../../kit/assert.ts';
+import { assert } from '../../../../basics/assert.ts';
 import { ByteReader, ByteWriter } from './bytes.ts';
 import type { FrozenResults } from './results.ts';
 import type { FrozenRows } from './row_heap.ts';

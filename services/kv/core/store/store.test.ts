@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { Prng } from '../../../../kit/prng.ts';
+import { Prng } from '../../../../basics/prng.ts';
 import { type Command, encodeCommand } from './command.ts';
 import { KvStore, type StoreOptions } from './store.ts';
 

@@ -1,5 +1,5 @@
-import { assert } from '../../../../kit/assert.ts';
-import { type Hash64, HashSum, hash64 } from '../../../../kit/hash.ts';
+import { assert } from '../../../../basics/assert.ts';
+import { type Hash64, HashSum, hash64 } from '../../../../basics/hash.ts';
 import { ByteWriter, isUuid } from './bytes.ts';
 import { CommandView } from './command_view.ts';
 import { Entries, NO_ENTRY } from './entries.ts';

@@ -1,8 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { createLogger } from '../../../../kit/logger.ts';
-import { createMetrics, type Metrics } from '../../../../kit/metrics.ts';
-import { freePorts } from '../../../../kit/testing/ports.ts';
+import { createMetrics, type Metrics } from '../../../../basics/metrics.ts';
+import { freePorts } from '../../../../basics/testing/ports.ts';
+import { createLogger } from '../../../kit/logger.ts';
 import type { KvConfig } from '../../config.ts';
 import { KvNode, type KvNodeParts } from '../../node.ts';
 import { until } from './processes.ts';

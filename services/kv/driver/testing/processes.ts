@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts } from '../../../../kit/testing/ports.ts';
-import { until as waitUntil } from '../../../../kit/until.ts';
+import { freePorts } from '../../../../basics/testing/ports.ts';
+import { until as waitUntil } from '../../../../basics/until.ts';
 import type { KVEntry, NodeStatus } from '../../api.ts';
 
 const ENDED_MS_MAX = 30_000;

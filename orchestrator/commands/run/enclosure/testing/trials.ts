@@ -7,7 +7,7 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Command } from 'commander';
-import { scenarioLoader } from '../../../../home/project.ts';
+import { scenarioLoader } from '../../../../inputs/project.ts';
 import { EXIT, type ExitCode } from '../../../../model/exit_code.ts';
 import { readRecord } from '../../../../run/directory.ts';
 import { runTrial } from '../../../../run/trial/trial.ts';

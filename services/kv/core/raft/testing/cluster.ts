@@ -1,5 +1,5 @@
-import { assert } from '../../../../../kit/assert.ts';
-import { Prng } from '../../../../../kit/prng.ts';
+import { assert } from '../../../../../basics/assert.ts';
+import { Prng } from '../../../../../basics/prng.ts';
 import { Raft } from '../raft.ts';
 import { type Rules, raftRules } from '../rules.ts';
 import type { Entry, Input, Membership, Message, NodeId, Output, Persist, RaftConfig, Restored } from '../types.ts';

@@ -1,4 +1,4 @@
-import { assert } from '../../../../../kit/assert.ts';
+import { assert } from '../../../../../basics/assert.ts';
 import type { Entry, HardState, Persist, Restored, SnapshotMeta } from '../types.ts';
 
 /** A disk in memory. It takes records as types.ts says a driver must write them. */

@@ -1,4 +1,4 @@
-import { assert } from '../../../../../kit/assert.ts';
+import { assert } from '../../../../../basics/assert.ts';
 import { members } from '../membership.ts';
 import type { Entry, Input, NodeId, Output, Persist } from '../types.ts';
 import type { Observer, TestNode } from './cluster.ts';

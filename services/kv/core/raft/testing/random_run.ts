@@ -1,5 +1,5 @@
-import { assert } from '../../../../../kit/assert.ts';
-import { Prng } from '../../../../../kit/prng.ts';
+import { assert } from '../../../../../basics/assert.ts';
+import { Prng } from '../../../../../basics/prng.ts';
 import type { MembershipChange, NodeId } from '../types.ts';
 import { type ClusterOptions, TestCluster, type TestNode } from './cluster.ts';
 import { Invariants } from './invariants.ts';

@@ -1,4 +1,4 @@
-import { assert } from '../../../../../kit/assert.ts';
+import { assert } from '../../../../../basics/assert.ts';
 import type { Input, NodeId, Output } from '../types.ts';
 import { type Observer, TestCluster, type TestConfig, type TestNode, testConfig } from './cluster.ts';
 import { formatEntry, formatInput, formatMessage, formatOutput, formatStatus } from './format.ts';

@@ -1,4 +1,4 @@
-import { assert } from '../../../../../kit/assert.ts';
+import { assert } from '../../../../../basics/assert.ts';
 import { type Command, encodeCommand } from '../command.ts';
 import { KvStore } from '../store.ts';
 

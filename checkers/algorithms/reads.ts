@@ -1,0 +1,55 @@
+/** The loop shared by the checkers that judge each read separately against the other operations on its key. */
+
+import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { clockReason, type History, NONE, operationAt, READ, UNKNOWN } from '../history/history.ts';
+import { occurrencesAt } from '../history/occurrences.ts';
+import type { ImpossibleRead, ReadsResult } from '../types/findings.ts';
+
+/** Impossible reads, or wrong values, that are described; the others are counted. */
+export const DESCRIBED_MAX = 20;
+
+/** Describes why a read is impossible: "gave 3, and only 4 was possible". Null if it is possible. */
+export type ProblemOf = (read: number) => string | null;
+
+/** @param judgeOf called once for each key, with its rows */
+export function checkReads(history: History, judgeOf: (rows: readonly number[]) => ProblemOf): ReadsResult {
+  const begin = performance.now();
+  const reason = clockReason(history);
+  const impossible: ImpossibleRead[] = [];
+  const ofClients: number[] = [];
+  let reads = 0;
+  let count = 0;
+  for (const rows of reason === null ? rowsByKey(history) : []) {
+    const problemOf = judgeOf(rows);
+    for (const row of rows) {
+      if (history.kinds[row] !== READ || history.outcomes[row] === UNKNOWN) continue;
+      reads += 1;
+      const problem = problemOf(row);
+      if (problem === null) continue;
+      count += 1;
+      if (history.processes[row] !== FINAL_READER) ofClients.push(row);
+      // The keys are judged one after the other, and the earliest reads of all keys are described.
+      if (impossible.length === DESCRIBED_MAX && history.starts[row]! >= impossible.at(-1)!.operation.start) continue;
+      const operation = operationAt(history, row);
+      impossible.push({ operation, reason: `the read of ${operation.key} at node ${operation.node} ${problem}` });
+      impossible.sort((a, b) => a.operation.start - b.operation.start).splice(DESCRIBED_MAX);
+    }
+  }
+  return {
+    possible: reason === null ? count === 0 : 'unknown',
+    reason,
+    operations: history.length,
+    keys: history.keyCount,
+    reads,
+    seconds: (performance.now() - begin) / 1000,
+    impossibleReads: count,
+    impossible,
+    occurrences: occurrencesAt(history, ofClients),
+  };
+}
+
+export function rowsByKey({ length, keys, keyCount }: History): readonly (readonly number[])[] {
+  const rows: number[][] = Array.from({ length: keyCount }, () => []);
+  for (let row = 0; row < length; row++) if (keys[row] !== NONE) rows[keys[row]!]!.push(row);
+  return rows;
+}

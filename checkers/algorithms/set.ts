@@ -1,0 +1,95 @@
+/** Entries that each have one write, which nothing replaces. So every lost write shows, and they are counted exactly. */
+import { listText } from '../../basics/list_text.ts';
+import type { NodeEntries } from '../checker.ts';
+import { type History, NONE, OK, operationAt, READ, UNKNOWN } from '../history/history.ts';
+import { occurrencesAt } from '../history/occurrences.ts';
+import type { DurabilityResult, LostWrite, ReadsResult } from '../types/findings.ts';
+import { valuesText } from './ledger.ts';
+import { checkReads, DESCRIBED_MAX } from './reads.ts';
+
+interface Loss {
+  readonly state: NodeEntries;
+  /** The acknowledged writes whose keys the node lacks. */
+  readonly rows: readonly number[];
+}
+
+/**
+ * Counts the acknowledged writes whose keys are absent.
+ *
+ * Several final states are those of nodes of which any may prevail, such as two leaders. If they lack different writes,
+ * the smallest loss is a lower bound; if that is none, nothing is concluded.
+ */
+export function checkSet(history: History, finalStates: readonly NodeEntries[]): DurabilityResult {
+  const begin = performance.now();
+  const losses = lossesOf(history, finalStates);
+  const { state, rows } = losses[0]!;
+  const isExact = losses.every(
+    (loss) => loss.rows.length === rows.length && loss.rows.every((row, at) => row === rows[at]),
+  );
+  const isOpen = !isExact && rows.length === 0;
+  const unknown = writeRows(history, UNKNOWN);
+  return {
+    durable: isOpen ? 'unknown' : rows.length === 0,
+    reason: isOpen ? disagreement(losses) : null,
+    writes: writeRows(history, OK).length,
+    keys: history.keyCount,
+    seconds: (performance.now() - begin) / 1000,
+    lostWrites: rows.length,
+    isExact,
+    unknownWrites: unknown.length,
+    unknownStored: unknown.filter((row) => isStored(history, row, state)).length,
+    lost: rows.slice(0, DESCRIBED_MAX).map((row) => describe(history, row, state)),
+    occurrences: occurrencesAt(history, rows),
+  };
+}
+
+/** The rows of all writes that `checkSet` counts as lost, earliest first. */
+export function lostRows(history: History, finalStates: readonly NodeEntries[]): readonly number[] {
+  return lossesOf(history, finalStates)[0]!.rows;
+}
+
+/** The smallest loss comes first. */
+function lossesOf(history: History, finalStates: readonly NodeEntries[]): Loss[] {
+  const acknowledged = writeRows(history, OK).sort((a, b) => history.starts[a]! - history.starts[b]!);
+  return finalStates
+    .map((state) => ({ state, rows: acknowledged.filter((row) => !isStored(history, row, state)) }))
+    .sort((a, b) => a.rows.length - b.rows.length);
+}
+
+function writeRows({ length, kinds, outcomes }: History, outcome: number): number[] {
+  const rows: number[] = [];
+  for (let row = 0; row < length; row++) if (kinds[row] !== READ && outcomes[row] === outcome) rows.push(row);
+  return rows;
+}
+
+function isStored({ keys, keyNames }: History, row: number, { entries }: NodeEntries): boolean {
+  return keys[row] !== NONE && entries.has(keyNames[keys[row]!]!);
+}
+
+function disagreement(losses: readonly Loss[]): string {
+  const lacks = losses.map(({ state, rows }) => `node ${state.node} lacks ${rows.length || 'none'}`);
+  return `of the acknowledged writes ${listText(lacks)}, and it is open which node prevails`;
+}
+
+function describe(history: History, row: number, state: NodeEntries): LostWrite {
+  const operation = operationAt(history, row);
+  const reason = `node ${operation.node} acknowledged ${operation.key}, but node ${state.node} lacks it after the load`;
+  return { operation, found: null, reason };
+}
+
+/** Finds entries that nobody wrote, and entries whose value is not the one that was written. */
+export function checkSetValues(history: History): ReadsResult {
+  const { kinds, values, valueNames } = history;
+  let unwritten = 0;
+  const result = checkReads(history, (rows) => {
+    const write = rows.find((row) => kinds[row] !== READ);
+    return (read) => {
+      if (values[read] === NONE || (write !== undefined && values[read] === values[write])) return null;
+      const gave = `gave ${valuesText(valueNames[values[read]!]!)}`;
+      if (write !== undefined) return `${gave}, but ${JSON.stringify(valueNames[values[write]!])} was written`;
+      unwritten += 1;
+      return `${gave}, but nobody wrote this entry`;
+    };
+  });
+  return { ...result, unwritten };
+}

@@ -1,0 +1,128 @@
+/**
+ * Checks the reads of counters. A read may lag behind other nodes, but it must include every amount that its own node
+ * acknowledged, and no amount whose operation has not begun.
+ */
+import { groupBy } from '../../basics/group_by.ts';
+import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { ADD, clockReason, type History, OK, operationAt } from '../history/history.ts';
+import type { DurabilityResult, LostWrite, ReadsResult } from '../types/findings.ts';
+import { checkReads, DESCRIBED_MAX, rowsByKey } from './reads.ts';
+
+/** The least and the greatest that a counter can have shown. */
+interface Range {
+  readonly lowest: bigint;
+  readonly highest: bigint;
+}
+
+/** Checks that each read lies between the sums of the amounts that it must and may include. Amounts of both signs widen the range. */
+export function checkSums(history: History): ReadsResult {
+  const { nodes, starts, ends, processes, values, valueNames } = history;
+  return checkReads(history, (rows) => {
+    const counter = new CounterHistory(history, rows);
+    return (read) => {
+      const { lowest, highest } = counter.rangeOf(nodes[read]!, starts[read]!, ends[read]!, processes[read]!);
+      const value = BigInt(valueNames[values[read]!] ?? 0);
+      if (value >= lowest && value <= highest) return null;
+      const range = lowest === highest ? `only ${lowest} was possible` : `only ${lowest} to ${highest} were possible`;
+      return `gave ${value}, and ${range}`;
+    };
+  });
+}
+
+/**
+ * Whether every acknowledged amount is in the final values, once.
+ * @param finalState value by counter, read once all is quiet
+ */
+export function checkCounted(history: History, finalState: ReadonlyMap<string, string>): DurabilityResult {
+  const begin = performance.now();
+  const reason = clockReason(history);
+  const lost: LostWrite[] = [];
+  let writes = 0;
+  let wrong = 0;
+  for (const [key, rows] of reason === null ? rowsByKey(history).entries() : []) {
+    const counter = new CounterHistory(history, rows);
+    const name = history.keyNames[key]!;
+    writes += counter.acknowledged.length;
+    const { lowest, highest } = counter.finalRange();
+    const found = finalState.get(name) ?? null;
+    const value = BigInt(found ?? 0);
+    const last = counter.acknowledged.at(-1);
+    if (last === undefined || (value >= lowest && value <= highest)) continue;
+    wrong += 1;
+    if (lost.length === DESCRIBED_MAX) continue;
+    const what = value < lowest ? `${lowest - value} less than` : `${value - highest} more than`;
+    const why = `counter ${name} ends with ${value}, ${what} ${counter.acknowledged.length} acknowledged operations explain`;
+    lost.push({ operation: operationAt(history, last), found, reason: why });
+  }
+  return {
+    durable: reason === null ? wrong === 0 : 'unknown',
+    reason,
+    writes,
+    keys: history.keyCount,
+    seconds: (performance.now() - begin) / 1000,
+    lostWrites: wrong,
+    lost,
+  };
+}
+
+/** Sums of amounts up to a moment, by sign. */
+class Timeline {
+  readonly #times: Float64Array;
+  readonly #added: Float64Array;
+  readonly #subtracted: Float64Array;
+
+  /** @param events in any order */
+  constructor(events: { readonly at: number; readonly amount: number }[]) {
+    events.sort((a, b) => a.at - b.at);
+    this.#times = new Float64Array(events.map(({ at }) => at));
+    let added = 0;
+    let subtracted = 0;
+    this.#added = new Float64Array(events.map(({ amount }) => (added += Math.max(0, amount))));
+    this.#subtracted = new Float64Array(events.map(({ amount }) => (subtracted += Math.min(0, amount))));
+  }
+
+  /** @returns sums of what happened before the moment, or also at it */
+  until(moment: number, isIncluded: boolean): { readonly added: bigint; readonly subtracted: bigint } {
+    let low = 0;
+    let high = this.#times.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      const at = this.#times[middle]!;
+      if (at < moment || (isIncluded && at === moment)) low = middle + 1;
+      else high = middle;
+    }
+    if (low === 0) return { added: 0n, subtracted: 0n };
+    return { added: BigInt(this.#added[low - 1]!), subtracted: BigInt(this.#subtracted[low - 1]!) };
+  }
+}
+
+class CounterHistory {
+  /** The rows of acknowledged additions. */
+  readonly acknowledged: readonly number[];
+  readonly #begun: Timeline;
+  readonly #ended: Timeline;
+  readonly #endedAt = new Map<number, Timeline>();
+
+  constructor(history: History, rows: readonly number[]) {
+    const { kinds, outcomes, starts, ends, nodes, valueNames, values } = history;
+    const amountOf = (row: number) => Number(valueNames[values[row]!]);
+    const adds = rows.filter((row) => kinds[row] === ADD);
+    this.acknowledged = adds.filter((row) => outcomes[row] === OK);
+    this.#begun = new Timeline(adds.map((row) => ({ at: starts[row]!, amount: amountOf(row) })));
+    const ended = (of: readonly number[]) => new Timeline(of.map((row) => ({ at: ends[row]!, amount: amountOf(row) })));
+    this.#ended = ended(this.acknowledged);
+    for (const [node, own] of groupBy(this.acknowledged, (row) => nodes[row]!)) this.#endedAt.set(node, ended(own));
+  }
+
+  rangeOf(node: number, start: number, end: number, process: number): Range {
+    const may = this.#begun.until(end, true);
+    // The final reads follow the load and the comparison of states, so they must include every acknowledged amount.
+    const acknowledged = process === FINAL_READER ? this.#ended : this.#endedAt.get(node);
+    const must = acknowledged?.until(start, false) ?? { added: 0n, subtracted: 0n };
+    return { lowest: must.added + may.subtracted, highest: may.added + must.subtracted };
+  }
+
+  finalRange(): Range {
+    return this.rangeOf(0, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, FINAL_READER);
+  }
+}

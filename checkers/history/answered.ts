@@ -1,0 +1,59 @@
+/** Finds histories that prove nothing: without an acknowledged write none can be lost, and no read can be stale. */
+import { counted } from '../../basics/counted.ts';
+import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import type { NoResult } from '../checker.ts';
+import { ABSENT, type History, OK, READ, REFUSED, TAKE, TRANSACTION } from './history.ts';
+
+/** Of the writes that a workload sets out to make, so many and this share have to be acknowledged. */
+const WORKLOAD_WRITES_MIN = 20;
+const WORKLOAD_SHARE_MIN = 0.05;
+
+/** The fewest acknowledged writes with which a workload of so many operations can show that none is lost. */
+export function workloadWritesMin(clients: History, operations: number): number {
+  // A write that is refused was served: under contention, most are.
+  let others = 0;
+  for (let row = 0; row < clients.length; row++)
+    if (clients.processes[row] !== FINAL_READER && (!does(clients, row, 'writes') || clients.outcomes[row] === REFUSED))
+      others++;
+  return Math.max(WORKLOAD_WRITES_MIN, Math.ceil(WORKLOAD_SHARE_MIN * (operations - others)));
+}
+
+/** The problem of a history in which too few writes were acknowledged; undefined if there are enough. */
+export function withoutWrites(history: History, writesMin = 1): NoResult | undefined {
+  const outcomes = clientOutcomes(history, 'writes');
+  const acknowledged = outcomes.get(OK) ?? 0;
+  if (acknowledged >= writesMin) return undefined;
+  if (acknowledged > 0)
+    return {
+      problem: `only ${counted(acknowledged, 'write was', 'writes were')} acknowledged, and a pass needs ${writesMin}: let the system serve more of the load, or make that longer`,
+    };
+  if (outcomes.size === 0) return { problem: 'the load writes nothing', isNotAsked: true };
+  return { problem: 'no write of the load was acknowledged, so none could be lost or overlooked' };
+}
+
+/** The problem of a history in which no read of a client was answered; undefined if one was. */
+export function withoutReads(history: History): NoResult | undefined {
+  const outcomes = clientOutcomes(history, 'reads');
+  if (outcomes.has(OK) || outcomes.has(ABSENT)) return undefined;
+  if (outcomes.size === 0) return { problem: 'the load reads nothing', isNotAsked: true };
+  return { problem: 'no read of the load was answered, so none could be wrong' };
+}
+
+/** How often each outcome occurs among the clients' reads or writes. The final reads are left out. */
+function clientOutcomes(history: History, of: 'reads' | 'writes'): Map<number, number> {
+  const { length, outcomes, processes } = history;
+  const found = new Map<number, number>();
+  for (let row = 0; row < length; row++)
+    if (processes[row] !== FINAL_READER && does(history, row, of))
+      found.set(outcomes[row]!, (found.get(outcomes[row]!) ?? 0) + 1);
+  return found;
+}
+
+/** Whether the operation reads, or writes. A transaction may do both. */
+function does({ kinds, steps }: History, row: number, what: 'reads' | 'writes'): boolean {
+  const wantsReads = what === 'reads';
+  if (kinds[row] !== TRANSACTION) return (kinds[row] === READ || kinds[row] === TAKE) === wantsReads;
+  for (let step = steps.offsets[row]!; step < steps.offsets[row + 1]!; step++)
+    if ((steps.isRead[step] === 1) === wantsReads) return true;
+  return false;
+}

@@ -1,0 +1,108 @@
+/** What the models of `history check` have in common. */
+import { counted } from '../../basics/counted.ts';
+import type { Call, Paired } from './reading/calls.ts';
+import { SyntaxProblem } from './reading/edn.ts';
+import { shownValue, textOf, type Value } from './reading/value.ts';
+import type { Limits, Settings } from './settings.ts';
+
+export interface ModelInput {
+  /** Only operations that the model has. */
+  readonly calls: readonly Call[];
+  readonly unit: Paired['unit'];
+  /** False if the end of the history is missing, and with it perhaps the last reads. */
+  readonly isWhole: boolean;
+  readonly settings: Settings;
+  readonly limits: Limits;
+}
+
+/** Something that the model forbids. */
+export interface Finding {
+  /** Such as `not-linearizable`, `G-single` or `lost`. */
+  readonly type: string;
+  readonly text: string;
+  /** The operations or the steps of the argument, one each. */
+  readonly details: readonly string[];
+  /** The lines of the operations that show it. */
+  readonly lines: readonly number[];
+}
+
+/** A history is valid if it has neither a finding nor a doubt. */
+export interface Answer {
+  readonly findings: readonly Finding[];
+  /** Why finding nothing does not make the history valid. */
+  readonly doubt?: string | undefined;
+  /** What was left out or assumed. */
+  readonly notes: readonly string[];
+  /** The promise that was checked, where a setting chooses it. */
+  readonly claim?: string;
+}
+
+/** @throws SyntaxProblem for an operation whose value does not fit the model */
+export type CheckModel = (input: ModelInput) => Answer | Promise<Answer>;
+
+/** The most examples of one finding. */
+export const EXAMPLES_MAX = 5;
+
+/** `line 3`, `lines 3–8`, `entries 3–8` */
+export function placeOf({ line, endLine }: Call, unit: Paired['unit']): string {
+  if (line === endLine) return `${unit} ${line}`;
+  return `${unit === 'line' ? 'lines' : 'entries'} ${line}–${endLine}`;
+}
+
+/** `process 3 (lines 3–8)` */
+export function byWhom(call: Call, unit: Paired['unit']): string {
+  return `${call.process === null ? 'a client' : `process ${textOf(call.process)}`} (${placeOf(call, unit)})`;
+}
+
+/** The words before a finding that name its key. */
+export function ofKey(key: string): string {
+  return key === '' ? '' : `key ${key}: `;
+}
+
+export function linesOf(calls: readonly Call[]): number[] {
+  return [...new Set(calls.flatMap(({ line, endLine }) => [line, endLine]))].sort((a, b) => a - b);
+}
+
+/** What an operation wrote. As in Knossos, the completion's value replaces that of the invocation. */
+export function writtenBy({ argument, result }: Call): Value {
+  return result ?? argument;
+}
+
+export function misfit(call: Call, value: Value, wanted: string): SyntaxProblem {
+  const line = value === call.argument ? call.line : call.endLine;
+  return new SyntaxProblem(
+    `the value of :${call.f ?? 'txn'} is ${shownValue(value)}, and this model needs ${wanted}`,
+    line,
+  );
+}
+
+export function byKey(calls: readonly Call[]): Map<string, Call[]> {
+  const groups = new Map<string, Call[]>();
+  for (const call of calls) {
+    const group = groups.get(call.key);
+    if (group === undefined) groups.set(call.key, [call]);
+    else group.push(call);
+  }
+  return groups;
+}
+
+/** One wrong thing among several of a kind. */
+export interface Case {
+  readonly calls: readonly Call[];
+  describe(): string;
+}
+
+/** One finding for all cases of a kind, with the first ones as examples; none without a case. */
+export function findingOf(type: string, cases: readonly Case[], one: string, many: string): Finding[] {
+  if (cases.length === 0) return [];
+  const shown = cases.slice(0, EXAMPLES_MAX);
+  const details = shown.map((each) => each.describe());
+  return [
+    { type, text: counted(cases.length, one, many), details, lines: linesOf(shown.flatMap(({ calls }) => calls)) },
+  ];
+}
+
+/** A note about so many things; none if there are none. */
+export function noteOn(count: number, one: string, many: string): string[] {
+  return count === 0 ? [] : [counted(count, one, many)];
+}

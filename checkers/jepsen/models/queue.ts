@@ -1,0 +1,127 @@
+/** Jepsen's `total-queue`: what is enqueued comes out, and nothing else. */
+import { counted } from '../../../basics/counted.ts';
+import type { Inspection } from '../../messages/inspection.ts';
+import { inspectQueues } from '../../messages/queue.ts';
+import type { Operation } from '../../types/findings.ts';
+import type { MessageMistake } from '../../types/messages.ts';
+import {
+  type Answer,
+  byKey,
+  byWhom,
+  type Case,
+  findingOf,
+  type ModelInput,
+  misfit,
+  noteOn,
+  ofKey,
+  placeOf,
+} from '../model.ts';
+import type { Call } from '../reading/calls.ts';
+import { elementsOf, textOf, type Value } from '../reading/value.ts';
+import { DEFAULTS } from '../settings.ts';
+
+/** The errors by which Jepsen's clients say that a dequeue found nothing. */
+const EMPTY = /empty|exhausted/;
+
+export function checkMessages(input: ModelInput): Answer {
+  const { calls, isWhole, settings } = input;
+  const { delivery = DEFAULTS.delivery, ordered = false } = settings;
+  const operations = calls.flatMap(operationsOf);
+  // A drain that did not complete may have taken any number of messages.
+  const isDrainOpen = calls.some(({ f, outcome }) => f === 'drain' && outcome === 'info');
+  const isDrained =
+    isWhole && !isDrainOpen && (settings.drained === true || [...byKey(calls).values()].every(endsEmpty));
+  const inspection = inspectQueues(operations, { delivery, ordered: ordered && !isDrainOpen, isDrained });
+  const casesOf = (mistake: MessageMistake) => casesWithAppend(inspection, mistake, input);
+  const { repeated, excused } = inspection.counts;
+  const hidden = `${counted(excused, 'message is', 'messages are')} missing, but dequeues of unknown outcome may have taken them`;
+  const isOrderOpen = ordered && isDrainOpen;
+  const doubts = [
+    inspection.doubt &&
+      `${withoutEmptyName(inspection.doubt)}${isWhole && !isDrainOpen ? ': if it was, give --drained' : ''}`,
+    // A run has weighed these messages itself.
+    excused > 0 && settings.run === undefined && hidden,
+    isOrderOpen && 'a drain has an unknown outcome, so the order cannot be judged',
+  ];
+  return {
+    claim: `${delivery}${ordered ? ', ordered' : ''}`,
+    findings: [
+      ...findingOf('lost', casesOf('lost'), 'message is lost', 'messages are lost'),
+      ...findingOf(
+        'unexpected',
+        [...strangers(operations, input), ...casesOf('neverSent')],
+        'message was not sent',
+        'messages were not sent',
+      ),
+      ...findingOf('duplicated', casesOf('duplicated'), 'message came too often', 'messages came too often'),
+      ...findingOf('reordered', casesOf('reordered'), 'message is out of order', 'messages are out of order'),
+    ],
+    doubt: doubts.find((doubt): doubt is string => typeof doubt === 'string'),
+    notes: [
+      ...noteOn(
+        repeated,
+        'message came again, which at-least-once allows',
+        'messages came again, which at-least-once allows',
+      ),
+      ...(excused > 0 && settings.run !== undefined ? [hidden] : []),
+    ],
+  };
+}
+
+/** @param node the number of the call */
+function operationsOf(call: Call, node: number): Operation[] {
+  const { f, outcome, client: process, key, start, result } = call;
+  const ok = { process, key, start, end: call.end, outcome: 'ok', node } as const;
+  const unknown = { ...ok, end: null, outcome: 'unknown' } as const;
+  // For Jepsen a message was sent also if its enqueue failed.
+  if (f === 'enqueue')
+    return [{ ...(outcome === 'ok' ? ok : unknown), operation: 'append', value: messageOf(call.argument) }];
+  if (outcome === 'info') return [{ ...unknown, operation: 'take', value: null }];
+  if (result === null) return [];
+  const taken = f === 'drain' ? elementsOf(result) : [result];
+  if (taken === undefined) throw misfit(call, result, 'a vector of messages');
+  return taken.map((message) => ({ ...ok, operation: 'take', value: messageOf(message) }));
+}
+
+function messageOf(value: Value): string {
+  return typeof value === 'string' && value.startsWith('"') ? value.slice(1, -1) : textOf(value);
+}
+
+/** Whether one queue was drained, or found empty, after its last acknowledged enqueue. */
+function endsEmpty(calls: readonly Call[]): boolean {
+  const last = calls.reduce(
+    (end, call) => (call.f === 'enqueue' && call.outcome === 'ok' ? Math.max(end, call.end) : end),
+    -1,
+  );
+  return calls.some((call) => call.start > last && leavesEmpty(call));
+}
+
+function leavesEmpty({ f, outcome, result, error }: Call): boolean {
+  if (f === 'drain') return outcome === 'ok';
+  return f === 'dequeue' && (outcome === 'ok' ? result === null : EMPTY.test(textOf(error)));
+}
+
+function casesWithAppend({ cases }: Inspection, mistake: MessageMistake, { calls, unit }: ModelInput): Case[] {
+  return cases[mistake].flatMap(({ append, describe }) => {
+    if (append === undefined) return [];
+    const call = calls[append.node]!;
+    return [{ calls: [call], describe: () => `${withoutEmptyName(describe())} (enqueued in ${placeOf(call, unit)})` }];
+  });
+}
+
+/** The takes of messages that have no append. */
+function strangers(operations: readonly Operation[], { calls, unit }: ModelInput): Case[] {
+  const identity = ({ key, value }: Operation) => `${key} ${value}`;
+  const sent = new Set(operations.filter(({ operation }) => operation === 'append').map(identity));
+  return operations
+    .filter((take) => take.operation === 'take' && take.outcome === 'ok' && !sent.has(identity(take)))
+    .map(({ node, value }) => {
+      const call = calls[node]!;
+      const describe = () => `${ofKey(call.key)}${byWhom(call, unit)} got "${value}", which nobody enqueued`;
+      return { calls: [call], describe };
+    });
+}
+
+function withoutEmptyName(sentence: string): string {
+  return sentence.replace('the queue ""', 'the queue');
+}

@@ -1,0 +1,222 @@
+/** Knossos' registers and its mutex: is there one order of all operations that agrees with their times? */
+import { counted } from '../../../basics/counted.ts';
+import { checkLinearizability, checkLinearizabilityAtOnce } from '../../algorithms/linearizability.ts';
+import { type History, HistoryBuilder } from '../../history/history.ts';
+import type { LinearizabilityResult, Operation, Violation } from '../../types/findings.ts';
+import {
+  type Answer,
+  byWhom,
+  type Finding,
+  linesOf,
+  type ModelInput,
+  misfit,
+  noteOn,
+  ofKey,
+  placeOf,
+  writtenBy,
+} from '../model.ts';
+import type { Call } from '../reading/calls.ts';
+import { isPair, shownValue, textOf, type Value } from '../reading/value.ts';
+import { DEFAULTS } from '../settings.ts';
+
+const NIL = 'nil';
+const FREE = ':free';
+const HELD = ':held';
+/** The `node` of the write that gives a register its first value. That of any other operation is the number of its call. */
+const INITIAL = -1;
+const BEFORE_ALL = -2;
+
+export function checkRegister(input: ModelInput): Promise<Answer> {
+  return check(input, input.settings.initial ?? DEFAULTS.initial);
+}
+
+/** A mutex is a register that `acquire` changes from free to held, and `release` back. */
+export function checkMutex(input: ModelInput): Promise<Answer> {
+  return check(input, FREE);
+}
+
+async function check(input: ModelInput, initial: string): Promise<Answer> {
+  const { timeLimitMs, memoryLimitBytes, usesThreads } = input.limits;
+  const history = registerHistory(input, initial);
+  const options = { timeLimitMs, memoryLimitBytes };
+  const result = usesThreads
+    ? await checkLinearizability(history, options)
+    : checkLinearizabilityAtOnce(history, options);
+  const findings = result.violations.map((violation) => explained(violation, input, initial));
+  return { findings, doubt: doubtOf(result), notes: notesOn(input, result) };
+}
+
+type Recorded = Pick<ModelInput, 'calls' | 'settings'>;
+
+/** The history that Gameday's own checker takes. */
+export function registerHistory(input: Recorded, initial: string = DEFAULTS.initial): History {
+  return new Translation(input, initial).history();
+}
+
+class Translation {
+  readonly #input: Recorded;
+  readonly #initial: string;
+  /** True if nil is an absent entry. Where nil is written, or is not the first value, it is a value like any other. */
+  readonly #isNilAbsent: boolean;
+
+  constructor(input: Recorded, initial: string) {
+    this.#input = input;
+    this.#initial = initial;
+    this.#isNilAbsent = initial === NIL && !input.calls.some(writesNil);
+  }
+
+  history() {
+    const builder = new HistoryBuilder();
+    const { calls } = this.#input;
+    if (!this.#isNilAbsent)
+      for (const key of new Set(calls.map((call) => call.key))) builder.add(this.#firstWrite(key));
+    for (const [node, call] of calls.entries())
+      if (isJudged(call, this.#input)) builder.add(this.#operationOf(call, node));
+    return builder.finish();
+  }
+
+  #firstWrite(key: string): Operation {
+    const times = { start: BEFORE_ALL, end: BEFORE_ALL };
+    return { process: 0, operation: 'create', key, value: this.#initial, ...times, outcome: 'ok', node: INITIAL };
+  }
+
+  #operationOf(call: Call, node: number): Operation {
+    const { client: process, key, start } = call;
+    const end = call.outcome === 'info' ? null : call.end;
+    const outcome = call.outcome === 'info' ? 'unknown' : call.outcome === 'ok' ? 'ok' : 'refused';
+    if (call.f === 'read') {
+      const value = this.#stored(call.result);
+      return { process, operation: 'read', key, value, start, end, outcome: value === null ? 'absent' : 'ok', node };
+    }
+    if (call.f === 'write') {
+      const value = this.#stored(writtenBy(call));
+      const operation = value === null ? 'delete' : call.ifPresent ? 'update' : 'create';
+      return { process, operation, key, value, start, end, outcome, node };
+    }
+    const [from, to] = changeOf(call);
+    const expected = this.#stored(from);
+    return { process, operation: 'compare_and_set', key, value: textOf(to), expected, start, end, outcome, node };
+  }
+
+  #stored(value: Value): string | null {
+    return value === null && this.#isNilAbsent ? null : textOf(value);
+  }
+}
+
+function isJudged(call: Call, { settings }: Recorded): boolean {
+  if (call.f === 'read') return call.outcome === 'ok' && (call.result !== null || settings.nilRead !== 'ignored');
+  return call.outcome !== 'fail' || (settings.failedCas === 'mismatch' && mayBeMismatch(call));
+}
+
+function mayBeMismatch({ f, outcome, error }: Call): boolean {
+  return f === 'cas' && outcome === 'fail' && error === null;
+}
+
+function writesNil(call: Call): boolean {
+  if (call.outcome === 'fail' || call.f === 'read') return false;
+  return call.f === 'write' ? writtenBy(call) === null && !call.ifPresent : changeOf(call)[1] === null;
+}
+
+/** The expected and the new value. */
+function changeOf(call: Call): readonly [Value, Value] {
+  if (call.f === 'acquire') return [FREE, HELD];
+  if (call.f === 'release') return [HELD, FREE];
+  if (isPair(call.argument)) return call.argument;
+  if (isPair(call.result)) return call.result;
+  throw misfit(call, call.argument, '[expected new]');
+}
+
+function doubtOf({ linearizable, reason }: LinearizabilityResult): string | undefined {
+  if (linearizable !== 'unknown') return undefined;
+  const limit = reason?.endsWith('memory') ? '--memory-limit' : '--time-limit';
+  return `${reason?.replace(/^1 of 1 keys not decided, e\.g\. : /, '')}: raise ${limit}`;
+}
+
+function notesOn({ calls, settings }: ModelInput, { violatingKeys, violations }: LinearizabilityResult): string[] {
+  const failed = calls.filter((call) => call.outcome === 'fail');
+  const mismatches = failed.filter(mayBeMismatch).length;
+  const areJudged = settings.failedCas === 'mismatch';
+  const leftOut = failed.length - (areJudged ? mismatches : 0);
+  const hint = mismatches > 0 && !areJudged && violatingKeys === 0 ? ' (see --failed-cas)' : '';
+  const nilReads = calls.filter(({ f, outcome, result }) => f === 'read' && outcome === 'ok' && result === null).length;
+  const blamesNil = violations.some(({ window, impossible }) => {
+    const call = calls[window[impossible]!.node];
+    return call?.f === 'read' && call.result === null;
+  });
+  const needsMismatch = violations.some(({ window }) => window.some(({ outcome }) => outcome === 'refused'));
+  // A run has recorded what its reads and refusals mean.
+  const isOpenToReading = settings.run === undefined;
+  const succeeded = calls.filter(({ outcome }) => outcome === 'ok');
+  const isUnread = succeeded.length > 0 && succeeded.every(({ f }) => f === 'write');
+  return [
+    ...(isUnread && violatingKeys === 0
+      ? ['only writes succeeded, so the history shows nothing about the system']
+      : []),
+    ...noteOn(violatingKeys - violations.length, 'more key is not linearizable', 'more keys are not linearizable'),
+    ...noteOn(leftOut, `failed operation is left out${hint}`, `failed operations are left out${hint}`),
+    ...noteOn(settings.nilRead === 'ignored' ? nilReads : 0, 'read of nil is left out', 'reads of nil are left out'),
+    ...(blamesNil && isOpenToReading ? ['Knossos passes over reads of nil: --nil-read ignored does the same'] : []),
+    ...(needsMismatch && isOpenToReading
+      ? ['Knossos passes over a failed :cas: --failed-cas ignored does the same']
+      : []),
+  ];
+}
+
+function explained(violation: Violation, input: ModelInput, initial: string): Finding {
+  const { calls, unit } = input;
+  const window = violation.window.flatMap(({ node }) => calls[node] ?? []);
+  const blamed = calls[violation.window[violation.impossible]!.node] ?? window.at(-1)!;
+  const isFromStart = violation.before === 'absent' || window.length < violation.window.length;
+  const places = window.map((call) => placeOf(call, unit));
+  const width = Math.max(...places.map(({ length }) => length));
+  const rows = window.map((call, at) => {
+    const mark = call === blamed ? '  <- not possible' : '';
+    return `${places[at]!.padEnd(width)}  process ${textOf(call.process)} ${deedOf(call)}${mark}`;
+  });
+  const first = initial === FREE ? 'the lock is free' : `the register holds ${initial}`;
+  return {
+    type: 'not-linearizable',
+    text: `${ofKey(violation.key)}${byWhom(blamed, unit)} ${deedOf(blamed)}, ${whyNot(blamed, violation, input, initial)}`,
+    details: [isFromStart ? `at first ${first}, then:` : earlierText(blamed, window, input), ...rows],
+    lines: linesOf(window),
+  };
+}
+
+/** Says what came before a window, and where the value that is missed in it was written last. */
+function earlierText(blamed: Call, window: readonly Call[], { calls, unit }: ModelInput): string {
+  const wanted = textOf(blamed.f === 'read' ? blamed.result : blamed.f === 'write' ? null : changeOf(blamed)[0]);
+  const write = calls.findLast(
+    (call) =>
+      call.end < window[0]!.start && call.outcome === 'ok' && call.key === blamed.key && newValueOf(call) === wanted,
+  );
+  const any = 'whatever the operations before these have left';
+  return write === undefined ? `${any}:` : `${any} (${shownValue(wanted)} was written in ${placeOf(write, unit)}):`;
+}
+
+function whyNot(blamed: Call, { window, reason, omitted }: Violation, { calls }: ModelInput, initial: string): string {
+  if (blamed.f === 'read' && blamed.result !== null) {
+    const value = textOf(blamed.result);
+    const writes = calls.filter((call) => call.key === blamed.key && newValueOf(call) === value);
+    if (value !== initial && writes.every(({ outcome }) => outcome === 'fail'))
+      return writes.length === 0 ? 'which nobody wrote (see --initial)' : 'but every write of that value failed';
+  }
+  if (omitted !== undefined) return `and ${reason}`;
+  const count = window.filter(({ node }) => node !== INITIAL).length;
+  return count === 1
+    ? 'which nothing before it explains'
+    : `but no order of these ${counted(count, 'operation')} allows that`;
+}
+
+function newValueOf(call: Call): string | undefined {
+  if (call.f === 'write') return textOf(writtenBy(call));
+  return call.f === 'cas' && isPair(call.argument) ? textOf(call.argument[1]) : undefined;
+}
+
+function deedOf(call: Call): string {
+  if (call.f === 'read') return `read ${shownValue(call.result)}`;
+  const maybe = call.outcome === 'info' ? 'may have ' : '';
+  if (call.f === 'write') return `${maybe === '' ? 'wrote' : 'may have written'} ${shownValue(writtenBy(call))}`;
+  if (call.f !== 'cas') return `${maybe}${call.f}d the lock`;
+  const [from, to] = changeOf(call).map(shownValue);
+  return call.outcome === 'fail' ? `found a value other than ${from}` : `${maybe}changed ${from} to ${to}`;
+}

@@ -1,0 +1,78 @@
+/** How a history is judged. Flags say it, and so does the first entry of an exported run. */
+import { type Claims, ISOLATION_LEVELS, type IsolationLevel } from '../../api/claims.ts';
+import { isMap, nameOf, type Value } from './reading/value.ts';
+
+export const MODEL_NAMES = [
+  'cas-register',
+  'register',
+  'mutex',
+  'list-append',
+  'set',
+  'set-full',
+  'counter',
+  'pn-counter',
+  'queue',
+] as const;
+export type ModelName = (typeof MODEL_NAMES)[number];
+
+/** The values of each setting that has few. */
+export const CHOICES = {
+  model: MODEL_NAMES,
+  isolation: ISOLATION_LEVELS,
+  failedCas: ['ignored', 'mismatch'],
+  nilRead: ['empty', 'ignored'],
+  delivery: ['at-least-once', 'exactly-once'],
+} as const;
+
+export interface Settings {
+  /** Absent: the model that the operations show. */
+  readonly model?: ModelName;
+  readonly isolation?: IsolationLevel;
+  /** What a register holds at first, in EDN. */
+  readonly initial?: string;
+  /** `mismatch`: a compare-and-set that failed without an error found another value. */
+  readonly failedCas?: (typeof CHOICES.failedCas)[number];
+  readonly nilRead?: (typeof CHOICES.nilRead)[number];
+  readonly delivery?: NonNullable<Claims['delivery']>;
+  readonly ordered?: boolean;
+  /** Whether the queue was emptied at the end, where the history does not show it. */
+  readonly drained?: boolean;
+  /** The functions whose operations are left out. */
+  readonly ignore?: readonly string[];
+  /** Set for an exported run. `doubt` says why that run has no result. */
+  readonly run?: { readonly doubt: string | undefined };
+}
+
+/** Those of Jepsen's checkers, except that Knossos takes a read of nil for one whose value is not known. See also `implied.ts`. */
+export const DEFAULTS = {
+  isolation: 'strict-serializable',
+  initial: 'nil',
+  failedCas: 'ignored',
+  nilRead: 'empty',
+  delivery: 'at-least-once',
+} as const satisfies Settings;
+
+export interface Limits {
+  readonly timeLimitMs: number;
+  readonly memoryLimitBytes: number;
+  /** Whether a search may start threads, which pays only for a large history. */
+  readonly usesThreads: boolean;
+}
+
+/** The settings in the first entry of an exported run. Their names are those of the flags. */
+export function settingsIn(value: Value): Settings {
+  if (!isMap(value)) return {};
+  const given = new Map(value.entries.map(([name, setting]) => [nameOf(name), setting]));
+  const choice = <T extends string>(name: string, choices: readonly T[]) =>
+    choices.find((each) => each === nameOf(given.get(name) ?? null));
+  const doubt = given.get('doubt');
+  const isText = typeof doubt === 'string' && doubt.startsWith('"');
+  return {
+    model: choice('model', CHOICES.model),
+    isolation: choice('isolation', CHOICES.isolation),
+    failedCas: choice('failed-cas', CHOICES.failedCas),
+    delivery: choice('delivery', CHOICES.delivery),
+    ordered: given.get('ordered') === true,
+    run: { doubt: isText ? `the run has no result: ${JSON.parse(doubt)}` : undefined },
+  };
+}

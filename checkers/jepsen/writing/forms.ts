@@ -1,0 +1,106 @@
+/** How the history of each of Gameday's models is said in Jepsen's terms. */
+import type { Claims } from '../../../api/claims.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { FINAL_READER } from '../../../orchestrator/model/record.ts';
+import type { Model } from '../../checker.ts';
+import type { CheckerName, Operation } from '../../types/findings.ts';
+import { type Exported, type Fields, Keyword } from './entries.ts';
+
+export interface Form {
+  /** The checker without whose result the run says nothing about its history. */
+  readonly checker: CheckerName;
+  settings(claims: Claims): Fields;
+  /** @param operations those of the clients, and the final reads */
+  convert(operations: readonly Operation[]): Exported[];
+}
+
+/** The form of each model, or why it has none. */
+export const FORMS: Readonly<Record<Model, Form | string>> = {
+  register: {
+    checker: 'linearizability',
+    settings: () => ({ model: new Keyword('cas-register'), 'failed-cas': new Keyword('mismatch') }),
+    convert: (operations) => operations.filter(hasKey).map(ofRegister),
+  },
+  set: {
+    checker: 'durability',
+    settings: () => ({ model: new Keyword('set') }),
+    convert: ofSet,
+  },
+  'list-append': {
+    checker: 'transactions',
+    settings: ({ isolation }) => ({
+      model: new Keyword('list-append'),
+      isolation: isolation && new Keyword(isolation),
+    }),
+    convert: (operations) => operations.filter(({ steps }) => steps !== undefined).map(ofTransaction),
+  },
+  queue: {
+    checker: 'message_delivery',
+    settings: ({ delivery = 'exactly-once', ordered = true }) => ({
+      model: new Keyword('queue'),
+      delivery: new Keyword(delivery),
+      ordered,
+    }),
+    convert: (operations) => operations.flatMap(ofQueue),
+  },
+  counter: "its reads may lag behind other nodes' adds, which Jepsen's counter forbids",
+  replicated: "its reads may lag, which Jepsen's registers forbid",
+  ledger: 'none of the models of `gameday history check` has entries that are written once',
+  log: "it is judged by each node's copy of a log, which no model of `gameday history check` has",
+};
+
+const TYPES = { ok: 'ok', absent: 'ok', refused: 'fail', unknown: 'info' } as const;
+const APPEND = new Keyword('append');
+const READ = new Keyword('r');
+
+function common({ process, start, end, node, outcome }: Operation) {
+  return { process, start, end, node, type: TYPES[outcome] };
+}
+
+/** A create that got no answer, and whose value nobody saw, has no key and no effect on any. */
+function hasKey({ key }: Operation): boolean {
+  return key !== null;
+}
+
+function ofRegister(operation: Operation): Exported {
+  const { operation: kind, key, value, expected = null, outcome } = operation;
+  // An update or a delete that found no entry has only seen that.
+  if (kind === 'read' || outcome === 'absent')
+    return { ...common(operation), f: 'read', argument: [key, null], result: [key, value] };
+  if (kind === 'compare_and_set') return { ...common(operation), f: 'cas', argument: [key, [expected, value]] };
+  return { ...common(operation), f: 'write', argument: [key, value], ifPresent: kind === 'create' ? undefined : true };
+}
+
+/** An element is an entry with its value. Of several nodes' final entries, those count that lack the fewest writes. */
+function ofSet(operations: readonly Operation[]): Exported[] {
+  const writes = operations.filter((operation) => operation.operation !== 'read' && hasKey(operation));
+  const adds = writes.map((write) => ({ ...common(write), f: 'add', argument: `${write.key}=${write.value}` }));
+  const finalReads = operations.filter(({ process }) => process === FINAL_READER);
+  const states = [...groupBy(finalReads, ({ node }) => node)].map(([node, reads]) => {
+    const stored = reads.filter(({ value }) => value !== null);
+    const keys = new Set(stored.map(({ key }) => key));
+    return { node, stored, lost: writes.filter(({ key, outcome }) => outcome === 'ok' && !keys.has(key)).length };
+  });
+  const [best] = states.sort((a, b) => a.lost - b.lost || b.stored.length - a.stored.length);
+  if (best === undefined) return adds;
+  const after = operations.reduce((last, { start, end }) => Math.max(last, end ?? start), 0) + 1;
+  const result = best.stored.map(({ key, value }) => `${key}=${value}`);
+  const read = { process: FINAL_READER, start: after, end: after, node: best.node, type: 'ok' } as const;
+  return [...adds, { ...read, f: 'read', argument: null, result }];
+}
+
+function ofTransaction(operation: Operation): Exported {
+  const steps = (areAnswered: boolean) =>
+    operation.steps!.map(([kind, key, value]) =>
+      kind === 'append' ? [APPEND, key, value] : [READ, key, areAnswered ? value : null],
+    );
+  return { ...common(operation), f: 'txn', argument: steps(false), result: steps(operation.outcome === 'ok') };
+}
+
+function ofQueue(operation: Operation): Exported[] {
+  const { operation: kind, key, value, outcome } = operation;
+  if (kind === 'take') return [{ ...common(operation), f: 'dequeue', argument: [key, null], result: [key, value] }];
+  // Jepsen takes the message of a failed enqueue for one that was sent.
+  if (kind !== 'append' || outcome === 'refused') return [];
+  return [{ ...common(operation), f: 'enqueue', argument: [key, value] }];
+}

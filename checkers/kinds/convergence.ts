@@ -1,0 +1,82 @@
+/** Checks that the replicas come to hold the same once the load is over and the faults are healed. */
+import { counted } from '../../basics/counted.ts';
+import { compareStates } from '../algorithms/states.ts';
+import type { Checker, NodesInput, NoResult } from '../checker.ts';
+import { describeStuck, nodesText } from '../replicas/describe.ts';
+import type { Settled } from '../replicas/watch.ts';
+import { SCOPES } from '../scopes.ts';
+import type { ConvergenceResult } from '../types/convergence.ts';
+import type { NodeState } from '../types/findings.ts';
+import { NOTHING_SUCCEEDED, ONE_NODE, states } from './states.ts';
+
+type Outcome = { readonly result: ConvergenceResult } | NoResult;
+
+const NO_DIFFERENCES = { differentEntries: 0, differences: [] };
+const NO_VIEW: NoResult = {
+  problem: 'only `state()` of the connection can show what each node holds',
+  isNotAsked: true,
+};
+
+export const convergence: Checker<ConvergenceResult> = {
+  ...SCOPES.convergence,
+  title: 'Convergence',
+  progress: 'waiting until the replicas hold the same',
+  input: 'nodes',
+  isAfterFinalReads: true,
+  check,
+  metrics: {
+    gameday_replicas_not_converged: {
+      help: 'Replicas that stay different from the others after the load.',
+      value: ({ odd }) => odd.length,
+    },
+  },
+  summary: ({ converged, reason }) => ({ result: converged ? 'pass' : 'fail', line: reason }),
+  finding: ({ converged, odd, reason }) =>
+    converged ? null : { text: `after the load, ${reason}`, count: odd.length },
+  examples: ({ differences, differentEntries }) => ({
+    title: 'Entries in which the replicas differ',
+    items: differences,
+    total: differentEntries,
+  }),
+};
+
+async function check(input: NodesInput): Promise<Outcome> {
+  const { nodes, replicas } = input;
+  if (nodes.length === 1) return ONE_NODE;
+  const byState = await replicas.byState();
+  const ofStates = byState && (differentHashes(byState, input) ?? outcomeOf(byState, input));
+  if (ofStates !== undefined && 'result' in ofStates && !ofStates.result.converged) return ofStates;
+  const byEntries = await replicas.byEntries();
+  const ofEntries = byEntries && ('problem' in byEntries ? byEntries : outcomeOf(byEntries, input));
+  if (ofEntries !== undefined && 'result' in ofEntries && !ofEntries.result.converged) return ofEntries;
+  const outcome = ofStates ?? ofEntries ?? NO_VIEW;
+  return 'result' in outcome && input.hasNothingSucceeded() ? NOTHING_SUCCEEDED : outcome;
+}
+
+/** Replicas that have applied the same, and differ, will stay so. Where the checker of states runs, it says that. */
+function differentHashes({ outcome, replicas }: Settled<NodeState>, { hooks }: NodesInput): Outcome | undefined {
+  if (outcome !== 'met' || (hooks.state !== undefined && states.models!.includes(hooks.model))) return undefined;
+  const { result, odd, reason } = compareStates(replicas);
+  if (result !== 'different') return undefined;
+  return { result: { converged: false, nodes: replicas.map(({ node }) => node), odd, reason, ...NO_DIFFERENCES } };
+}
+
+function outcomeOf(settled: Settled, { nodes: all, replicas: { unpromised } }: NodesInput): Outcome {
+  const { replicas, seconds } = settled;
+  const nodes = replicas.map(({ node }) => node);
+  if (settled.outcome === 'stuck') return { result: describeStuck(replicas, settled.leaders, seconds) };
+  if (settled.outcome === 'excused') return { problem: `the replicas differ, but ${settled.excuse}`, isNotAsked: true };
+  if (settled.outcome === 'open') {
+    if (unpromised !== undefined) return { problem: `the replicas differ, but ${unpromised}`, isNotAsked: true };
+    const { silent } = settled;
+    const why = silent.length > 0 ? `${nodesText(silent)} did not answer` : 'they were still changing';
+    return { problem: `the replicas had not met after ${seconds} s, and ${why}` };
+  }
+  const [first] = replicas;
+  if (first === undefined || replicas.length === 1) return { problem: 'only one node could be read', isNotAsked: true };
+  const same =
+    'entries' in first ? `hold the same ${counted(first.entries.size, 'entry', 'entries')}` : 'have applied the same';
+  const unread = all.map(({ index }) => index).filter((index) => !nodes.includes(index));
+  const reason = `${nodes.length} replicas ${same}${unread.length === 0 ? '' : `; ${nodesText(unread)} could not be read`}`;
+  return { result: { converged: true, nodes, odd: [], reason, ...NO_DIFFERENCES } };
+}

@@ -1,0 +1,130 @@
+/** Checks that no acknowledged write is missing from the entries that the nodes hold after the load. */
+import type { EntryModel } from '../../api/checkers.ts';
+import { counted, grouped } from '../../basics/counted.ts';
+import { checkDurability } from '../algorithms/durability.ts';
+import { checkLedger } from '../algorithms/ledger.ts';
+import { checkSet, lostRows } from '../algorithms/set.ts';
+import { checkCounted } from '../algorithms/sums.ts';
+import { type Checker, type NodeEntries, summaryOf } from '../checker.ts';
+import { withoutWrites } from '../history/answered.ts';
+import { type History, operationAt } from '../history/history.ts';
+import { occurrencesOf } from '../history/occurrences.ts';
+import { SCOPES } from '../scopes.ts';
+import type { DurabilityResult } from '../types/findings.ts';
+
+/** The file in the run directory that has every lost write of a set. */
+const LOST_WRITES_FILE = 'lost-writes.ndjson';
+
+type CheckStates = (history: History, finalStates: readonly NodeEntries[]) => DurabilityResult;
+
+export const DURABILITY_BY_MODEL: Readonly<Record<EntryModel, CheckStates>> = {
+  register: atWorstNode(checkDurability),
+  replicated: atWorstNode(checkDurability),
+  counter: atWorstNode(checkCounted),
+  ledger: atWorstNode(checkLedger),
+  set: checkSet,
+};
+
+export const durability: Checker<DurabilityResult> = {
+  ...SCOPES.durability,
+  title: 'Durability',
+  progress: 'checking that no acknowledged write is lost',
+  input: 'final reads',
+  check: ({ model, history, finalStates }) => DURABILITY_BY_MODEL[model as EntryModel](history, finalStates),
+  whyVacuous: ({ history, writesMin }) => withoutWrites(history, writesMin),
+  cases({ model, history, finalStates }) {
+    if (model !== 'set') return undefined;
+    const operations = lostRows(history, finalStates).map((row) => operationAt(history, row));
+    return { file: LOST_WRITES_FILE, operations };
+  },
+  tally: ({ lostWrites, writes, reason, isExact }) => ({
+    noun: 'acknowledged writes lost',
+    found: lostWrites,
+    isLowerBound: !isExact,
+    checked: writes,
+    undecided: reason,
+  }),
+  metrics: {
+    gameday_acknowledged_writes_lost: {
+      help: 'Acknowledged writes that are lost: exact for a set, and otherwise a lower bound.',
+      value: ({ lostWrites }) => lostWrites,
+    },
+    gameday_acknowledged_writes_checked: {
+      help: 'Acknowledged writes that were checked.',
+      value: ({ writes }) => writes,
+    },
+  },
+  summary(result) {
+    const { durable, writes, keys, lostWrites } = result;
+    if (isOfSet(result)) return summaryOf(durable, result, { line: lossText(result) + unknownText(result) });
+    const lost = lostWrites === 0 ? '0' : `at least ${grouped(lostWrites)}`;
+    return summaryOf(durable, result, {
+      line: `${grouped(writes)} acknowledged writes: ${durable === true ? 'none' : lost} lost`,
+      sentence: `${grouped(writes)} acknowledged writes on ${counted(keys, 'entry', 'entries')}, ${lost} lost`,
+    });
+  },
+  finding(result) {
+    const { lostWrites: count, lost } = result;
+    if (count === 0) return null;
+    if (isOfSet(result))
+      return { text: lossText(result), count, dated: { occurrences: result.occurrences!, verb: 'acknowledged' } };
+    if (isOfCounters(result)) {
+      const ends = counted(count, 'counter ends', 'counters end');
+      return { text: `${ends} with a value that the acknowledged operations do not explain`, count };
+    }
+    const [writes, are] = count === 1 ? ['write', 'is'] : ['writes', 'are'];
+    const writesOnly = lost.map(({ operation }) => operation).filter(({ operation }) => operation !== 'read');
+    const occurrences = result.occurrences ?? (lost.length === count ? occurrencesOf(writesOnly) : undefined);
+    return {
+      text: `at least ${grouped(count)} acknowledged ${writes} ${are} lost`,
+      count,
+      dated: occurrences && {
+        occurrences,
+        verb: 'acknowledged',
+        text: (when) => `at least ${grouped(count)} ${writes} acknowledged ${when} ${are} lost`,
+      },
+    };
+  },
+  examples: (result) => ({
+    title: 'Lost writes',
+    items: result.lost.map(({ reason }) => reason),
+    total: result.lostWrites,
+    more: (count) =>
+      isOfSet(result) ? `${grouped(count)} more, in ${LOST_WRITES_FILE}` : `at least ${grouped(count)} more`,
+  }),
+};
+
+function isOfSet({ isExact }: DurabilityResult): boolean {
+  return isExact !== undefined;
+}
+
+/** `150 of 900 acknowledged writes are lost` */
+function lossText({ lostWrites, writes, isExact }: DurabilityResult): string {
+  const are = lostWrites === 1 ? 'is' : 'are';
+  return `${isExact ? '' : 'at least '}${grouped(lostWrites)} of ${grouped(writes)} acknowledged writes ${are} lost`;
+}
+
+function unknownText({ unknownWrites = 0, unknownStored = 0 }: DurabilityResult): string {
+  if (unknownWrites === 0) return '';
+  return `; ${grouped(unknownStored)} of ${grouped(unknownWrites)} with an unknown outcome ${unknownStored === 1 ? 'is' : 'are'} stored`;
+}
+
+/** A wrong counter may have lost an amount, or counted one twice. Its sum tells neither which nor when. */
+function isOfCounters({ lost }: DurabilityResult): boolean {
+  return lost[0]?.operation.operation === 'add';
+}
+
+/** Checks each final state, and returns the result of the node that lacks the most writes. */
+function atWorstNode(check: typeof checkDurability): CheckStates {
+  return (history, finalStates) => {
+    const results = finalStates.map(({ entries, node }) => {
+      const result = check(history, entries);
+      if (finalStates.length === 1) return result;
+      return {
+        ...result,
+        lost: result.lost.map((lost) => ({ ...lost, reason: `${lost.reason} (read at node ${node})` })),
+      };
+    });
+    return results.reduce((worst, result) => (result.lostWrites > worst.lostWrites ? result : worst));
+  };
+}

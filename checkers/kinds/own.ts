@@ -1,0 +1,66 @@
+/** Runs the checkers that the manifest brings in `ownCheckers`. */
+import { counted, grouped } from '../../basics/counted.ts';
+import { listText } from '../../basics/list_text.ts';
+import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import type { HistoryChecker } from '../checker.ts';
+import { type History, UNKNOWN } from '../history/history.ts';
+import { runOwnCheckers } from '../own/threads.ts';
+import { SCOPES } from '../scopes.ts';
+import type { OwnCheck, OwnCheckersResult } from '../types/own_checkers.ts';
+
+export const own: HistoryChecker<OwnCheckersResult> = {
+  ...SCOPES.own,
+  title: "The manifest's checkers",
+  progress: "running the manifest's checkers",
+  input: 'final reads',
+  check: (input) => runOwnCheckers(input.own!, input),
+  whyVacuous: ({ history }) =>
+    hasAnswer(history) ? undefined : { problem: 'no operation of the load was answered, so none could be wrong' },
+  tally: ({ checks, operations }) => ({
+    noun: "findings of the manifest's checkers",
+    found: total(checks),
+    checked: operations,
+    // A finding counts even if another checker has no result.
+    undecided: total(checks) > 0 ? null : problems(checks).join('; ') || null,
+  }),
+  metrics: {
+    gameday_own_checker_findings: {
+      help: 'Findings of the checkers that the manifest brings.',
+      value: ({ checks }) => total(checks),
+    },
+  },
+  summary({ checks, operations, seconds }) {
+    const clean = checks.filter(({ count, problem }) => count === 0 && problem === undefined);
+    const parts = [
+      ...checks.filter(({ count }) => count > 0).map(({ name, count }) => `${name} has ${counted(count, 'finding')}`),
+      ...problems(checks),
+      ...(clean.length === 0 ? [] : [`${listText(clean.map(({ name }) => name))} found nothing wrong`]),
+    ];
+    const line = `${grouped(operations)} operations: ${parts.join('; ')}`;
+    return { result: total(checks) > 0 ? 'fail' : 'pass', line, seconds };
+  },
+  finding({ checks }) {
+    const first = checks.find(({ count }) => count > 0);
+    if (first === undefined) return null;
+    const count = total(checks);
+    const more = count === 1 ? '' : ` (and ${counted(count - 1, 'more finding')})`;
+    return { text: `${first.name}: ${first.findings[0]}${more}`, count };
+  },
+  examples: ({ checks }) => ({
+    title: "Findings of the manifest's checkers",
+    items: checks.flatMap(({ name, findings }) => findings.map((finding) => `${name}: ${finding}`)),
+    total: total(checks),
+  }),
+};
+
+function total(checks: readonly OwnCheck[]): number {
+  return checks.reduce((sum, { count }) => sum + count, 0);
+}
+
+function problems(checks: readonly OwnCheck[]): string[] {
+  return checks.flatMap(({ name, problem }) => (problem === undefined ? [] : [`\`ownCheckers.${name}\` ${problem}`]));
+}
+
+function hasAnswer({ outcomes, processes, length }: History): boolean {
+  return outcomes.subarray(0, length).some((outcome, row) => outcome !== UNKNOWN && processes[row] !== FINAL_READER);
+}

@@ -1,0 +1,105 @@
+/** Checks that transactions were isolated as the manifest claims, and that no acknowledged append is lost. */
+import { counted, grouped } from '../../basics/counted.ts';
+import { listText } from '../../basics/list_text.ts';
+import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { type Checker, type HistoryInput, type NoResult, summaryOf } from '../checker.ts';
+import { withoutReads, withoutWrites } from '../history/answered.ts';
+import { SCOPES } from '../scopes.ts';
+import { checkListAppend } from '../transactions/check.ts';
+import { countContended } from '../transactions/contention.ts';
+import { ANOMALIES } from '../transactions/levels.ts';
+import { transactionsOf } from '../transactions/recorded.ts';
+import type { Anomaly, TransactionsResult } from '../types/transactions.ts';
+
+/** With fewer transactions that met another, finding no anomaly says nothing about isolation. */
+const CONTENDED_MIN = 20;
+
+export const transactions: Checker<TransactionsResult> = {
+  ...SCOPES.transactions,
+  title: 'Isolation',
+  progress: 'checking the isolation of transactions',
+  // An anomaly among the clients' transactions counts also if the final reads have failed.
+  input: 'history',
+  check({ history, claims: { isolation } }) {
+    if (isolation === undefined) throw new Error('the manifest claims no isolation level: add `claims.isolation`');
+    return checkListAppend(transactionsOf(history), isolation);
+  },
+  whyVacuous: (input) =>
+    withoutWrites(input.history, input.writesMin) ??
+    withoutReads(input.history) ??
+    withoutFinalReads(input) ??
+    withoutContention(input),
+  tally: (result) => ({
+    noun: 'forbidden anomalies',
+    found: countOf(forbiddenOf(result)),
+    isLowerBound: true,
+    checked: result.transactions,
+    undecided: result.reason,
+  }),
+  metrics: {
+    gameday_isolation_anomalies: {
+      help: 'Anomalies of transactions that the claimed isolation level forbids: a lower bound.',
+      value: (result) => countOf(forbiddenOf(result)),
+    },
+  },
+  summary(result) {
+    const { valid, isolation, committed, aborted, unknown, anomalies } = result;
+    const outcomes = `${grouped(committed)} committed, ${grouped(aborted)} aborted, ${grouped(unknown)} unknown`;
+    const allowed = anomalies.filter(({ isForbidden }) => !isForbidden);
+    const judged = valid === false ? violationText(result) : `no anomaly that ${isolation} forbids`;
+    const mention = allowed.length > 0 ? `; it allows the ${casesText(allowed)}` : '';
+    const line = `${counted(result.transactions, 'transaction')} (${outcomes}): ${judged}${mention}`;
+    return summaryOf(valid, result, { line });
+  },
+  finding(result) {
+    const { occurrences } = result;
+    const count = countOf(forbiddenOf(result));
+    if (count === 0) return null;
+    return { text: violationText(result), count, dated: occurrences && { occurrences, verb: 'seen' } };
+  },
+  examples(result) {
+    const items = forbiddenOf(result).map(({ type, example }) => ({
+      title: `${type} (${ANOMALIES[type].meaning})`,
+      ...example,
+    }));
+    return {
+      title: `Anomalies that ${result.isolation} forbids`,
+      items,
+      total: countOf(forbiddenOf(result)),
+      more: (count) => `at least ${grouped(count)} more`,
+    };
+  },
+};
+
+function forbiddenOf({ anomalies }: TransactionsResult): Anomaly[] {
+  return anomalies.filter(({ isForbidden }) => isForbidden);
+}
+
+function countOf(anomalies: readonly Anomaly[]): number {
+  return anomalies.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** `serializable is violated by 9 cases of G2-item` */
+function violationText(result: TransactionsResult): string {
+  return `${result.isolation} is violated by ${casesText(forbiddenOf(result))}`;
+}
+
+/** `9 cases of G2-item and 1 of G-single` */
+function casesText(anomalies: readonly Anomaly[]): string {
+  return listText(
+    anomalies.map(({ type, count }, index) => `${index === 0 ? counted(count, 'case') : grouped(count)} of ${type}`),
+  );
+}
+
+function withoutFinalReads({ history, finalProblem }: HistoryInput): NoResult | undefined {
+  if (history.processes.includes(FINAL_READER)) return undefined;
+  return finalProblem ?? { problem: 'the lists were not read after the load, so a lost append would not show' };
+}
+
+function withoutContention({ history }: HistoryInput): NoResult | undefined {
+  const contended = countContended(transactionsOf(history));
+  if (contended >= CONTENDED_MIN) return undefined;
+  return {
+    problem: `${counted(contended, 'transaction')} met another on a list, and a pass needs ${CONTENDED_MIN}: give the load \`concurrency: 10\` and no \`rate\`, or fewer \`keys\``,
+  };
+}

@@ -1,0 +1,82 @@
+/** Collects what the checkers of logs and queues find, and turns it into a result. */
+import type { Claims } from '../../api/claims.ts';
+import { occurrencesOf } from '../history/occurrences.ts';
+import type { Operation } from '../types/findings.ts';
+import {
+  MESSAGE_MISTAKES,
+  type MessageFindings,
+  type MessageMistake,
+  type MessagesRecord,
+  type MessagesResult,
+} from '../types/messages.ts';
+
+const DESCRIBED_MAX = 20;
+
+export type MessageClaims = Pick<Claims, 'delivery' | 'ordered' | 'convergesWithinSeconds'>;
+
+interface Case {
+  /** The append of the message, if the case has one. */
+  readonly append?: Operation | undefined;
+  describe(): string;
+}
+
+export class Inspection {
+  readonly isOrdered: boolean;
+  readonly allowsRepeats: boolean;
+  readonly mustAgree: boolean;
+  readonly counts = { operations: 0, acknowledged: 0, names: 0, delivered: 0, repeated: 0, excused: 0 };
+  readonly cases: Readonly<Record<MessageMistake, Case[]>> = {
+    lost: [],
+    duplicated: [],
+    neverSent: [],
+    reordered: [],
+    disagreeing: [],
+  };
+  /** Why finding nothing does not show that nothing is wrong. */
+  doubt: string | null = null;
+  readonly #begin = performance.now();
+
+  constructor({ delivery = 'exactly-once', ordered = true, convergesWithinSeconds }: MessageClaims) {
+    this.isOrdered = ordered;
+    this.allowsRepeats = delivery === 'at-least-once';
+    this.mustAgree = convergesWithinSeconds !== 'never';
+  }
+
+  /** Notes a message that came more often than it was sent. */
+  repeat(repeated: Case): void {
+    if (this.allowsRepeats) this.counts.repeated += 1;
+    else this.cases.duplicated.push(repeated);
+  }
+
+  /** The appends of all cases of the mistake, earliest first. */
+  appendsOf(mistake: MessageMistake): Operation[] {
+    return this.cases[mistake].flatMap(({ append }) => append ?? []).sort((a, b) => a.start - b.start);
+  }
+
+  result(): MessagesResult {
+    const record = this.record(MESSAGE_MISTAKES) as Required<MessagesRecord>;
+    return { valid: record.reason === null ? !this.has(MESSAGE_MISTAKES) : 'unknown', ...record };
+  }
+
+  /** The result as far as these mistakes go. */
+  record(mistakes: readonly MessageMistake[]): MessagesRecord {
+    return {
+      reason: this.has(mistakes) ? null : this.doubt,
+      ...this.counts,
+      isOrdered: this.isOrdered,
+      ...Object.fromEntries(mistakes.map((mistake) => [mistake, this.#findings(mistake)])),
+      seconds: (performance.now() - this.#begin) / 1000,
+    };
+  }
+
+  has(mistakes: readonly MessageMistake[]): boolean {
+    return mistakes.some((mistake) => this.cases[mistake].length > 0);
+  }
+
+  #findings(mistake: MessageMistake): MessageFindings {
+    const cases = this.cases[mistake];
+    const examples = cases.slice(0, DESCRIBED_MAX).map((each) => each.describe());
+    const occurrences = occurrencesOf(this.appendsOf(mistake));
+    return { count: cases.length, examples, ...(occurrences && { occurrences }) };
+  }
+}

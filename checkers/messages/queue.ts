@@ -1,0 +1,131 @@
+/**
+ * Judges the appends and takes of queues. Apart from sorting, the time is linear.
+ *
+ * The conditions are those of Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs" (CONCUR 2013),
+ * except that a take may find a queue empty at any time. A take with an unknown outcome may have removed one message,
+ * at any time after its start.
+ */
+import { counted, grouped } from '../../basics/counted.ts';
+import { groupBy } from '../../basics/group_by.ts';
+import type { Operation } from '../types/findings.ts';
+import type { MessagesResult } from '../types/messages.ts';
+import { Inspection, type MessageClaims } from './inspection.ts';
+import { type Overtaken, overtakenMessages } from './overtaken.ts';
+import { type Sent, sentMessages } from './sent.ts';
+import { quoted, sentBeforeText, times } from './words.ts';
+
+export interface QueueOptions extends MessageClaims {
+  /** Whether the queues were emptied after the last append. Otherwise a missing message may still be in its queue. */
+  readonly isDrained: boolean;
+}
+
+interface Queue {
+  /** `the queue "jobs"` */
+  readonly text: string;
+  readonly sent: ReadonlyMap<string, Sent>;
+  /** The takes that returned each message. */
+  readonly taken: ReadonlyMap<string, readonly Operation[]>;
+  /** The starts of the takes with an unknown outcome, earliest first. */
+  readonly unknownStarts: Float64Array;
+}
+
+/** @param operations each client's in their order; only the appends and takes count */
+export function checkQueue(operations: readonly Operation[], options: QueueOptions): MessagesResult {
+  return inspectQueues(operations, options).result();
+}
+
+export function inspectQueues(operations: readonly Operation[], options: QueueOptions): Inspection {
+  const inspection = new Inspection(options);
+  const ofQueues = operations.filter(({ operation }) => operation === 'append' || operation === 'take');
+  inspection.counts.operations = ofQueues.length;
+  for (const [name, ofQueue] of groupBy(ofQueues, ({ key }) => key!)) {
+    const takes = ofQueue.filter(({ operation }) => operation === 'take');
+    const answered = takes.filter(({ outcome }) => outcome === 'ok');
+    const unknown = takes.filter(({ outcome }) => outcome === 'unknown');
+    const queue: Queue = {
+      text: `the queue ${quoted(name)}`,
+      sent: sentMessages(ofQueue),
+      taken: groupBy(answered, ({ value }) => value!),
+      unknownStarts: Float64Array.from(unknown, ({ start }) => start).sort(),
+    };
+    inspection.counts.names += 1;
+    inspectTaken(inspection, queue);
+    const overtaken = inspection.isOrdered ? overtakenMessages(queue.sent, queue.taken, answered) : [];
+    inspectMissing(inspection, queue, overtaken, options.isDrained);
+  }
+  return inspection;
+}
+
+function inspectTaken(inspection: Inspection, { text, sent, taken }: Queue): void {
+  const { counts, cases } = inspection;
+  counts.delivered += taken.size;
+  for (const [message, takes] of taken) {
+    const gave = () => `${text} gave ${quoted(message)}`;
+    const { append, appends = 0 } = sent.get(message) ?? {};
+    if (append === undefined) cases.neverSent.push({ describe: () => `${gave()}, which nobody sent to it` });
+    else if (takes.some(({ end }) => end! < append.start))
+      cases.neverSent.push({ append, describe: () => `${gave()} before it was sent` });
+    else if (takes.length > appends) {
+      const describe = () => `${gave()} ${times(takes.length)}, but it was sent ${times(appends)}`;
+      inspection.repeat({ append, describe });
+    }
+  }
+}
+
+/**
+ * Lets each take with an unknown outcome explain one message: one that is missing, or under `at-least-once` one that is
+ * late because it was delivered a second time. For an overtaken message, the take must have begun in time.
+ */
+function inspectMissing(inspection: Inspection, queue: Queue, overtaken: readonly Overtaken[], isDrained: boolean) {
+  const { counts, cases } = inspection;
+  const { sent, taken, unknownStarts } = queue;
+  const missing: Sent[] = [];
+  for (const each of sent.values()) {
+    counts.acknowledged += each.acknowledged;
+    for (let count = taken.get(each.message)?.length ?? 0; count < each.acknowledged; count++) missing.push(each);
+  }
+  const isOvertaken = new Set(overtaken.map(({ late }) => late));
+  const atAnyTime = isDrained ? missing.filter((each) => !isOvertaken.has(each)) : [];
+  const spare = unknownStarts.subarray(0, Math.max(0, unknownStarts.length - atAnyTime.length));
+  const isMissing = ({ late }: Overtaken) => !taken.has(late.message);
+  const unexplained = unexplainedOf(overtaken, spare, (each) => inspection.allowsRepeats || isMissing(each));
+
+  const beyond = Math.max(0, missing.length - unknownStarts.length);
+  counts.excused += missing.length - beyond;
+  if (!isDrained && beyond > 0)
+    inspection.doubt ??= `${queue.text} was not drained, so ${counted(beyond, 'message')} may be lost or still in it`;
+  const candidates = [
+    ...unexplained.filter(isMissing).map(({ late }) => late),
+    ...atAnyTime.slice(unknownStarts.length),
+  ];
+  const lost = isDrained ? candidates.slice(candidates.length - beyond) : [];
+  for (const { append, message } of lost)
+    cases.lost.push({ append, describe: () => lostText(queue, message, missing.length) });
+
+  const isLost = new Set(lost);
+  for (const pair of unexplained.filter(({ late }) => !isLost.has(late))) {
+    const describe = () => `${sentBeforeText(pair)}, but ${queue.text} gave ${quoted(pair.early.message)} first`;
+    cases.reordered.push({ append: pair.late.append, describe });
+  }
+}
+
+/** Gives the earliest take to the message that needs one first, which explains as many as possible. */
+function unexplainedOf(
+  overtaken: readonly Overtaken[],
+  unknownStarts: Float64Array,
+  canBeExplained: (each: Overtaken) => boolean,
+): Overtaken[] {
+  const unexplained: Overtaken[] = [];
+  let used = 0;
+  for (const each of overtaken.toSorted((a, b) => a.by - b.by)) {
+    if (used < unknownStarts.length && unknownStarts[used]! <= each.by && canBeExplained(each)) used += 1;
+    else unexplained.push(each);
+  }
+  return unexplained;
+}
+
+function lostText({ text, unknownStarts: { length: unknown } }: Queue, message: string, missing: number): string {
+  const never = `${quoted(message)} was acknowledged, but ${text} never gave it`;
+  if (unknown === 0) return never;
+  return `${never}; of its ${grouped(missing)} missing messages, takes with an unknown outcome explain only ${grouped(unknown)}`;
+}

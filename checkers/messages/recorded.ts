@@ -1,0 +1,67 @@
+/**
+ * The final reads of logs and queues as lines of a history. A copy of a log is a `read` for each message, and then one
+ * that finds nothing; a copy that could not be read is one `read` with an unknown outcome. A drain is takes, of which the
+ * last finds nothing.
+ */
+
+import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import type { HistoryInput } from '../checker.ts';
+import { type History, operationAt } from '../history/history.ts';
+import type { Operation } from '../types/findings.ts';
+import type { Inspection } from './inspection.ts';
+import { inspectLogs, type LogCopy } from './log.ts';
+import { inspectQueues } from './queue.ts';
+
+/** One attempt to read a log at one node. */
+export interface LogRead extends Omit<LogCopy, 'messages'> {
+  /** Absent if it failed. */
+  readonly messages?: readonly string[];
+  readonly start: number;
+  readonly end: number;
+}
+
+export function operationsOf(history: History): Operation[] {
+  return Array.from({ length: history.length }, (_, row) => operationAt(history, row));
+}
+
+export function* linesOfRead({ node, name, messages, start, end }: LogRead): Iterable<Operation> {
+  const line = { process: FINAL_READER, operation: 'read', key: name, value: null, start, end, node } as const;
+  for (const value of messages ?? []) yield { ...line, value, outcome: 'ok' };
+  yield messages === undefined ? { ...line, end: null, outcome: 'unknown' } : { ...line, outcome: 'absent' };
+}
+
+/** The copies that were read to their end. */
+function recordedCopies(operations: readonly Operation[]): LogCopy[] {
+  const copies: LogCopy[] = [];
+  let messages: string[] = [];
+  for (const { process, operation, key, value, outcome, node } of operations) {
+    if (process !== FINAL_READER || operation !== 'read') continue;
+    if (outcome === 'ok') {
+      messages.push(value!);
+      continue;
+    }
+    if (outcome === 'absent') copies.push({ node, name: key!, messages });
+    messages = [];
+  }
+  return copies;
+}
+
+function areDrained(operations: readonly Operation[]): boolean {
+  const isEmpty = new Map<string | null, boolean>();
+  for (const { process, key, outcome } of operations)
+    isEmpty.set(key, process === FINAL_READER && outcome === 'absent');
+  return [...isEmpty.values()].every(Boolean);
+}
+
+/** The final reader's own appends are no part of the load: a log may have them, but they are not counted. */
+function asOptional(operation: Operation): Operation {
+  const isMarker = operation.process === FINAL_READER && operation.operation === 'append';
+  return isMarker ? { ...operation, outcome: 'unknown', end: null } : operation;
+}
+
+/** Judges the history of a run in the model `log` or `queue`. */
+export function inspectRecorded({ model, history, claims }: HistoryInput): Inspection {
+  const operations = operationsOf(history);
+  if (model === 'log') return inspectLogs(operations.map(asOptional), recordedCopies(operations), claims);
+  return inspectQueues(operations, { ...claims, isDrained: areDrained(operations) });
+}

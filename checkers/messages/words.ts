@@ -1,0 +1,53 @@
+/** The words for what the checkers of logs and queues find. */
+import { counted, grouped } from '../../basics/counted.ts';
+import { listText } from '../../basics/list_text.ts';
+import { processName } from '../../orchestrator/model/record.ts';
+import { MESSAGE_MISTAKES, type MessageMistake, type MessagesResult } from '../types/messages.ts';
+import type { Late } from './sent.ts';
+
+const QUOTED_MAX = 100;
+
+/** A message or a name in a sentence. A damaged message may be of any length. */
+export function quoted(text: string): string {
+  return JSON.stringify(text.length > QUOTED_MAX ? `${text.slice(0, QUOTED_MAX)}…` : text);
+}
+
+export function times(count: number): string {
+  return ['never', 'once', 'twice'][count] ?? `${grouped(count)} times`;
+}
+
+/** `"a" was acknowledged before "b" was sent` */
+export function sentBeforeText({ late, early }: Late): string {
+  const { process } = late.append;
+  const [first, second] = [quoted(late.message), quoted(early.message)];
+  if (process !== early.append.process) return `${first} was acknowledged before ${second} was sent`;
+  return `${processName(process)} sent ${second} after ${first} was acknowledged`;
+}
+
+/** A clause: `3 messages are duplicated`. */
+export function mistakeText(mistake: MessageMistake, count: number): string {
+  const messagesAre = counted(count, 'message is', 'messages are');
+  return {
+    lost: `${counted(count, 'acknowledged message is', 'acknowledged messages are')} lost`,
+    duplicated: `${messagesAre} duplicated`,
+    neverSent: `${counted(count, 'message was', 'messages were')} never sent`,
+    reordered: `${messagesAre} out of order`,
+    disagreeing: `the nodes disagree on ${counted(count, 'log')}`,
+  }[mistake];
+}
+
+/** `3 missing messages may have gone to takes with an unknown outcome`; empty for none. */
+export function excusedText(excused: number): string {
+  return excused === 0 ? '' : `${counted(excused, 'missing message')} may have gone to takes with an unknown outcome`;
+}
+
+/** The whole result in one line. */
+export function messagesText(result: MessagesResult): string {
+  const { reason, acknowledged, excused, repeated, isOrdered } = result;
+  const mistakes = MESSAGE_MISTAKES.filter((mistake) => result[mistake].count > 0);
+  const wrong = listText(mistakes.map((mistake) => mistakeText(mistake, result[mistake].count)));
+  const right = `none is lost${isOrdered ? ' or out of order' : ''}`;
+  const allowed = repeated > 0 && `${counted(repeated, 'message')} came again, which at-least-once allows`;
+  const parts = [reason ?? (wrong || right), allowed, excusedText(excused)];
+  return `${counted(acknowledged, 'acknowledged message')}: ${parts.filter(Boolean).join('; ')}`;
+}

@@ -1,0 +1,60 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { historyOf } from '../history/history.ts';
+import { own } from '../kinds/own.ts';
+import { runOwnCheckers } from './threads.ts';
+
+const directory = mkdtempSync(join(tmpdir(), 'own-'));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const file = join(directory, 'system.mjs');
+writeFileSync(
+  file,
+  `export default { ownCheckers: {
+    clean: () => [],
+    tells: async ({ operations, finalReads, entries, parameters }) => [
+      \`\${operations.map(({ value }) => value)} became \${entries.get('a')}\`,
+      \`\${finalReads.length} final read with sync \${parameters.sync}\`,
+    ],
+    throws: () => { throw new Error('no such row'); },
+    forgets: () => {},
+    exits: () => process.exit(0),
+    loops: () => { for (;;); },
+  } };`,
+);
+
+const operation = { key: 'a', outcome: 'ok', node: 0 } as const;
+const history = historyOf([
+  { ...operation, process: 1, operation: 'update', value: 'second', start: 3, end: 4 },
+  { ...operation, process: 2, operation: 'create', value: 'first', start: 1, end: 2 },
+  { ...operation, process: FINAL_READER, operation: 'read', value: 'first', start: 5, end: 6 },
+]);
+const finalStates = [{ node: 0, entries: new Map([['a', 'first']]) }];
+
+function run(names: string[], withinMs?: number, signal = new AbortController().signal) {
+  return runOwnCheckers({ file, names, parameters: { sync: 'off' }, withinMs }, { history, finalStates, signal });
+}
+
+test('findings count, also beside a checker that has no result', async () => {
+  const result = await run(['clean', 'tells', 'throws']);
+  expect(own.tally(result)).toMatchObject({ found: 2, undecided: null });
+  expect(own.finding(result)?.text).toBe('tells: first,second became first (and 1 more finding)');
+  expect(own.examples!(result).items[1]).toBe('tells: 1 final read with sync off');
+  expect(own.summary(result).line).toBe(
+    '3 operations: tells has 2 findings; `ownCheckers.throws` failed: no such row; clean found nothing wrong',
+  );
+});
+
+test('without a finding, one checker without a result leaves all undecided', async () => {
+  expect(own.tally(await run(['clean', 'forgets', 'exits'])).undecided).toBe(
+    '`ownCheckers.forgets` returned undefined: expected a list of sentences, or [] if nothing is wrong; `ownCheckers.exits` ended without an answer',
+  );
+});
+
+test('an endless loop ends with its time, or with the run', async () => {
+  expect(own.tally(await run(['loops'], 1000)).undecided).toBe('`ownCheckers.loops` has not finished after 1 s');
+  await expect(run(['loops'], undefined, AbortSignal.timeout(100))).rejects.toMatchObject({ name: 'TimeoutError' });
+});

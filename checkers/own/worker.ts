@@ -1,0 +1,54 @@
+/** A thread that imports the manifest, and runs one of its `ownCheckers`. An exception ends it with an error. */
+import { inspect } from 'node:util';
+import { parentPort, workerData } from 'node:worker_threads';
+import type { ParameterValues, System } from '../../api/system.ts';
+import { printable } from '../../basics/printable.ts';
+import { importUserModule } from '../../orchestrator/inputs/manifest/user_module.ts';
+import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import type { NodeEntries } from '../checker.ts';
+import { type History, operationAt } from '../history/history.ts';
+import type { OwnCheck } from '../types/own_checkers.ts';
+
+export interface OwnTask {
+  readonly file: string;
+  readonly name: string;
+  readonly parameters: ParameterValues;
+  readonly history: History;
+  readonly finalStates: readonly NodeEntries[];
+}
+
+export type OwnAnswer = Pick<OwnCheck, 'count' | 'findings'> | { readonly problem: string };
+
+const FINDINGS_SHOWN = 20;
+const FINDING_LENGTH_MAX = 500;
+
+async function work({ file, name, parameters, history, finalStates }: OwnTask): Promise<OwnAnswer> {
+  const checker = ((await importUserModule(file)).default as System).ownCheckers?.[name];
+  if (checker === undefined) return { problem: 'is no longer in the manifest' };
+  const all = Array.from({ length: history.length }, (_, row) => operationAt(history, row));
+  all.sort((one, other) => one.start - other.start);
+  const findings = new Set<string>();
+  let count = 0;
+  // Nodes that differ are judged one by one, and the one with the most findings is counted.
+  for (const { entries } of finalStates.length > 0 ? finalStates : [{ entries: new Map<string, string>() }]) {
+    const operations = all.filter(({ process }) => process !== FINAL_READER);
+    const finalReads = all.filter(({ process }) => process === FINAL_READER);
+    const answer: unknown = await checker({ operations, finalReads, entries, parameters });
+    if (!isFindings(answer))
+      return { problem: `returned ${cut(inspect(answer))}: expected a list of sentences, or [] if nothing is wrong` };
+    for (const finding of answer.slice(0, FINDINGS_SHOWN)) findings.add(cut(finding));
+    count = Math.max(count, answer.length, findings.size);
+  }
+  return { count, findings: [...findings].slice(0, FINDINGS_SHOWN) };
+}
+
+function isFindings(answer: unknown): answer is string[] {
+  return Array.isArray(answer) && [...answer].every((finding) => typeof finding === 'string' && finding !== '');
+}
+
+function cut(text: string): string {
+  const line = printable(text.replace(/\s+/g, ' '));
+  return line.length > FINDING_LENGTH_MAX ? `${line.slice(0, FINDING_LENGTH_MAX)}…` : line;
+}
+
+parentPort?.postMessage(await work(workerData as OwnTask));

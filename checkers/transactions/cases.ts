@@ -1,0 +1,21 @@
+/** Collects the anomalies of a history: how many there are of each type, and the smallest example. */
+import type { AnomalyExample, AnomalyType } from '../types/transactions.ts';
+
+interface CasesOfType {
+  /** A transaction of each case. */
+  readonly witnesses: number[];
+  size: number;
+  describe: () => AnomalyExample;
+}
+
+export class Cases {
+  readonly byType = new Map<AnomalyType, CasesOfType>();
+
+  /** @param size the example is the first case of the smallest size */
+  add(type: AnomalyType, witness: number, describe: () => AnomalyExample, size = 0): void {
+    const cases = this.byType.get(type) ?? { witnesses: [], size, describe };
+    this.byType.set(type, cases);
+    cases.witnesses.push(witness);
+    if (size < cases.size) Object.assign(cases, { size, describe });
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * Judges transactions that append to lists and read them, by the method of Kingsbury and Alvaro, "Elle: Inferring
+ * Isolation Anomalies from Experimental Observations" (VLDB 2020), against the levels of Adya's thesis (1999).
+ */
+import type { IsolationLevel } from '../../api/claims.ts';
+import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { occurrencesOf } from '../history/occurrences.ts';
+import type { Anomaly, AnomalyType, Transaction, TransactionsResult } from '../types/transactions.ts';
+import { Cases } from './cases.ts';
+import { findCycles, typeOf } from './cycles.ts';
+import { dependenciesOf } from './dependencies.ts';
+import { ANOMALIES, forbids } from './levels.ts';
+import { NONE, Steps } from './steps.ts';
+import { Versions } from './versions.ts';
+import { Words } from './words.ts';
+
+/**
+ * Takes time and memory in proportion to the steps and the elements that were read. A transaction of unknown outcome
+ * counts as committed if one of its appends was read, and is otherwise left out.
+ * @param transactions in any order, with the aborted ones
+ */
+export function checkListAppend(transactions: readonly Transaction[], isolation: IsolationLevel): TransactionsResult {
+  const began = performance.now();
+  const steps = new Steps(transactions);
+  const words = new Words(steps);
+  const cases = new Cases();
+  const versions = new Versions(steps, cases, words, !forbids(isolation, 'G1a'));
+  const graph = dependenciesOf({ steps, versions, cases, words });
+  findCycles(graph, transactions, (cycle) => {
+    const ofClient = cycle.find(({ source }) => transactions[source]!.process !== FINAL_READER)!;
+    cases.add(typeOf(cycle), ofClient.source, () => words.cycle(cycle), cycle.length);
+  });
+
+  const anomalies = anomaliesOf(cases, isolation);
+  const forbidden = anomalies.filter(({ isForbidden }) => isForbidden);
+  const witnesses = forbidden
+    .flatMap(({ type }) => cases.byType.get(type)!.witnesses)
+    .map((witness) => transactions[witness]!)
+    .filter(({ process }) => process !== FINAL_READER);
+  const doubt = versions.ambiguous === NONE ? whyEmpty(steps, versions) : words.ambiguous(versions.ambiguous);
+  const reason = forbidden.length > 0 ? null : doubt;
+  const outcomes = { ok: 0, refused: 0, unknown: 0 };
+  for (const { process, outcome } of transactions) if (process !== FINAL_READER) outcomes[outcome]++;
+  return {
+    valid: reason === null ? forbidden.length === 0 : 'unknown',
+    reason,
+    isolation,
+    transactions: outcomes.ok + outcomes.refused + outcomes.unknown,
+    committed: outcomes.ok,
+    aborted: outcomes.refused,
+    unknown: outcomes.unknown,
+    keys: steps.keyCount,
+    anomalies,
+    occurrences: occurrencesOf(witnesses.map(({ start, end, node = 0 }) => ({ start, end, node }))),
+    seconds: (performance.now() - began) / 1000,
+  };
+}
+
+function anomaliesOf({ byType }: Cases, isolation: IsolationLevel): Anomaly[] {
+  // `ANOMALIES` has the gravest first, so the forbidden ones come first at every level.
+  return (Object.keys(ANOMALIES) as AnomalyType[]).flatMap((type) => {
+    const cases = byType.get(type);
+    if (cases === undefined) return [];
+    return [{ type, isForbidden: forbids(isolation, type), count: cases.witnesses.length, example: cases.describe() }];
+  });
+}
+
+/** Says why a history can show nothing; null if it can. */
+function whyEmpty({ transactions }: Steps, { isCommitted }: Versions): string | null {
+  const hasRead = transactions.some(
+    ({ outcome, steps }) => outcome === 'ok' && steps.some(([kind]) => kind === 'read'),
+  );
+  if (!hasRead) return 'no committed transaction reads a list, so nothing shows what the others did';
+  const hasAppend = transactions.some(
+    ({ steps }, index) => isCommitted[index] === 1 && steps.some(([kind]) => kind === 'append'),
+  );
+  return hasAppend ? null : 'no committed transaction appends to a list, so no read could be wrong';
+}

@@ -1,6 +1,0 @@
-/** Entry point of `bombarder`. */
-import { runCommandLine } from '../command_line.ts';
-import { createBombarder } from './program.ts';
-
-// Connections that are kept alive must not keep the process.
-process.exit(await runCommandLine(createBombarder));

@@ -1,0 +1,144 @@
+/** The outcome of an alert's drill: whether and how fast it fired, whether it resolved, and whether it was silent in a healthy run. */
+import type { FaultRecord, RunRecord } from '../model/record.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { describeParameters } from '../model/scenario.ts';
+import type { CriterionResult, Result, Span } from '../model/verdict.ts';
+import type { RunbookResult } from './runbook/result.ts';
+
+export interface DrillOutcome {
+  readonly alert: string;
+  /** `kv/drills/no-majority` */
+  readonly scenario: string;
+  /** `pause followers`; empty when the scenario does not say. */
+  readonly fault: string;
+  readonly result: Result;
+  /** One sentence: what the rule saw, or why nothing can be concluded. */
+  readonly reason: string;
+  /** From the injection to the first firing, by the clock of the samples; virtual when `stretch` is there. Null: never. */
+  readonly detectMs: number | null;
+  /** From the heal to the last firing's end, not below 0; virtual when `stretch` is there. */
+  readonly resolveMs: number | null;
+  /** Still firing at the end of the run. */
+  readonly stays: boolean;
+  /** Why the alert does not resolve by itself, from the rule's annotation `stays`. */
+  readonly staysBecause?: string;
+  readonly stretch?: number;
+  /** With `--page`: the receivers that were notified, and the alerts or time intervals that suppressed the alert. */
+  readonly paged?: { readonly notified: readonly string[]; readonly heldBackBy: readonly string[] };
+  /** The commands and queries of its runbook; absent if it has none, and with `--no-runbook`. */
+  readonly runbook?: RunbookResult;
+  /** The alert's result in the healthy run; null when there was no such run. */
+  readonly healthy: Result | null;
+  /** Epoch milliseconds at which the drill was begun. */
+  readonly at: number;
+  readonly runId: string;
+}
+
+/** @param healthy the record of the healthy run, when there was one */
+export function drillOutcome(alert: string, scenario: string, run: RunRecord, healthy?: RunRecord): DrillOutcome {
+  const criterion = run.verdict?.criteria.find((each) => each.alert === alert && each.expect === 'firing');
+  const common = {
+    alert,
+    scenario,
+    fault: causeOf(criterion?.during, run.scenario),
+    at: run.startedAt,
+    runId: run.id,
+    healthy: healthy === undefined ? null : healthResult(alert, healthy),
+  };
+  if (criterion === undefined)
+    return {
+      ...common,
+      result: 'inconclusive',
+      reason: whyNoCriterion(run),
+      detectMs: null,
+      resolveMs: null,
+      stays: false,
+    };
+  const times = timesOf(criterion, causeSpan(criterion.during, run));
+  const { stays: because } = criterion.annotations;
+  const verdict = judged(criterion, times.stays && because === undefined, common.healthy, alert, healthy);
+  return {
+    ...common,
+    ...verdict,
+    ...times,
+    staysBecause: because,
+    stretch: criterion.stretch,
+  };
+}
+
+/** Describes the cause of the alert: the fault, or without a fault the load. */
+export function causeOf(during: string | undefined, { faults, load }: Pick<Scenario, 'faults' | 'load'>): string {
+  const fault = faults.find(({ name }) => name === during);
+  return fault === undefined ? `load ${load.workload ?? load.script}` : describeFault(fault);
+}
+
+/** The time of the cause: from the first injection to the last heal, or without a fault the whole load. */
+function causeSpan(during: string | undefined, { faults, load }: RunRecord): Span {
+  const injections = faults.filter(({ name }) => name === during);
+  if (during === undefined && load !== null) return { from: load.from, to: load.to ?? Number.NEGATIVE_INFINITY };
+  return {
+    from: Math.min(...injections.map((fault) => fault.injectedAt ?? Number.POSITIVE_INFINITY)),
+    to: Math.max(...injections.map((fault) => fault.healedAt ?? fault.undoneAt ?? Number.NEGATIVE_INFINITY)),
+  };
+}
+
+/** `pause followers`, `misbehave node:1 (stale-reads)` */
+export function describeFault({
+  kind,
+  target,
+  parameters,
+}: Pick<FaultRecord, 'kind' | 'target' | 'parameters'>): string {
+  const more = describeParameters(parameters ?? {});
+  return `${kind} ${target}${more === '' ? '' : ` (${more})`}`;
+}
+
+function timesOf(
+  { firing, window, stretch = 1 }: CriterionResult,
+  cause: Span,
+): Pick<DrillOutcome, 'detectMs' | 'resolveMs' | 'stays'> {
+  const seen = firing.filter(({ to }) => to > cause.from);
+  if (seen.length === 0) return { detectMs: null, resolveMs: null, stays: false };
+  const first = Math.min(...seen.map(({ from }) => from));
+  const last = Math.max(...seen.map(({ to }) => to));
+  const stays = last >= window.to;
+  return {
+    detectMs: Math.max(0, first - cause.from) * stretch,
+    resolveMs: stays || !Number.isFinite(cause.to) ? null : Math.max(0, last - cause.to) * stretch,
+    stays,
+  };
+}
+
+function judged(
+  criterion: CriterionResult,
+  neverEnded: boolean,
+  healthy: Result | null,
+  alert: string,
+  healthyRun: RunRecord | undefined,
+): Pick<DrillOutcome, 'result' | 'reason'> {
+  const { result, reason } = criterion;
+  if (result !== 'pass') return { result, reason };
+  if (healthy === 'fail' || healthy === 'inconclusive')
+    return { result: healthy, reason: `in the run without a fault: ${healthReason(alert, healthyRun)}` };
+  if (neverEnded)
+    return {
+      result: 'inconclusive',
+      reason: `${reason}; but it was still firing at the end: make the run longer, or explain in the annotation \`stays\` why it keeps firing`,
+    };
+  return { result, reason };
+}
+
+function healthResult(alert: string, healthy: RunRecord): Result {
+  return healthy.verdict?.criteria.find((each) => each.alert === alert)?.result ?? 'inconclusive';
+}
+
+function healthReason(alert: string, healthy: RunRecord | undefined): string {
+  if (healthy === undefined) return 'not run';
+  const { criteria = [], notJudged = [] } = healthy.verdict ?? {};
+  return [...criteria, ...notJudged].find((each) => each.alert === alert)?.reason ?? whyNoCriterion(healthy);
+}
+
+function whyNoCriterion({ error, interrupted, scenarioPath }: RunRecord): string {
+  if (interrupted !== undefined) return `the run was interrupted by ${interrupted.signal}`;
+  if (error !== undefined) return `the run failed: ${error.message.split('\n', 1)[0]}`;
+  return `${scenarioPath} has no criterion for it`;
+}

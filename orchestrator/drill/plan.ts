@@ -1,0 +1,59 @@
+/** Finds the drill scenarios of the chosen alerts. Each scenario runs once, however many alerts it drills. */
+
+import { posix } from 'node:path';
+import type { AlertingRule } from '../inputs/rules/rule_set.ts';
+import { isTestDrill } from '../model/drill.ts';
+import { GamedayError } from '../model/error.ts';
+import { suggestion } from '../model/problems.ts';
+import type { Scenario } from '../model/scenario.ts';
+
+export interface Drill {
+  /** As in the annotation: `kv/drills/no-majority`. */
+  readonly scenario: string;
+  /** The chosen alerts that must fire in this scenario. */
+  readonly alerts: readonly string[];
+}
+
+/**
+ * In the order of the rules; `chosen` empty means all of them. Throws USAGE for a name that is no alert, with the nearest one,
+ * and for an alert without a drill.
+ */
+export function planDrills(rules: ReadonlyMap<string, readonly AlertingRule[]>, chosen: readonly string[]): Drill[] {
+  for (const name of chosen) rulesNamed(name, rules);
+  const byScenario = new Map<string, string[]>();
+  for (const [name, named] of rules) {
+    if (chosen.length > 0 && !chosen.includes(name)) continue;
+    const drills = new Set(named.flatMap(({ annotations }) => annotations.drill ?? []));
+    if (drills.size === 0)
+      throw new GamedayError(
+        'USAGE',
+        `${name} has no drill: add the annotation \`drill\` with the name of a scenario to its rule`,
+      );
+    const test = [...drills].find(isTestDrill);
+    if (test !== undefined)
+      throw new GamedayError('USAGE', `the drill of ${name} is no scenario, but the test ${test}`);
+    for (const drill of drills) byScenario.set(drill, [...(byScenario.get(drill) ?? []), name]);
+  }
+  return [...byScenario].map(([scenario, alerts]) => ({ scenario, alerts }));
+}
+
+/** The rules of an alert. Throws USAGE for an unknown name, and suggests the nearest one. */
+export function rulesNamed(name: string, rules: ReadonlyMap<string, readonly AlertingRule[]>): readonly AlertingRule[] {
+  const named = rules.get(name);
+  if (named !== undefined) return named;
+  const hint = suggestion(name, rules.keys()) || '.';
+  throw new GamedayError('USAGE', `unknown alert "${name}"${hint} \`gameday drill --list\` shows them all`);
+}
+
+/** The scenario beside a drill in which nothing happens and every alert must stay silent. */
+export function healthyBeside(drill: string): string {
+  return `${posix.dirname(drill)}/healthy`;
+}
+
+/** A run's time apart from load and settling: starting nodes, Prometheus and k6, judging and reporting. Measured on two cores. */
+const OVERHEAD_MS = 12_000;
+
+/** How long the run of a scenario takes, in milliseconds, roughly. */
+export function expectedMs({ load, settleMs }: Pick<Scenario, 'load' | 'settleMs'>): number {
+  return load.durationMs + settleMs + OVERHEAD_MS;
+}

@@ -1,0 +1,131 @@
+/** Follows a drill's run, and runs the commands of each runbook as soon as its alert fires. */
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { RUN_FILES, type RunRecord } from '../../model/record.ts';
+import type { Criterion } from '../../model/scenario.ts';
+import { QUERY_OFFSET_MS } from '../../model/scrape_times.ts';
+import { type ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
+import type { RunContext } from '../../run/backend.ts';
+import type { RunEvent } from '../../run/events.ts';
+import { readResumeState } from '../../run/resume/state.ts';
+import { runCommands } from './commands.ts';
+import type { StepResult } from './result.ts';
+import type { Command } from './steps.ts';
+import { type KnownCluster, variablesOf } from './variables.ts';
+
+export interface WatchedAlert {
+  readonly alert: string;
+  readonly commands: readonly Command[];
+  /** Whether the alert keeps firing after its fault, as the annotation `stays` says. */
+  readonly stays: boolean;
+}
+
+const POLL_MS = 250;
+const ANSWER_MS = 2000;
+
+export class FiringWatch {
+  readonly #run: RunContext;
+  readonly #alerts: readonly WatchedAlert[];
+  readonly #started = new Map<string, Promise<StepResult[]>>();
+  #polling: Promise<void> | undefined;
+  #isOver = false;
+
+  constructor(run: RunContext, alerts: readonly WatchedAlert[]) {
+    this.#run = run;
+    this.#alerts = alerts;
+  }
+
+  /** Takes each event of the run. */
+  note(event: RunEvent): void {
+    if (event.type === 'prometheus') this.#polling ??= this.#poll(event.url);
+    if (event.type === 'phase' && event.phase === 'stopping') this.#isOver = true;
+  }
+
+  /** Waits for the commands that have begun. Returns the results of the alerts that were seen firing. */
+  async finish(): Promise<Map<string, StepResult[]>> {
+    this.#isOver = true;
+    await this.#polling;
+    const results = new Map<string, StepResult[]>();
+    for (const [alert, steps] of this.#started) results.set(alert, await steps);
+    return results;
+  }
+
+  async #poll(url: string): Promise<void> {
+    const api = new PromApi(url, { timeoutMs: ANSWER_MS });
+    while (!this.#isOver && this.#started.size < this.#alerts.length) {
+      const due = this.#alerts.filter(({ alert }) => !this.#started.has(alert) && this.#hasCause(alert));
+      // An alert that is never seen firing makes its drill inconclusive, so a failed request needs no message.
+      const active = due.length === 0 ? [] : await api.alerts().catch(() => []);
+      for (const watched of due) {
+        const firing = active.find(({ labels, state }) => labels.alertname === watched.alert && state === 'firing');
+        if (firing !== undefined) this.#started.set(watched.alert, this.#follow(watched, firing));
+      }
+      await delay(POLL_MS);
+    }
+    await api.close();
+  }
+
+  #criterion(alert: string): Criterion | undefined {
+    const { criteria } = this.#run.options.loaded.scenario;
+    return criteria.find((each) => each.alert === alert && each.expect === 'firing');
+  }
+
+  /** Whether the rules can see the alert's fault, or the load. Earlier, it may fire because the nodes are starting. */
+  #hasCause(alert: string): boolean {
+    const { faults, load } = this.#run.journal.record;
+    const during = this.#criterion(alert)?.during;
+    const since = during === undefined ? load?.from : faults.find(({ name }) => name === during)?.injectedAt;
+    return since !== undefined && Date.now() >= since + QUERY_OFFSET_MS;
+  }
+
+  async #follow(watched: WatchedAlert, { labels }: ActiveAlert): Promise<StepResult[]> {
+    const { alert, commands } = watched;
+    const { journal, registry, options } = this.#run;
+    const log = join(RUN_FILES.logs, `runbook-${encodeURIComponent(alert)}.log`);
+    const steps = await runCommands(commands, {
+      variables: variablesOf(this.#cluster(), labels),
+      transcript: join(journal.directory.path, log),
+      whyTooLate: () => this.#whyTooLate(watched),
+      registry,
+      signal: options.signal,
+    }).catch((error: Error) =>
+      commands.map(
+        ({ text }): StepResult => ({ text, result: 'inconclusive', reason: `could not be run: ${error.message}` }),
+      ),
+    );
+    const passed = steps.filter(({ result }) => result === 'pass').length;
+    const text = `${alert}: ${passed} of ${steps.length} commands showed what the runbook says (${log})`;
+    options.emit({ type: 'backend', label: 'runbook', text });
+    return steps;
+  }
+
+  #whyTooLate({ alert, stays }: WatchedAlert): string | undefined {
+    if (this.#isOver) return 'the nodes were stopped before it ended: make `settle` longer';
+    const during = this.#criterion(alert)?.during;
+    const last = this.#run.journal.record.faults.findLast(({ name }) => name === during);
+    if (stays || last?.healedAt === undefined) return undefined;
+    return `the fault ${during} was healed before it ended: make \`heal_after\` longer`;
+  }
+
+  #cluster(): KnownCluster {
+    const { journal, registry, options } = this.#run;
+    const { path } = journal.directory;
+    const plan = readResumeState(path)?.plan;
+    const { home, manifest } = options.loaded;
+    const nodes = knownNodes(journal.record, path).map((node) => ({
+      ...node,
+      // The record has the process of the first start.
+      pid: registry.processes.findLast(({ name }) => name === `node ${node.index}`)?.pid ?? node.pid,
+      data: plan?.nodes[node.index]?.dataDirectory,
+    }));
+    const servers = plan?.backing?.map(
+      ({ host, ports }) => `http://${host}:${ports[manifest.backing!.ports[0]!.name]}`,
+    );
+    return { home, nodes, servers, run: path };
+  }
+}
+
+/** The nodes of a run, as far as its record knows them. */
+export function knownNodes({ nodes }: RunRecord, runDirectory: string): KnownCluster['nodes'] {
+  return nodes.map((node) => ({ ...node, log: node.log && join(runDirectory, node.log) }));
+}

@@ -1,0 +1,119 @@
+/** Each version is checked out into a folder of its own, and built there. Its own manifest says how to start its nodes. */
+
+import { addAbortListener } from 'node:events';
+import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { messageOf } from '../../basics/message_of.ts';
+import { Systems } from '../inputs/manifest/systems.ts';
+import { GamedayError } from '../model/error.ts';
+import type { Side } from '../model/gate.ts';
+import { RUN_FILES } from '../model/record.ts';
+import { Child } from '../programs/process/child.ts';
+import { checkOut, type MissingSubmodule } from './checkout.ts';
+import { WITHOUT_HOOK } from './git.ts';
+import type { Repository, Version } from './repository.ts';
+import type { Workplace } from './workplace.ts';
+
+const LOCK = 'package-lock.json';
+
+export interface BuildOptions {
+  readonly repository: Repository;
+  /** The systems of the worktree. */
+  readonly systems: Systems;
+  /** A shell command, run in the root of the checkout. */
+  readonly command?: string;
+  /** The changed files, relative to the repository's root; absent with a stored base. */
+  readonly changed?: readonly string[];
+}
+
+export interface Build {
+  /** The systems that this version has. */
+  readonly systems: Systems;
+  /** The files that were copied from the worktree because this version has no manifest. */
+  readonly borrowed: readonly string[];
+}
+
+export async function build(side: Side, version: Version, options: BuildOptions, place: Workplace): Promise<Build> {
+  const { repository, systems } = options;
+  const tree = join(place.checkouts, side);
+  const home = join(tree, repository.prefix);
+  try {
+    const missing = await checkOut(repository.root, version, tree, place.signal);
+    const command = options.command ?? installation(tree, options);
+    place.say('build', `${side}: ${command ?? 'nothing to build'}`);
+    if (command !== undefined) await run(command, tree, side, place);
+    for (const submodule of missing) {
+      const warning = missingText(submodule, tree, options);
+      if (warning !== undefined) place.say('warning', `${side}: ${warning}`);
+    }
+    if (systems.manifestFile === undefined) {
+      const registry = await import(pathToFileURL(join(home, 'services/index.ts')).href);
+      return { systems: new Systems(registry.systems, home), borrowed: [] };
+    }
+    const borrowed: string[] = [];
+    const file = basename(systems.manifestFile);
+    if (!existsSync(join(home, file))) {
+      place.say('build', `${side}: it has no ${file}, so it gets the missing files of the home from the worktree`);
+      for (const path of await repository.filesOfHome()) {
+        if (!existsSync(join(systems.home, path))) continue;
+        if (!existsSync(join(home, path))) borrowed.push(join(home, path));
+        cpSync(join(systems.home, path), join(home, path), { recursive: true, force: false });
+      }
+    }
+    return { systems: await Systems.file(file, home), borrowed };
+  } catch (error) {
+    place.signal.throwIfAborted();
+    const advice = side === 'base' ? '\nGive another --build command, or a stored run as --base.' : '';
+    throw new GamedayError('GATE_FAILED', `the ${side}, ${version.name}, does not build: ${messageOf(error)}${advice}`);
+  }
+}
+
+/** The warning about a missing submodule; undefined if the build fetched it. @throws if the submodule may differ between the versions */
+function missingText(
+  { folder, reason }: MissingSubmodule,
+  tree: string,
+  { changed }: BuildOptions,
+): string | undefined {
+  if (existsSync(folder) && readdirSync(folder).some((name) => name !== '.git')) return undefined;
+  const path = relative(tree, folder);
+  const text = `the submodule ${path} is missing (${reason}): fetch its commits into your clone, or let --build do it`;
+  if (changed?.some((each) => `${path}/`.startsWith(`${each}/`))) throw new Error(text);
+  return text;
+}
+
+/** The command that installs the checkout's packages, if one is needed. May link the worktree's `node_modules` instead. */
+function installation(tree: string, { repository, systems }: BuildOptions): string | undefined {
+  if (!existsSync(join(tree, LOCK))) return undefined;
+  // A user's node_modules may link to the worktree, so it is never shared.
+  if (systems.manifestFile !== undefined) return 'npm ci';
+  if (!readFileSync(join(tree, LOCK)).equals(readFileSync(join(repository.root, LOCK))))
+    return 'npm ci --omit=dev --ignore-scripts';
+  symlinkSync(join(repository.root, 'node_modules'), join(tree, 'node_modules'), 'dir');
+  return undefined;
+}
+
+async function run(
+  command: string,
+  workingDirectory: string,
+  side: Side,
+  { directory, registry, signal }: Workplace,
+): Promise<void> {
+  const logFile = join(directory.path, RUN_FILES.logs, `build-${side}.log`);
+  const child = await Child.start(
+    {
+      name: `build of the ${side}`,
+      command: 'sh',
+      arguments: ['-c', command],
+      environment: WITHOUT_HOOK,
+      workingDirectory,
+      logFile,
+    },
+    registry,
+  );
+  const listener = addAbortListener(signal, () => child.stop(1000));
+  const status = await child.exited;
+  listener[Symbol.dispose]();
+  if (status.code !== 0)
+    throw new Error(`\`${command}\` ended with ${status.code ?? status.signal}\n${child.logTail(10)}`);
+}

@@ -1,0 +1,145 @@
+/** From k6's samples and summary to figures and evidence. `scripts.long.test.ts` does it with k6 itself. */
+import { expect, test } from '@jest/globals';
+import { parseLoadSummary } from '../programs/k6/summary.ts';
+import { fittingLoad, isComparable } from './calibration.ts';
+import { Evidence, fewerAnswers, whyUnusable, wrongAnswers } from './evidence.ts';
+import { latenciesOf, throughputOf } from './figures.ts';
+import type { LoadResult } from './load_result.ts';
+import { Samples } from './samples.ts';
+import { Summary } from './summary.ts';
+
+const NODE = '127.0.0.1:4000';
+
+/** Milliseconds from the begin of its iteration, metric, value and tags. */
+type Event = [number, string, number, Record<string, string>?];
+
+const get = (endMs: number, tookMs: number, address = NODE, failed = 0): Event[] => [
+  [endMs, 'http_req_duration', tookMs, { url: `http://${address}/items` }],
+  [endMs, 'http_req_failed', failed, { url: `http://${address}/items` }],
+];
+const call = (status: string): Event[] => [[5, 'grpc_req_duration', 5, { url: `${NODE}/p.S/M`, status }]];
+const socket = (sent: number[], received: number[], status = '101'): Event[] => [
+  [0, 'ws_connecting', 1, { url: `ws://${NODE}`, status }],
+  ...sent.map((at): Event => [at, 'ws_msgs_sent', 1, { url: `ws://${NODE}` }]),
+  ...received.map((at): Event => [at, 'ws_msgs_received', 1, { url: `ws://${NODE}` }]),
+];
+
+interface Part {
+  readonly events: Event[];
+  readonly wallMs?: number;
+  readonly count?: number;
+}
+
+function loadOf(parts: Record<string, Part>, metrics: object = {}): LoadResult {
+  const samples = new Samples([4000]);
+  for (const [part, { events, wallMs = 20, count = 100 }] of Object.entries(parts)) {
+    const all: Event[] = [[0, 'gate_begun', 1, { part }], ...events, [wallMs, 'iteration_duration', wallMs]];
+    for (let index = 0; index < count; index++)
+      for (const [atMs, metric, value, tags] of all) {
+        const time = new Date(1_000_000 + atMs).toISOString();
+        samples.add({ metric, data: { time, value, tags, metadata: { gate_user: '1' } } });
+      }
+  }
+  const summary = parseLoadSummary(JSON.stringify({ metrics: { iterations: { count: 100 }, ...metrics } }))!;
+  return { summary: new Summary(summary), samples, errors: [], isCutShort: false };
+}
+
+const only = (events: Event[], wallMs?: number, metrics?: object) => loadOf({ default: { events, wallMs } }, metrics);
+const figuresOf = (result: LoadResult) => ({
+  throughput: throughputOf(result, fittingLoad(result)),
+  ...latenciesOf(result, fittingLoad(result)),
+});
+
+function doubtsOf(result: LoadResult, load: 'closed' | 'fixed' = 'closed'): string {
+  const evidence = new Evidence(() => {});
+  evidence.add('head', load, result);
+  return evidence.doubts.join();
+}
+
+test('think time and requests to other addresses are in no figure', () => {
+  const result = only([...get(20, 20), ...get(600, 80, 'login:443'), ...get(1030, 30)], 2000);
+  const time = expect.closeTo(0.05, 6);
+  expect(figuresOf(result)).toEqual({ throughput: undefined, p50: time, p95: time, mean: time });
+  expect(doubtsOf(result)).toBe('');
+  expect(figuresOf(only(get(20, 20)))).toMatchObject({ throughput: 1200, mean: undefined });
+});
+
+test('a quick and rare scenario weighs as much as a slow and frequent one', () => {
+  const p50 = (quickMs: number) =>
+    figuresOf(loadOf({ slow: { events: get(500, 500) }, quick: { events: get(quickMs, quickMs), count: 5 } })).p50!;
+  expect(p50(8) / p50(2)).toBeCloseTo(2);
+});
+
+test('a WebSocket is timed from each message to its answer', () => {
+  const result = only(socket([2, 500, 900], [3, 22, 520]), 900);
+  expect(figuresOf(result).p50).toBeCloseTo(0.041, 6);
+  expect(doubtsOf(result)).toBe('');
+});
+
+test.each<[string, Event[], string]>([
+  ['messages that answer nothing', socket([2], [100, 200, 300]), 'one answer to each WebSocket message'],
+  ['a handler that sleeps', [...socket([2], [302]), [302, 'gate_deafness', 300]], 'sleeps while one is due'],
+  ['no call that succeeds', call('5'), 'no good answer'],
+  ['requests that mostly miss', [1, 2, 3].flatMap((at) => get(at, 1, 'shop:80')).concat(get(9, 1)), 'to shop:80'],
+])('%s: no pass', (_, events, text) => {
+  expect(doubtsOf(only(events))).toMatch(text);
+});
+
+test('a script that never asks the nodes cannot be measured, unless it times its own protocol', () => {
+  expect(whyUnusable(only(get(5, 5, '127.0.0.1:3000')))).toMatch('they went to 127.0.0.1:3000');
+  expect(whyUnusable(only([]))).toMatch('no request by HTTP, gRPC or WebSocket');
+  expect(whyUnusable(only([[9, 'operation_duration', 5]]))).toBeUndefined();
+});
+
+test.each<[Event[], string]>([
+  [get(5, 5, NODE, 1), 'requests of the scenario rare'],
+  [call('14'), 'requests of the scenario rare'],
+  [socket([], [], '503'), 'requests of the scenario rare'],
+  [[[5, 'checks', 0, { check: 'paid' }]], 'the check "paid"'],
+  [[[5, 'gate_exceptions', 1]], 'exceptions of the scenario rare'],
+])('many good answers do not hide a broken scenario: %j', (events, text) => {
+  const good = { events: [...get(5, 5), [5, 'checks', 1, { check: 'listed' }] as Event], count: 500 };
+  expect(wrongAnswers(loadOf({ good }))).toBeUndefined();
+  expect(wrongAnswers(loadOf({ good, rare: { events, count: 2 } }))).toMatch(text);
+});
+
+test('each kind of threshold is judged where the load of the gate lets it hold', () => {
+  const crossing = (metric: string, values: object, expression: string) =>
+    only(get(5, 5), 5, { [metric]: { ...values, thresholds: { [expression]: true } } });
+  expect(wrongAnswers(crossing('errors{kind:pay}', { passes: 9, value: 1 }, 'rate<0.01'))).toMatch('errors{kind:pay}');
+  expect(wrongAnswers(crossing('errors', { count: 20 }, 'count<10'))).toMatch('count<10');
+
+  const slow = crossing('http_req_duration', { med: 5 }, 'med<2');
+  expect([wrongAnswers(slow), doubtsOf(slow)]).toEqual([undefined, '']);
+  expect(doubtsOf(slow, 'fixed')).toMatch('med<2');
+
+  const small = crossing('http_reqs', { count: 100 }, 'count>1000');
+  expect([wrongAnswers(small), doubtsOf(small)]).toEqual([undefined, '']);
+
+  const orders = (count: number) => crossing('orders', { count }, 'count>1000');
+  expect([wrongAnswers(orders(95)), fewerAnswers(orders(100), orders(85))]).toEqual([undefined, undefined]);
+  expect(fewerAnswers(orders(100), orders(20))).toMatch('where the base has 100');
+  expect(doubtsOf(orders(0))).toMatch('never counted');
+});
+
+test('a head with fewer good answers than the base is wrong, whatever their status', () => {
+  expect(fewerAnswers(only(call('0')), only(call('5')))).toMatch('0 good answers');
+  expect(fewerAnswers(only(socket([2], [9])), only(socket([2], [])))).toMatch('0 good answers');
+});
+
+test('a head with which the script leaves out a check is wrong', () => {
+  const checking = (...names: string[]) => only(names.map((check): Event => [5, 'checks', 1, { check }]));
+  expect(fewerAnswers(checking('listed', 'paid'), checking('listed'))).toMatch('never came to the check "paid"');
+  expect(fewerAnswers(checking('port 1 is up'), checking('port 2 is up'))).toBeUndefined();
+});
+
+test('a stored load that timed think time, or other scenarios, cannot be compared', () => {
+  const stored = { operations: 96, turnMs: 230, ratePerSecond: 6 };
+  const pausing = fittingLoad(only(get(20, 20), 1020));
+  expect(isComparable(stored, fittingLoad(only(get(20, 20))))).toBe(true);
+  expect(isComparable(pausing, pausing)).toBe(true);
+  expect(isComparable(stored, pausing)).toBe(false);
+  expect(isComparable(stored, fittingLoad(loadOf({ a: { events: get(20, 20) }, b: { events: get(20, 20) } })))).toBe(
+    false,
+  );
+});

@@ -1,0 +1,157 @@
+/** Checks that the whole script ran against the nodes, and that it found their answers right. */
+import type { Side } from '../model/gate.ts';
+import type { LoadResult } from './load_result.ts';
+import { percent } from './regression/outcome.ts';
+import type { ScenarioSamples, Tally } from './samples.ts';
+
+const FAILED_SHARE_MAX = 0.01;
+const UNCLEAR_SHARE_MAX = 0.05;
+/** A count of the head is too low if it is below this share of the base's count, and lower by this many standard deviations. */
+const FEWER = { share: 0.9, deviations: 4 };
+const TIMING_ADVICE = 'add the time of each operation to a Trend `operation_duration`';
+
+/** Why a load is unusable even as a warm-up; undefined if it is usable. */
+export function whyUnusable({ summary, samples }: LoadResult): string | undefined {
+  if (summary.iterations === 0) return 'no operation was answered';
+  if (samples === undefined) return undefined;
+  const [failed] = samples.failedOutside;
+  if (failed !== undefined) return `the check "${failed}" of setup() or teardown() failed`;
+  const scenarios = [...samples.scenarios.values()];
+  if (scenarios.some(({ requests }) => requests.all > 0)) return undefined;
+  if (scenarios.some(({ others }) => others.all > 0))
+    return `no request reached the nodes; they went to ${addressesOf(scenarios)}: take the addresses from \`targets\` in GAMEDAY_LOAD`;
+  if (scenarios.some(isTimed) || scenarios.some(({ exceptions }) => exceptions > 0)) return undefined;
+  return `the script sent the nodes no request by HTTP, gRPC or WebSocket; for another protocol, ${TIMING_ADVICE}`;
+}
+
+/** Why the answers of a measured load were wrong. Errors may be quick, so they must not count as work. */
+export function wrongAnswers(result: LoadResult): string | undefined {
+  const [share, detail] = failures(result).find(([each]) => each > FAILED_SHARE_MAX) ?? [];
+  if (share !== undefined) return `${percent(share)} of the operations failed${detail ? ` (${detail})` : ''}`;
+  const crossed = result.summary.thresholds.find(({ kind, isCrossed }) => kind === 'answers' && isCrossed);
+  return crossed && `the script's threshold "${crossed.text}" was crossed`;
+}
+
+/**
+ * The shares that failed, each with a description. Scenarios and checks count separately, so that many good answers do
+ * not hide a broken part.
+ */
+function failures({ summary, samples, errors }: LoadResult): [number, string?][] {
+  const shareOf = ({ all, failed }: Tally) => failed / Math.max(1, all);
+  const found: [number, string?][] = [];
+  for (const [name, { requests, others, iterations, exceptions }] of samples?.scenarios ?? []) {
+    const isAlone = samples!.scenarios.size === 1;
+    const where = isAlone ? '' : ` of the scenario ${name}`;
+    if (!summary.usesLibrary) found.push([Math.max(shareOf(requests), shareOf(others)), `requests${where}`]);
+    const own = errors.filter(({ scenario }) => isAlone || scenario === name);
+    const thrown = Math.max(exceptions, own.length) / Math.max(1, iterations.length);
+    found.push([Math.min(1, thrown), `exceptions${where}: ${own[0]?.message ?? 'see the log of k6'}`]);
+  }
+  for (const [name, tally] of samples?.checks ?? []) found.push([shareOf(tally), `the check "${name}"`]);
+  // The summary counts the requests of setup() and teardown(), too.
+  if (samples === undefined || summary.usesLibrary) found.push([summary.failedShare]);
+  return found;
+}
+
+/** Compares two loads with the same number of operations. @returns a message if the head gave clearly fewer answers */
+export function fewerAnswers(base: LoadResult, head: LoadResult): string | undefined {
+  if (base.isCutShort || head.isCutShort) return undefined;
+  for (const { kind, text, isCrossed, count } of head.summary.thresholds) {
+    const before = base.summary.thresholds.find((each) => each.text === text)?.count ?? 0;
+    if (kind === 'amount' && isCrossed && isFewer(count, before))
+      return `the script's threshold "${text}" was crossed with a count of ${count}, where the base has ${before}`;
+  }
+  for (const [name, { answers }] of head.samples?.scenarios ?? []) {
+    const before = base.samples?.scenarios.get(name)?.answers.good ?? 0;
+    if (isFewer(answers.good, before))
+      return `it gave ${answers.good} good answers by gRPC or WebSocket, where the base gave ${before}`;
+  }
+  return base.samples && head.samples && skippedCheck(base.samples.checks, head.samples.checks);
+}
+
+/**
+ * Finds a check that only the base reached: a script may leave an iteration after a bad answer. Skipped if the head has
+ * checks with other names, as when names contain values.
+ */
+function skippedCheck(base: ReadonlyMap<string, Tally>, head: ReadonlyMap<string, Tally>): string | undefined {
+  if ([...head.keys()].some((name) => !base.has(name))) return undefined;
+  const [name, tally] = [...base].find(([each, { all }]) => !head.has(each) && isFewer(0, all)) ?? [];
+  return tally && `the script never came to the check "${name}", which it made ${tally.all} times with the base`;
+}
+
+/** Counts of random events scatter by their square root. */
+function isFewer(count: number, before: number): boolean {
+  return count < FEWER.share * before && before - count > FEWER.deviations * Math.sqrt(before + count);
+}
+
+/** Collects, over all loads of a gate, the doubts that make a pass inconclusive, and warns about what is not measured. */
+export class Evidence {
+  readonly #doubts = new Set<string>();
+  readonly #warnings = new Set<string>();
+  /** The head's counts for thresholds that ask for a minimum. */
+  readonly #amounts = new Map<string, number>();
+  readonly #warn: (text: string) => void;
+
+  /** @param warn is called once for each distinct warning */
+  constructor(warn: (text: string) => void) {
+    this.#warn = warn;
+  }
+
+  get doubts(): string[] {
+    const never = [...this.#amounts].filter(([, count]) => count === 0);
+    const texts = never.map(([text]) => `the head never counted towards the threshold "${text}": check its answers`);
+    return [...this.#doubts, ...texts];
+  }
+
+  doubt(text: string): void {
+    this.#doubts.add(text);
+    this.#warnOnce(text);
+  }
+
+  add(side: Side, load: 'warm-up' | 'closed' | 'fixed', { summary, samples }: LoadResult): void {
+    if (side !== 'head') return;
+    for (const { kind, text, isCrossed, count } of summary.thresholds) {
+      if (kind === 'amount') this.#amounts.set(text, count + (this.#amounts.get(text) ?? 0));
+      if (kind === 'amount')
+        this.#warnOnce(`the threshold "${text}" depends on the load, so its count is only compared`);
+      if (kind === 'size') this.#warnOnce(`the threshold "${text}" is left out: the gate sets the load`);
+      if (kind === 'times' && isCrossed && load === 'fixed')
+        this.doubt(`the head crossed the script's threshold "${text}" at the fixed rate: meet it, or change it`);
+    }
+    if (samples === undefined || load !== 'closed') return;
+    for (const [name, scenario] of samples.scenarios)
+      this.#addScenario(samples.scenarios.size === 1 ? 'the script' : `the scenario ${name}`, scenario);
+  }
+
+  #addScenario(subject: string, scenario: ScenarioSamples): void {
+    const { requests, others, iterations, answers } = scenario;
+    const elsewhere = `requests to ${addressesOf([scenario])}`;
+    if (others.all > 2 * requests.all)
+      this.doubt(
+        `${subject} mostly sends ${elsewhere}, not to the nodes: take the addresses from \`targets\` in GAMEDAY_LOAD`,
+      );
+    else if (others.all > 0) this.#warnOnce(`${subject} also sends ${elsewhere}, which are not timed`);
+    else if (!isTimed(scenario))
+      this.doubt(`${subject} sends the nodes nothing that the gate can time: ${TIMING_ADVICE}`);
+    if (iterations.filter(({ isUnclear }) => isUnclear).length > UNCLEAR_SHARE_MAX * iterations.length)
+      this.doubt(
+        `${subject} does not get one answer to each WebSocket message, or sleeps while one is due: ${TIMING_ADVICE}`,
+      );
+    else if (answers.calls > 0 && answers.good === 0)
+      this.doubt(`${subject} got no good answer by gRPC or WebSocket: check what it asks for`);
+  }
+
+  #warnOnce(text: string): void {
+    if (!this.#warnings.has(text)) this.#warn(text);
+    this.#warnings.add(text);
+  }
+}
+
+function isTimed({ iterations }: ScenarioSamples): boolean {
+  return iterations.some(({ latencyMs }) => latencyMs > 0);
+}
+
+function addressesOf(scenarios: readonly ScenarioSamples[]): string {
+  const addresses = new Set(scenarios.flatMap(({ otherAddresses }) => [...otherAddresses]));
+  return [...addresses].sort().slice(0, 3).join(', ');
+}

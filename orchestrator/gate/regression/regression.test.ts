@@ -1,0 +1,134 @@
+import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, test } from '@jest/globals';
+import type { Side, Trial } from '../../model/gate.ts';
+import { estimate } from '../../model/statistics.ts';
+import { addToHistory, driftOf, readHistory } from './history.ts';
+import { isUndisturbed, outcomeOf, withDoubts } from './outcome.ts';
+import { affectsBundledSystem } from './reach.ts';
+import { measureRounds, type SequenceOptions } from './sequence.ts';
+
+const USUAL = { throughput: 1000, p50: 1, control: 1, others: 0 };
+
+/** @param head what differs in its trial of that number */
+async function gate(head: (number: number) => Trial, options: Partial<SequenceOptions> = {}) {
+  const order: Side[] = [];
+  let number = 0;
+  const measure = async (sides: readonly Side[]) =>
+    sides.map((side) => ({ ...USUAL, ...(order.push(side) && side === 'head' && head(number++)) }));
+  const rounds = await measureRounds({ measure, ...options });
+  return { order, rounds, pairs: rounds.map((round) => round.head.length), ...outcomeOf(rounds, []) };
+}
+
+test('the interval is that of a paired t-test', () => {
+  // Mean 0.25, standard error 0.06455, t = 2.353.
+  const head = [0.1, 0.2, 0.3, 0.4].map((log, pair) => ({ throughput: (pair + 1) / Math.exp(log) }));
+  const base = [1, 2, 3, 4].map((throughput) => ({ throughput }));
+  const found = Object.values(estimate({ isPaired: true, base, head }, 'throughput')).map(Math.log1p);
+  expect(found).toEqual([0.25, 0.0981, 0.4019].map((value) => expect.closeTo(value, 3)));
+});
+
+describe('the sequence', () => {
+  const noisy = (number: number) => ({ p50: number % 2 === 0 ? 1.5 : 1 / 1.5 });
+
+  test('alternates, and ends early when the answer is clear', async () => {
+    const order = ['base', 'head', 'head', 'base', 'base', 'head', 'head', 'base'];
+    expect(await gate(() => ({}))).toMatchObject({ order, result: 'pass' });
+  });
+
+  test('repeats what looks worse, which fails only if the rule fires', async () => {
+    const { pairs, rounds, result } = await gate(() => ({ throughput: 800 }));
+    expect([pairs, result]).toEqual([[4, 4], 'inconclusive']);
+    expect(outcomeOf(rounds, ['throughput'])).toMatchObject({
+      result: 'fail',
+      reason: expect.stringContaining('throughput is 25.0% worse'),
+    });
+  });
+
+  test('does not pass noise', async () => {
+    expect(await gate(noisy)).toMatchObject({ pairs: [10], result: 'inconclusive' });
+  });
+
+  test('does not trust a machine that has become slower', async () => {
+    expect((await gate((number) => ({ control: number < 2 ? 1 : 3 }))).reason).toContain(
+      'changed by 200.0% during the gate',
+    );
+  });
+
+  test('ends in time with a slow system', async () => {
+    let nowMs = 0;
+    expect((await gate(noisy, { now: () => nowMs, onPair: () => (nowMs += 40_000) })).pairs).toEqual([6]);
+  });
+
+  test('has wider bounds against a stored run', async () => {
+    const { order, figures } = await gate(() => ({}), { stored: [USUAL] });
+    expect(order).not.toContain('base');
+    expect(figures[0]!.upper).toBeGreaterThan(0.08);
+  });
+});
+
+test.each([
+  [{ others: 0.5, p50: 2 }, 'other programs used 50.0% of the processors'],
+  [{ control: 1.3, p50: 1.3 }, 'a fixed computation took 30.0% more time for the head'],
+  [{ control: 0.7 }, 'a fixed computation took 30.0% less time for the head'],
+  [{ isSaturated: true, p50: undefined }, 'the fixed rate saturated the head'],
+  [{ isCutShort: true }, 'the head did not finish a load'],
+])('a head with %j is inconclusive', async (trial, reason) => {
+  expect(await gate(() => trial)).toMatchObject({
+    pairs: [4],
+    result: 'inconclusive',
+    reason: expect.stringContaining(reason),
+  });
+});
+
+test.each([
+  ['services/kv/app.ts', true],
+  ['services/kit/http.ts', true],
+  ['package-lock.json', true],
+  ['services/graph/app.ts', false],
+  ['services/kv/app.test.ts', false],
+  ['services/kv/README.md', false],
+])('%s reaches kv: %s', (path, reaches) => {
+  expect(affectsBundledSystem('kv', [path])).toBe(reaches);
+});
+
+test('missing evidence makes a pass inconclusive, leaves a failure standing, and keeps both out of the history', async () => {
+  const passed = await gate(() => ({}));
+  const measured = [passed, { ...passed, result: 'fail' as const }];
+  const results = measured.map((each) => withDoubts({ system: 'kv', ...each }, ['both sides ran the same']));
+  expect(results.map(({ result }) => result)).toEqual(['inconclusive', 'fail']);
+  expect(results[0]!.reason).toMatch(/; but both sides ran the same$/);
+  expect(results.map(isUndisturbed)).toEqual([false, false]);
+});
+
+test('the history takes a result with wide bounds, but none of a busy machine', async () => {
+  const wide = await gate(() => ({ p50: 1.16 }));
+  const busy = await gate(() => ({ others: 0.5 }));
+  expect([wide.result, busy.result]).toEqual(['inconclusive', 'inconclusive']);
+  expect([wide, busy].map((each) => isUndisturbed({ system: 'kv', ...each }))).toEqual([true, false]);
+});
+
+test('the history multiplies changes, counts none twice, and survives a torn line', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'gameday-history-'));
+  const file = join(folder, 'history.ndjson');
+  for (const [base, head, change] of [
+    ['a', 'b', 0.05],
+    ['c', 'd', 0.05],
+    ['c', 'd', 0.05],
+    ['d', 'd', 0.5],
+    ['old', 'd', 0.1],
+    ['a', 'e', 0.07],
+  ]) {
+    const systems = [{ system: 'kv', result: 'pass', figures: [{ figure: 'cpu', change }] }];
+    await addToHistory(
+      file,
+      { sides: { base: { commit: base }, head: { commit: head } }, systems } as never,
+      async () => base !== 'old',
+    );
+    appendFileSync(file, '\n{"version":1,"sys');
+  }
+  const drift = driftOf(readHistory(file), 'kv', 'cpu').map((point) => point.drift.toFixed(4));
+  rmSync(folder, { recursive: true });
+  expect(drift).toEqual(['0.0500', '0.1025', '0.1025', '0.0700']);
+});

@@ -1,0 +1,98 @@
+/** The versions of the user's repository. The gate changes neither its files, nor its index, nor any branch. */
+
+import { cpSync, existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { noteWritten } from '../files/housekeeping.ts';
+import { GamedayError } from '../model/error.ts';
+import { entriesOf, git, submodulesOf, tryGit, withIndex } from './git.ts';
+
+export interface Version {
+  /** The name in messages and reports. */
+  readonly name: string;
+  /** Absent with uncommitted changes. */
+  readonly commit?: string;
+  readonly tree: string;
+  /** The submodules that have uncommitted changes, by their paths. The tree knows only their commits. */
+  readonly submodules?: Readonly<Record<string, Version>>;
+}
+
+const MAIN_BRANCHES = ['main', 'master', 'origin/main', 'origin/master', 'origin/HEAD'];
+
+export class Repository {
+  readonly root: string;
+  /** The home's path, relative to the root. */
+  readonly prefix: string;
+
+  private constructor(root: string, prefix: string) {
+    this.root = root;
+    this.prefix = prefix;
+  }
+
+  static async of(home: string): Promise<Repository> {
+    const found = await git(home, ['rev-parse', '--show-toplevel', '--show-prefix']).catch(({ message }) => {
+      throw new GamedayError('USAGE', `the gate needs git, and ${home} in a git repository: ${message}`);
+    });
+    const [root, prefix = ''] = found.split('\n');
+    return new Repository(root!, prefix);
+  }
+
+  /** Undefined when there is no such commit. */
+  async version(ref: string): Promise<Version | undefined> {
+    const commit = await tryGit(this.root, ['rev-parse', '--verify', '--end-of-options', `${ref}^{commit}`]);
+    if (commit === undefined) return undefined;
+    const short = commit.slice(0, 7);
+    return {
+      name: commit.startsWith(ref) ? short : `${ref} (${short})`,
+      commit,
+      tree: await git(this.root, ['rev-parse', `${commit}^{tree}`]),
+    };
+  }
+
+  /** The files as they are now, also in submodules, with new ones and without ignored ones. */
+  async worktree(): Promise<Version> {
+    const real = resolve(this.root, await git(this.root, ['rev-parse', '--git-path', 'index']));
+    noteWritten(resolve(this.root, await git(this.root, ['rev-parse', '--git-path', 'objects'])));
+    const tree = await withIndex(async (index) => {
+      // The real index knows the files that are tracked although they are ignored.
+      if (existsSync(real)) cpSync(real, index, { preserveTimestamps: true });
+      await git(this.root, ['add', '--all'], { index });
+      return git(this.root, ['write-tree'], { index });
+    });
+    const submodules: Record<string, Version> = {};
+    for (const path of (await submodulesOf(this.root, tree)).keys()) {
+      if (!existsSync(join(this.root, path, '.git'))) continue;
+      const version = await new Repository(join(this.root, path), '').worktree();
+      if (version.commit === undefined) submodules[path] = version;
+    }
+    const head = await this.version('HEAD');
+    if (head?.tree === tree && Object.keys(submodules).length === 0) return head;
+    return { name: 'the worktree, with uncommitted changes', tree, submodules };
+  }
+
+  /** The home's files that git does not ignore, relative to the home. */
+  async filesOfHome(): Promise<string[]> {
+    const words = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+    return entriesOf(await git(join(this.root, this.prefix), words), '\0');
+  }
+
+  /** The merge base of two commits; undefined when none is known. */
+  commonCommit(one: string, other = 'HEAD'): Promise<string | undefined> {
+    return tryGit(this.root, ['merge-base', '--end-of-options', one, other]);
+  }
+
+  /** The changed files, relative to the root. A renamed file has both of its names, and a submodule is one path. */
+  async changed(base: Version, head: Version): Promise<string[]> {
+    const words = ['diff-tree', '-r', '-z', '--name-only', '--ignore-submodules=none', base.tree, head.tree];
+    return [...new Set([...entriesOf(await git(this.root, words), '\0'), ...Object.keys(head.submodules ?? {})])];
+  }
+
+  /** The commits at the tips of the main branch, here and at the origin. */
+  async mainTips(): Promise<string[]> {
+    const tips = await Promise.all(MAIN_BRANCHES.map((ref) => this.version(ref)));
+    return tips.flatMap((tip) => tip?.commit ?? []);
+  }
+
+  async isMain({ commit }: Version): Promise<boolean> {
+    return commit !== undefined && (await this.mainTips()).includes(commit);
+  }
+}

@@ -1,0 +1,33 @@
+// @needs prometheus
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { obtain } from '../../tools/obtain.ts';
+import { runRegistry } from '../run/conductor.ts';
+import { root } from '../testing/cli.ts';
+import { suspects } from './regression/sequence.ts';
+import { firingFigures } from './rule.ts';
+
+const scratch = mkdtempSync(join(tmpdir(), 'gameday-rule-'));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+test('the rule fires for exactly what the sequence finds worse in both rounds', async () => {
+  const base = [0, 1].map(() => ({ throughput: 1, cpu: 1, p50: 1, p95: 1 }));
+  const head = [1, 2].map((noise) => ({ throughput: 1 / 1.099, cpu: 1.101, p50: noise, p95: 2 }));
+  const round = { isPaired: true, base, head };
+  const directory = { id: 'rule', path: scratch };
+  const place = {
+    root,
+    scratch,
+    directory,
+    registry: runRegistry(directory),
+    tools: await obtain(['prometheus'], {}),
+    signal: new AbortController().signal,
+    say() {},
+  };
+  expect(suspects(round)).toEqual(['cpu']);
+  expect(await firingFigures({ system: 'kv', rounds: [round, round] }, place)).toEqual(['cpu']);
+  expect(await firingFigures({ system: 'kv', rounds: [round, { ...round, head: base }] }, place)).toEqual([]);
+});

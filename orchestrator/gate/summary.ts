@@ -1,0 +1,94 @@
+/** Reads k6's summary of a load. */
+import { readFileSync } from 'node:fs';
+import { type LoadSummary, parseLoadSummary } from '../programs/k6/summary.ts';
+
+/** Metrics that say how much load there was. The gate sets that itself. */
+const SIZE_METRICS =
+  /^(?:vus|vus_max|iterations|iteration_duration|dropped_iterations|data_sent|data_received)(?:\{|$)|^http_reqs$/;
+const MINIMUM_EXPRESSION = /^\s*\w+\s*(?:>|!=\s*0\s*$|={2,3}\s*[1-9])/;
+
+/** In seconds. */
+export interface Times {
+  readonly p50: number;
+  readonly p95: number;
+  readonly mean: number;
+}
+
+/**
+ * A threshold of the script. `answers` hold under any load. `times` are those on trends, which hold only below saturation. `amount` asks a
+ * counter for a minimum, which depends on the size of the load. `size` is about the load itself.
+ */
+export interface Threshold {
+  readonly kind: 'answers' | 'times' | 'amount' | 'size';
+  /** `errors: rate<0.01` */
+  readonly text: string;
+  readonly isCrossed: boolean;
+  /** The metric's count if it is a counter, otherwise 0. */
+  readonly count: number;
+}
+
+export class Summary {
+  readonly #summary: LoadSummary;
+
+  constructor(summary: LoadSummary) {
+    this.#summary = summary;
+  }
+
+  static read(file: string): Summary {
+    return new Summary(parseLoadSummary(readFileSync(file, 'utf8')) ?? { metrics: [], thresholds: [] });
+  }
+
+  count(metric: string): number {
+    return this.#values(metric)?.count ?? 0;
+  }
+
+  /** Undefined without samples. */
+  times(metric: string): Times | undefined {
+    const { med = 0, 'p(95)': p95 = 0, avg = 0 } = this.#values(metric) ?? {};
+    return avg > 0 ? { p50: med / 1000, p95: p95 / 1000, mean: avg / 1000 } : undefined;
+  }
+
+  /** Whether the script counts its operations with Gameday's library. Then a failed request that was retried is no failure. */
+  get usesLibrary(): boolean {
+    return this.#values('iterations_begun') !== undefined;
+  }
+
+  /** The number of iterations that called the script and ended. */
+  get iterations(): number {
+    return this.count('iterations') - this.count('gate_skipped');
+  }
+
+  get droppedShare(): number {
+    return this.count('dropped_iterations') / Math.max(1, this.count('iterations'));
+  }
+
+  /** The largest share of operations, requests, checks or iterations that failed. */
+  get failedShare(): number {
+    const refused = this.usesLibrary
+      ? 1 - this.count('operations_succeeded') / Math.max(1, this.count('operations'))
+      : (this.#values('http_req_failed')?.value ?? (this.count('data_received') > 0 ? 0 : 1));
+    const { passes = 0, fails = 0 } = this.#values('checks') ?? {};
+    const thrown = this.count('gate_exceptions') / Math.max(1, this.iterations);
+    return Math.max(refused, fails / Math.max(1, passes + fails), thrown);
+  }
+
+  get thresholds(): Threshold[] {
+    return this.#summary.thresholds.map(({ metric, expression, ok }) => ({
+      kind: this.#kindOf(metric, expression),
+      text: `${metric}: ${expression}`,
+      isCrossed: !ok,
+      count: this.count(metric),
+    }));
+  }
+
+  #kindOf(metric: string, expression: string): Threshold['kind'] {
+    if (SIZE_METRICS.test(metric)) return 'size';
+    const type = this.#summary.metrics.find(({ name }) => name === metric)?.type;
+    if (type === 'trend') return 'times';
+    return type === 'counter' && MINIMUM_EXPRESSION.test(expression) ? 'amount' : 'answers';
+  }
+
+  #values(metric: string): Readonly<Record<string, number>> | undefined {
+    return this.#summary.metrics.find(({ name }) => name === metric)?.values;
+  }
+}

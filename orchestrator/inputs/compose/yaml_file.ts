@@ -1,0 +1,32 @@
+/** Reads the YAML files of other programs, such as Compose and Prometheus. */
+
+import { messageOf } from '../../../basics/message_of.ts';
+import { readText } from '../../files/read_text.ts';
+import { parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
+import { ALL_ALIASES, syntaxProblems } from '../scenario/yaml_text.ts';
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+export function isFields(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** The mapping of the file's first document; empty if it has none. Throws USAGE with the place of a mistake. */
+export function readYamlFields(file: string): Fields {
+  try {
+    const text = readText(file, YAML_LIMITS.rules.bytes);
+    // Tags such as Compose's `!reset` would print a warning.
+    const { documents, lines } = parseYaml(text, YAML_LIMITS.rules, { merge: true, logLevel: 'error' });
+    const [document] = documents;
+    const [problem] = document === undefined ? [] : syntaxProblems(document, text);
+    if (problem !== undefined) {
+      const { line, col } = lines.linePos(problem.offset);
+      throw new GamedayError('USAGE', `${file}:${line}:${col}: not valid YAML: ${problem.message}`);
+    }
+    const value: unknown = document?.toJS(ALL_ALIASES);
+    return isFields(value) ? value : {};
+  } catch (error) {
+    throw hasCode(error, 'USAGE') ? error : new GamedayError('USAGE', `${file} cannot be read: ${messageOf(error)}`);
+  }
+}

@@ -1,0 +1,273 @@
+/** Validates a manifest: the fields of `System`, and the rules between them. */
+
+import { existsSync } from 'node:fs';
+import { isAbsolute, join } from 'node:path';
+import validRange from 'semver/ranges/valid.js';
+import { literal, optional, union, type ZodType } from 'zod';
+import { ENTRY_MODELS } from '../../../api/checkers.ts';
+import {
+  MANIFEST_VERSION,
+  NODE_FAULTS,
+  PROCESS_FAULTS,
+  type ProcessFaultKind,
+  type System,
+  type SystemManifest,
+} from '../../../api/system.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { catalogue } from '../../../tools/catalogue.ts';
+import { withoutPassword } from '../../model/node_address.ts';
+import { suggestion } from '../../model/problems.ts';
+import { parseExpression, selectorsOf } from '../rules/expression.ts';
+import { missingHooks } from '../scenario/fault_support.ts';
+import { COUNT_MAX, completeManifest } from './complete.ts';
+import { CLAIMS, promiseMistakes, SEARCH } from './schema_claims.ts';
+import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from './schema_messages.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from './targets.ts';
+
+const PORT = whole(1, 65_535);
+const URL_PATH = text('a path such as "/ready"', /^\/\S*$/);
+const FILE = text('a path from the home of the manifest', { test: (it) => it !== '' && !isAbsolute(it) });
+const NAME = /^[a-z][a-z0-9-]*$/;
+const BASE_URL = text(`a URL such as "http://10.0.0.1:2379", ${BASE_URL_FORM}`, {
+  test: isBaseUrl,
+});
+const TARGET = union([BASE_URL, object({ url: BASE_URL, ports: optional(record(PORT)) })]);
+const HOOK = optional(callable('(index) => Promise<void>'));
+const count = (most: number) => object({ default: whole(1, most), min: whole(1, most), max: whole(1, most) });
+/** The longest scrape interval. A rule's range needs several scrapes, and a run several ranges. */
+const SCRAPE_SECONDS_MAX = 60;
+/** The most nodes in a system whose processes host several each. */
+const HOSTED_MAX = 100_000;
+const PORT_PLAN = object({ name: text(), first: PORT });
+const COMMAND = '=> [program, ...arguments]';
+
+/** A schema for each field. The compiler checks that none is missing, and that each has the type in `System`. */
+const FIELDS = {
+  version: literal(MANIFEST_VERSION, String(MANIFEST_VERSION)),
+  name: text('lower-case letters, digits and dashes', NAME),
+  title: optional(text()),
+  nodes: optional(union([whole(1, HOSTED_MAX), count(HOSTED_MAX)])),
+  hosting: optional(object({ default: whole(1, HOSTED_MAX), max: whole(1, HOSTED_MAX) })),
+  ports: optional(list(union([text('a name such as "client"', /^\D/), PORT_PLAN]), 1)),
+  start: optional(callable(`(node, plan) ${COMMAND}`)),
+  setUp: optional(callable('(node, plan) => commands')),
+  setUpWithinSeconds: optional(whole(1, 3600)),
+  sidecars: optional(
+    record(callable(`(node, plan) ${COMMAND}`), 'a name of lower-case letters, digits and dashes', NAME),
+  ),
+  user: optional(text('the name of an account')),
+  connect: optional(callable('(node, plan) => { write, read, readAll, role }')),
+  connectFor: optional(oneOf(['everything', 'workloads'])),
+  network: optional(oneOf(['isolated'])),
+  compose: optional(
+    object({
+      file: union([FILE, list(FILE, 1)]),
+      services: list(text(), 1),
+      entry: optional(text()),
+      prometheus: optional(FILE),
+      jobs: optional(record(text())),
+    }),
+  ),
+  parameters: optional(record(text('a text', /^/), 'a name of letters, digits and underscores', /^[a-z]\w*$/i)),
+  programs: optional(union([callable('(parameters) => names, or a list of names'), list(text())])),
+  share: optional(callable('(node, plan, secret) => Promise<void>')),
+  elsewhere: optional(
+    object({
+      targets: list(TARGET, 1),
+      backing: optional(list(TARGET)),
+      kill: HOOK,
+      stop: HOOK,
+      start: HOOK,
+      pause: HOOK,
+      resume: HOOK,
+      disconnect: HOOK,
+      connect: HOOK,
+      up: optional(callable('(signal) => Promise')),
+      down: optional(callable('(logDirectory) => Promise')),
+    }),
+  ),
+  backing: optional(
+    object({
+      name: text('lower-case letters', /^(?!node$|any$|all$|leader$|followers?$)[a-z]+$/),
+      count: count(COUNT_MAX),
+      ports: list(PORT_PLAN, 1),
+      start: callable(`(server, plan) ${COMMAND}`),
+      paths: optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH) })),
+      links: optional(object({ nodes: text(), servers: optional(text()) })),
+    }),
+  ),
+  readyWithinSeconds: optional(whole(1, 3600)),
+  stopWithinSeconds: optional(whole(1, 3600)),
+  paths: optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH), probe: optional(URL_PATH) })),
+  metrics: optional(
+    object({
+      path: URL_PATH,
+      port: optional(text()),
+      intervalSeconds: optional(whole(1, SCRAPE_SECONDS_MAX)),
+      timeoutSeconds: optional(whole(1, SCRAPE_SECONDS_MAX)),
+      // A system must not supply the metrics of the checkers, the orchestrator, k6 or Prometheus.
+      series: optional(
+        record(
+          text('PromQL'),
+          'a name for a metric of the system',
+          /^(?!gameday_|k6_|scrape_|(?:up|ALERTS|ALERTS_FOR_STATE)$)[a-zA-Z_:][a-zA-Z0-9_:]*$/,
+        ),
+      ),
+      lag: optional(text('PromQL')),
+    }),
+  ),
+  roles: optional(record(callable('(nodeUrl) => Promise<boolean>'))),
+  faults: optional(list(oneOf(PROCESS_FAULTS))),
+  links: optional(object({ port: text() })),
+  nodeFaults: optional(
+    object({
+      kinds: list(oneOf(NODE_FAULTS)),
+      misbehaviours: list(text()),
+      apply: callable('(nodeUrl, token, set) => Promise<void>'),
+      read: callable('(nodeUrl, token) => Promise<NodeFaultSet>'),
+    }),
+  ),
+  checkers: optional(
+    object({
+      model: oneOf(ENTRY_MODELS),
+      readAll: callable('(nodeUrl, signal) => AsyncIterable<{ key, value }>'),
+      state: optional(callable('(nodeUrl, signal) => Promise<{ appliedIndex, hash }>')),
+    }),
+  ),
+  ownCheckers: optional(
+    record(
+      callable('({ operations, entries }) => findings'),
+      'a name of letters, digits, dashes and underscores',
+      /^[a-z][\w-]*$/i,
+    ),
+  ),
+  claims: optional(CLAIMS),
+  search: optional(SEARCH),
+  operations: optional(record(callable('(nodeUrl, nodeUrls) => Promise<void>'))),
+  rejoin: optional(callable(`(node, plan, id) ${COMMAND}`)),
+  release: optional(
+    object({
+      of: callable('(nodeUrl) => Promise<string>'),
+      accepts: text('a semver range such as "^3.6.0"', { test: (it) => validRange(it) !== null }),
+    }),
+  ),
+  tools: optional(list(oneOf(catalogue.flatMap(({ tools }) => Object.keys(tools))))),
+  environment: optional(record(text('a text', /^/), 'a variable of its own', /^(?!GAMEDAY_|K6_)[A-Za-z_]\w*$/)),
+  prepareLoad: optional(callable('(load) => Promise<variables>')),
+  defaultScenario: optional(text()),
+  files: optional(
+    object({
+      rules: optional(list(FILE)),
+      ruleTests: optional(list(FILE)),
+      scenarios: optional(FILE),
+      loadtests: optional(FILE),
+      dashboards: optional(list(FILE)),
+      reference: optional(FILE),
+      runbooks: optional(FILE),
+      readme: optional(FILE),
+    }),
+  ),
+} satisfies { readonly [K in keyof Required<System>]: ZodType<System[K]> };
+
+export const MANIFEST_SHAPE = object(FIELDS);
+
+/** Everything that is wrong with what a file exports as its manifest, one sentence each. `home` is absolute. */
+export function manifestProblems(exported: unknown, home: string): string[] {
+  const version = (exported as { readonly version?: unknown } | null)?.version;
+  // The fields of another version may mean something else, so they are not checked.
+  if (typeof version === 'number' && version !== MANIFEST_VERSION)
+    return [`\`version\` is ${version}: this Gameday reads manifests of version ${MANIFEST_VERSION}`];
+  const shape = schemaMistakes(MANIFEST_SHAPE, exported).map(withoutPassword);
+  if (shape.length > 0) return shape;
+  const manifest = completeManifest(exported as System, home);
+  return [
+    ...dependencyMistakes(exported as System),
+    ...inconsistencies(manifest),
+    ...promiseMistakes(manifest, manifest.parameters ?? {}),
+    ...lostFiles(manifest, home),
+  ];
+}
+
+/** The rules for fields that depend on others. */
+function* dependencyMistakes(system: System): Iterable<string> {
+  if (system.start !== undefined && system.ports === undefined)
+    yield "it has `start` but no `ports`: name the ports that a node listens on, such as `ports: ['client']`";
+  if (system.connectFor !== undefined && system.connect === undefined)
+    yield 'it has `connectFor`, which needs `connect`';
+  if (system.ownCheckers !== undefined && (system.checkers ?? system.connect) === undefined)
+    yield 'it has `ownCheckers`, which need `connect` or `checkers` to read the entries';
+  if (system.ownCheckers !== undefined && Object.keys(system.ownCheckers).length === 0)
+    yield '`ownCheckers` is empty: add a checker, or leave the field out';
+  for (const field of ['setUp', 'sidecars', 'user'] as const)
+    if (system[field] !== undefined && system.start === undefined) yield `it has \`${field}\`, which needs \`start\``;
+}
+
+function* inconsistencies(manifest: SystemManifest): Iterable<string> {
+  const { nodes, hosting, ports, metrics, links, start, elsewhere, backing } = manifest;
+  for (const [path, count] of [
+    ['nodes', nodes],
+    ...(backing === undefined ? [] : [['backing.count', backing.count] as const]),
+  ] as const) {
+    const { min, max } = count;
+    if (!(min <= count.default && count.default <= max))
+      yield `\`${path}\` is min ${min}, default ${count.default}, max ${max}: requires min ≤ default ≤ max`;
+  }
+  if (hosting === undefined && nodes.max > COUNT_MAX)
+    yield `\`nodes.max\` is ${nodes.max}: more than ${COUNT_MAX} need \`hosting\`, so that a process hosts many`;
+  if (hosting !== undefined && hosting.default > hosting.max)
+    yield `\`hosting\` is default ${hosting.default}, max ${hosting.max}: requires default ≤ max`;
+  const names = ports.map(({ name }) => name);
+  for (const name of names.filter((name, index) => names.indexOf(name) < index)) yield `\`ports\` has "${name}" twice`;
+  const backingNames = backing?.ports.map(({ name }) => name) ?? [];
+  for (const [path, port, known] of [
+    ['metrics.port', metrics?.port, names],
+    ['links.port', links?.port, names],
+    ['backing.links.nodes', backing?.links?.nodes, backingNames],
+    ['backing.links.servers', backing?.links?.servers, backingNames],
+  ] as const) {
+    if (port !== undefined && !known.includes(port))
+      yield `\`${path}\` is "${port}": \`${path.startsWith('backing') ? 'backing.ports' : 'ports'}\` has ${known.join(', ')}${suggestion(port, known)}`;
+  }
+  const { timeoutSeconds = 1, intervalSeconds = timeoutSeconds } = metrics ?? {};
+  if (timeoutSeconds > intervalSeconds)
+    yield `\`metrics.timeoutSeconds\` is ${timeoutSeconds}, \`metrics.intervalSeconds\` is ${intervalSeconds}: requires timeout ≤ interval`;
+  for (const [name, expression] of Object.entries(metrics?.series ?? {})) yield* seriesMistake(name, expression);
+  if (start !== undefined && elsewhere !== undefined) {
+    yield 'it has both `start` and `elsewhere`: remove one. To use running nodes for once, keep `start` and use `--targets URL,…`';
+    return;
+  }
+  for (const kind of manifest.faults ?? []) yield* hooksOf(kind, manifest);
+  for (const target of elsewhere?.targets ?? []) yield* portOf(target, manifest);
+  for (const mistake of duplicateTargets(elsewhere?.targets ?? [])) yield `\`elsewhere.targets\`: ${mistake}`;
+}
+
+function* hooksOf(kind: ProcessFaultKind, manifest: SystemManifest): Iterable<string> {
+  if (manifest.elsewhere === undefined) return;
+  const missing = missingHooks(kind, manifest.elsewhere);
+  if (missing === null) yield `\`faults\` has "${kind}", which needs \`start\``;
+  else if (missing.length > 0)
+    yield `\`faults\` has "${kind}", which needs ${listText(missing.map((name) => `\`elsewhere.${name}\``))}`;
+  else if (kind === 'pause' && (manifest.paths?.health ?? manifest.paths?.ready ?? manifest.connect) === undefined)
+    yield '`faults` has "pause", which needs `paths.health` for nodes that Gameday does not start: a paused node still accepts connections';
+}
+
+function* seriesMistake(name: string, expression: string): Iterable<string> {
+  try {
+    const reads = selectorsOf(parseExpression(expression));
+    // A mapping that reads its own result would be applied again at each evaluation.
+    if (reads.some((selector) => selector.name === name))
+      yield `\`metrics.series.${name}\` refers to itself: give the recorded series another name`;
+  } catch (error) {
+    yield `\`metrics.series.${name}\` is ${messageOf(error)}`;
+  }
+}
+
+function* lostFiles({ files, compose }: SystemManifest, home: string): Iterable<string> {
+  for (const path of [compose?.file ?? [], compose?.prometheus ?? []].flat())
+    if (!existsSync(join(home, path))) yield `\`compose\` names ${path}, which does not exist in ${home}`;
+  for (const [field, entry] of Object.entries(files)) {
+    for (const path of [entry].flat())
+      if (!existsSync(join(home, path))) yield `\`files.${field}\` lists ${path}, which does not exist in ${home}`;
+  }
+}

@@ -1,0 +1,145 @@
+/** The systems that a command can put under test, their home, and the rule files and load scripts that belong to each. */
+
+import { dirname, join, relative } from 'node:path';
+import type { SystemManifest } from '../../../api/system.ts';
+import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
+import { filesBelow } from '../../files/files_below.ts';
+import { readText } from '../../files/read_text.ts';
+import { GamedayError } from '../../model/error.ts';
+import { type Asked, NODE_ALERT } from '../../model/other_alerts.ts';
+import { suggestion } from '../../model/problems.ts';
+import { scenarioFolder, scriptFolder } from '../scenario/folders.ts';
+
+/** The registry of a home: names to modules whose default export is a manifest. */
+export type SystemRegistry = Readonly<Record<string, () => Promise<{ readonly default: SystemManifest }>>>;
+
+export function unknownSystem(name: string, names: readonly string[]): GamedayError {
+  return new GamedayError(
+    'SYSTEM_UNKNOWN',
+    `unknown system "${name}": expected ${names.join(', ')}${suggestion(name, names)}`,
+  );
+}
+
+/** The rules that every run has, as paths from the project's root. */
+export const SHARED_RULES = [
+  'alerts/gameday.rules.yml',
+  'alerts/slo.rules.yml',
+  'prometheus/recording/gameday.rules.yml',
+] as const;
+
+/** The file with `NODE_ALERT`. */
+export const NODE_RULES = 'alerts/nodes.rules.yml';
+
+export class Systems {
+  /** The folder with `scenarios/`, `loadtests/` and what the manifests' `files` name; absolute. */
+  readonly home: string;
+  /** The absolute path of a user's manifest. Undefined for the systems that come with Gameday. */
+  readonly manifestFile: string | undefined;
+  /** The folder of the scenarios, from the home. */
+  readonly scenarioFolder: string;
+  readonly #registry: SystemRegistry;
+
+  constructor(registry: SystemRegistry, home: string, manifestFile?: string, folder = scenarioFolder()) {
+    this.scenarioFolder = folder;
+    this.#registry = registry;
+    this.home = home;
+    this.manifestFile = manifestFile;
+  }
+
+  /** The systems that come with Gameday. Their home is its root. */
+  static async project(root: string): Promise<Systems> {
+    const { systems } = await import('../../../services/index.ts');
+    return new Systems(systems, root);
+  }
+
+  /** The system that a manifest file describes, with the file's folder as its home. @throws MANIFEST_INVALID */
+  static async file(word: string, workingDirectory: string): Promise<Systems> {
+    const { loadManifestFile } = await import('./file.ts');
+    const { file, manifest } = await loadManifestFile(word, workingDirectory);
+    const registry = { [manifest.name]: async () => ({ default: manifest }) };
+    return new Systems(registry, dirname(file), file, scenarioFolder(manifest.files));
+  }
+
+  /** The names in the order of the registry. The first is the default system. */
+  names(): string[] {
+    return Object.keys(this.#registry);
+  }
+
+  async manifest(name: string): Promise<SystemManifest> {
+    const load = Object.hasOwn(this.#registry, name) ? this.#registry[name] : undefined;
+    if (load === undefined) throw unknownSystem(name, this.names());
+    return (await load()).default;
+  }
+
+  /** Every manifest, in the order of the names. */
+  manifests(): Promise<SystemManifest[]> {
+    return Promise.all(this.names().map((name) => this.manifest(name)));
+  }
+
+  /** The same systems with changed manifests. Each is changed once, when it is first asked for. */
+  map(change: (manifest: SystemManifest) => SystemManifest | Promise<SystemManifest>): Systems {
+    const registry = this.names().map((name) => {
+      let changed: Promise<SystemManifest> | undefined;
+      const load = async () => {
+        changed ??= this.manifest(name).then(change);
+        return { default: await changed };
+      };
+      return [name, load] as const;
+    });
+    return new Systems(Object.fromEntries(registry), this.home, this.manifestFile, this.scenarioFolder);
+  }
+}
+
+/** Alerting and recording rule files, absolute: those that all share, and the system's own. */
+export function ruleFiles(root: string, home: string, own: readonly string[]): string[] {
+  const files = [...SHARED_RULES.map((file) => join(root, file)), ...own.map((file) => join(home, file))];
+  return [...new Set(files)];
+}
+
+/** The files of all alerts that a scenario may name. */
+export function knownRuleFiles(root: string, home: string, own: readonly string[]): string[] {
+  const files = ruleFiles(root, home, own);
+  return hasOwnNodeAlert(home, own) ? files : [...files, join(root, NODE_RULES)];
+}
+
+/** Whether a system has an alert of its own with the name `NODE_ALERT`. A run judges that one like any other, and leaves Gameday's out. */
+export function hasOwnNodeAlert(home: string, own: readonly string[]): boolean {
+  const definition = new RegExp(`^[^#\\n]*\\balert["']?\\s*:\\s*["']?${NODE_ALERT}\\b`, 'm');
+  return own.some((file) => {
+    try {
+      return definition.test(readText(join(home, file)));
+    } catch {
+      // The code that reads the rules reports a file that cannot be read.
+      return false;
+    }
+  });
+}
+
+/** The rule files that a run of the scenario loads. */
+export function ruleFilesOfRun(root: string, home: string, own: readonly string[], { criteria }: Asked): string[] {
+  const namesNodeAlert = criteria.some(({ alert }) => alert === NODE_ALERT);
+  return namesNodeAlert ? knownRuleFiles(root, home, own) : ruleFiles(root, home, own);
+}
+
+/** The tools to obtain before the nodes start. Their names have been checked against the catalogue. */
+export function systemTools({ tools = [] }: SystemManifest): ToolName[] {
+  return [...tools] as ToolName[];
+}
+
+/** Paths for `ClusterPlan.tools`. */
+export function toolPaths(
+  manifest: SystemManifest,
+  obtained: ReadonlyMap<ToolName, ObtainedTool>,
+): Record<string, string> {
+  return Object.fromEntries(systemTools(manifest).map((name) => [name, obtained.get(name)!.path]));
+}
+
+/** Scripts that can be run, as a scenario names them: by their path below the folder of the scripts. */
+export function loadScripts(home: string, manifest: SystemManifest): string[] {
+  const folder = join(home, manifest.files.loadtests ?? 'loadtests');
+  return filesBelow(folder)
+    .filter((file) => /\.(ts|js|mjs)$/.test(file))
+    .map((file) => relative(join(home, scriptFolder(manifest.files)), join(folder, file)).replaceAll('\\', '/'))
+    .filter((file) => !/\.test\.[a-z]+$/.test(file))
+    .sort();
+}

@@ -1,0 +1,58 @@
+/** The project's folders as the scenario loader sees them. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { SystemManifest } from '../../api/system.ts';
+import { SCRAPE_MS, scrapeTimes } from '../model/scrape_times.ts';
+import { loadScripts, ruleFilesOfRun, type Systems } from './manifest/systems.ts';
+import { alertSummaries, EVALUATION_INTERVAL_MS, readRules, whyUnjudged } from './rules/catalogue.ts';
+import { HomeRules } from './rules/home_rules.ts';
+import type { RuleSet } from './rules/rule_set.ts';
+import { seriesRules } from './rules/series_rules.ts';
+import { shortRangeOfNodes } from './rules/short_range.ts';
+import { type JudgedRule, limitsOf } from './scenario/limits.ts';
+import { type LoadedScenario, ScenarioLoader } from './scenario/load.ts';
+import { readScript } from './scenario/script_load.ts';
+
+export { PROJECT_ROOT } from '../../basics/installation.ts';
+
+/** The directory of a home's runbooks, unless its manifest names another. */
+export const RUNBOOKS = 'docs/runbooks';
+
+export function scenarioLoader(
+  root: string,
+  systems: Systems,
+  rules = new HomeRules(root, systems.home),
+): ScenarioLoader {
+  return new ScenarioLoader({
+    home: systems.home,
+    systemNames: () => systems.names(),
+    manifest: (name) => systems.manifest(name),
+    alerts: (manifest) => rules.alerts(manifest),
+    loadScripts: (manifest) => loadScripts(systems.home, manifest),
+    readScript: (...given) => readScript(systems.home, ...given),
+    evaluationIntervalMs: EVALUATION_INTERVAL_MS,
+  });
+}
+
+/** All rules that a run of the scenario has. */
+export function rulesOf(root: string, { home, manifest, scenario }: LoadedScenario): Promise<RuleSet> {
+  return readRules(root, ruleFilesOfRun(root, home, manifest.files.rules, scenario), seriesRules(manifest));
+}
+
+/** One sentence for each thing that cannot be judged, or not be done, since the manifest is as it is. */
+export function limitsOfSystem(
+  manifest: SystemManifest,
+  rules: RuleSet,
+  alerts: readonly JudgedRule[] = alertSummaries(rules),
+): string[] {
+  const { intervalMs } = scrapeTimes(manifest.metrics);
+  // With the default interval no range is too short, and no expression has to be parsed.
+  const atRisk = intervalMs > SCRAPE_MS ? [...rules.alerts.values()].flat() : [];
+  const judged = atRisk.filter((rule) => whyUnjudged(rule, rules) === null);
+  const short = judged.flatMap((rule) => shortRangeOfNodes(rule, rules, intervalMs) ?? []);
+  return [...limitsOf(manifest, alerts), ...short];
+}
+
+export function projectVersion(root: string): string {
+  return (JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string }).version;
+}

@@ -1,0 +1,128 @@
+/** Loads the rules of a home's systems. Each file is read once, and checked by promtool if that is installed. */
+
+import { isAbsolute, relative, sep } from 'node:path';
+import type { SystemManifest } from '../../../api/system.ts';
+import type { KeptResults } from '../../files/kept_results.ts';
+import { problemsError } from '../../model/error.ts';
+import type { Problem } from '../../model/problems.ts';
+import { knownRuleFiles } from '../manifest/systems.ts';
+import type { AlertShape } from '../scenario/check.ts';
+import { analyse } from './analysis.ts';
+import { alertShapes } from './catalogue.ts';
+import { readExpression } from './expression.ts';
+import { type RuleFile, warningsOf } from './file.ts';
+import { brokenLinks, type ScenarioCheck } from './links.ts';
+import { type Promtool, promtool, refusedByPrometheus } from './promtool.ts';
+import { type RuleSet, readRuleSources } from './rule_set.ts';
+import { seriesRules } from './series_rules.ts';
+
+/** The parts of a manifest that determine a system's rules. */
+type RuleManifest = Pick<SystemManifest, 'metrics'> & { readonly files: Pick<SystemManifest['files'], 'rules'> };
+
+interface SystemRules {
+  readonly files: readonly RuleFile[];
+  readonly rules: RuleSet;
+  readonly alerts: readonly AlertShape[];
+  /** The errors for which Prometheus would refuse the rules. `rules` has the valid ones. */
+  readonly mistakes: Promise<readonly Problem[]>;
+}
+
+export interface HomeRulesOptions {
+  /** Return the valid rules even if others have errors, so that further problems can be found. */
+  readonly despiteMistakes?: boolean;
+  /** Spares the analysis and promtool's check of rules that have not changed. Nothing that a run records may come from it. */
+  readonly kept?: KeptResults;
+}
+
+export class HomeRules {
+  readonly #root: string;
+  readonly #home: string;
+  readonly #despiteMistakes: boolean;
+  readonly #kept: KeptResults | undefined;
+  readonly #systems = new Map<RuleManifest, Promise<SystemRules>>();
+  #promtool: Promise<Promtool | undefined> | undefined;
+
+  constructor(root: string, home: string, { despiteMistakes = false, kept }: HomeRulesOptions = {}) {
+    this.#root = root;
+    this.#home = home;
+    this.#despiteMistakes = despiteMistakes;
+    this.#kept = kept;
+  }
+
+  /** All rules that a run of the system has. Throws RULES_INVALID. */
+  async of(manifest: RuleManifest): Promise<RuleSet> {
+    return (await this.#usable(manifest)).rules;
+  }
+
+  /** The system's alerts, summarised for the checks of a scenario. Throws RULES_INVALID. */
+  async alerts(manifest: RuleManifest): Promise<readonly AlertShape[]> {
+    return (await this.#usable(manifest)).alerts;
+  }
+
+  /** The errors and warnings of the system's rule files. */
+  async problems(manifest: RuleManifest, lostScenario: ScenarioCheck): Promise<readonly Problem[]> {
+    const { files, mistakes } = await this.#once(manifest);
+    // Skip the shared rule files, whose links refer to Gameday's own scenarios.
+    const own = files.filter(({ name }) => !isAbsolute(name));
+    const links = own.flatMap((file) => [...brokenLinks(file, this.#home, lostScenario)]);
+    const found = [...(await mistakes), ...warningsOf(files), ...links];
+    return files.flatMap(({ name }) =>
+      found.filter(({ file }) => file === name).sort((a, b) => a.line - b.line || a.column - b.column),
+    );
+  }
+
+  /** Undefined if promtool is not installed yet. It is looked for once. */
+  promtool(): Promise<Promtool | undefined> {
+    this.#promtool ??= promtool();
+    return this.#promtool;
+  }
+
+  async #usable(manifest: RuleManifest): Promise<SystemRules> {
+    const read = await this.#once(manifest);
+    const mistakes = this.#despiteMistakes ? [] : await read.mistakes;
+    if (mistakes.length > 0) throw problemsError('RULES_INVALID', mistakes);
+    return read;
+  }
+
+  #once(manifest: RuleManifest): Promise<SystemRules> {
+    const reading = this.#systems.get(manifest) ?? this.#read(manifest);
+    this.#systems.set(manifest, reading);
+    return reading;
+  }
+
+  async #read(manifest: RuleManifest): Promise<SystemRules> {
+    const located = this.promtool();
+    const stored = await readRuleSources(knownRuleFiles(this.#root, this.#home, manifest.files.rules));
+    const sources = [
+      ...stored.map((source) => ({ ...source, name: this.#shown(source.name), path: source.name })),
+      ...seriesRules(manifest),
+    ];
+    const { files, rules, summaries } = analyse(sources, this.#kept);
+    const program = await located;
+    // Without promtool, the run's Prometheus reports what this check misses.
+    const refused =
+      program === undefined ? files.flatMap(unreadExpressions) : refusedByPrometheus(program, files, this.#kept);
+    const mistakes = Promise.resolve(refused).then((found) => [...files.flatMap(errorsOf), ...found]);
+    return { files, rules, alerts: alertShapes(rules, summaries()), mistakes };
+  }
+
+  /** The name of a file in messages: relative to the home if it is inside, as for scenario files. */
+  #shown(file: string): string {
+    const inside = relative(this.#home, file);
+    return inside.startsWith(`..${sep}`) ? file : inside;
+  }
+}
+
+function errorsOf({ problems }: RuleFile): readonly Problem[] {
+  return problems.filter(({ severity }) => severity === 'error');
+}
+
+/** Reports expressions that are probably invalid PromQL. This is the fallback when promtool is not installed. */
+function unreadExpressions(file: RuleFile): Problem[] {
+  const rules = file.groups.flatMap((group) => group.rules);
+  return rules.flatMap((rule) => {
+    const { text, unreadAt } = readExpression(rule.expr);
+    const message = `${rule.alert || rule.record}: not PromQL: \`${text}\` (at character ${unreadAt})`;
+    return unreadAt === undefined ? [] : [{ severity: 'error', ...file.at(rule), message }];
+  });
+}

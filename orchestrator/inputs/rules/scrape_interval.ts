@@ -1,0 +1,181 @@
+/** Fits rule groups to the scrape interval of a production Prometheus: their `interval`, ranges, `for` and annotations. */
+import { groupBy } from '../../../basics/group_by.ts';
+import { formatDuration, parseDuration, parsePrometheusDuration } from '../../model/duration.ts';
+import { durationLiteral } from '../../model/units.ts';
+import { readExpression, selectorsOf } from './expression.ts';
+import type { FileGroup, FileRule } from './file.ts';
+import { sampleDependences } from './sample_dependence.ts';
+import { SAMPLES_IN_RANGE_MIN } from './short_range.ts';
+import { type Lookback, SAMPLES_IN_OFFSET_MIN, type Stretch, widened } from './widening.ts';
+
+/** A rule that cannot be widened without changing its meaning. */
+export interface Misfit {
+  readonly rule: string;
+  /** The reason as a clause. */
+  readonly because: string;
+  /** The longest scrape interval at which the rule needs no widening. */
+  readonly intervalMsMax: number;
+}
+
+export interface Fitted {
+  readonly groups: readonly FileGroup[];
+  /** The names of the rules with a wider range or offset. */
+  readonly widened: readonly string[];
+  /** The names of the alerts with a longer `for`. */
+  readonly slowed: readonly string[];
+  readonly misfits: readonly Misfit[];
+  /** What the user must know about single rules, one sentence each: they may now miss a fault, or see one. */
+  readonly cautions: readonly string[];
+}
+
+interface WideRule {
+  readonly written: FileRule;
+  readonly name: string;
+  readonly expr: string;
+  readonly lookbacks: readonly Lookback[];
+  readonly metrics: readonly string[];
+  readonly cautions: readonly string[];
+}
+
+/** Groups without an interval are evaluated as often as Prometheus scrapes. */
+export function fitToInterval(groups: readonly FileGroup[], intervalMs: number): Fitted {
+  const wide = new Map(groups.flatMap(({ rules }) => rules).map((rule) => [rule, wideRule(rule, intervalMs)]));
+  const rules = [...wide.values()];
+  const changed = rules.filter(({ lookbacks }) => lookbacks.some(isWidened));
+  const recordings = groupBy(changed.length === 0 ? [] : rules, ({ written }) => written.record);
+  const misfits = rules.flatMap(distortions);
+  const slowed: string[] = [];
+  const fit = (written: FileRule): FileRule => {
+    const rule = wide.get(written)!;
+    if (written.alert === undefined) return { ...written, expr: rule.expr };
+    const lookbacks = lookbacksBehind(rule, recordings);
+    misfits.push(...collisions(rule.name, lookbacks));
+    const wait = waitOf(written, lookbacks, intervalMs);
+    if (isLonger(wait)) slowed.push(rule.name);
+    return fittedAlert(rule, lookbacks, wait);
+  };
+  const fitted = groups.map(({ name, interval, rules, ...rest }) => ({
+    name,
+    interval: parsePrometheusDuration(interval ?? '0') ? interval : durationLiteral(intervalMs),
+    ...rest,
+    rules: rules.map(fit),
+  }));
+  const widenedNames = changed.map(({ name }) => name);
+  const cautions = [...new Set(rules.flatMap(({ name, cautions }) => cautions.map((text) => `${name}: ${text}`)))];
+  return { groups: fitted, widened: [...new Set(widenedNames)], slowed: [...new Set(slowed)], misfits, cautions };
+}
+
+function wideRule(written: FileRule, intervalMs: number): WideRule {
+  const expression = readExpression(written.expr);
+  const { expr, lookbacks } = widened(expression, intervalMs, written.alert !== undefined);
+  return {
+    written,
+    name: written.alert || written.record || '',
+    // The parser's text may have parentheses that the author did not write.
+    expr: expr === expression.text ? written.expr : expr,
+    lookbacks,
+    metrics: selectorsOf(expression).flatMap(({ name }) => name ?? []),
+    cautions: [...lookbacks.flatMap(raisedLimit), ...sampleDependences(expression, intervalMs)],
+  };
+}
+
+function raisedLimit({ limit, range, offset }: Lookback): string[] {
+  if (limit === undefined) return [];
+  const { fromMs, toMs } = range.fromMs > 0 ? range : offset;
+  const change = `${limit.from} in ${formatDuration(fromMs)} became ${limit.to} in ${formatDuration(toMs)}`;
+  return [`the limit of ${change}, which a short burst may not reach`];
+}
+
+function isLonger({ fromMs, toMs }: Stretch): boolean {
+  return toMs > fromMs;
+}
+
+function isWidened({ range, offset }: Lookback): boolean {
+  return isLonger(range) || isLonger(offset);
+}
+
+/** The lookbacks of a rule and of the recording rules that it reads, directly or not. */
+function lookbacksBehind(rule: WideRule, recordings: ReadonlyMap<string | undefined, readonly WideRule[]>): Lookback[] {
+  const reached = new Set([rule]);
+  for (const { metrics } of reached)
+    for (const recording of metrics.flatMap((metric) => recordings.get(metric) ?? [])) reached.add(recording);
+  return [...reached].flatMap(({ lookbacks }) => lookbacks);
+}
+
+function distortions({ name, lookbacks }: WideRule): Misfit[] {
+  return lookbacks
+    .filter(({ isDistorted }) => isDistorted)
+    .map((lookback) => ({
+      rule: name,
+      because: `\`${oneLine(lookback)}\` would mean something else over ${formatDuration(lookback.range.toMs || lookback.offset.toMs)}`,
+      intervalMsMax: intervalMsMax(lookback),
+    }));
+}
+
+/** Finds two windows on one series that widening would make the same, so that nothing is left to compare. */
+function collisions(rule: string, lookbacks: readonly Lookback[]): Misfit[] {
+  const alike = groupBy(lookbacks, ({ subject, range, offset }) => `${range.toMs} ${offset.toMs} ${subject}`);
+  return [...alike.values()].flatMap(([first, ...others]) => {
+    const other = others.find(
+      ({ range, offset }) => range.fromMs !== first!.range.fromMs || offset.fromMs !== first!.offset.fromMs,
+    );
+    if (other === undefined) return [];
+    const because = `\`${oneLine(first!)}\` and \`${oneLine(other)}\` would become the same`;
+    return [{ rule, because, intervalMsMax: Math.min(intervalMsMax(first!), intervalMsMax(other)) }];
+  });
+}
+
+function oneLine({ text }: Lookback): string {
+  return text.replaceAll(/\s+/g, ' ');
+}
+
+function intervalMsMax({ range, offset }: Lookback): number {
+  const limits = [range.fromMs / SAMPLES_IN_RANGE_MIN, offset.fromMs / SAMPLES_IN_OFFSET_MIN];
+  return Math.min(...limits.filter((ms) => ms > 0));
+}
+
+/**
+ * The `for` of an alert. An alert that waits at all needs two scrapes, so that one bad sample does not make it fire. It
+ * also keeps its share of a widened range, in which a short event now leaves its trace for longer.
+ */
+function waitOf(alert: FileRule, lookbacks: readonly Lookback[], intervalMs: number): Stretch {
+  const fromMs = parsePrometheusDuration(alert.for ?? '0') ?? 0;
+  const ranges = lookbacks.map(({ range }) => range).filter(isLonger);
+  // One event shows in all but the last two intervals of a range. If that was enough to fire, it still is.
+  const shareOf = (range: Stretch) =>
+    fromMs < range.fromMs ? Math.min((fromMs / range.fromMs) * range.toMs, range.toMs - 2 * intervalMs) : range.toMs;
+  const neededMs = Math.max(intervalMs, ...ranges.map(shareOf));
+  const isEnough = fromMs === 0 || fromMs >= neededMs;
+  return { fromMs, toMs: isEnough ? fromMs : Math.ceil(neededMs / intervalMs) * intervalMs };
+}
+
+function fittedAlert({ written, expr }: WideRule, lookbacks: readonly Lookback[], wait: Stretch): FileRule {
+  const alert = { ...written, expr, ...(isLonger(wait) ? { for: durationLiteral(wait.toMs) } : {}) };
+  if (written.annotations === undefined) return alert;
+  const stretches = lookbacks.flatMap(({ range, offset, isScaledBack }) =>
+    [range, offset].map((stretch) => (isScaledBack ? { ...stretch, toMs: stretch.fromMs } : stretch)),
+  );
+  // A duration in the text may be a threshold, too, in seconds or in milliseconds.
+  const numbers = [...written.expr.matchAll(/(?<![\w.])\d+(\.\d+)?(?![\w.])/g)].map(([text]) => Number(text));
+  const thresholds = numbers.flatMap((number) => [number, number * 1000]).map((ms) => ({ fromMs: ms, toMs: ms }));
+  const meanings = groupBy([...stretches, wait, ...thresholds], ({ fromMs }) => fromMs);
+  const annotations = Object.entries(written.annotations).map(([name, text]) => [
+    name,
+    name.endsWith('_url') ? text : withDurations(text, meanings),
+  ]);
+  return { ...alert, annotations: Object.fromEntries(annotations) };
+}
+
+/** Matches a template, which is left alone, or a duration: `10s`, `10 s`, `2 minutes`, and `minute` in `the last minute`. */
+const DURATION_IN_TEXT =
+  /\{\{.*?\}\}|(?<![\w.,:/=-])(\d+)( ?)(s|secs?|seconds?|m|mins?|minutes?)\b|(?<=\b(?:last|past) )minute\b/gs;
+
+/** Rewrites each duration in the text that can mean only one thing. */
+function withDurations(text: string, meanings: ReadonlyMap<number, readonly Stretch[]>): string {
+  return text.replaceAll(DURATION_IN_TEXT, (found, amount = '1', space = ' ', unit = 'm') => {
+    if (found.startsWith('{{')) return found;
+    const [first, ...others] = meanings.get(parseDuration(`${amount}${unit[0]}`)!) ?? [];
+    if (first === undefined || !isLonger(first) || others.some(({ toMs }) => toMs !== first.toMs)) return found;
+    return space === '' ? durationLiteral(first.toMs) : formatDuration(first.toMs);
+  });
+}

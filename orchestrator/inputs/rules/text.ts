@@ -1,0 +1,172 @@
+/**
+ * Formats a rule's value and labels for display. It supports the common forms of Prometheus' templates, and leaves
+ * other template text unchanged.
+ */
+
+import { listText } from '../../../basics/list_text.ts';
+import { formatDuration } from '../../model/duration.ts';
+import type { Objective } from '../../model/scenario.ts';
+import type { Interval } from '../../model/verdict.ts';
+import { readExpression } from './expression.ts';
+import { comparisonsOf } from './limit.ts';
+import { type Unit, unitOf } from './unit.ts';
+
+type Texts = Readonly<Record<string, string>>;
+
+const FORMAT = String.raw`humanize\w*|printf "%\.?\d*[dfgv]"`;
+/** Matches `{{ $value }}`, `{{ $value | FORMAT }}` and `{{ FORMAT $value }}`. One of the two groups has the format. */
+const VALUE = new RegExp(String.raw`\{\{\s*(?:(${FORMAT})\s+)?(?:\$value|\.Value)(?:\s*\|\s*(${FORMAT}))?\s*\}\}`, 'g');
+
+/** The formats that say what unit the value has. */
+const UNITS_OF_FORMATS: Readonly<Record<string, Unit>> = { humanizeDuration: 'seconds', humanizePercentage: 'ratio' };
+
+/** Labels that are the same for all alerts of a rule in one run, and so are not shown. */
+const RUN_LABELS = new Set(['severity', 'system', 'route', 'job', 'run_id', 'segment']);
+/** Of more values of a label, the rest is counted. */
+const LISTED_MAX = 16;
+
+/** Matches the metric that exposes an objective to rules. The group captures its name and unit. */
+const OBJECTIVE = /gameday_objective_(\w+)/;
+
+/**
+ * The unit of a rule's value: the one that its annotations format it with, or else the one that the names of its
+ * metrics give. Null if neither says.
+ */
+export function ruleUnit({ description = '', summary = '' }: Texts, expr: string): Unit | null {
+  const formats = [...`${description} ${summary}`.matchAll(VALUE)].map(([, before, after]) => before ?? after ?? '');
+  const stated = formats.map((format) => UNITS_OF_FORMATS[format]).find((unit) => unit !== undefined);
+  if (stated !== undefined) return stated;
+  const comparisons = comparisonsOf(readExpression(expr)) ?? [];
+  const [unit = null, ...others] = comparisons.map(({ value, limit }) => unitOf(value) ?? unitOf(limit));
+  return others.every((other) => other === unit) ? unit : null;
+}
+
+/** Formats a rule's value with its unit: `627 ms`, `93.46 %`, `0.2/s`, `7`. */
+export function formatRuleValue(value: number, annotations: Texts, expr = ''): string {
+  return formatIn(ruleUnit(annotations, expr), value);
+}
+
+/** Formats a value and its limit, with as many digits as it takes to tell them apart. */
+export function formatApart(unit: Unit | null, value: number, limit: number): [value: string, limit: string] {
+  const texts = (digits?: number): [string, string] => [formatIn(unit, value, digits), formatIn(unit, limit, digits)];
+  return [undefined, 4, 6, 9].map(texts).find(([one, other]) => one !== other) ?? texts();
+}
+
+/**
+ * Whether the rule's value measures severity. That of `up == 0`, `absent(up)` or `a != b` does not, unless the
+ * description uses it. Nor has `a < 1 or b > 9` a worst value.
+ */
+export function isMeasure(expr: string, { description = '' }: Texts): boolean {
+  const comparisons = comparisonsOf(readExpression(expr));
+  if (comparisons === null) return description.includes('$value');
+  // This series of the orchestrator is a state, not a quantity.
+  if (comparisons[0]!.value === 'gameday_checker_pending') return false;
+  return new Set(comparisons.map(({ operator }) => operator[0])).size === 1;
+}
+
+/** Whether the rule's description calls its value a duration, such as a latency. */
+export function isDuration({ description = '' }: Texts): boolean {
+  const stated = /\{\{\s*\$value\s*\|\s*(humanizeDuration|humanizePercentage|printf "%\.\df")\s*\}\}/;
+  return stated.exec(description)?.[1] === 'humanizeDuration';
+}
+
+/** The objective that the expression names, if the scenario has it. Its name has spaces: `write p99`. */
+export function objectiveIn(
+  expr: string,
+  objectives: Readonly<Record<string, Objective>>,
+): (Objective & { readonly name: string }) | null {
+  const metric = OBJECTIVE.exec(expr)?.[1];
+  const found = Object.entries(objectives).find(([name, { unit }]) => metric === `${name}_${unit}`);
+  return found === undefined ? null : { ...found[1], name: found[0].replaceAll('_', ' ') };
+}
+
+/** `write p99 100 ms`: the objective that the expression names, if the scenario has it. */
+export function objectiveText(expr: string, objectives: Readonly<Record<string, Objective>>): string | null {
+  const objective = objectiveIn(expr, objectives);
+  return objective && `${objective.name} ${formatIn(objective.unit, objective.value)}`;
+}
+
+/**
+ * Describes the labels of one alert or several: `node 1 (127.0.0.1:40123)`, `nodes 0, 1 and 2`, `fault chaos,
+ * injection 2`. Empty if they concern the whole run.
+ */
+export function labelsText(...sets: readonly Texts[]): string {
+  const valuesOf = (label: string, from = sets) =>
+    [...new Set(from.flatMap((labels) => labels[label] ?? []))].sort((a, b) =>
+      a.localeCompare(b, 'en', { numeric: true }),
+    );
+  const nodes = valuesOf('node');
+  const [address, ...moreAddresses] = valuesOf(
+    'instance',
+    sets.filter(({ node }) => node !== undefined),
+  );
+  const isOneNode = nodes.length === 1 && address !== undefined && moreAddresses.length === 0;
+  // The orchestrator's own address is of no use, but for a user's rule `instance` may be the only label.
+  const instances = valuesOf(
+    'instance',
+    sets.filter(({ node, job }) => node === undefined && job !== 'gameday'),
+  );
+  const others = [...new Set(sets.flatMap(Object.keys))].filter(
+    (label) => label !== 'node' && label !== 'instance' && !RUN_LABELS.has(label),
+  );
+  return [
+    isOneNode ? `node ${nodes[0]} (${address})` : valuesText(nodes.length > 1 ? 'nodes' : 'node', nodes),
+    valuesText(instances.length > 1 ? 'instances' : 'instance', instances),
+    ...others.map((label) => valuesText(label, valuesOf(label))),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+function valuesText(name: string, values: readonly string[]): string {
+  const rest = values.length > LISTED_MAX ? [`${values.length - LISTED_MAX} more`] : [];
+  return values.length === 0 ? '' : `${name} ${listText([...values.slice(0, LISTED_MAX), ...rest])}`;
+}
+
+/** Expands a template with an interval's labels and value. A missing one is shown by its name: `‹peer›`. */
+export function expandTemplate(template: string, interval: Pick<Interval, 'labels' | 'peak'> | undefined): string {
+  const { labels = {}, peak = null } = interval ?? {};
+  return template
+    .replace(/\{\{\s*with \$labels\.(\w+)\s*\}\}(.*?)\{\{\s*end\s*\}\}/g, (_, name: string, inner: string) => {
+      const value = labels[name];
+      return value === undefined ? '' : inner.replace(/\{\{\s*\.\s*\}\}/g, () => value);
+    })
+    .replace(/\{\{\s*(?:\$labels|\.Labels)\.(\w+)\s*\}\}/g, (_, name: string) => labels[name] ?? `‹${name}›`)
+    .replace(VALUE, (all, before?: string, after?: string) =>
+      peak === null ? '‹value›' : (formatted(peak, before ?? after ?? '') ?? all),
+    );
+}
+
+/** Undefined for a format that is not supported. */
+function formatted(value: number, format: string): string | undefined {
+  if (format === 'humanizeTimestamp') return undefined;
+  const decimals = /\.(\d+)f/.exec(format)?.[1];
+  if (decimals === undefined || Number.isInteger(value)) return formatIn(UNITS_OF_FORMATS[format] ?? null, value);
+  const fixed = value.toFixed(Math.min(20, Number(decimals)));
+  // "0 requests a second are refused" would deny what the alert says.
+  return Number(fixed) === 0 ? short(value, 2) : fixed;
+}
+
+const BYTES = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
+
+/** @param digits significant ones; without them, as few as a reader needs */
+function formatIn(unit: Unit | null, value: number, digits?: number): string {
+  if (unit === null || !Number.isFinite(value)) return short(value, digits);
+  if (unit === 'seconds') return formatSeconds(value, digits);
+  if (unit === 'per_second') return `${short(value, digits)}/s`;
+  // A share just below 1 must not look like all.
+  if (unit === 'ratio') return `${short(value * 100, digits ?? (value > 0.999 && value < 1 ? 7 : 4))} %`;
+  const step = Math.min(BYTES.length - 1, Math.floor(Math.log2(Math.max(1, Math.abs(value))) / 10));
+  return `${short(value / 1024 ** step, digits)} ${BYTES[step]}${unit === 'bytes' ? '' : '/s'}`;
+}
+
+function formatSeconds(seconds: number, digits?: number): string {
+  if (digits === undefined && seconds >= 0.01) return formatDuration(seconds * 1000);
+  return Math.abs(seconds) < 1 ? `${short(seconds * 1000, digits)} ms` : `${short(seconds, digits)} s`;
+}
+
+/** Rounds to significant digits, but never the whole part. */
+function short(value: number, digits = 4): string {
+  if (!Number.isFinite(value)) return String(value);
+  return String(Math.abs(value) >= 10 ** digits ? Math.round(value) : Number(value.toPrecision(digits)));
+}

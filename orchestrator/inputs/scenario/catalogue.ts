@@ -1,0 +1,219 @@
+/**
+ * The scenario files of a home, and what a name on the command line means: a suite, which is a folder (`kv`, `kv/drills`) or every system's
+ * (`all`), a file's name without its ending (`kv/leader-kill`), a scenario's id, or a path.
+ */
+
+import { existsSync } from 'node:fs';
+import { isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
+import { listText } from '../../../basics/list_text.ts';
+import { filesBelow } from '../../files/files_below.ts';
+import { parseDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
+import { suggestion } from '../../model/problems.ts';
+import { ALL_ALIASES, parseYamlText, readYamlText } from './yaml_text.ts';
+
+/** The scenarios of `gameday scale`. */
+export const SCALE_FOLDER = 'avalanche/scale';
+/** The scenarios that need root, such as `kv/as-root/power-failure`. */
+const ROOT_FOLDER = /\/as-root$/;
+
+export interface CatalogueEntry {
+  /** `kv/leader-kill`. */
+  readonly name: string;
+  /** Relative to the home when inside it. */
+  readonly file: string;
+  /** The id, title and system come from the file if it is readable. They are checked when the scenario is loaded. */
+  readonly id: string;
+  readonly title: string;
+  readonly system: string;
+  /** The length of the load, and its length with `--ci`. Undefined if the file does not tell. */
+  readonly length?: LoadLength;
+  readonly ciLength?: LoadLength;
+  /** Whether the file has a `simulator` section, so that it runs in virtual time. */
+  readonly isSimulated: boolean;
+}
+
+/** A load without a duration makes a number of operations, as fast as the system answers. */
+export type LoadLength = { readonly ms: number } | { readonly operations: number };
+
+/** What the path of a scenario's file tells. */
+type Listed = Pick<CatalogueEntry, 'name' | 'file'>;
+
+export class ScenarioCatalogue {
+  readonly #home: string;
+  readonly #folder: string;
+  readonly #listing: string;
+  readonly #texts = new Map<string, string>();
+  readonly #entries = new Map<string, CatalogueEntry>();
+  #files: readonly Listed[] | undefined;
+
+  /**
+   * @param home absolute
+   * @param options.folder of the scenarios, from the home
+   * @param options.listing the command that shows them, for messages
+   */
+  constructor(home: string, { folder = 'scenarios', listing = 'gameday list' } = {}) {
+    this.#home = home;
+    this.#folder = folder;
+    this.#listing = listing;
+  }
+
+  /** Every scenario, drills last. */
+  list(): readonly CatalogueEntry[] {
+    return this.#listed().map(({ file }) => this.#entry(file));
+  }
+
+  /** The scenarios that the words stand for, in order, each once. Throws `SCENARIO_UNKNOWN`. */
+  find(words: readonly string[], workingDirectory: string): CatalogueEntry[] {
+    const files = new Set(words.flatMap((word) => this.filesOf(word, workingDirectory)));
+    return [...files].map((file) => this.#entry(file));
+  }
+
+  /** The name that selects this file on the command line. Undefined if only its path does. */
+  nameOf(file: string): string | undefined {
+    const name = this.#nameOf(file);
+    const meant = this.#listed().filter((each) => folderOf(each) === name || this.#isNamed(each, name));
+    return meant.length === 1 && meant[0]!.file === file ? name : undefined;
+  }
+
+  /** The files that a word stands for, as `CatalogueEntry.file` has them. Throws `SCENARIO_UNKNOWN`. */
+  filesOf(word: string, workingDirectory: string): string[] {
+    const filesWith = (test: (each: Listed) => boolean) =>
+      this.#listed()
+        .filter(test)
+        .map(({ file }) => file);
+    // `all` leaves out drills, which test the rules and belong to `gameday drill`, the scenarios of `gameday scale`, and those that need root.
+    const isApart = (folder: string) => folder === SCALE_FOLDER || ROOT_FOLDER.test(folder);
+    if (word === 'all') return filesWith((each) => !isDrill(each) && !isApart(folderOf(each)));
+    const suite = filesWith((each) => folderOf(each) === word);
+    if (suite.length > 0) return suite;
+    const named = filesWith((each) => this.#isNamed(each, word));
+    if (named.length > 1)
+      throw new GamedayError(
+        'SCENARIO_UNKNOWN',
+        `"${word}" is the name of ${listText(named)}: give the path of one of them`,
+      );
+    if (named.length === 1) return named;
+    // A path is relative to the working directory, or to the home, as in a run's output.
+    const paths = [resolve(workingDirectory, word), resolve(this.#home, word)];
+    const path = paths.find((candidate) => existsSync(candidate));
+    if (/\.ya?ml$/i.test(word) && path !== undefined) return [this.#relative(path)];
+    throw new GamedayError('SCENARIO_UNKNOWN', this.#unknown(word));
+  }
+
+  #listed(): readonly Listed[] {
+    this.#files ??= filesBelow(join(this.#home, this.#folder), 2)
+      .filter((path) => /\.ya?ml$/.test(path))
+      .sort()
+      .sort((a, b) => a.split('/').length - b.split('/').length)
+      .map((path) => {
+        const file = join(this.#folder, path);
+        return { file, name: this.#nameOf(file) };
+      });
+    return this.#files;
+  }
+
+  /** Whether the word is the scenario's name or id. No id has a slash. Parsing is slow, so the text is searched first. */
+  #isNamed({ name, file }: Listed, word: string): boolean {
+    if (name === word) return true;
+    return !word.includes('/') && mayHoldId(this.#text(file), word) && this.#entry(file).id === word;
+  }
+
+  /** Empty for an unreadable file. Each file is read once: a command may look up every scenario by its name. */
+  #text(file: string): string {
+    const text = this.#texts.get(file) ?? readOrNothing(resolve(this.#home, file));
+    this.#texts.set(file, text);
+    return text;
+  }
+
+  #unknown(word: string): string {
+    if (/\.ya?ml$/i.test(word)) return `the scenario file ${word} does not exist`;
+    const all = this.list();
+    const suites = all.map(folderOf);
+    const names = new Set([...all.flatMap((entry) => [entry.name, entry.id]), ...suites, 'all']);
+    return `unknown scenario "${word}"${suggestion(word, names) || '.'} \`${this.#listing}\` shows them all`;
+  }
+
+  #relative(path: string): string {
+    const inside = relative(this.#home, path);
+    return inside.startsWith(`..${sep}`) || isAbsolute(inside) ? path : inside;
+  }
+
+  #nameOf(file: string): string {
+    return (file.startsWith(this.#folder + sep) ? file.slice(this.#folder.length + 1) : file)
+      .replace(/\.ya?ml$/i, '')
+      .replaceAll('\\', '/');
+  }
+
+  #entry(file: string): CatalogueEntry {
+    const entry = this.#entries.get(file) ?? this.#parsed(file);
+    this.#entries.set(file, entry);
+    return entry;
+  }
+
+  #parsed(file: string): CatalogueEntry {
+    const name = this.#nameOf(file);
+    const { id, title, system, load, ci, simulator } = fieldsOf(this.#text(file));
+    const text = (value: unknown, fallback: string) => (typeof value === 'string' ? value : fallback);
+    return {
+      name,
+      file,
+      id: text(id, name),
+      title: text(title, ''),
+      system: text(system, name.split('/')[0]!),
+      length: lengthOf({ ...load }),
+      ciLength: lengthOf({ ...load, ...ci?.load }),
+      isSimulated: simulator !== undefined,
+    };
+  }
+}
+
+/** The fields of a scenario file that has not been checked. */
+interface Fields extends Partial<Record<'id' | 'title' | 'system' | 'simulator', unknown>> {
+  readonly load?: LoadFields;
+  readonly ci?: { readonly load?: LoadFields };
+}
+
+type LoadFields = Partial<Record<'duration' | 'count' | 'size' | 'bursts', unknown>>;
+
+function lengthOf({ duration, count, size, bursts }: LoadFields): LoadLength | undefined {
+  const ms = typeof duration === 'string' ? parseDuration(duration) : undefined;
+  if (ms !== undefined) return { ms };
+  if (duration !== undefined) return undefined;
+  if (typeof size === 'number' && typeof bursts === 'number') return { operations: size * bursts };
+  return typeof count === 'number' ? { operations: count } : undefined;
+}
+
+export function isDrill(entry: Listed): boolean {
+  return folderOf(entry).split('/').includes('drills');
+}
+
+/** `kv`, `kv/drills`, and `.` for a scenario in no folder. */
+export function folderOf({ name }: Listed): string {
+  return posix.dirname(name);
+}
+
+/**
+ * Returns no fields for an unreadable file, so that other scenarios stay usable. The loader reports the error if the
+ * file is selected.
+ */
+function fieldsOf(text: string): Fields {
+  try {
+    return parseYamlText(text).document?.toJS(ALL_ALIASES) ?? {};
+  } catch {
+    return {};
+  }
+}
+
+function readOrNothing(path: string): string {
+  try {
+    return readYamlText(path);
+  } catch {
+    return '';
+  }
+}
+
+/** False if no value in this YAML text can be the word. Only an escape, a line break or a doubled quote spells a word otherwise. */
+function mayHoldId(text: string, word: string): boolean {
+  return text.includes(word) || text.includes('\\') || /[\s']/.test(word);
+}

@@ -1,0 +1,65 @@
+/** Says before a run which alerts `stretch: auto` cannot judge, and why. */
+
+import { groupBy } from '../../../basics/group_by.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { isAutomatic, OTHERS, withOthers } from '../../model/other_alerts.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { Criterion, Scenario } from '../../model/scenario.ts';
+import { SCRAPE_MS, scrapeTimes } from '../../model/scrape_times.ts';
+import { durationLiteral } from '../../model/units.ts';
+import type { Schedule } from '../rules/stretch/plan.ts';
+import type { AlertShape, CheckInput } from './check_input.ts';
+import { plannedWindows } from './planned_faults.ts';
+
+const ALERTS_SHOWN = 5;
+
+/** What keeps a rule of the alert from being judged, as in `needs 10s of load …`. Undefined if nothing does. */
+export function stretchObstacle(alert: AlertShape, criterion: Criterion, input: CheckInput): string | undefined {
+  const scrapeMs = scrapeTimes(input.manifest.metrics).intervalMs;
+  const plans = alert.stretchPlans?.(criterion, plannedSchedule(input.scenario, scrapeMs)) ?? [];
+  const obstacles = plans.map((plan) => {
+    if (plan.kind === 'refused') return `cannot be stretched: ${plan.because}`;
+    if (plan.kind !== 'too short') return undefined;
+    const { neededMs, hadMs } = plan;
+    return `needs ${durationLiteral(neededMs)} ${placeOf(criterion)} even in stretched time, but has ${durationLiteral(hadMs)}`;
+  });
+  return obstacles.find((obstacle) => obstacle !== undefined);
+}
+
+function placeOf({ during, outside }: Criterion): string {
+  if (during !== undefined) return `during ${during}`;
+  return outside === undefined ? 'of load' : `of load outside ${outside === 'faults' ? 'the faults' : outside}`;
+}
+
+/** The length of a load without a duration is unknown, so it stands as a minute. */
+const UNKNOWN_LOAD_MS = 60_000;
+
+export function plannedSchedule(scenario: Scenario, scrapeMs: number): Schedule {
+  const faults = scenario.faults.flatMap((fault) =>
+    plannedWindows(fault).map(({ atMs, healAfterMs }) => ({ name: fault.name, from: atMs, to: atMs + healAfterMs })),
+  );
+  return {
+    loading: { from: 0, to: scenario.load.durationMs || UNKNOWN_LOAD_MS },
+    faults,
+    scrapeMs: Math.max(SCRAPE_MS, scrapeMs),
+  };
+}
+
+/** One warning for each reason why alerts that `others` stands for will not be judged. */
+export function* unstretchableOthers(input: CheckInput): Iterable<Problem> {
+  const { source, scenario, alerts, at } = input;
+  const left = withOthers(scenario, alerts.keys()).criteria.flatMap((criterion) => {
+    const alert = alerts.get(criterion.alert);
+    if (alert === undefined || criterion.byDefault === undefined || !isAutomatic(criterion, alert.isOwn)) return [];
+    const obstacle = stretchObstacle(alert, criterion, input);
+    const why = alert.unjudged ?? (obstacle && `it ${obstacle}`);
+    return why === undefined ? [] : [{ name: alert.name, why }];
+  });
+  const place = ['criteria', source.criteria?.findIndex(({ alert }) => alert === OTHERS) ?? 0];
+  for (const [why, some] of groupBy(left, (each) => each.why)) {
+    const names = some.slice(0, ALERTS_SHOWN).map(({ name }) => name);
+    const more = some.length > ALERTS_SHOWN ? [`${some.length - ALERTS_SHOWN} more`] : [];
+    const reason = some.length === 1 ? why : why.replace(/^it /, 'each ');
+    yield at.problem(place, `${listText([...names, ...more])} will not be judged: ${reason}`, 'warning');
+  }
+}

@@ -1,0 +1,40 @@
+/** The types that all checks of a scenario share. */
+import type { SystemManifest } from '../../../api/system.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { Criterion, Scenario } from '../../model/scenario.ts';
+import type { Schedule, StretchPlan } from '../rules/stretch/plan.ts';
+import type { Locator, ScenarioSource } from './document.ts';
+
+/** The properties of an alerting rule that the checks of criteria need. */
+export interface AlertShape {
+  readonly name: string;
+  /** Metrics without which the rule cannot be decided, those behind recording rules included. */
+  readonly metrics: readonly string[];
+  /** True for a rule of the system, false for one that all systems share. */
+  readonly isOwn: boolean;
+  readonly forMs: number;
+  /** How far into the past the expression looks, recording rules included. */
+  readonly rangeMs: number;
+  /** The reason why the rule cannot be judged after a run, although Prometheus accepts it. */
+  readonly unjudged?: string;
+  /** What `stretch: auto` does with each rule of the alert. Absent if it cannot be judged. */
+  readonly stretchPlans?: (criterion: Criterion, schedule: Schedule) => StretchPlan[];
+}
+
+export interface CheckContext {
+  readonly manifest: SystemManifest;
+  /** The rules of the system and those that all systems share. */
+  readonly alerts: ReadonlyMap<string, AlertShape>;
+  readonly evaluationIntervalMs: number;
+  readonly loadScripts: readonly string[];
+  /** See `ScenarioOptions.processesMax`. */
+  readonly processesMax?: number;
+}
+
+export type Check = (input: CheckInput) => Iterable<Problem>;
+
+export interface CheckInput extends CheckContext {
+  readonly source: ScenarioSource;
+  readonly scenario: Scenario;
+  readonly at: Locator;
+}

@@ -1,0 +1,354 @@
+/**
+ * Parses a scenario and validates it against `scenarios/scenario.schema.json`, keeping the position of every value.
+ * The schema alone defines the file's shape. Its `errorMessage` keywords, which editors read too, say what was
+ * expected.
+ */
+
+import { createRequire } from 'node:module';
+import type { DefinedError, ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
+import { type Document, isAlias, isMap, isNode, isPair, isScalar, type LineCounter, visit } from 'yaml';
+import type { ParameterValues } from '../../../api/system.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
+import type { Problem } from '../../model/problems.ts';
+import { nearest, suggestion } from '../../model/problems.ts';
+import { Mender } from './mend.ts';
+import { ALL_ALIASES, parseYamlText, type YamlText } from './yaml_text.ts';
+
+/** A scenario file's content, durations and the like still as text. */
+export interface ScenarioSource {
+  readonly version: 1 | 2;
+  readonly id: string;
+  readonly title: string;
+  readonly system: string;
+  readonly nodes?: number;
+  readonly host_nodes?: number;
+  readonly cores?: number;
+  readonly backing?: number;
+  readonly parameters?: ParameterValues;
+  readonly start_from?: 'previous';
+  readonly simulator?: {
+    readonly network?: string;
+    readonly mode?: 'exact' | 'scaled';
+    readonly sample?: string;
+    readonly cores?: number;
+    readonly one_machine?: boolean;
+    readonly cost_factor?: number;
+    readonly bandwidth?: string;
+    readonly entries?: number;
+  };
+  readonly load: LoadSource;
+  readonly settle: string;
+  readonly objectives?: Readonly<Record<string, string>>;
+  readonly faults?: readonly FaultSource[];
+  readonly judge?: 'safety';
+  /** Absent only in version 2. */
+  readonly criteria?: readonly CriterionSource[];
+  readonly ci?: OverlaySource;
+}
+
+export interface LoadSource {
+  /** A load has either `script` or `workload`. */
+  readonly script?: string;
+  readonly workload?: string;
+  readonly send_to?: 'leader' | 'any';
+  readonly keys?: number;
+  /** A number of bytes, or a size such as `4KB`. */
+  readonly value_size?: number | string;
+  readonly mix?: Readonly<Record<string, number>>;
+  readonly profile: string;
+  /** The arrival rate of an open load, or the cap of a closed loop. Absent with the profile `count`. */
+  readonly rate?: string;
+  readonly of_peak?: string;
+  readonly own_core?: boolean;
+  /** Absent only with the profile `count`: then nothing sets a pace. */
+  readonly duration?: string;
+  readonly segment?: string;
+  readonly deadline: string;
+  readonly count?: number;
+  readonly concurrency?: number;
+  readonly size?: number;
+  readonly bursts?: number;
+  readonly pause?: string;
+  readonly read_share?: string;
+  readonly via?: readonly string[];
+  readonly history: boolean;
+}
+
+/** A fault. Its kind is the key whose value is the target; `partition` and `latency` also take groups. */
+export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, GroupedKind>, string>>> {
+  readonly name: string;
+  /** Absent only with `after`. */
+  readonly at?: string;
+  readonly after?: string;
+  readonly wait?: string;
+  /** A duration, or `never`. Absent only for `operate`. */
+  readonly heal_after?: string;
+  readonly every?: string;
+  readonly count?: number;
+  readonly partition?: string | GroupsSource;
+  readonly latency?: string | GroupsSource;
+  readonly direction?: 'both' | 'in' | 'out';
+  readonly delay?: string;
+  readonly jitter?: string;
+  /** A bandwidth (`100KB/s`), or a factor on a clock's rate. */
+  readonly rate?: string | number;
+  readonly probability?: string;
+  readonly offset?: string;
+  readonly as?: string;
+  readonly share?: string;
+  readonly file?: string;
+  readonly objectives?: Readonly<Record<string, string>>;
+}
+
+type GroupedKind = 'partition' | 'latency';
+/** Shares, or lists of nodes and backing servers. */
+export type GroupsSource = readonly (string | readonly string[])[];
+
+/** A criterion has either `expect` or `not_judged`. */
+export interface CriterionSource {
+  /** In version 2 `others` stands for all alerts without a criterion. */
+  readonly alert: string;
+  readonly expect?: 'silent' | 'firing';
+  /** The reason why the alert is not judged. */
+  readonly not_judged?: string;
+  readonly during?: string;
+  readonly outside?: string;
+  readonly within?: string;
+  readonly stretch?: number | 'auto';
+}
+
+export interface OverlaySource {
+  readonly nodes?: number;
+  readonly cores?: number;
+  readonly load?: {
+    readonly rate?: string;
+    readonly duration?: string;
+    readonly segment?: string;
+    readonly count?: number;
+    readonly bursts?: number;
+  };
+  readonly settle?: string;
+  readonly faults?: readonly FaultChange[];
+}
+
+export interface FaultChange {
+  readonly name: string;
+  readonly at?: string;
+  readonly wait?: string;
+  readonly heal_after?: string;
+  readonly every?: string;
+  readonly count?: number;
+}
+
+export type Path = readonly (string | number)[];
+
+/** Makes problems at the place in the file where a path of keys and indices leads. */
+export interface Locator {
+  problem(path: Path, message: string, severity?: Problem['severity']): Problem;
+  /** Like `problem`, but points at the last key of the path instead of its value. */
+  problemOfName(path: Path, message: string): Problem;
+}
+
+export interface ParsedDocument {
+  readonly problems: readonly Problem[];
+  /** One reading of a valid file. A file that breaks the schema has none, or two with different placeholders for its invalid values. */
+  readonly readings: readonly ScenarioSource[];
+  readonly at: Locator;
+}
+
+/** The schema as code, which `docs/generate.ts` writes: to compile it takes longer than all else that `check` does with a scenario. */
+const VALIDATOR = './generated/validate.cjs';
+
+export class ScenarioParser {
+  readonly #validate: ValidateFunction<ScenarioSource> = createRequire(import.meta.url)(VALIDATOR);
+  readonly #mender = new Mender(this.#validate.schema as object, this.#validate);
+
+  /** @throws INPUT_TOO_LARGE */
+  parse(text: string, file: string): ParsedDocument {
+    const { document, lines, aliases, problems: syntaxErrors } = parseYamlText(text);
+    const at = new SourceLocator(document, lines, file);
+    const syntax = syntaxErrors.map((problem) => at.syntaxProblem(problem));
+    if (syntaxErrors.some(({ isHarmless }) => !isHarmless)) return { problems: syntax, readings: [], at };
+    if (document === undefined)
+      return { problems: [at.problem([], 'the file is empty: a scenario begins with `version: 2`')], readings: [], at };
+    let value: unknown;
+    try {
+      value = withParametersAsText(withoutEmpty(document.toJS(ALL_ALIASES)), document);
+    } catch (error) {
+      // `toJS` resolves aliases, and throws if one has no anchor or merges something other than a mapping.
+      const problem = at.syntaxProblem(aliasProblem(document, aliases, error as Error));
+      return { problems: [...syntax, problem], readings: [], at };
+    }
+    if (this.#validate(value)) return { problems: syntax, readings: [value], at };
+    const problems = [...syntax, ...describeErrors(this.#validate.errors ?? [], at)];
+    return { problems, readings: this.#mender.readings(value), at };
+  }
+}
+
+/** Drops top-level fields without a value, so that they count as absent. */
+function withoutEmpty(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).filter(([, field]) => field !== null));
+}
+
+/** Gives each parameter the text that was written. YAML would read `16.10` as the number 16.1, and `010` as 10. */
+function withParametersAsText(value: unknown, document: Document): unknown {
+  const { parameters } = (value ?? {}) as { readonly parameters?: unknown };
+  if (typeof parameters !== 'object' || parameters === null || Array.isArray(parameters)) return value;
+  const resolved = (node: unknown) => (isAlias(node) ? node.resolve(document) : node);
+  const map = resolved(document.get('parameters', true));
+  const texts = Object.entries(parameters).map(([name, read]) => {
+    const node = resolved(isMap(map) ? map.get(name, true) : undefined);
+    if (isScalar(node)) return [name, node.source ?? ''];
+    // The schema refuses a list or a mapping.
+    return [name, typeof read === 'object' && read !== null ? read : String(read ?? '')];
+  });
+  return { ...(value as object), parameters: Object.fromEntries(texts) };
+}
+
+/** Reports the first alias without an anchor, or else the error's message at the first alias. */
+function aliasProblem(
+  document: Document,
+  aliases: YamlText['aliases'],
+  { message }: Error,
+): { readonly offset: number; readonly message: string } {
+  const found: { readonly offset: number; readonly missingAnchor?: string }[] = [];
+  visit(document, {
+    Alias: (_, alias) => {
+      const isUnresolved = !aliases.has(alias);
+      found.push({ offset: alias.range?.[0] ?? 0, ...(isUnresolved && { missingAnchor: alias.source }) });
+    },
+  });
+  const { offset = 0, missingAnchor } = found.find((alias) => alias.missingAnchor !== undefined) ?? found[0] ?? {};
+  return { offset, message: missingAnchor === undefined ? message : `nothing above is marked with &${missingAnchor}` };
+}
+
+class SourceLocator implements Locator {
+  readonly #document: Document.Parsed | undefined;
+  readonly #lines: LineCounter;
+  readonly #file: string;
+  constructor(document: Document.Parsed | undefined, lines: LineCounter, file: string) {
+    this.#document = document;
+    this.#lines = lines;
+    this.#file = file;
+  }
+
+  problem(path: Path, message: string, severity: Problem['severity'] = 'error'): Problem {
+    return this.#at(this.#offset(path, 'value'), message, severity);
+  }
+
+  problemOfName(path: Path, message: string): Problem {
+    return this.#at(this.#offset(path, 'key'), message, 'error');
+  }
+
+  syntaxProblem({ offset, message }: { readonly offset: number; readonly message: string }): Problem {
+    return this.#at(offset, message, 'error');
+  }
+
+  #at(offset: number, message: string, severity: Problem['severity']): Problem {
+    const { line, col } = this.#lines.linePos(offset);
+    return { severity, file: this.#file, line: Math.max(line, 1), column: Math.max(col, 1), message };
+  }
+
+  /** The offset of the nearest enclosing node that exists, so that a missing field is reported where it belongs. */
+  #offset(path: Path, part: 'key' | 'value'): number {
+    for (let length = path.length; length > 0; length -= 1) {
+      const parent = length === 1 ? this.#document?.contents : this.#document?.getIn(path.slice(0, length - 1), true);
+      const key = path[length - 1]!;
+      if (isMap(parent)) {
+        const pair = parent.items.find((item) => isPair(item) && isScalar(item.key) && item.key.value === key);
+        const place = pair && (part === 'value' && isScalar(pair.value) && pair.value.range ? pair.value : pair.key);
+        if (isNode(place) && place.range) return place.range[0];
+      }
+      const node = this.#document?.getIn(path.slice(0, length), true);
+      if (isNode(node) && node.range) return node.range[0];
+    }
+    return 0;
+  }
+}
+
+function describeErrors(errors: readonly ErrorObject[], at: Locator): Problem[] {
+  const all = errors as readonly DefinedError[];
+  // A misspelt field that is required is one mistake, not two.
+  const meant = new Set(all.flatMap((error) => (error.keyword === 'additionalProperties' ? [meantField(error)] : [])));
+  const own = all
+    // Each branch of a `oneOf` and the name inside `propertyNames` is reported again by its parent, in words.
+    .filter((error) => !/\/oneOf\/\d/.test(error.schemaPath) && error.propertyName === undefined)
+    // Errors in the branch of an `if` are reported separately.
+    .filter((error) => error.keyword !== 'if')
+    .filter(
+      (error) => error.keyword !== 'required' || !meant.has(`${error.instancePath}/${error.params.missingProperty}`),
+    );
+  const mistyped = new Set(own.flatMap(({ keyword, instancePath }) => (keyword === 'type' ? [instancePath] : [])));
+  return (
+    own
+      // A value of the wrong type gets no further errors, such as missing fields.
+      .filter(({ keyword, instancePath }) => keyword === 'type' || !mistyped.has(instancePath))
+      .map((error) => {
+        const { path, message } = describe(error, pointerToPath(error.instancePath));
+        const isAboutKey = error.keyword === 'additionalProperties' || error.keyword === 'propertyNames';
+        return isAboutKey ? at.problemOfName(path, message) : at.problem(path, message);
+      })
+  );
+}
+
+function meantField(error: DefinedError & { readonly keyword: 'additionalProperties' }): string {
+  return `${error.instancePath}/${nearest(error.params.additionalProperty, allowedFields(error))}`;
+}
+
+function allowedFields(error: DefinedError): string[] {
+  return Object.keys((error.parentSchema as { properties?: object } | undefined)?.properties ?? {});
+}
+
+function describe(error: DefinedError, path: Path): { path: Path; message: string } {
+  const name = path.length === 0 ? 'the scenario' : `\`${path.join('.')}\``;
+  const expected = (error.parentSchema as { errorMessage?: string } | undefined)?.errorMessage;
+  switch (error.keyword) {
+    case 'additionalProperties': {
+      const key = error.params.additionalProperty;
+      const allowed = allowedFields(error);
+      const hint = suggestion(key, allowed) || `; expected ${expected ?? allowed.join(', ')}`;
+      return { path: [...path, key], message: `unknown field "${key}" in ${name}${hint}` };
+    }
+    case 'required':
+      return { path, message: `${name} has no field "${error.params.missingProperty}", which is required` };
+    case 'propertyNames': {
+      const key = error.params.propertyName;
+      return { path: [...path, key], message: `"${key}" is not ${schemaMessage(error.schema) ?? 'a valid name'}` };
+    }
+    case 'enum': {
+      const allowed = error.params.allowedValues as readonly (string | number)[];
+      const hint = suggestion(
+        String(error.data),
+        allowed.filter((each) => typeof each === 'string'),
+      );
+      return { path, message: `${name} is ${show(error.data)}: expected ${allowed.join(' or ')}${hint}` };
+    }
+    case 'const':
+      return { path, message: `${name} is ${show(error.data)}: expected ${show(error.params.allowedValue)}` };
+    case 'oneOf':
+      return { path, message: `${name}: expected ${expected ?? 'one of several shapes'}` };
+    default:
+      return {
+        path,
+        message: `${name} is ${show(error.data)}: expected ${expected ?? error.message?.replace(/^must be /, '')}`,
+      };
+  }
+}
+
+function schemaMessage(schema: unknown): string | undefined {
+  return (schema as { errorMessage?: string } | undefined)?.errorMessage;
+}
+
+function show(value: unknown): string {
+  const text = JSON.stringify(value) ?? 'nothing';
+  return text.length > 60 ? `${text.slice(0, 57)}…` : text;
+}
+
+function pointerToPath(pointer: string): Path {
+  return pointer
+    .split('/')
+    .slice(1)
+    .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'))
+    .map((part) => (/^\d+$/.test(part) ? Number(part) : part));
+}

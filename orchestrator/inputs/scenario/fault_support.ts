@@ -1,0 +1,52 @@
+/** Says which kinds of faults a system supports, and what its manifest lacks for the others. */
+
+import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { FAULT_KINDS, FAULTS, type FaultKind, familyOf, type Hook } from '../../model/fault_kinds.ts';
+import { canBeIsolated, isFilterFault, losesPacketsOnlyIfIsolated } from '../../model/isolation.ts';
+import { hasLinks } from '../../model/links.ts';
+
+export function supportedFaults(manifest: SystemManifest): FaultKind[] {
+  return FAULT_KINDS.filter((kind) => missingFor(kind, manifest) === undefined);
+}
+
+/** The hooks that remote nodes lack for the fault. Null if hooks cannot inject it. */
+export function missingHooks(kind: FaultKind, elsewhere: Elsewhere | undefined): readonly Hook[] | null {
+  return FAULTS[kind].hooks?.filter((hook) => elsewhere?.[hook] === undefined) ?? null;
+}
+
+/** The fields that the manifest lacks for the fault, in words. Undefined if it supports the fault. */
+export function missingFor(kind: FaultKind, manifest: SystemManifest): string | undefined {
+  const missing = missingFields(kind, manifest);
+  return missing.length === 0 ? undefined : listText(missing);
+}
+
+function missingFields(kind: FaultKind, manifest: SystemManifest): string[] {
+  const { alsoNeeds } = FAULTS[kind];
+  const field = (name: keyof SystemManifest) => (manifest[name] === undefined ? [`\`${name}\``] : []);
+  const listed = (kinds: readonly string[] = [], name: string) =>
+    kinds.includes(kind) ? [] : [`"${kind}" in \`${name}\``];
+  const own = alsoNeeds === undefined ? [] : field(alsoNeeds);
+  const hooks = manifest.start === undefined ? missingHooks(kind, manifest.elsewhere) : [];
+  if (isFilterFault(kind) && canBeIsolated(manifest)) return own;
+  if (kind === 'packet_loss' && losesPacketsOnlyIfIsolated(manifest)) return own;
+  // Proxies and fault endpoints are set up before the nodes start, so those families need `start`.
+  switch (familyOf(kind, manifest)) {
+    case 'process':
+      if (hooks === null) return field('start');
+      return [...listed(manifest.faults, 'faults'), ...own, ...hooks.map((hook) => `\`elsewhere.${hook}\``)];
+    case 'link':
+      if (manifest.start === undefined && hooks?.length === 0) return own;
+      return [...(hasLinks(manifest) ? [] : field('links')), ...own, ...field('start')];
+    case 'network':
+      return [...field('links'), ...own, ...field('start')];
+    case 'node':
+      return [...listed(manifest.nodeFaults?.kinds, 'nodeFaults.kinds'), ...own, ...field('start')];
+    case 'disk':
+      return [...own, ...field('start')];
+    case 'operator':
+      return [...(manifest.connect === undefined ? field('operations') : []), ...own];
+    case 'gameday':
+      return own;
+  }
+}

@@ -1,0 +1,114 @@
+/**
+ * Describes the checks and faults that a manifest rules out by omitting fields. They are shown before a run, since an
+ * alert that cannot fire proves nothing.
+ */
+import type { SystemManifest } from '../../../api/system.ts';
+import { ALL_SCOPES, appliesTo, missingHook, type Scope } from '../../../checkers/scopes.ts';
+import { LEADER_METRIC } from '../../model/bridge.ts';
+import { baseUrl, urlOf } from '../../model/node_address.ts';
+
+/** An alerting rule and the metrics without which it cannot be decided. */
+export interface JudgedRule {
+  readonly name: string;
+  readonly metrics: readonly string[];
+}
+
+/** Exported for every system whose manifest has `checkers`. */
+const CHECKER_PENDING = 'gameday_checker_pending';
+
+/** Matches the metrics of the orchestrator, k6 and Prometheus itself, and recording rules, whose names have a colon. */
+const NOT_A_NODE_METRIC = /^(gameday_|k6_|up$|scrape_)|:/;
+/** Exported where nodes are scraped. */
+const NODES_EXPECTED = 'gameday_nodes_expected';
+
+const ALERTS_SHOWN = 6;
+
+/** Why a rule that needs these metrics can never be decided for the system; undefined when it may be. */
+export function neverJudged(metrics: readonly string[], manifest: SystemManifest): string | undefined {
+  for (const metric of metrics) {
+    const reason = whyNeverExported(metric, manifest);
+    if (reason !== undefined) return reason;
+  }
+  return undefined;
+}
+
+function whyNeverExported(metric: string, manifest: SystemManifest): string | undefined {
+  const { name, metrics, checkers, connect } = manifest;
+  const lacks = (field: string) => `it needs ${metric}, but the manifest of ${name} has no \`${field}\``;
+  if (metrics === undefined && isNodeMetric(metric)) return lacks('metrics');
+  if (connect === undefined && metric === LEADER_METRIC) return lacks('connect');
+  if (checkers === undefined) return isCheckerMetric(metric) ? lacks('checkers') : undefined;
+  const checker = checkerExporting(metric);
+  if (checker === undefined) return undefined;
+  if (checker.field !== undefined && manifest[checker.field] === undefined) return lacks(checker.field);
+  const hook = missingHook(checker, checkers);
+  if (hook !== undefined) return lacks(`checkers.${hook}`);
+  if (appliesTo(checker, checkers.model)) return undefined;
+  return `it is for systems of the model "${checker.models?.join('" or "')}", but ${name} has the model "${checkers.model}"`;
+}
+
+function checkerExporting(metric: string): Scope | undefined {
+  return ALL_SCOPES.find(({ metricNames }) => metricNames.includes(metric));
+}
+
+function isCheckerMetric(metric: string): boolean {
+  return metric === CHECKER_PENDING || checkerExporting(metric) !== undefined;
+}
+
+function isNodeMetric(metric: string): boolean {
+  return metric === NODES_EXPECTED || !NOT_A_NODE_METRIC.test(metric);
+}
+
+/** One sentence for each thing that the manifest leaves out; empty when everything can be judged. */
+export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>): string[] {
+  const { elsewhere, paths, metrics, checkers, roles, faults, compose } = manifest;
+  // A connection tells readiness and roles, and probes by a write.
+  const hasOnlyHttp = manifest.connect === undefined;
+  const rules = [...alerts];
+  const alertsNeeding = (isMissing: (metric: string) => boolean) =>
+    namesInBrackets(rules.filter((rule) => rule.metrics.some(isMissing)).map(({ name }) => name));
+  const withoutHook = ALL_SCOPES.filter(
+    (checker) =>
+      checkers !== undefined && appliesTo(checker, checkers.model) && missingHook(checker, checkers) !== undefined,
+  );
+  const limits: [boolean, string][] = [
+    [manifest.start === undefined && compose === undefined && elsewhere?.up === undefined, noStartText(elsewhere)],
+    [
+      metrics === undefined,
+      `no \`metrics\`: alerts on metrics of the nodes cannot be judged${alertsNeeding(isNodeMetric)}`,
+    ],
+    [
+      hasOnlyHttp && manifest.compose === undefined && paths?.ready === undefined && paths?.health === undefined,
+      'no `paths.ready` and no `paths.health`: a node counts as ready when it accepts a TCP connection',
+    ],
+    [
+      hasOnlyHttp && paths?.probe === undefined,
+      'no `paths.probe`: how long clients get no answer during a fault is not measured, only when all nodes are ready again',
+    ],
+    [
+      checkers === undefined,
+      `no \`checkers\`: linearizability, lost writes and diverged states are not checked${alertsNeeding(isCheckerMetric)}`,
+    ],
+    ...withoutHook.map((checker): [boolean, string] => [
+      // The replicas of a system with `connect` are compared through the connection.
+      hasOnlyHttp,
+      `no \`checkers.${checker.requires?.hook}\`: ${checker.requires?.question} is not checked${alertsNeeding((metric) => checkerExporting(metric) === checker)}`,
+    ]),
+    [hasOnlyHttp && roles === undefined, 'no `roles`: faults can only target `any`, `all` and `node:N`'],
+    [(faults ?? []).length === 0, 'no `faults`: nodes cannot be killed, paused or restarted'],
+  ];
+  return limits.flatMap(([applies, text]) => (applies ? [text] : []));
+}
+
+function noStartText(elsewhere: SystemManifest['elsewhere']): string {
+  const urls = elsewhere?.targets.map((target) => baseUrl(urlOf(target))) ?? [];
+  return urls.length === 0
+    ? 'no `start` and no `elsewhere`: a run needs running nodes, given with `--targets URL,…`'
+    : `no \`start\`: uses the running nodes at ${urls.join(', ')}, without starting or stopping them`;
+}
+
+function namesInBrackets(names: readonly string[]): string {
+  if (names.length === 0) return '';
+  const more = names.length > ALERTS_SHOWN ? ` and ${names.length - ALERTS_SHOWN} more` : '';
+  return ` (${names.slice(0, ALERTS_SHOWN).join(', ')}${more})`;
+}

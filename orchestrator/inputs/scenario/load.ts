@@ -1,0 +1,146 @@
+/** Loads a scenario file, and returns the checked scenario or reports every mistake in it. */
+
+import { isAbsolute, join } from 'node:path';
+import type { SystemManifest } from '../../../api/system.ts';
+import { hasCode, problemsError } from '../../model/error.ts';
+import { NODE_ALERT, withOthers } from '../../model/other_alerts.ts';
+import { parameterValues } from '../../model/parameters.ts';
+import { formatProblem, nearest, type Problem, suggestion } from '../../model/problems.ts';
+import type { LoadPlan, Scenario } from '../../model/scenario.ts';
+import { ownTargets } from '../../model/targets.ts';
+import { checkPromises } from '../manifest/claims.ts';
+import { forWorkloads } from '../manifest/connected.ts';
+import { hasOwnNodeAlert } from '../manifest/systems.ts';
+import { checkScenario } from './check.ts';
+import type { AlertShape } from './check_input.ts';
+import { type Locator, type ParsedDocument, ScenarioParser, type ScenarioSource } from './document.ts';
+import { withFaultObjectives } from './fault_objectives.ts';
+import { withInapplicable } from './inapplicable.ts';
+import { resolveScenario, type ScenarioOptions } from './resolve.ts';
+import type { ScriptLoad } from './script_load.ts';
+import { withWorkloadCheckers } from './workload.ts';
+import { readYamlText } from './yaml_text.ts';
+
+/** The dependencies of the loader. */
+export interface ScenarioSurroundings {
+  /** The absolute path of the systems' home. Paths of scenario files are relative to it. */
+  readonly home: string;
+  systemNames(): readonly string[];
+  manifest(system: string): Promise<SystemManifest>;
+  /** Alerting rules of the system and the shared ones. */
+  alerts(manifest: SystemManifest): Promise<readonly AlertShape[]>;
+  loadScripts(manifest: SystemManifest): readonly string[];
+  /** Completes the plan from its script, and finds the script's problems. */
+  readScript?(manifest: SystemManifest, load: LoadPlan, options: ScenarioOptions, at: Locator): Promise<ScriptLoad>;
+  readonly evaluationIntervalMs: number;
+}
+
+export interface LoadedScenario {
+  readonly scenario: Scenario;
+  readonly manifest: SystemManifest;
+  /** The absolute path of the system's home. */
+  readonly home: string;
+  /** The scenario's path as it was given: relative to the home if the file is inside it. */
+  readonly file: string;
+  readonly warnings: readonly Problem[];
+}
+
+export class ScenarioLoader {
+  readonly #surroundings: ScenarioSurroundings;
+  readonly #parser = new ScenarioParser();
+
+  constructor(surroundings: ScenarioSurroundings) {
+    this.#surroundings = surroundings;
+  }
+
+  /** Throws `SCENARIO_INVALID` with every problem when one of them is an error. */
+  async load(file: string, options: ScenarioOptions): Promise<LoadedScenario> {
+    return this.check(this.#parse(file), file, options);
+  }
+
+  #parse(file: string): ParsedDocument {
+    const refusal = (line: number, message: string) =>
+      problemsError('SCENARIO_INVALID', [{ severity: 'error', file, line, column: 1, message }]);
+    try {
+      return this.#parser.parse(readYamlText(isAbsolute(file) ? file : join(this.#surroundings.home, file)), file);
+    } catch (error) {
+      if (hasCode(error, 'ENCODING_UNKNOWN', 'INPUT_TOO_LARGE')) throw refusal(error.details.line!, error.message);
+      throw refusal(1, `cannot be read: ${(error as Error).message}`);
+    }
+  }
+
+  async check(
+    { problems, readings, at }: ParsedDocument,
+    file: string,
+    options: ScenarioOptions,
+  ): Promise<LoadedScenario> {
+    const systems = this.#surroundings.systemNames();
+    const isUnknown = ({ system }: ScenarioSource) => !systems.includes(system);
+    // If `system` is missing, each reading has a different placeholder for it.
+    const [named, ...others] = new Set(readings.map(({ system }) => system));
+    const unknown = readings.every(isUnknown) && others.length === 0 ? named : undefined;
+    const meant = unknown === undefined ? systems : [nearest(unknown, systems) ?? systems].flat();
+    // Check every reading of an invalid file, and report only the problems that all of them have.
+    const checked = await Promise.all(
+      readings.flatMap((source) =>
+        (isUnknown(source) ? meant : [source.system]).map((system) =>
+          this.#checked({ ...source, system }, at, options),
+        ),
+      ),
+    );
+    const found = [...problems, ...commonProblems(checked.map((each) => each.problems))];
+    if (unknown !== undefined) {
+      const message = `unknown system "${unknown}": expected ${systems.join(', ')}${suggestion(unknown, systems)}`;
+      found.push(at.problem(['system'], message));
+    }
+    found.sort((a, b) => a.line - b.line || a.column - b.column);
+    const [only] = checked;
+    if (only === undefined || found.some(({ severity }) => severity === 'error'))
+      throw problemsError('SCENARIO_INVALID', found);
+    return { scenario: only.scenario, manifest: only.manifest, home: this.#surroundings.home, file, warnings: found };
+  }
+
+  async #checked(source: ScenarioSource, at: Locator, options: ScenarioOptions): Promise<Checked> {
+    const written = await this.#surroundings.manifest(source.system);
+    const { workload } = source.load;
+    const manifest = withWorkloadCheckers(workload === undefined ? written : forWorkloads(written), workload);
+    const alerts = new Map((await this.#surroundings.alerts(written)).map((alert) => [alert.name, alert]));
+    const hostNodes = manifest.hosting?.default;
+    const addresses = manifest.elsewhere?.targets.length;
+    const resolved = resolveScenario(source, options, {
+      nodes: addresses === undefined ? manifest.nodes.default : addresses * (hostNodes ?? 1),
+      hostNodes,
+      parameters: parameterValues(manifest, options.set, source.parameters),
+      ownTargets: ownTargets(manifest),
+    });
+    await checkPromises(manifest, resolved.parameters);
+    const script = await this.#surroundings.readScript?.(manifest, resolved.load, options, at);
+    const scenario = { ...resolved, load: script?.load ?? resolved.load };
+    const namesNodeAlert = [...scenario.criteria, ...(scenario.notJudged ?? [])].some(
+      ({ alert }) => alert === NODE_ALERT,
+    );
+    if (!namesNodeAlert && !hasOwnNodeAlert(this.#surroundings.home, manifest.files.rules)) alerts.delete(NODE_ALERT);
+    const problems = checkScenario({
+      source,
+      scenario,
+      at,
+      manifest,
+      alerts,
+      evaluationIntervalMs: this.#surroundings.evaluationIntervalMs,
+      loadScripts: this.#surroundings.loadScripts(manifest),
+      processesMax: options.processesMax,
+    });
+    problems.push(...(script?.problems ?? []));
+    const load: LoadPlan =
+      manifest.checkers?.model === 'replicated' ? { ...scenario.load, readsMayLag: true } : scenario.load;
+    const asked = withOthers(withFaultObjectives({ ...scenario, load }, alerts), alerts.keys());
+    return { scenario: withInapplicable(asked, alerts.values(), manifest), manifest, problems };
+  }
+}
+
+type Checked = Pick<LoadedScenario, 'scenario' | 'manifest'> & { readonly problems: readonly Problem[] };
+
+function commonProblems([first = [], ...others]: readonly (readonly Problem[])[]): Problem[] {
+  const texts = others.map((problems) => new Set(problems.map(formatProblem)));
+  return first.filter((problem) => texts.every((known) => known.has(formatProblem(problem))));
+}

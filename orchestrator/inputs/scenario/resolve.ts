@@ -1,0 +1,192 @@
+/** Turns a scenario's source into the typed scenario, applying the `ci` overlay, the time scale and the command line's node count. */
+
+import type { ParameterValues } from '../../../api/system.ts';
+import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
+import { parseDuration } from '../../model/duration.ts';
+import type { FaultKind } from '../../model/fault_kinds.ts';
+import { FAULT_KINDS } from '../../model/fault_kinds.ts';
+import { processesOf } from '../../model/hosting.ts';
+import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/scenario.ts';
+import { parseDataRate, parseObjective, parseOffset, parsePercent } from '../../model/units.ts';
+import { criteriaOf } from './criteria.ts';
+import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
+import { loadPlan } from './load_plan.ts';
+import { parsed } from './parsed.ts';
+import { onLoadClock } from './planned_faults.ts';
+import { forSafety } from './safety.ts';
+import { inVirtualTime, type SimulatorOptions } from './virtual_time.ts';
+
+export interface ScenarioOptions {
+  /** Whether another load is judged, so that k6 does not run. */
+  readonly withoutLoad?: boolean;
+  /** Apply the `ci` overlay. */
+  readonly ci: boolean;
+  /** Factor on every length of the schedule, in (0, 1]. Objectives and rules are never scaled. */
+  readonly timeScale: number;
+  /** Overrides the scenario's number of nodes. */
+  readonly nodes?: number;
+  /** Overrides the number of nodes that one process hosts. */
+  readonly hostNodes?: number;
+  /** The values of `--set`, which override the scenario's parameters. */
+  readonly set?: ParameterValues;
+  /** Run it in virtual time, with these settings in place of the scenario's. False ignores its `simulator` section. */
+  readonly simulator?: SimulatorOptions | false;
+  /** The most processes that the backend can start, if that is not as many as one machine can. */
+  readonly processesMax?: number;
+  /** Obtains k6 for a script with its own executors; without progress when absent. */
+  readonly obtainTools?: (names: readonly ToolName[]) => Promise<ReadonlyMap<ToolName, ObtainedTool>>;
+}
+
+/**
+ * The source has passed the schema.
+ * @param defaults the system's counts, for a scenario that names none, the values of its parameters, and its `ownTargets`
+ */
+export function resolveScenario(
+  source: ScenarioSource,
+  options: ScenarioOptions,
+  defaults: Pick<Scenario, 'nodes' | 'hostNodes' | 'parameters'> & { readonly ownTargets?: readonly string[] },
+): Scenario {
+  const overlay: OverlaySource = (options.ci ? source.ci : undefined) ?? {};
+  const nodes = options.nodes ?? overlay.nodes ?? source.nodes ?? defaults.nodes;
+  const hostNodes = options.hostNodes ?? source.host_nodes ?? defaults.hostNodes;
+  const size = { nodes, hostNodes };
+  const scaled = (text: string) => Math.round(duration(text) * options.timeScale);
+  const load = loadPlan(source.load, overlay.load, options.timeScale);
+  const faults = (source.faults ?? []).map((fault): FaultPlan => {
+    const plan = faultPlan(fault, overlay, scaled, processesOf(size));
+    return defaults.ownTargets?.includes(plan.target) ? { ...plan, isOwnTarget: true } : plan;
+  });
+  const scenario: Scenario = {
+    version: source.version,
+    id: source.id,
+    title: source.title,
+    system: source.system,
+    nodes,
+    hostNodes,
+    cores: overlay.cores ?? source.cores,
+    backing: source.backing,
+    parameters: defaults.parameters,
+    startFrom: source.start_from,
+    load,
+    objectives: objectives(source),
+    faults: onLoadClock(faults, load.durationMs),
+    ...(source.judge === undefined ? criteriaOf(source) : { judge: source.judge, ...forSafety(criteriaOf(source)) }),
+    // The settle time is not scaled: it covers the last scrape and the checkers, which do not get faster.
+    settleMs: duration(overlay.settle ?? source.settle),
+    overlay: options.ci && source.ci !== undefined ? 'ci' : 'none',
+    timeScale: options.timeScale,
+  };
+  if (options.simulator === false) return scenario;
+  if (source.simulator === undefined && options.simulator === undefined) return scenario;
+  const { sample, ...own } = source.simulator ?? {};
+  const share = sample === undefined || scenario.overlay === 'ci' ? undefined : parsed(sample, parsePercent);
+  return inVirtualTime(scenario, {
+    network: options.simulator?.network ?? own.network,
+    mode: options.simulator?.mode ?? own.mode,
+    sample: options.simulator?.sample ?? share,
+    cores: own.cores,
+    isShared: own.one_machine,
+    costFactor: own.cost_factor,
+    linkBytesPerSecond: own.bandwidth === undefined ? undefined : parsed(own.bandwidth, parseDataRate),
+    entries: own.entries,
+  });
+}
+
+export function faultKind(fault: FaultSource): FaultKind {
+  const kind = FAULT_KINDS.find((candidate) => fault[candidate] !== undefined);
+  if (kind === undefined) throw new Error(`fault ${fault.name} passed the schema without a kind`);
+  return kind;
+}
+
+function faultPlan(
+  fault: FaultSource,
+  overlay: OverlaySource,
+  scaled: (text: string) => number,
+  nodes: number,
+): FaultPlan {
+  const changes = overlay.faults?.find((candidate) => candidate.name === fault.name);
+  const kind = faultKind(fault);
+  const target = fault[kind]!;
+  const every = changes?.every ?? fault.every;
+  const count = changes?.count ?? fault.count;
+  const isPermanent = fault.heal_after === 'never';
+  return {
+    name: fault.name,
+    kind,
+    target: typeof target === 'string' ? target : groupsText(target),
+    groups: typeof target === 'string' ? undefined : faultGroups(target, nodes),
+    parameters: faultParameters(fault, kind),
+    ...(fault.objectives && { objectives: faultObjectives(fault.objectives) }),
+    // `onLoadClock` fills in the start of a fault with `after`, and the length of a permanent one.
+    atMs: scaled(changes?.at ?? fault.at ?? '0'),
+    ...(fault.after && { after: { fault: fault.after, waitMs: scaled(changes?.wait ?? fault.wait ?? '0') } }),
+    healAfterMs: isPermanent ? 0 : scaled(changes?.heal_after ?? fault.heal_after ?? '0'),
+    ...(isPermanent && { isPermanent }),
+    // The checks report `every` without `count`, and the reverse.
+    repeat: every === undefined || count === undefined ? undefined : { everyMs: scaled(every), count },
+  };
+}
+
+/** `50% | 50%`, `node:0 | node:1, node:2` */
+function groupsText(groups: GroupsSource): string {
+  return groups.map((group) => (typeof group === 'string' ? group : group.join(', '))).join(' | ');
+}
+
+function faultGroups(groups: GroupsSource, nodes: number): FaultGroup[] {
+  const shares = groups.map((group) => (typeof group === 'string' ? parsed(group, parsePercent) : 0));
+  const sizes = groupSizes(shares, nodes);
+  return groups.map((group, place) =>
+    typeof group === 'string'
+      ? { share: shares[place]!, size: sizes[place]! }
+      : { nodes: group.map((name) => positionOf(name, nodes)) },
+  );
+}
+
+/** Backing servers come after the nodes. */
+function positionOf(name: string, nodes: number): number {
+  const [kind, number] = name.split(':');
+  return Number(number) + (kind === 'node' ? 0 : nodes);
+}
+
+/** Largest remainder: whole numbers that sum to `nodes`, as near to the shares as can be. */
+function groupSizes(shares: readonly number[], nodes: number): number[] {
+  const exact = shares.map((share) => share * nodes);
+  const sizes = exact.map((size) => Math.floor(size + 1e-9));
+  const order = exact.map((size, place) => ({ place, rest: size - sizes[place]! })).sort((a, b) => b.rest - a.rest);
+  const left = nodes - sizes.reduce((sum, size) => sum + size, 0);
+  for (const { place } of order.slice(0, left)) sizes[place]! += 1;
+  return sizes;
+}
+
+/** A fault's parameters. The time scale changes only the schedule, so it does not apply to them. */
+function faultParameters(fault: FaultSource, kind: FaultKind): FaultParameters {
+  const { direction, delay, jitter, rate, probability, offset, as, share, file } = fault;
+  return {
+    ...(direction === undefined ? {} : { direction }),
+    ...(delay === undefined ? {} : { delayMs: duration(delay) }),
+    ...(jitter === undefined ? {} : { jitterMs: duration(jitter) }),
+    ...(typeof rate === 'string' && kind === 'bandwidth' ? { bytesPerSecond: parsed(rate, parseDataRate) } : {}),
+    ...(typeof rate === 'number' && kind === 'clock_skew' ? { rate } : {}),
+    ...(probability === undefined ? {} : { probability: parsed(probability, parsePercent) }),
+    ...(offset === undefined ? {} : { offsetMs: parsed(offset, parseOffset) }),
+    ...(as === undefined ? {} : { as }),
+    ...(share === undefined ? {} : { share: parsed(share, parsePercent) }),
+    ...(file === undefined ? {} : { file }),
+  };
+}
+
+function objectives(source: ScenarioSource): Record<string, Objective> {
+  const entries = Object.entries(source.objectives ?? {});
+  return Object.fromEntries(entries.map(([name, text]) => [name, parsed(text, parseObjective)]));
+}
+
+function faultObjectives(texts: Readonly<Record<string, string>>): FaultPlan['objectives'] {
+  const entries = Object.entries(texts);
+  return Object.fromEntries(
+    entries.map(([name, text]) => [name, text === 'none' ? null : parsed(text, parseObjective)]),
+  );
+}
+
+function duration(text: string): number {
+  return parsed(text, parseDuration);
+}

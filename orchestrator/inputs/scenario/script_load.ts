@@ -1,0 +1,73 @@
+/** Completes the plan of a load from its script: where the file is and, without a `rate`, how long its own executors last. */
+
+import { join } from 'node:path';
+import type { SystemManifest } from '../../../api/system.ts';
+import { hasCode } from '../../model/error.ts';
+import type { Problem } from '../../model/problems.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+import { sourcesOf, unresolvedImports } from '../../programs/k6/imports.ts';
+import type { Locator } from './document.ts';
+import { findScript } from './folders.ts';
+import type { ScenarioOptions } from './resolve.ts';
+import { scriptFile } from './script_file.ts';
+
+/** Stands for the nodes while k6 reads the script. */
+const PLACEHOLDER = 'http://127.0.0.1:9';
+
+export interface ScriptLoad {
+  readonly load: LoadPlan;
+  readonly problems: readonly Problem[];
+}
+
+/** Whether the script takes its executors from the scenario, as those with Gameday's library do. */
+export function needsRate(script: string): boolean {
+  const source = sourcesOf(script).join('\n');
+  return /\bGAMEDAY_LOAD\b/.test(source) && /\bratePerSecond\b/.test(source);
+}
+
+/** A script that does not exist is left to the checks of the scenario. */
+export async function readScript(
+  home: string,
+  manifest: SystemManifest,
+  written: LoadPlan,
+  options: ScenarioOptions,
+  at: Locator,
+): Promise<ScriptLoad> {
+  const scriptPath = written.workload === undefined ? findScript(home, manifest.files, written.script) : undefined;
+  if (scriptPath === undefined) return { load: written, problems: [] };
+  const isUsual = !written.script.includes('..') && scriptPath === join('loadtests', written.script);
+  const load = isUsual ? written : { ...written, scriptPath };
+  const script = scriptFile(home, load);
+  const lost = options.withoutLoad ? [] : await unresolvedImports(home, script);
+  const problems = lost.map((each): Problem => ({ severity: 'error', ...each }));
+  if (load.own === undefined || lost.length > 0) return { load, problems };
+  const refusal = (message: string) => ({ load, problems: [at.problem(['load'], message)] });
+  if (needsRate(script))
+    return refusal(`${load.script} takes its load from the scenario: give \`rate\` and \`duration\``);
+  try {
+    return { load: await withOwnLength(home, manifest, load, options), problems };
+  } catch (error) {
+    if (!hasCode(error, 'LOAD_FAILED')) throw error;
+    return refusal(`k6 cannot load ${load.script}: ${error.message}`);
+  }
+}
+
+async function withOwnLength(
+  home: string,
+  manifest: SystemManifest,
+  load: LoadPlan,
+  { timeScale, obtainTools }: ScenarioOptions,
+): Promise<LoadPlan> {
+  const { addressValues, addressVariables } = await import('../../programs/k6/address_variables.ts');
+  const { fittedLoad, inspect } = await import('../../programs/k6/own_load.ts');
+  const obtain = obtainTools ?? (await import('../../../tools/obtain.ts')).obtain;
+  const script = scriptFile(home, load);
+  const environment = {
+    ...addressValues(addressVariables(script), PLACEHOLDER),
+    ...manifest.environment,
+    GAMEDAY_LOAD: JSON.stringify({ targets: [PLACEHOLDER] }),
+  };
+  const binary = (await obtain(['k6'])).get('k6')!.path;
+  const inspection = await inspect({ binary, script, environment, workingDirectory: home });
+  return { ...load, ...fittedLoad(inspection, load.durationMs, timeScale) };
+}

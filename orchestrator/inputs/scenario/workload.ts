@@ -1,0 +1,116 @@
+/** What a ready-made workload (`loadtests/workloads/`) asks of a scenario and its manifest. */
+import type { SystemManifest } from '../../../api/system.ts';
+import { WAYS, WORKLOADS, type Workload, workloadNamed } from '../../../loadtests/workloads/list.ts';
+import { type Problem, suggestion } from '../../model/problems.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+import { entriesAtBridge } from '../../programs/bridge_api.ts';
+import { claimsOf } from '../manifest/claims.ts';
+import type { CheckInput } from './check_input.ts';
+
+/** The script of all workloads, under Gameday's own `loadtests/`. */
+export const WORKLOAD_SCRIPT = 'workloads/main.ts';
+
+/** The manifest with the checkers of the load's workload, if it has one. */
+export function withWorkloadCheckers(manifest: SystemManifest, name: string | undefined): SystemManifest {
+  const workload = workloadNamed(name);
+  if (workload === undefined || manifest.connect === undefined) return manifest;
+  return { ...manifest, checkers: { ...manifest.checkers, model: workload.model, readAll: entriesAtBridge } };
+}
+
+/** What only a script can count, because it knows what it wrote last. */
+const COUNTED_BY_SCRIPTS = ['k6_stale_reads_total', 'k6_duplicate_writes_total'];
+
+/** Why a rule that needs these metrics can never be decided under the load's workload; undefined when it may be. */
+export function neverCounted(metrics: readonly string[], { workload }: LoadPlan): string | undefined {
+  const metric = workload && metrics.find((each) => COUNTED_BY_SCRIPTS.includes(each));
+  return metric && `it needs ${metric}, but the workload ${workload} leaves that to the checkers`;
+}
+
+/** The most that the bridge, with its one thread, is taken to pass on. */
+const BRIDGE_PER_SECOND_MAX = 5000;
+const VALUE_BYTES_MAX = 1_000_000;
+
+/** The most operations that a closed loop may make; undefined for any other load. */
+export function loopOperationsMax({ clients, ratePerSecond, durationMs }: LoadPlan): number | undefined {
+  if (clients === undefined) return undefined;
+  return Math.ceil(((ratePerSecond || BRIDGE_PER_SECOND_MAX) * durationMs) / 1000);
+}
+
+export function* workloadProblems(input: CheckInput): Iterable<Problem> {
+  const { scenario, manifest, at } = input;
+  const { workload: name } = scenario.load;
+  if (name === undefined) return;
+  if (manifest.connect === undefined)
+    yield at.problem(
+      ['load', 'workload'],
+      `a workload needs \`connect\` in the manifest, and ${manifest.name} has none: add it, or name a k6 script with \`script\``,
+    );
+  const workload = workloadNamed(name);
+  if (workload === undefined) {
+    const names = WORKLOADS.map((each) => each.name);
+    const expected = `expected one of ${names.join(', ')}${suggestion(name, names)}`;
+    yield at.problem(['load', 'workload'], `unknown workload "${name}": ${expected}`);
+    return;
+  }
+  yield* claimProblems(workload, input);
+  yield* sizeProblems(workload, input);
+  yield* mixProblems(workload, input);
+  yield* figureProblems(workload, input);
+  if (scenario.load.clients !== undefined && scenario.objectives.availability !== undefined)
+    yield at.problem(
+      ['objectives', 'availability'],
+      'the clients of a closed loop send little during an outage, so `availability` looks better than it is: leave `concurrency` out to judge it',
+      'warning',
+    );
+}
+
+function* claimProblems({ name, claims = [] }: Workload, { scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  for (const claim of claims.filter((each) => claimsOf(manifest, scenario.parameters ?? {})[each] === undefined))
+    yield at.problem(
+      ['load', 'workload'],
+      `the workload ${name} is judged by what the system promises: add \`claims.${claim}\` to the manifest of ${manifest.name}`,
+    );
+}
+
+function* sizeProblems(workload: Workload, { scenario, at }: CheckInput): Iterable<Problem> {
+  const { keys, valueBytes } = scenario.load;
+  const refusal = (field: string, what: string) =>
+    at.problemOfName(['load', field], `the workload ${workload.name} chooses ${what} itself: leave \`${field}\` out`);
+  if (keys !== undefined && workload.keys === undefined) yield refusal('keys', 'its keys');
+  if (valueBytes === undefined) return;
+  if (!workload.hasValueSize) yield refusal('value_size', 'the size of its values');
+  else if (valueBytes < 1 || valueBytes > VALUE_BYTES_MAX)
+    yield at.problem(['load', 'value_size'], `a value has ${valueBytes} bytes: expected 1B to 1MB`);
+}
+
+/** Only an open connection shows its further writes and reads, so their names are checked at the start of a run. */
+function* mixProblems(workload: Workload, { scenario, at }: CheckInput): Iterable<Problem> {
+  const { mix, readShare } = scenario.load;
+  if (mix === undefined) return;
+  if (readShare !== undefined)
+    yield at.problemOfName(['load', 'read_share'], '`mix` says how many operations are reads: leave `read_share` out');
+  if (!Object.values(mix).some((weight) => weight > 0))
+    yield at.problemOfName(['load', 'mix'], '`mix` has no weight above 0, so the load would do nothing');
+  const names = Object.keys(workload.kinds);
+  if (Object.values(workload.kinds).some(({ method }) => Object.hasOwn(WAYS, method))) return;
+  for (const name of Object.keys(mix).filter((each) => !names.includes(each)))
+    yield at.problemOfName(
+      ['load', 'mix', name],
+      `the workload ${workload.name} has no "${name}": expected ${names.join(' or ')}${suggestion(name, names)}`,
+    );
+}
+
+/** Refuses figures on operations that the load does not make. */
+function* figureProblems(workload: Workload, { scenario, at }: CheckInput): Iterable<Problem> {
+  const { mix, readShare } = scenario.load;
+  const hasReads = Object.values(workload.kinds).some(({ isRead }) => isRead);
+  // A name that is no kind may be a further way to read.
+  const mayRead = ([name, weight]: [string, number]) =>
+    weight > 0 && (workload.kinds[name]?.isRead ?? !Object.hasOwn(workload.kinds, name));
+  if (hasReads && (mix === undefined || Object.entries(mix).some(mayRead))) return;
+  const noReads = `${hasReads ? 'this `mix`' : `the workload ${workload.name}`} makes no reads during the load`;
+  if (readShare !== undefined && mix === undefined)
+    yield at.problemOfName(['load', 'read_share'], `${noReads}: leave \`read_share\` out`);
+  for (const objective of Object.keys(scenario.objectives).filter((each) => /^read_p\d+$/.test(each)))
+    yield at.problemOfName(['objectives', objective], `${noReads}: leave "${objective}" out`);
+}

@@ -1,0 +1,120 @@
+/** Counts what the trials of a search have covered, and says whether that is enough for a result. */
+import { counted } from '../../basics/counted.ts';
+import type { TrialResult } from '../model/trial.ts';
+import { blowsOf, type Design } from './design.ts';
+
+type Counts = Record<string, number>;
+
+/** A checker, a load or a kind of fault is a blind spot if so many trials with it had no result, and none had one. */
+const MISSES_MIN = 3;
+
+/** Whether the trial ran to its end, and a checker had a result. */
+export function isJudged({ problem, judged, objections, operations }: TrialResult): boolean {
+  return objections.length > 0 || (problem === undefined && judged.length > 0 && operations > 0);
+}
+
+/** Why a trial was not judged, in one line. Its `run.json` has the whole message. */
+export function whyUnjudged({ problem, undecided }: TrialResult): string {
+  const whole = problem ?? Object.values(undecided)[0] ?? 'no checker had a result';
+  return whole.split('\n').slice(0, 2).join(': ');
+}
+
+/** Notes for each name whether the trials with it had a result. */
+class BlindSpots {
+  readonly #seen = new Set<string>();
+  readonly #misses = new Map<string, { readonly name: string; readonly trials: number; readonly reason: string }>();
+
+  /** @param reason why the trial had no result; undefined if it had one */
+  add(name: string, reason?: string): void {
+    if (reason === undefined) this.#seen.add(name);
+    else this.#misses.set(name, { name, trials: (this.#misses.get(name)?.trials ?? 0) + 1, reason });
+  }
+
+  /** With the reason of its last trial. */
+  first() {
+    return [...this.#misses.values()].find(({ name, trials }) => trials >= MISSES_MIN && !this.#seen.has(name));
+  }
+}
+
+export class Coverage {
+  trials = 0;
+  judgedTrials = 0;
+  /** This and the following fields count judged trials only. */
+  operations = 0;
+  /** The injections that took effect, by kind. */
+  readonly faults: Counts = {};
+  /** Trials by workload or script. */
+  readonly loads: Counts = {};
+  /** Trials by `workload: kind`. */
+  readonly operationKinds: Counts = {};
+  readonly nodes: Counts = {};
+  /** Trials by `name=value`. */
+  readonly parameters: Counts = {};
+  /** The trials in which a checker had a result, by its name. */
+  readonly checkers: Counts = {};
+  /** The trials in which a checker had none, and the last reason. It counts all trials that ran to their end. */
+  readonly undecided: Record<string, { readonly trials: number; readonly reason: string }> = {};
+  #hasPlannedFaults = false;
+  readonly #loadsAndFaults = new BlindSpots();
+  readonly #checkers = new BlindSpots();
+  readonly #checkersUnderFaults = new BlindSpots();
+
+  get injections(): number {
+    return Object.values(this.faults).reduce((sum, count) => sum + count, 0);
+  }
+
+  add(design: Design, result: TrialResult): void {
+    this.trials += 1;
+    this.#hasPlannedFaults ||= blowsOf(design).length > 0;
+    for (const [checker, reason] of Object.entries(result.problem === undefined ? result.undecided : {}))
+      this.undecided[checker] = { trials: (this.undecided[checker]?.trials ?? 0) + 1, reason };
+    this.#noteBlindSpots(design, result);
+    if (!isJudged(result)) return;
+    const { workload, script, mix = {} } = design.load;
+    this.judgedTrials += 1;
+    this.operations += result.operations;
+    for (const [kind, count] of Object.entries(result.faults)) if (count > 0) raise(this.faults, kind, count);
+    raise(this.loads, workload ?? script!);
+    for (const kind of Object.keys(mix)) raise(this.operationKinds, `${workload}: ${kind}`);
+    raise(this.nodes, String(design.nodes));
+    for (const [name, value] of Object.entries(design.parameters)) raise(this.parameters, `${name}=${value}`);
+    for (const checker of result.judged) raise(this.checkers, checker);
+  }
+
+  /** Why the lack of a finding proves nothing; undefined if it does. @param hasFaults whether there are faults to try */
+  whyInconclusive(hasFaults: boolean): string | undefined {
+    const { trials, judgedTrials } = this;
+    if (judgedTrials === 0) return 'no trial could be judged';
+    if (judgedTrials < trials / 2) return `only ${judgedTrials} of ${counted(trials, 'trial')} could be judged`;
+    if (hasFaults && this.injections === 0)
+      return this.#hasPlannedFaults
+        ? 'no fault took effect in a trial that was judged'
+        : 'the time was over before the first fault: raise --minutes';
+    return this.#blindSpot();
+  }
+
+  #noteBlindSpots(design: Design, result: TrialResult): void {
+    const { workload, script } = design.load;
+    for (const name of new Set([workload ?? script!, ...blowsOf(design).map(({ kind }) => kind)]))
+      this.#loadsAndFaults.add(name, isJudged(result) ? undefined : whyUnjudged(result));
+    if (result.problem !== undefined) return;
+    const hasFaults = Object.values(result.faults).some((count) => count > 0);
+    for (const spots of hasFaults ? [this.#checkers, this.#checkersUnderFaults] : [this.#checkers]) {
+      for (const checker of result.judged) spots.add(checker);
+      for (const [checker, reason] of Object.entries(result.undecided)) spots.add(checker, reason);
+    }
+  }
+
+  #blindSpot(): string | undefined {
+    const always = this.#checkers.first();
+    if (always !== undefined) return `the checker ${always.name} never had a result: ${always.reason}`;
+    const struck = this.#checkersUnderFaults.first();
+    if (struck !== undefined) return `the checker ${struck.name} never had a result under a fault: ${struck.reason}`;
+    const tried = this.#loadsAndFaults.first();
+    return tried && `none of the ${tried.trials} trials with ${tried.name} could be judged: ${tried.reason}`;
+  }
+}
+
+function raise(counts: Counts, key: string, by = 1): void {
+  counts[key] = (counts[key] ?? 0) + by;
+}

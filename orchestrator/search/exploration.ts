@@ -1,0 +1,143 @@
+/** The first part of a search: random trials, until a checker objects or the time is over. */
+import { join } from 'node:path';
+import { counted } from '../../basics/counted.ts';
+import { Prng } from '../../basics/prng.ts';
+import { GamedayError } from '../model/error.ts';
+import type { TrialResult } from '../model/trial.ts';
+import { Coverage, isJudged, whyUnjudged } from './coverage.ts';
+import { type Design, designText, scenarioText } from './design.ts';
+import type { SearchFolder } from './folder.ts';
+import { Generator } from './generator.ts';
+import type { Lab, Watcher } from './lab.ts';
+import type { Space } from './space.ts';
+
+export interface Setting {
+  readonly system: string;
+  readonly seed: number;
+  readonly offer: Offering;
+  readonly lab: Lab;
+  readonly folder: SearchFolder;
+  readonly watcher: Watcher;
+}
+
+/** A space that grows and narrows with what trials show. */
+export interface Offering {
+  space(): Space;
+  /** Whether any fault can be tried. */
+  hasFaults(): boolean;
+  /** Whether `--faults`, or else the manifest, names any. */
+  namesFaults(): boolean;
+  /** What cannot be tried, each with the reason. */
+  leftOut(): string[];
+  /** @returns true if the trial only showed that the connection does not offer its workload */
+  learn(design: Design, result: TrialResult): boolean;
+}
+
+/** A trial in which a checker objected. */
+export interface Hit {
+  readonly design: Design;
+  readonly result: TrialResult;
+  readonly seed: number;
+  /** The trial's number, from 1. */
+  readonly trial: number;
+  /** From the start of the first trial to the end of this one. */
+  readonly afterMs: number;
+}
+
+/** A trial that is no finding, and that a user should look at. */
+export interface Incident {
+  readonly trial: number;
+  readonly text: string;
+  /** The path of its scenario. */
+  readonly scenario: string;
+  readonly seed: number;
+  /** The folder with its history and logs, which only the first ones keep. */
+  readonly directory?: string;
+}
+
+/** A system that fails so many trials without a fault is not searched further. */
+const PLAIN_TRIALS_MAX = 3;
+const REFUSALS_IN_A_ROW_MAX = 50;
+/** Of each kind of incident. */
+const FOLDERS_KEPT = 3;
+
+export class Exploration {
+  readonly coverage = new Coverage();
+  /** Trials in which a node ended by itself, or did not come back. */
+  readonly casualties: Incident[] = [];
+  readonly unjudged: Incident[] = [];
+  /** The time until the end of the last trial. */
+  elapsedMs = 0;
+  readonly #setting: Setting;
+
+  constructor(setting: Setting) {
+    this.#setting = setting;
+  }
+
+  /**
+   * No trial begins after `budgetMs`, and the last one runs to its end.
+   * @throws USAGE if the system allows no trial
+   */
+  async run(budgetMs: number): Promise<Hit | undefined> {
+    const { seed, offer, lab } = this.#setting;
+    const { coverage } = this;
+    const generator = new Generator(seed);
+    const startedAt = lab.now();
+    let refusals = 0;
+    while (coverage.trials === 0 || lab.now() - startedAt < budgetMs) {
+      const isPlain = coverage.judgedTrials === 0;
+      if (isPlain && coverage.trials === PLAIN_TRIALS_MAX) break;
+      const design = isPlain ? generator.plain(offer.space()) : generator.next(offer.space());
+      const outcome = design === undefined ? { refused: 'the system offers no load' } : await this.#try(design);
+      this.elapsedMs = lab.now() - startedAt;
+      if (outcome !== undefined && 'result' in outcome) return { ...outcome, afterMs: this.elapsedMs };
+      refusals = outcome === undefined ? 0 : refusals + 1;
+      if (outcome !== undefined && (isPlain || refusals === REFUSALS_IN_A_ROW_MAX))
+        throw new GamedayError('USAGE', `no trial of ${this.#setting.system} can run: ${outcome.refused}`);
+    }
+    return undefined;
+  }
+
+  async #try(design: Design) {
+    const { offer, lab, folder, watcher } = this.#setting;
+    const trial = this.coverage.trials + 1;
+    const seed = new Prng(this.#setting.seed).fork(`trial ${trial}`).nextUint32();
+    watcher.began(`trial ${trial}`, designText(design));
+    const result = await lab.trial(design, seed);
+    if ('refused' in result) return result;
+    if (offer.learn(design, result)) {
+      watcher.ended('the connection does not offer this workload');
+      folder.discard(result);
+      return undefined;
+    }
+    this.coverage.add(design, result);
+    watcher.ended(outcomeText(result), result.objections.length > 0 || !isJudged(result));
+    if (result.objections.length > 0) return { design, result, seed, trial };
+    const { casualties = [] } = result;
+    const facts = { design, result, seed, trial };
+    if (casualties.length > 0) this.#note(this.casualties, casualties.join('; '), facts);
+    else if (!isJudged(result)) this.#note(this.unjudged, whyUnjudged(result), facts);
+    folder.discard(result);
+    return undefined;
+  }
+
+  #note(list: Incident[], said: string, { design, result, seed, trial }: Omit<Hit, 'afterMs'>): void {
+    const { system, folder } = this.#setting;
+    const name = `trial-${trial}`;
+    const text = said.replaceAll(result.directory, join(folder.path, name));
+    const heading = { id: `${system}-${name}`, title: `Trial ${trial} of a search`, system };
+    const comment = [`With --seed ${seed}: ${text}`];
+    const scenario = folder.write(`${name}.yaml`, scenarioText(design, { ...heading, comment }));
+    const directory = list.length < FOLDERS_KEPT ? folder.keep(name, result) : undefined;
+    list.push({ trial, text, scenario, seed, ...(directory !== undefined && { directory }) });
+  }
+}
+
+export function outcomeText(result: TrialResult): string {
+  const { objections, operations, faults, casualties = [] } = result;
+  if (objections.length > 0) return objections.map(({ checker, text }) => `${checker}: ${text}`).join('; ');
+  if (!isJudged(result)) return `not judged: ${whyUnjudged(result)}`;
+  const injections = Object.values(faults).reduce((sum, count) => sum + count, 0);
+  const counts = `no objection to ${counted(operations, 'operation')} under ${counted(injections, 'fault')}`;
+  return [counts, ...casualties].join('; ');
+}

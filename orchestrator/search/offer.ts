@@ -1,0 +1,261 @@
+/** What a system offers to a search: read from its manifest and the flags, and learnt from its trials. */
+
+import type { ParameterValues, SystemManifest } from '../../api/system.ts';
+import { counted } from '../../basics/counted.ts';
+import { isOffered, kindNamed, kindsOffered, WORKLOADS, type Workload } from '../../loadtests/workloads/list.ts';
+import { claimsOf, searchSpaceOf } from '../inputs/manifest/claims.ts';
+import { missingFor } from '../inputs/scenario/fault_support.ts';
+import { type ConnectionMethods, LEADER } from '../model/bridge.ts';
+import { GamedayError } from '../model/error.ts';
+import { FAULTS, type FaultKind, familyOf } from '../model/fault_kinds.ts';
+import { canBeIsolated } from '../model/isolation.ts';
+import { parameterValues } from '../model/parameters.ts';
+import type { TrialResult } from '../model/trial.ts';
+import { isJudged, whyUnjudged } from './coverage.ts';
+import type { Design, Load } from './design.ts';
+import { fits } from './draw_faults.ts';
+import type { Offering } from './exploration.ts';
+import { SEARCHED_FAULTS } from './searched_faults.ts';
+import type { Choices, FaultChoice, Space, WorkloadChoice } from './space.ts';
+
+/** A correct system may lose data under these, so they are tried only where they are named. */
+const ONLY_IF_NAMED: readonly FaultKind[] = ['corrupt_file', 'flipped_bit', 'lying_fsync', 'misbehave', 'operate'];
+const OTHER_SIZES = [1, 3, 5];
+const CLUSTER_NODES_MIN = 3;
+/** A key of a log or a queue is a whole stream. Transactions that do not meet each other prove nothing. */
+const LIMITS: Readonly<Record<string, Partial<WorkloadChoice>>> = {
+  log: { keysMax: 3 },
+  queue: { keysMax: 3 },
+  'list-append': { keysMax: 16, clientsMin: 4, core: 'mixed', isRacy: true },
+};
+
+/** The flags that narrow a search. */
+export interface Wishes {
+  readonly set?: ParameterValues;
+  readonly nodes?: number;
+  readonly faults?: readonly FaultKind[];
+  readonly workloads?: readonly string[];
+}
+
+/** A kind of fault that this machine cannot inject. */
+export interface Unavailable {
+  readonly kind: FaultKind;
+  readonly reason: string;
+}
+
+export class Offer implements Offering {
+  readonly #manifest: SystemManifest;
+  readonly #wishes: Wishes;
+  readonly #scripts: readonly Load[];
+  readonly #varied: Space['varied'];
+  readonly #parameters: ParameterValues;
+  #unavailable: readonly Unavailable[] = [];
+  /** By the parameters of the trial that showed them. The first entry stands for parameters that no trial has had. */
+  readonly #methods = new Map<string, ConnectionMethods>();
+  #hasLeader: boolean;
+  /** By a number of nodes: true once a trial was judged, or else the reason why the first one was not. */
+  readonly #sizes = new Map<number, true | string>();
+
+  /** @throws USAGE if the system cannot be searched, or not as the flags ask */
+  constructor(manifest: SystemManifest, wishes: Wishes, scripts: readonly Load[]) {
+    this.#manifest = manifest;
+    this.#wishes = wishes;
+    this.#scripts = manifest.connect === undefined ? scripts : [];
+    const given = parameterValues(manifest, wishes.set) ?? {};
+    const varied = Object.entries(searchSpaceOf(manifest, given).parameters ?? {}).filter(
+      ([name, values]) => wishes.set?.[name] === undefined && values.length > 0,
+    );
+    const usual = varied.map(([name, values]) => [name, values.includes(given[name]!) ? given[name] : values[0]]);
+    this.#varied = Object.fromEntries(varied);
+    this.#parameters = { ...given, ...Object.fromEntries(usual) };
+    this.#hasLeader = manifest.connect === undefined && manifest.roles?.[LEADER] !== undefined;
+    const refusal = this.#refusal();
+    if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
+  }
+
+  /** @throws FAULT_UNAVAILABLE if `--faults` names one of them */
+  exclude(unavailable: readonly Unavailable[]): void {
+    const named = unavailable.find(({ kind }) => this.#wishes.faults?.includes(kind));
+    if (named !== undefined) throw new GamedayError('FAULT_UNAVAILABLE', `--faults ${named.kind}: ${named.reason}`);
+    this.#unavailable = unavailable;
+  }
+
+  space(): Space {
+    const { nodes, hosting } = this.#manifest;
+    // The manifest of one server, or of a pair, may start further nodes that know nothing of the others.
+    const most = nodes.default < CLUSTER_NODES_MIN ? nodes.default : nodes.max;
+    const others = hosting === undefined ? OTHER_SIZES.filter((size) => size >= nodes.min && size <= most) : [];
+    const working = others.filter((size) => typeof this.#sizes.get(size) !== 'string');
+    return {
+      sizes: this.#wishes.nodes === undefined ? [...new Set([nodes.default, ...working])] : [this.#wishes.nodes],
+      hostNodes: hosting?.default ?? 1,
+      parameters: this.#parameters,
+      varied: this.#varied,
+      choices: (parameters) => this.#choices(parameters),
+    };
+  }
+
+  hasFaults(): boolean {
+    const { sizes, hostNodes } = this.space();
+    const choices = this.#choices(this.#parameters);
+    return choices.faults.some(({ kind }) => fits({ kind, target: 'any' }, Math.max(...sizes) / hostNodes, choices));
+  }
+
+  namesFaults(): boolean {
+    return (this.#namedFaults(this.#parameters) ?? []).length > 0;
+  }
+
+  /** @throws USAGE if the connection offers none of the workloads */
+  learn({ nodes, parameters, load }: Design, result: TrialResult): boolean {
+    const { methods, hasLeader = false } = result;
+    const isNews = methods !== undefined && !this.#methods.has(JSON.stringify(parameters));
+    if (isNews) this.#methods.set(JSON.stringify(parameters), methods);
+    this.#hasLeader ||= hasLeader;
+    const offered = this.#workloads(parameters);
+    if (isNews && !offered.some(({ name }) => name === load.workload)) {
+      if (this.#workloads(this.#parameters).length > 0) return true;
+      throw new GamedayError(
+        'USAGE',
+        `no workload can run: ${this.#lacks().join('; ')}. Add to the manifest's \`connect\``,
+      );
+    }
+    if (isJudged(result)) this.#sizes.set(nodes, true);
+    else if (!this.#sizes.has(nodes) && result.operations === 0) this.#sizes.set(nodes, whyUnjudged(result));
+    return false;
+  }
+
+  leftOut(): string[] {
+    const wanted = this.#wantedFaults(this.#parameters);
+    const unwanted = SEARCHED_FAULTS.filter((kind) => !wanted.includes(kind) && this.#isSupported(kind));
+    const unsupported = SEARCHED_FAULTS.filter((kind) => !this.#isSupported(kind));
+    const unavailable = this.#unavailable.filter(({ kind }) => wanted.includes(kind) && this.#isSupported(kind));
+    const { sizes } = this.space();
+    const ofKinds = (kinds: readonly string[], why: string) =>
+      kinds.length === 0 ? [] : `${kinds.join(', ')}: ${why}`;
+    return [
+      this.hasFaults() ? [] : 'every fault: none can be tried, so only the load was searched',
+      [...new Set(unavailable.map(({ reason }) => reason))].flatMap((reason) =>
+        ofKinds(
+          unavailable.filter((each) => each.reason === reason).map(({ kind }) => kind),
+          reason,
+        ),
+      ),
+      ofKinds(unwanted, this.#wishes.faults ? 'not in --faults' : 'neither `search.faults` nor --faults names them'),
+      ofKinds(unsupported, 'the manifest does not support them'),
+      this.#lacks(),
+      [...this.#sizes].flatMap(([size, why]) => (sizes.includes(size) ? [] : `${counted(size, 'node')}: ${why}`)),
+    ].flat();
+  }
+
+  #refusal(): string | undefined {
+    const manifest = this.#manifest;
+    const { name, start, compose, checkers, connect } = manifest;
+    if (start === undefined && compose === undefined)
+      return `a search starts a new cluster for each trial, and the nodes of ${name} run elsewhere: give its manifest \`start\` or \`compose\`, or write a scenario for \`gameday run\``;
+    if (checkers === undefined)
+      return `${name} has no checker, so nothing could object: give its manifest \`connect\` or \`checkers\``;
+    if (connect === undefined && this.#wishes.workloads !== undefined)
+      return `--workloads needs \`connect\` in the manifest, and ${name} has none: its scenarios' scripts are the load`;
+    if (connect === undefined && this.#scripts.length === 0)
+      return `${name} has no load to search with: give its manifest \`connect\`, or write a scenario whose script records a history`;
+    if (connect !== undefined && this.#workloads(this.#parameters).length === 0)
+      return `no workload can run: ${this.#lacks().join('; ') || '`search.workloads` is empty'}`;
+    const unsupported = this.#wishes.faults?.find((kind) => !this.#isSupported(kind));
+    return (
+      unsupported && `--faults: "${unsupported}" needs ${missingFor(unsupported, manifest)} in the manifest of ${name}`
+    );
+  }
+
+  #choices(parameters: ParameterValues): Choices {
+    const { roles = {}, backing } = this.#manifest;
+    return {
+      workloads: this.#workloads(parameters),
+      scripts: this.#scripts,
+      faults: this.#wantedFaults(parameters).flatMap((kind) => this.#fault(kind, parameters) ?? []),
+      hasLeader: this.#hasLeader,
+      roles: Object.keys(roles).filter((role) => role !== LEADER),
+      backing: backing?.name,
+    };
+  }
+
+  #isSupported(kind: FaultKind): boolean {
+    return missingFor(kind, this.#manifest) === undefined;
+  }
+
+  #namedFaults(parameters: ParameterValues): readonly string[] | undefined {
+    return this.#wishes.faults ?? searchSpaceOf(this.#manifest, parameters).faults;
+  }
+
+  #wantedFaults(parameters: ParameterValues): FaultKind[] {
+    const named = this.#namedFaults(parameters);
+    // Without namespaces, losing packets takes a rule on the loopback that the whole machine uses.
+    const sharesLoopback = this.#manifest.start !== undefined && !canBeIsolated(this.#manifest);
+    const isUsual = (kind: FaultKind) => !ONLY_IF_NAMED.includes(kind) && !(kind === 'packet_loss' && sharesLoopback);
+    return SEARCHED_FAULTS.filter((kind) => named?.includes(kind) ?? isUsual(kind));
+  }
+
+  #fault(kind: FaultKind, parameters: ParameterValues): FaultChoice | undefined {
+    const manifest = this.#manifest;
+    if (!this.#isSupported(kind) || this.#unavailable.some((each) => each.kind === kind)) return undefined;
+    const { valuesOfAs, needs, takesServers = false } = FAULTS[kind];
+    const operations = [...Object.keys(manifest.operations ?? {}), ...(this.#methodsOf(parameters)?.operations ?? [])];
+    const variants = kind === 'operate' ? operations : (valuesOfAs?.(manifest) ?? []);
+    if (needs?.includes('as') && variants.length === 0) return undefined;
+    return { kind, variants, takesServers: takesServers && familyOf(kind, manifest) !== 'node' };
+  }
+
+  #methodsOf(parameters: ParameterValues): ConnectionMethods | undefined {
+    return this.#methods.get(JSON.stringify(parameters)) ?? [...this.#methods.values()][0];
+  }
+
+  #wantedWorkloads(parameters: ParameterValues): Workload[] {
+    if (this.#manifest.connect === undefined) return [];
+    const named = this.#wishes.workloads ?? searchSpaceOf(this.#manifest, parameters).workloads;
+    return WORKLOADS.filter(({ name }) => named?.includes(name) ?? true);
+  }
+
+  /** What the manifest or the connection lacks for the workload. */
+  #lackOf(workload: Workload, parameters: ParameterValues): string | undefined {
+    const calls = this.#methodsOf(parameters)?.calls;
+    if (calls !== undefined && !isOffered(workload, calls)) {
+      const used = Object.values(workload.kinds).flatMap(({ method, weight }) => (weight > 0 ? method : []));
+      const missing = new Set([...workload.needs, ...used].filter((method) => !calls.includes(method)));
+      return `the connection has no ${[...missing].join(', ')}`;
+    }
+    const claims: Readonly<Record<string, unknown>> = { ...claimsOf(this.#manifest, parameters) };
+    const unclaimed = workload.claims?.find((name) => claims[name] === undefined);
+    return unclaimed && `the manifest has no \`claims.${unclaimed}\``;
+  }
+
+  #lacks(): string[] {
+    return this.#wantedWorkloads(this.#parameters).flatMap((workload) => {
+      const lack = this.#lackOf(workload, this.#parameters);
+      return lack === undefined ? [] : `workload ${workload.name}: ${lack}`;
+    });
+  }
+
+  #workloads(parameters: ParameterValues): WorkloadChoice[] {
+    const calls = this.#methodsOf(parameters)?.calls ?? [];
+    // A manifest makes a claim for a workload that it offers, and `set` needs the least of all the others.
+    const rank = ({ claims, model }: Workload) => (claims !== undefined ? 0 : model === 'set' ? 1 : 2);
+    return this.#wantedWorkloads(parameters)
+      .filter((workload) => this.#lackOf(workload, parameters) === undefined)
+      .sort((a, b) => rank(a) - rank(b))
+      .map((workload) => workloadChoice(workload, calls));
+  }
+}
+
+function workloadChoice(workload: Workload, calls: readonly string[]): WorkloadChoice {
+  const { name, model, keys, hasValueSize } = workload;
+  const kinds = kindsOffered(workload, calls);
+  const isRead = (kind: string) => workload.kinds[kindNamed(workload, kind, calls)!.kind]!.isRead === true;
+  return {
+    name,
+    writes: kinds.filter((kind) => !isRead(kind)),
+    reads: kinds.filter(isRead),
+    keysMax: keys === undefined ? 0 : Number.POSITIVE_INFINITY,
+    clientsMin: 1,
+    hasValueSize,
+    ...LIMITS[model],
+  };
+}

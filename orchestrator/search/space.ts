@@ -1,0 +1,53 @@
+/** What a search may try. `offer.ts` reads it from the manifest and the connection. */
+import type { ParameterValues } from '../../api/system.ts';
+import type { FaultKind } from '../model/fault_kinds.ts';
+import type { Load } from './design.ts';
+
+export interface Space {
+  /** The numbers of nodes, the usual one first. */
+  readonly sizes: readonly number[];
+  /** The nodes in each process. Faults strike processes. */
+  readonly hostNodes: number;
+  /** The manifest's defaults with the values of `--set`. A default that `varied` does not list gives way to the first value there. */
+  readonly parameters: ParameterValues;
+  /** The values to try, by parameter. */
+  readonly varied: Readonly<Record<string, readonly string[]>>;
+  /** What the system offers, and claims to survive, with these parameters. */
+  choices(parameters: ParameterValues): Choices;
+}
+
+export interface Choices {
+  /** The one that the connection most likely offers comes first. */
+  readonly workloads: readonly WorkloadChoice[];
+  /** For a system without `connect`: the loads of its scenarios. */
+  readonly scripts: readonly Load[];
+  readonly faults: readonly FaultChoice[];
+  readonly hasLeader: boolean;
+  /** The manifest's roles other than `leader`. */
+  readonly roles: readonly string[];
+  /** The name of the backing service. */
+  readonly backing?: string;
+}
+
+export interface WorkloadChoice {
+  readonly name: string;
+  /** The names for `mix`; both are empty until the connection's methods are known. */
+  readonly writes: readonly string[];
+  readonly reads: readonly string[];
+  /** The most keys that are worth trying; 0 if their number cannot be chosen. */
+  readonly keysMax: number;
+  /** With fewer clients its checker has nothing to judge. */
+  readonly clientsMin: number;
+  /** A kind that is in every mix, because the others only add to it. */
+  readonly core?: string;
+  /** Set if its bugs are races, which need many operations and no fault. */
+  readonly isRacy?: true;
+  readonly hasValueSize: boolean;
+}
+
+export interface FaultChoice {
+  readonly kind: FaultKind;
+  /** The values of `as`. */
+  readonly variants: readonly string[];
+  readonly takesServers: boolean;
+}

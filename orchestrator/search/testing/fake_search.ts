@@ -1,0 +1,105 @@
+/** A search without processes: a function says what each trial finds, and the clock advances by the trial's length. */
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { System, SystemManifest } from '../../../api/system.ts';
+import { Prng } from '../../../basics/prng.ts';
+import { completeManifest } from '../../inputs/manifest/complete.ts';
+import { withConnection } from '../../inputs/manifest/connected.ts';
+import type { ConnectionMethods } from '../../model/bridge.ts';
+import type { Objection, TrialResult } from '../../model/trial.ts';
+import { blowsOf, type Design } from '../design.ts';
+import { SearchFolder } from '../folder.ts';
+import type { Lab } from '../lab.ts';
+import { Offer, type Wishes } from '../offer.ts';
+import { type Budgets, search } from '../search.ts';
+
+const OVERHEAD_MS = 5000;
+
+export const METHODS: ConnectionMethods = {
+  calls: ['write', 'read', 'readAll', 'compareAndSet', 'writes.batch', 'reads.scan'],
+  role: true,
+  state: false,
+  operations: ['promote'],
+};
+
+export const LOST: Objection = { checker: 'durability', alert: 'AcknowledgedWriteLost', text: '3 writes are lost' };
+
+/** A system with `connect` that is never started. */
+export function fakeManifest(fields: Partial<System> = {}): SystemManifest {
+  const system: System = {
+    version: 1,
+    name: 'fake',
+    ports: ['client'],
+    defaultScenario: 'smoke',
+    start: () => ['false'],
+    connect: () => Promise.reject(new Error('the fake system has no nodes')),
+    ...fields,
+  };
+  return withConnection(completeManifest(system, import.meta.dirname), import.meta.filename);
+}
+
+/** An offer that has seen its first trial. */
+export function learntOffer(manifest = fakeManifest(), wishes: Wishes = {}, methods = METHODS): Offer {
+  const offer = new Offer(manifest, wishes, []);
+  const { sizes, parameters } = offer.space();
+  const design = { nodes: sizes[0]!, parameters, load: { workload: 'set' }, durationMs: 1000, strands: [] };
+  offer.learn(design, { ...cleanResult(design, ''), methods });
+  return offer;
+}
+
+function cleanResult(design: Design, directory: string): TrialResult {
+  return {
+    objections: [],
+    judged: ['durability'],
+    undecided: {},
+    operations: 1000,
+    faults: Object.fromEntries(blowsOf(design).map(({ kind }) => [kind, 2])),
+    methods: METHODS,
+    hasLeader: true,
+    seconds: (design.durationMs + OVERHEAD_MS) / 1000,
+    directory,
+  };
+}
+
+export interface FakeOptions extends Partial<Budgets> {
+  readonly seed?: number;
+  readonly manifest?: SystemManifest;
+  readonly wishes?: Wishes;
+  readonly signal?: AbortSignal;
+  /** Whether an ordinary run shows the finding. */
+  readonly shows?: () => boolean;
+}
+
+/** How a trial differs from one without an objection. @param number counts all trials, from 1 */
+export type Behaviour = (design: Design, random: Prng, number: number) => Partial<TrialResult> | false;
+
+/** @param parent the folder in which `runs/` and `search/` are made, in a new folder */
+export async function fakeSearch(parent: string, behaviour: Behaviour, options: FakeOptions = {}) {
+  const { seed = 1, searchMs = 600_000, shrinkMs = 600_000, signal = new AbortController().signal } = options;
+  const base = mkdtempSync(join(parent, 'search-'));
+  const designs: Design[] = [];
+  let now = 0;
+  const lab: Lab = {
+    now: () => now,
+    async trial(design, trialSeed) {
+      const changes = behaviour(design, new Prng(trialSeed), designs.push(design));
+      signal.throwIfAborted();
+      const directory = join(base, 'runs', String(designs.length));
+      mkdirSync(directory, { recursive: true });
+      writeFileSync(join(directory, 'history'), '');
+      now += design.durationMs + OVERHEAD_MS;
+      return { ...cleanResult(design, directory), ...changes };
+    },
+    report: async () => ((options.shows?.() ?? true) ? join(base, 'report.html') : undefined),
+  };
+  const setting = {
+    system: 'fake',
+    seed,
+    lab,
+    offer: new Offer(options.manifest ?? fakeManifest(), options.wishes ?? {}, []),
+    folder: new SearchFolder(join(base, 'search')),
+    watcher: { began() {}, ended() {}, found() {} },
+  };
+  const result = await search(setting, { searchMs, shrinkMs }, signal);
+  return { result, designs, base, elapsedMs: now };
+}

@@ -1,0 +1,107 @@
+/** `plan`: estimates the size and cost of a run from scenarios and a price file. It contacts no cloud. */
+
+import { resolve } from 'node:path';
+import { type Context, pathWord, print, printJson } from '../../../../orchestrator/commands/cli/context.ts';
+import { scenarioLoader } from '../../../../orchestrator/inputs/project.ts';
+import type { CatalogueEntry } from '../../../../orchestrator/inputs/scenario/catalogue.ts';
+import type { ScenarioLoader } from '../../../../orchestrator/inputs/scenario/load.ts';
+import { GamedayError } from '../../../../orchestrator/model/error.ts';
+import { EXIT, type ExitCode } from '../../../../orchestrator/model/exit_code.ts';
+import { hostingMistake } from '../../../../orchestrator/model/hosting.ts';
+import type { Scenario } from '../../../../orchestrator/model/scenario.ts';
+import type { CloudName } from './clouds.ts';
+import { HOST_NODES } from './figures.ts';
+import { PHASES, phaseOf } from './phases.ts';
+import { planOf } from './plan.ts';
+import { type Cloud, PRICE_FILE, readPrices } from './prices.ts';
+import { podOf, type Run } from './sizing.ts';
+import { planText } from './text.ts';
+
+/** The only system with figures of resource use. */
+const SYSTEM = 'avalanche';
+
+/** Values from the command line that replace those of the scenario. */
+interface Changes {
+  readonly nodes?: number;
+  readonly hostNodes?: number;
+  /** Transactions a second. */
+  readonly rate?: number;
+  /** In milliseconds. */
+  readonly duration?: number;
+}
+
+export interface PlanFlags extends Changes {
+  readonly cloud?: CloudName;
+  readonly prices?: string;
+  readonly json: boolean;
+}
+
+export async function planCommand(context: Context, word: string | undefined, flags: PlanFlags): Promise<ExitCode> {
+  const priceFile = flags.prices === undefined ? PRICE_FILE : resolve(context.workingDirectory, flags.prices);
+  const clouds = cloudsOf(priceFile, pathWord(context, priceFile), flags.cloud);
+  const loader = scenarioLoader(context.root, context.systems);
+  const nodes = flags.nodes ?? PHASES[0]!.nodes;
+  const run =
+    word === undefined
+      ? await runOf(context, loader, phaseOf(nodes).target, { hostNodes: podOf(nodes).hostNodes, ...flags, nodes })
+      : await runOf(context, loader, word, flags);
+  const phase = phaseOf(run.nodes);
+  const programme = await Promise.all(
+    phase.programme.map(({ scenario, durationMs }) =>
+      runOf(context, loader, scenario, { nodes: phase.nodes, hostNodes: HOST_NODES, duration: durationMs }),
+    ),
+  );
+  const plan = planOf(run, programme, clouds, Date.now());
+  if (flags.json) printJson(context, plan);
+  else print(context, planText(plan, pathWord(context, priceFile)));
+  return EXIT.pass;
+}
+
+function cloudsOf(path: string, name: string, wanted: CloudName | undefined): Cloud[] {
+  const all = readPrices(path, name);
+  const clouds = all.filter((cloud) => wanted === undefined || cloud.name === wanted);
+  if (clouds.length === 0)
+    throw new GamedayError(
+      'USAGE',
+      `${name} has no prices of ${wanted}, only of ${all.map((cloud) => cloud.name).join(', ')}`,
+    );
+  return clouds;
+}
+
+async function runOf(context: Context, loader: ScenarioLoader, word: string, changes: Changes): Promise<Run> {
+  const { name, file } = entryOf(context, word);
+  // Load the scenario as for the simulator, since the limits of one machine do not apply.
+  const { scenario, manifest } = await loader.load(file, { ci: false, timeScale: 1, simulator: {} });
+  const size = { nodes: changes.nodes ?? scenario.nodes, hostNodes: changes.hostNodes ?? scenario.hostNodes ?? 1 };
+  const mistake = hostingMistake({ ...scenario, ...size }, manifest);
+  if (mistake !== undefined) throw new GamedayError('USAGE', `${mistake}. Change --nodes or --host-nodes`);
+  return { scenario: name, ...size, load: loadOf(name, scenario, changes), settleMs: scenario.settleMs };
+}
+
+function entryOf({ catalogue, systems, workingDirectory }: Context, word: string): CatalogueEntry {
+  const entries = catalogue.find([word], workingDirectory);
+  const entry = entries[0]!;
+  if (entries.length > 1)
+    throw new GamedayError(
+      'USAGE',
+      `"${word}" stands for ${entries.length} scenarios: name one, such as ${PHASES[0]!.target}`,
+    );
+  // For a file that names no known system, the loader reports the mistake.
+  if (entry.system !== SYSTEM && systems.names().includes(entry.system))
+    throw new GamedayError(
+      'USAGE',
+      `${entry.name} is a scenario of ${entry.system}: only ${SYSTEM} has figures for a plan`,
+    );
+  return entry;
+}
+
+/** The load in full length, since a cloud cannot sample. A count of operations is planned as a steady load. */
+function loadOf(name: string, { load, simulator }: Scenario, { rate, duration }: Changes): Run['load'] {
+  const { closed, profile } = load;
+  const durationMs = duration ?? simulator?.sampled?.fullMs ?? load.durationMs;
+  if (durationMs === 0)
+    throw new GamedayError('USAGE', `${name} does not say how long its load lasts: give --duration`);
+  return closed === undefined
+    ? { profile, ratePerSecond: rate ?? load.ratePerSecond, durationMs }
+    : { profile: 'steady', ratePerSecond: rate ?? closed.count / (durationMs / 1000), durationMs };
+}

@@ -1,0 +1,92 @@
+/** The price file: its schema, and how it is read. */
+
+import { join } from 'node:path';
+import * as z from 'zod';
+import { object, schemaMistakes, text, whole } from '../../../../orchestrator/inputs/manifest/schema_messages.ts';
+import { ALL_ALIASES, parseYamlText, readYamlText } from '../../../../orchestrator/inputs/scenario/yaml_text.ts';
+import { GamedayError } from '../../../../orchestrator/model/error.ts';
+import type { CloudName } from './clouds.ts';
+import { CLOUDS } from './clouds.ts';
+
+/** The prices that come with Gameday. */
+export const PRICE_FILE = join(import.meta.dirname, 'prices.yaml');
+
+const number = (what: string, isRight: (value: number) => boolean) => z.number(what).refine(isRight, what);
+const positive = number('a number above 0', (value) => value > 0);
+const date = text('a date such as 2026-07-20 or 2026-07', {
+  test: (it) =>
+    /^\d{4}-\d\d(-\d\d)?$/.test(it) && !Number.isNaN(Date.parse(it)) && new Date(it).toISOString().startsWith(it),
+});
+
+const price = object({
+  usd: number('a number of dollars, 0 or more', (value) => value >= 0),
+  date: date.optional(),
+  source: text().optional(),
+  assumed: text('the reason for the assumption').optional(),
+}).refine(
+  ({ date, source, assumed }) => (assumed === undefined) === (date !== undefined && source !== undefined),
+  'either `date` and `source`, or `assumed`',
+);
+
+const cloud = object({
+  region: text(),
+  machine: object({ type: text(), cores: whole(1, 1024), memory_gib: positive }),
+  runner: text('the type of a machine'),
+  volume: text('the type of a volume'),
+  limits: object({
+    network_mb_per_second: positive,
+    machine_disk_mb_per_second: positive,
+    volume_mb_per_second: positive,
+    volume_gib: positive,
+    source: text(),
+  }),
+  prices: object({
+    machine_hour: price,
+    spot_machine_hour: price,
+    runner_hour: price,
+    control_plane_hour: price,
+    volume_gib_month: price,
+    between_zones_gib: price,
+  }),
+});
+
+const SCHEMA = object({
+  version: z.literal(1, '1'),
+  clouds: object({ aws: cloud.optional(), gcp: cloud.optional(), azure: cloud.optional() }).refine(
+    (clouds) => Object.keys(clouds).length > 0,
+    `at least one of ${CLOUDS.join(', ')}`,
+  ),
+});
+
+export type Cloud = z.infer<typeof cloud> & { readonly name: CloudName };
+export type PriceName = keyof Cloud['prices'];
+
+/**
+ * The clouds of a price file, in the order of `CLOUDS`.
+ * @param name the file in messages
+ * @throws USAGE with every mistake of the file
+ */
+export function readPrices(path: string, name = path): Cloud[] {
+  const content = contentOf(path, name);
+  const mistakes = schemaMistakes(SCHEMA, content).map(
+    (each) => `${name}: ${each.replace('the manifest', 'the file')}`,
+  );
+  if (mistakes.length > 0) throw new GamedayError('USAGE', mistakes.join('\n'));
+  const { clouds } = SCHEMA.parse(content);
+  return CLOUDS.flatMap((each) => (clouds[each] === undefined ? [] : [{ name: each, ...clouds[each] }]));
+}
+
+function contentOf(path: string, name: string): unknown {
+  try {
+    const { document, problems, lines } = parseYamlText(readYamlText(path));
+    const [first] = problems;
+    if (first !== undefined) throw new Error(`line ${lines.linePos(first.offset).line}: ${first.message}`);
+    return document?.toJS(ALL_ALIASES);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    throw new GamedayError(
+      'USAGE',
+      `the price file ${name} ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${message}`}`,
+    );
+  }
+}

@@ -1,0 +1,98 @@
+/** Computes a run's resources on any cloud: pods, memory, traffic, volumes and hours. */
+import { plannedOperations, rateAt } from '../../../../loadtests/profiles.ts';
+import type { LoadPlan } from '../../../../orchestrator/model/scenario.ts';
+import { extrapolationsOf, HOST_NODES, ratePeakOf, STORED_BYTES_PER_TRANSACTION, useOf } from './figures.ts';
+
+export const GIB = 2 ** 30;
+/** Assumed: machines start, pull the image and attach volumes; after the load the run is judged and removed. */
+export const OVERHEAD_MS = 20 * 60_000;
+/** The archive is up to a third larger until its files are merged. */
+const VOLUME_MARGIN = 4 / 3;
+const VOLUME_GIB_MIN = 10;
+/** Assumed: RocksDB writes each byte to its log, to a table, and once more in a merge. */
+const WRITES_PER_BYTE = 3;
+/** The number of points at which a load's rate is sampled, enough to find every stage of the profiles. */
+const STEPS = 1000;
+
+export interface Pod {
+  readonly hostNodes: number;
+  /** The pod's resource requests. */
+  readonly cores: number;
+  readonly memoryGiB: number;
+}
+
+/** The pod of a network of this size. Its requests hold what the size's target load uses. */
+export function podOf(nodes: number): Pod {
+  const large = { cores: nodes <= 5000 ? 1.5 : 1.75, memoryGiB: 1.5 };
+  const requests = nodes <= 1000 ? { cores: 1, memoryGiB: 1 } : large;
+  return { hostNodes: nodes === 150 ? 15 : HOST_NODES, ...requests };
+}
+
+/** The volume of each pod, for a run of so many transactions of which none is deleted. */
+export function volumeGiBOf(transactions: number): number {
+  return Math.max(VOLUME_GIB_MIN, Math.ceil((transactions * STORED_BYTES_PER_TRANSACTION * VOLUME_MARGIN) / GIB));
+}
+
+export interface Run {
+  readonly scenario: string;
+  readonly nodes: number;
+  /** Divides `nodes`. */
+  readonly hostNodes: number;
+  /** An open load that lasts more than 0 ms. */
+  readonly load: Pick<LoadPlan, 'profile' | 'ratePerSecond' | 'durationMs'>;
+  readonly settleMs: number;
+}
+
+export interface Sizing extends Run {
+  readonly pods: number;
+  readonly requests: Omit<Pod, 'hostNodes'>;
+  /** Transactions a second: the most that the load offers, and the most that the network takes. */
+  readonly rateOffered: number;
+  readonly ratePeak: number;
+  /** The use of one pod at the highest rate. */
+  readonly use: {
+    readonly cores: number;
+    readonly memoryBytes: number;
+    readonly sentBytesPerSecond: number;
+    readonly writtenBytesPerSecond: number;
+  };
+  /** The bytes that all pods send during the whole load. */
+  readonly sentBytes: number;
+  readonly volumeGiB: number;
+  /** The hours for which the machines are paid. */
+  readonly hours: number;
+  readonly extrapolations: readonly string[];
+}
+
+export function sizingOf(run: Run): Sizing {
+  const { nodes, hostNodes, load } = run;
+  const pods = nodes / hostNodes;
+  const seconds = load.durationMs / 1000;
+  const shape = { ...load, durationSeconds: seconds };
+  const rates = Array.from({ length: STEPS }, (_, step) => rateAt(shape, ((step + 0.5) * seconds) / STEPS));
+  const rateOffered = Math.max(...rates, rateAt(shape, seconds));
+  const ratePeak = ratePeakOf(run);
+  const total = (each: (rate: number) => number) =>
+    (rates.reduce((sum, rate) => sum + each(rate), 0) * seconds) / STEPS;
+  const refused = total((rate) => Math.max(0, rate - ratePeak));
+  const demand = { nodes, hostNodes, rate: rateOffered };
+  const { mainThread, signatureThreads, memoryBytes, sentBytesPerSecond } = useOf(demand);
+  const { cores, memoryGiB } = podOf(nodes);
+  return {
+    ...run,
+    pods,
+    requests: { cores, memoryGiB },
+    rateOffered,
+    ratePeak,
+    use: {
+      cores: mainThread + signatureThreads,
+      memoryBytes,
+      sentBytesPerSecond,
+      writtenBytesPerSecond: Math.min(rateOffered, ratePeak) * STORED_BYTES_PER_TRANSACTION * WRITES_PER_BYTE,
+    },
+    sentBytes: pods * total((rate) => useOf({ ...demand, rate }).sentBytesPerSecond),
+    volumeGiB: volumeGiBOf(plannedOperations(shape) - refused),
+    hours: (load.durationMs + run.settleMs + OVERHEAD_MS) / 3_600_000,
+    extrapolations: extrapolationsOf(demand),
+  };
+}

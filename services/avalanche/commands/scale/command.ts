@@ -1,0 +1,144 @@
+/** `scale`: the catalogue of QR-Avalanche in virtual time, and one report. */
+
+import { randomBytes } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { availableParallelism, totalmem } from 'node:os';
+import { join } from 'node:path';
+import { counted } from '../../../../basics/counted.ts';
+import { wrap } from '../../../../basics/wrap.ts';
+import { type Context, note, pathWord, print, printJson } from '../../../../orchestrator/commands/cli/context.ts';
+import { exitCodeOfError } from '../../../../orchestrator/commands/cli/exit_code.ts';
+import { obtainTools } from '../../../../orchestrator/commands/cli/obtain_tools.ts';
+import { resultPaints, widthOf } from '../../../../orchestrator/commands/cli/terminal.ts';
+import { makeFolder } from '../../../../orchestrator/files/data_directory.ts';
+import { tidyAway } from '../../../../orchestrator/files/housekeeping.ts';
+import { GamedayError } from '../../../../orchestrator/model/error.ts';
+import { EXIT, type ExitCode } from '../../../../orchestrator/model/exit_code.ts';
+import { suggestion } from '../../../../orchestrator/model/problems.ts';
+import { RUN_FILES } from '../../../../orchestrator/model/record.ts';
+import { formatSeconds } from '../../../../orchestrator/report/format.ts';
+import { runRegistry } from '../../../../orchestrator/run/conductor.ts';
+import { runId } from '../../../../orchestrator/run/directory.ts';
+import { type Firing, firingRules } from '../../../../orchestrator/run/prometheus/command_rules.ts';
+import { CATALOGUE, type Planned } from './catalogue.ts';
+import { fitsOf, seriesOf } from './findings.ts';
+import { type Headline, writeScaleReport } from './report.ts';
+import { runAll, type ScaleRun } from './runs.ts';
+import { describeFiring, sectionsOf } from './sections.ts';
+
+export interface ScaleFlags {
+  readonly ci: boolean;
+  readonly only?: string;
+  readonly workers?: number;
+  readonly seed: number;
+  readonly json: boolean;
+}
+
+/** The memory of the largest run, including its Prometheus. */
+const WORKER_BYTES = 3 * 2 ** 30;
+
+export async function scaleCommand(context: Context, flags: ScaleFlags): Promise<ExitCode> {
+  const { root, directories, signals } = context;
+  const { signal } = signals;
+  const plan = planOf(flags);
+  const workers = flags.workers ?? Math.max(1, Math.min(availableParallelism(), Math.floor(totalmem() / WORKER_BYTES)));
+  const tools = await obtainTools(context, ['prometheus']);
+  const id = runId('scale', new Date(), randomBytes(2).toString('hex'));
+  const directory = join(directories.base, 'scale', id);
+  const scratch = join(directory, 'scratch');
+  directories.data.make();
+  makeFolder(scratch);
+  signals.watch(directory);
+  note(context, `${plan.length} runs in virtual time, ${Math.min(workers, plan.length)} at once, the largest first`);
+  let ended = 0;
+  const runs = await runAll(plan, {
+    root,
+    directory,
+    workers,
+    signal,
+    flags: ['--seed', String(flags.seed), ...(flags.ci ? ['--ci'] : [])],
+    onRun: ({ name, result, wallSeconds }) =>
+      note(
+        context,
+        `${`${++ended}/${plan.length}`.padStart(5)}  ${result.padEnd(12)}  ${name.padEnd(26)}  ${formatSeconds(wallSeconds, 0)}`,
+      ),
+  });
+  const fits = fitsOf(runs);
+  const place = { root, tools, signal, scratch, registry: runRegistry({ id, path: directory }) };
+  const firing = signal.aborted ? [] : await firingRules('scale', (now) => seriesOf(runs, fits, now), place);
+  tidyAway(scratch);
+  const headline = headlineOf(runs, firing, signal.aborted, partOf(flags));
+  const couldNotRun = headline.result !== 'fail' && runs.some(({ result }) => result === 'error');
+  const exitCode = signal.aborted
+    ? exitCodeOfError(signal.reason)
+    : couldNotRun
+      ? EXIT.couldNotRun
+      : EXIT[headline.result];
+  const document = { version: 1, exitCode, directory, ...headline, fits, firing, runs: runs.map(summaryOf) };
+  await writeScaleReport(directory, headline, sectionsOf(runs, fits, directory));
+  writeFileSync(join(directory, 'scale.json'), `${JSON.stringify(document, null, 2)}\n`);
+  if (flags.json) printJson(context, document);
+  else show(context, headline, directory);
+  return exitCode;
+}
+
+function planOf({ ci, only }: ScaleFlags): Planned[] {
+  const all = CATALOGUE.filter(({ isQuick }) => isQuick || !ci);
+  const groups = [...new Set(all.map(({ group }) => group))];
+  const wanted = only?.split(',').map((word) => word.trim()) ?? groups;
+  const unknown = wanted.find((group) => !groups.includes(group));
+  if (unknown === undefined) return all.filter(({ group }) => wanted.includes(group));
+  throw new GamedayError('USAGE', `--only ${unknown}: expected ${groups.join(', ')}${suggestion(unknown, groups)}`);
+}
+
+function partOf({ ci, only }: ScaleFlags): string {
+  const words = [ci && '--ci', only && `--only ${only}`].filter(Boolean).join(' ');
+  return words && ` With ${words} this is only a part of the catalogue.`;
+}
+
+function describeComparisons(runs: readonly ScaleRun[]): string {
+  const compared = runs.filter(({ isComparison, result }) => isComparison && result !== 'error');
+  if (compared.length === 0) return '';
+  const failed = compared.filter(({ result }) => result === 'fail').length;
+  return ` Of ${counted(compared.length, 'further run')} on other networks, which are only for comparison, ${failed} failed.`;
+}
+
+function headlineOf(
+  runs: readonly ScaleRun[],
+  firing: readonly Firing[],
+  isInterrupted: boolean,
+  part: string,
+): Headline {
+  const judged = runs.filter(({ isComparison, result }) => !isComparison || result === 'error');
+  const open = judged.filter(({ result }) => result !== 'pass');
+  const hasFailed = firing.length > 0 || open.some(({ result }) => result === 'fail');
+  return {
+    result: hasFailed && !isInterrupted ? 'fail' : open.length > 0 || isInterrupted ? 'inconclusive' : 'pass',
+    sentence: `${judged.length - open.length} of ${judged.length} runs passed${isInterrupted ? ' before it was interrupted' : ''}.${describeComparisons(runs)}${part}`,
+    reasons: [
+      ...open.flatMap(({ name, reasons: [reason] }) => (reason === 'interrupted' ? [] : [`${name}: ${reason}`])),
+      ...firing.map(describeFiring),
+    ],
+  };
+}
+
+function summaryOf({ name, result, reasons, isComparison, wallSeconds, made }: ScaleRun) {
+  const figures = made && { ...made.figures, timeline: undefined };
+  return {
+    name,
+    result,
+    reasons,
+    isComparison,
+    wallSeconds,
+    directory: made?.directory,
+    traceHash: made?.record.traceHash,
+    figures,
+  };
+}
+
+function show(context: Context, { result, sentence, reasons }: Headline, directory: string): void {
+  const { outColors, stdout } = context.terminal;
+  print(context, `\n${resultPaints(outColors)[result](outColors.bold(result.toUpperCase()))}  ${sentence}`);
+  for (const reason of reasons) print(context, `  ${wrap(reason, widthOf(stdout) - 2, 4)}`);
+  print(context, `\nreport  ${pathWord(context, join(directory, RUN_FILES.reportHtml))}`);
+}

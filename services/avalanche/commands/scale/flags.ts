@@ -1,0 +1,26 @@
+/** The command `scale`, with its flags and help. */
+import type { Command } from 'commander';
+import { integerFrom } from '../../../../orchestrator/backends/flag_values.ts';
+import type { Cli } from '../../../../orchestrator/commands/cli/cli.ts';
+import { EXIT_CODES, examples } from '../../../../orchestrator/commands/cli/help.ts';
+import type { ScaleFlags } from './command.ts';
+
+export function declareScale(command: Command, cli: Cli): void {
+  command
+    .option('--ci', 'Run a few short scenarios instead of the whole catalogue', false)
+    .option('--only <names>', 'Run only these, e.g. LT-003,CT-002 (comma-separated)')
+    .option(
+      '--workers <count>',
+      'Number of runs at once (default: one per core, if there are 3 GiB for each)',
+      integerFrom(1),
+    )
+    .option('--seed <number>', 'Seed of all runs', integerFrom(0), 1)
+    .option('--json', 'Print one JSON document on stdout, and progress on stderr', false)
+    .addHelpText(
+      'after',
+      [EXIT_CODES, examples('gameday scale --ci', 'gameday scale', 'gameday scale --only target')].join('\n'),
+    )
+    .action((flags: ScaleFlags) =>
+      cli.run(async (context) => (await import('./command.ts')).scaleCommand(context, flags)),
+    );
+}

@@ -1,0 +1,342 @@
+/** The report as headings, sentences, tables and pictures. */
+import { relative } from 'node:path';
+import { processesOf } from '../../../../orchestrator/model/hosting.ts';
+import { RUN_FILES, sampledText } from '../../../../orchestrator/model/record.ts';
+import { formatValue } from '../../../../orchestrator/report/format.ts';
+import { OUTCOMES } from '../../../../orchestrator/report/input.ts';
+import type { Firing } from '../../../../orchestrator/run/prometheus/command_rules.ts';
+import { coresOf, type Fit, type Fits, growthOf, linearFitOf, madeOf, peakOf } from './findings.ts';
+import {
+  acceptedOverTime,
+  latencyFit,
+  latencyHeatMap,
+  type Picture,
+  safeRegionPicture,
+  throughputFit,
+} from './pictures.ts';
+import type { MadeRun, ScaleRun } from './runs.ts';
+
+export type Cell = string | { readonly text: string; readonly href: string };
+export type Block =
+  | string
+  | Picture
+  | { readonly head: readonly string[]; readonly rows: readonly (readonly Cell[])[] };
+
+export interface Section {
+  readonly title: string;
+  readonly blocks: readonly Block[];
+}
+
+const GOAL_PER_SECOND = 10_000;
+
+/** Advice for each part of the main thread's work. */
+const ADVICE: Readonly<Record<string, string>> = {
+  'sending and receiving':
+    'Every vertex goes to every process, and each answers. Fewer processes with more nodes each need fewer messages.',
+  'checking and storing vertices':
+    'Most of it is paid for each vertex. Send clients to fewer processes, or submit in batches, so that vertices hold more.',
+  'agreement on checkpoints': 'Every process checks three statements of every other one. Use fewer processes.',
+};
+
+/** Published figures of other systems. Their setups differ, and none has quantum-resistant signatures. */
+const PUBLISHED = [
+  ['Avalanche', '2,000 in 20 cities', '3,400/s', '1.35 s (median)', 'Team Rocket et al., arXiv 1906.08936'],
+  ['CometBFT 0.37', '200 in one data centre', '400/s of 1 KB', '–', 'docs.cometbft.com, "CometBFT QA Results v0.37.x"'],
+  ['HotStuff', 'up to 50, over a WAN', '1,800/s', '1 s', 'Danezis et al., arXiv 2105.11827'],
+  ['HotStuff over Narwhal', 'up to 50, over a WAN', '170,000/s', '2.5 s', 'the same'],
+];
+
+const count = (value: number) => formatValue(Math.round(value), 'none');
+const rate = (value: number) => `${count(value)}/s`;
+const time = (seconds: number | null | undefined) => formatValue(seconds, 's');
+const percent = (share: number) => formatValue(share, 'percentunit', 0);
+const megabytes = (bytes: number) => `${formatValue(bytes / 1e6, 'none')} MB`;
+const networkOf = ({ made }: ScaleRun) => made?.record.scenario.simulator?.network ?? '';
+const processes = ({ made }: MadeRun) => count(processesOf(made.record.scenario));
+const sizeOf = (run: MadeRun) => `${count(run.nodes)} nodes in ${processes(run)} processes`;
+/** Describes a run's setup, with its differences from the default machines. */
+const setupOf = (run: MadeRun) => {
+  const { cores, costFactor, entries } = run.made.record.scenario.simulator!;
+  const parts = [
+    cores && `${cores} cores`,
+    costFactor && `costs × ${costFactor}`,
+    entries && `clients at ${entries} processes`,
+  ];
+  return [networkOf(run), ...parts.filter(Boolean)].join(', ');
+};
+const byShare = (shares: Readonly<Record<string, number>>) => Object.entries(shares).sort(([, a], [, b]) => b - a);
+
+/** Sections without runs are left out. @param directory where the report is */
+export function sectionsOf(runs: readonly ScaleRun[], fits: Fits, directory: string): Section[] {
+  const targets = madeOf(runs, 'target');
+  const judged = targets.filter(({ isComparison }) => !isComparison);
+  const [attacked] = [...madeOf(runs, 'CT-003').reverse(), ...madeOf(runs, 'CT-004').reverse()];
+  const [cutOff = attacked] = madeOf(runs, 'CT-004').reverse();
+  const ramps = madeOf(runs, 'ST-001');
+  const sections: Record<string, readonly Block[] | false> = {
+    'Results by size': targets.length > 0 && targetBlocks(targets),
+    'Where the time goes': targets.length > 0 && termBlocks(targets),
+    'Bottlenecks, and what to tune': judged.length > 0 && bottleneckBlocks(judged),
+    Scaling: [
+      ...(fits.throughputByCores ? [throughputFit(fits.throughputByCores)] : []),
+      ...rampBlocks(madeOf(runs, 'LT-002')),
+      ...(fits.latency ? [latencyFit(fits.latency), growthSentence(fits.latency)] : []),
+      ...(fits.confirmedLatency
+        ? [`To confirmed, which no rule judges: ${growthSentence(fits.confirmedLatency)}`]
+        : []),
+    ],
+    [`The way to ${count(GOAL_PER_SECOND)} a second`]: [
+      ...(ramps.length > 0 ? peakBlocks(ramps) : []),
+      ...goalBlocks(judged),
+    ],
+    'Under faults': [
+      ...(cutOff ? [acceptedOverTime(cutOff)] : []),
+      ...(attacked ? [latencyHeatMap(attacked)] : []),
+      safeRegionPicture(10_000),
+      'With more than 3 % of the stake away or rejecting, a client that waits for "confirmed" waits for the checkpoint. For "accepted" that takes more than 18 %.',
+    ],
+    'Beside others': targets.length > 0 && peerBlocks(targets),
+    'All runs': [runTable(runs, directory)],
+  };
+  return Object.entries(sections).flatMap(([title, blocks]) =>
+    blocks && blocks.length > 0 ? [{ title, blocks }] : [],
+  );
+}
+
+function resultOf({ result, isComparison }: ScaleRun): string {
+  return isComparison ? `(${result})` : `${OUTCOMES[result === 'error' ? 'fail' : result].symbol} ${result}`;
+}
+
+function targetBlocks(targets: readonly MadeRun[]): Block[] {
+  const rows = targets.map((run) => {
+    const { figures, record } = run.made;
+    return [
+      count(run.nodes),
+      processes(run),
+      setupOf(run),
+      resultOf(run),
+      rate(figures.served / figures.seconds),
+      time(figures.accepted.p95),
+      time(record.scenario.objectives.acceptance_p95?.value),
+      time(figures.confirmed?.p95),
+      time(record.scenario.objectives.confirmation_p95?.value),
+      time(figures.final.p95),
+      megabytes(figures.memoryBytesPerNode),
+      `${megabytes(figures.bytesPerNodePerSecond)}/s`,
+    ];
+  });
+  return [
+    'A process is what an attacker takes, with all its nodes, and what costs messages and signatures: read each figure with its processes.',
+    'A transaction that is accepted is safe against 15 % of hostile stake, a confirmed one against 30 %, and a final one against less than a third.',
+    'The network "region" decides; results in parentheses are for comparison. The rule judges the p95 of every 15 s, so a run can fail although the p95 of the whole run is within its target.',
+    {
+      head: [
+        'Nodes',
+        'Processes',
+        'Network',
+        'Result',
+        'Served',
+        'p95 accepted',
+        'Target',
+        'p95 confirmed',
+        'Target',
+        'p95 final',
+        'Memory a node, estimated',
+        'Sent a node',
+      ],
+      rows,
+    },
+  ];
+}
+
+function termBlocks(targets: readonly MadeRun[]): Block[] {
+  const names = Object.keys(targets[0]!.made.figures.terms);
+  const rows = targets.map((run) => [
+    count(run.nodes),
+    processes(run),
+    setupOf(run),
+    ...names.map((name) => time(run.made.figures.terms[name])),
+  ]);
+  const missed = targets.flatMap((run) => {
+    const { figures, record } = run.made;
+    const target = record.scenario.objectives.acceptance_p95!.value;
+    const [largest] = byShare(figures.terms);
+    if (run.result === 'pass' || largest === undefined) return [];
+    const verb = largest[1] > target ? 'alone exceeds' : 'is the largest part of';
+    return [
+      `${sizeOf(run)}, ${setupOf(run)}: "${largest[0]}" takes ${time(largest[1])}, and ${verb} the ${time(target)} of the target.`,
+    ];
+  });
+  return [
+    'The time to accepted of the transactions around the p95.',
+    { head: ['Nodes', 'Processes', 'Network', ...names], rows },
+    ...missed,
+  ];
+}
+
+function bottleneckBlocks(runs: readonly MadeRun[]): Block[] {
+  const largest = runs.find(({ nodes }) => nodes === Math.max(...runs.map((run) => run.nodes)))!;
+  const parts = byShare(largest.made.figures.parts);
+  const row = (name: string, of: (parts: Readonly<Record<string, number>>) => number) => [
+    name,
+    ...runs.map(({ made }) => percent(of(made.figures.parts))),
+  ];
+  const rows = [
+    ...parts.map(([name]) => row(name, (each) => each[name]!)),
+    row('all', (each) => Object.values(each).reduce((a, b) => a + b)),
+  ];
+  return [
+    "Shares of each process's main thread at the target's load.",
+    { head: ['Part', ...runs.map((run) => `${sizeOf(run)}, ${setupOf(run)}`)], rows },
+    ...parts
+      .slice(0, 3)
+      .flatMap(([name, share]) => (name in ADVICE ? [`"${name}", ${percent(share)}: ${ADVICE[name]}`] : [])),
+    `The archive of each process grows by ${count((86_400 * largest.made.figures.storedBytesPerSecond) / 1e9)} GB a day with ${sizeOf(largest)}. Size the disks for that, or lower --retention-checkpoints.`,
+  ];
+}
+
+function growthSentence(fit: Fit): string {
+  const points = fit.points.toSorted(([a], [b]) => a - b);
+  const [firstLog, firstP95] = points[0]!;
+  const [lastLog, lastP95] = points.at(-1)!;
+  const sizes = `From ${count(10 ** firstLog)} to ${count(10 ** lastLog)} nodes`;
+  const factors = `log N grows ${(lastLog / firstLog).toFixed(2)} times, and the p95 ${(lastP95 / firstP95).toFixed(2)} times`;
+  const finding =
+    growthOf(fit) < 1
+      ? 'At every size the p95 has grown less than log N.'
+      : 'At some size the p95 has grown at least as much as log N.';
+  return `${sizes} ${factors}. ${finding} A line against N itself has an R² of ${linearFitOf(fit).toFixed(2)}.`;
+}
+
+function rampBlocks(ramps: readonly MadeRun[]): Block[] {
+  if (ramps.length === 0) return [];
+  const rows = ramps.map((run) => [
+    count(run.nodes),
+    processes(run),
+    count(coresOf(run)),
+    rate(peakOf(run.made.figures).perSecond),
+  ]);
+  return [
+    'Every process works on every transaction, so the peak grows with the cores of each, and not with their number. Signatures use at most four threads, and no real node with more than two cores was measured.',
+    { head: ['Nodes', 'Processes', 'Cores of each', 'Peak'], rows },
+  ];
+}
+
+function peakBlocks(ramps: readonly MadeRun[]): Block[] {
+  const peaks = ramps.map(({ nodes, made }) => ({
+    nodes,
+    processes: processesOf(made.record.scenario),
+    ...peakOf(made.figures),
+  }));
+  const ceilings = ({ perSecond, used }: (typeof peaks)[number]) =>
+    Object.entries(used).map(([name, share]) => [name, perSecond / share] as const);
+  const needs = peaks.map((peak) => {
+    const short = ceilings(peak).filter(([, ceiling]) => ceiling < GOAL_PER_SECOND);
+    const factors = short.map(
+      ([name, ceiling]) => `the ${name} would have to do ${Math.ceil((GOAL_PER_SECOND / ceiling - 1) * 100)} % more`,
+    );
+    return `${count(peak.nodes)} nodes in ${count(peak.processes)} processes: ${factors.join(', and ') || 'no resource is in the way'}.`;
+  });
+  return [
+    'The peak is the best ten seconds of a ramp in the network "region", with clients at all processes. The further columns are the rates at which each resource would be used up, if its use grew in proportion.',
+    {
+      head: ['Nodes', 'Processes', 'Peak', ...ceilings(peaks[0]!).map(([name]) => name)],
+      rows: peaks.map((peak) => [
+        count(peak.nodes),
+        count(peak.processes),
+        rate(peak.perSecond),
+        ...ceilings(peak).map(([, ceiling]) => rate(ceiling)),
+      ]),
+    },
+    ...needs,
+    'Every process verifies and stores every transaction, so more processes do not raise these rates. Clients at fewer processes make fuller vertices, and more cores verify more signatures; after that the main thread is the limit.',
+  ];
+}
+
+function goalBlocks(targets: readonly MadeRun[]): Block[] {
+  const runs = targets.filter(({ made }) => made.record.scenario.load.ratePerSecond >= GOAL_PER_SECOND);
+  return runs.map((run) => {
+    const { served, seconds, accepted, confirmed, final } = run.made.figures;
+    return `${sizeOf(run)} (${setupOf(run)}) served ${rate(served / seconds)}, with a p95 of ${time(accepted.p95)} to accepted, ${time(confirmed?.p95)} to confirmed and ${time(final.p95)} to final.`;
+  });
+}
+
+function peerBlocks(targets: readonly MadeRun[]): Block[] {
+  const far = targets.filter((run) => networkOf(run) === 'multi-region');
+  const own = (far.length > 0 ? far : targets).map((run) => {
+    const { served, seconds, accepted, confirmed, final } = run.made.figures;
+    const latency = `${time(accepted.p50)} to accepted, ${time(confirmed?.p50)} to confirmed, ${time(final.p50)} to final (medians)`;
+    return [
+      'QR-Avalanche',
+      `${count(run.nodes)} in ${processes(run)} processes, ${networkOf(run)}`,
+      `${rate(served / seconds)} (offered, not its peak)`,
+      latency,
+      'simulated here',
+    ];
+  });
+  return [
+    'The others were measured on real machines, one node on each, with classical signatures. The setups differ too much for a ranking.',
+    { head: ['System', 'Nodes', 'Throughput', 'Latency', 'Source'], rows: [...own, ...PUBLISHED] },
+  ];
+}
+
+function runTable(runs: readonly ScaleRun[], directory: string): Block {
+  const rows = runs.map((run): Cell[] => {
+    if (run.made === undefined)
+      return [run.name, resultOf(run), count(run.nodes), '', '', '', '', '', '', '', run.reasons[0] ?? ''];
+    const { figures, record } = run.made;
+    const { simulator, load } = record.scenario;
+    const vertices = (figures.vertices * (simulator!.sampled?.fullMs ?? load.durationMs)) / load.durationMs;
+    const notes = [
+      sampledText(record.scenario),
+      run.group === 'ST-002' &&
+        `stands for ${count(vertices)} vertices, with ${megabytes(figures.memoryBytesPerNode * (run.nodes / processesOf(record.scenario)))} of memory in a process`,
+      run.group === 'ST-003' &&
+        `the burst asks for up to ${percent(Math.max(...figures.timeline.map(({ used }) => used.network)))} of the links`,
+      run.reasons[0],
+    ];
+    return [
+      { text: run.name, href: `${relative(directory, run.made.directory)}/${RUN_FILES.reportHtml}` },
+      resultOf(run),
+      count(run.nodes),
+      count(processesOf(record.scenario)),
+      networkOf(run),
+      formatValue(figures.served / (figures.served + figures.failed), 'percentunit', 2),
+      time(figures.accepted.p95),
+      time(figures.confirmed?.p95),
+      time(figures.final.p95),
+      time(figures.recoverySeconds),
+      notes.filter(Boolean).join('; '),
+    ];
+  });
+  return {
+    head: [
+      'Run',
+      'Result',
+      'Nodes',
+      'Processes',
+      'Network',
+      'Served',
+      'p95 accepted',
+      'p95 confirmed',
+      'p95 final',
+      'Caught up',
+      'Notes',
+    ],
+    rows,
+  };
+}
+
+/** The headline's sentence for a firing alert of `alerts/scale.rules.yml`. */
+export function describeFiring({ alert, labels: { figure, run }, value }: Firing): string {
+  switch (figure) {
+    case 'memory':
+      return `${alert}: a node of "${run}" needs an estimated ${megabytes(value)}`;
+    case 'bandwidth':
+      return `${alert}: "${run}" uses ${formatValue(value, 'percentunit')} of the bandwidth`;
+    case 'recovery':
+      return `${alert}: "${run}" takes ${formatValue(value, 's')} to recover`;
+    default:
+      return `${alert}: the R² of the ${figure} is ${formatValue(value, 'short')}`;
+  }
+}

@@ -1,0 +1,130 @@
+import type { Prng } from '../../../basics/prng.ts';
+import { backoffSeconds } from '../../../loadtests/lib/operation.ts';
+import { transactionOf } from '../../../simulator/avalanche/digest.ts';
+import type { ModelClients, ModelOptions } from '../../../simulator/cluster/types.ts';
+import type { Micros } from '../../../simulator/types.ts';
+import { inputsOf } from '../core/conflicts.ts';
+import { SEQUENCE_WINDOW, type Transaction } from '../core/types.ts';
+import type { Answer, Network, Process } from './network.ts';
+
+export const SCRIPTS = {
+  'avalanche/transactions.ts': 'spend',
+  'avalanche/overload.ts': 'spendOnce',
+  'avalanche/double_spends.ts': 'spendTwice',
+} as const;
+
+/** The share of the deadline that one attempt may take, as in `loadtests/lib/environment.ts`. */
+const ATTEMPT_SHARE = 0.4;
+
+type OnEnd = Parameters<ModelClients['iterate']>[0];
+
+/** Does what the users of `loadtests/avalanche/user.ts` do. */
+export class Clients implements ModelClients {
+  readonly #network: Network;
+  readonly #processes: readonly Process[];
+  /** The processes that clients know. */
+  readonly #entries: readonly number[];
+  readonly #random: Prng;
+  readonly #deadlineUs: Micros;
+  #iterations = 0;
+  readonly counts: Record<string, number> = {};
+  readonly iterate: ModelClients['iterate'];
+
+  constructor(network: Network, processes: readonly Process[], { script, deadlineUs, entries }: ModelOptions) {
+    const { count } = network.machines;
+    const length = Math.min(entries ?? count, count);
+    this.#entries = Array.from({ length }, (_, place) => Math.floor((place * count) / length));
+    this.#network = network;
+    this.#processes = processes;
+    this.#random = network.machines.fork('clients');
+    this.#deadlineUs = deadlineUs;
+    this.iterate = this[SCRIPTS[script as keyof typeof SCRIPTS]];
+  }
+
+  spend(onEnd: OnEnd): void {
+    const { machines } = this.#network;
+    const [transaction] = this.#next(1) as [Transaction];
+    const endUs = machines.now + this.#deadlineUs;
+    const attempt = (place: number, number: number) => {
+      const node = this.#entryAt(place);
+      const timeoutUs = Math.min(Math.round(ATTEMPT_SHARE * this.#deadlineUs), endUs - machines.now);
+      this.#ask(node, transaction, 'accepted', timeoutUs, (answer) => {
+        if (answer === 'accepted' || answer === 'final') return onEnd(true, [entryOf(transaction, node)]);
+        const waitUs = Math.round(1e6 * backoffSeconds(number, this.#random));
+        if (answer === 'rejected' || machines.now + waitUs >= endUs) return onEnd(false, []);
+        machines.after(waitUs, () => attempt(place + 1, number + 1));
+      });
+    };
+    attempt(this.#anyPlace(), 1);
+  }
+
+  spendOnce(onEnd: OnEnd): void {
+    const [transaction] = this.#next(1) as [Transaction];
+    const node = this.#entryAt(this.#anyPlace());
+    this.#ask(node, transaction, 'accepted', this.#deadlineUs, (answer) => {
+      const ok = answer === 'accepted' || answer === 'final';
+      onEnd(ok, ok ? [entryOf(transaction, node)] : []);
+    });
+  }
+
+  spendTwice(onEnd: OnEnd): void {
+    const first = this.#anyPlace();
+    const answers: Answer[] = [];
+    const final: ReturnType<typeof entryOf>[] = [];
+    for (const [place, transaction] of this.#next(2).entries()) {
+      const node = this.#entryAt(first + place);
+      this.#ask(node, transaction, 'final', this.#deadlineUs, (answer) => {
+        if (answer === 'final') final.push(entryOf(transaction, node));
+        if (answers.push(answer) < 2) return;
+        this.counts.double_spends = (this.counts.double_spends ?? 0) + (final.length === 2 ? 1 : 0);
+        onEnd(final.length === 1 && answers.includes('rejected'), final);
+      });
+    }
+  }
+
+  #anyPlace(): number {
+    return this.#random.integer(0, this.#entries.length);
+  }
+
+  #entryAt(place: number): number {
+    return this.#entries[place % this.#entries.length]!;
+  }
+
+  /** Transactions that spend the same new input. */
+  #next(length: number): Transaction[] {
+    const number = this.#iterations++;
+    const account = Math.floor(number / SEQUENCE_WINDOW);
+    const sequence = number % SEQUENCE_WINDOW;
+    return Array.from({ length }, (_, payload) => transactionOf(account, [sequence], payload));
+  }
+
+  /** Calls back once. */
+  #ask(
+    node: number,
+    transaction: Transaction,
+    until: Answer,
+    timeoutUs: Micros,
+    onAnswer: (answer: Answer) => void,
+  ): void {
+    const { machines, costs } = this.#network;
+    const taker = this.#processes[node]!;
+    let isOver = false;
+    const hear = (answer: Answer) => {
+      if (isOver || (answer === 'accepted' && until === 'final')) return;
+      isOver = true;
+      onAnswer(answer);
+    };
+    const client = { atUs: machines.now, hear };
+    machines.after(machines.isUp(node) ? timeoutUs : 0, () => hear('broken'));
+    if (!machines.isUp(node)) return;
+    machines.at(node, machines.resources.request(), () => {
+      if (taker.requests.admits(taker.pauseMs))
+        machines.at(node, costs.request(node), () => taker.submit(transaction, client));
+      else machines.at(node, costs.refuse(node), () => hear('broken'));
+    });
+  }
+}
+
+function entryOf(transaction: Transaction, node: number) {
+  return { key: inputsOf(transaction)[0]!, value: transaction.id, node };
+}

@@ -1,0 +1,44 @@
+/** The memory of a process. `docs/guides/simulation.md` says how each figure was measured on real ones. */
+import { defaultMeshMax, Grid } from '../transport/tls/grid.ts';
+import { BYTES } from './costs.ts';
+
+export const MEMORY_BYTES = {
+  /** Code, caches that are full, and room for the garbage collector. */
+  process: 375e6,
+  /** The two TLS connections with a neighbour, nearly all of it in Node and OpenSSL. */
+  neighbour: 350e3,
+  /** The two tunnels with any other process, and what is left of the connections that brought their keys. */
+  farPeer: 35e3,
+  /** A process keeps the reports of three checkpoints, and two ballots for the next. */
+  statements: 5 * BYTES.ballots(1),
+  /** A node of the network: its public key, and its place in the core's lists. */
+  node: 2200,
+  /** A transaction that is not final, in a vertex of its own. */
+  openTransaction: BYTES.vertex(1) + 800,
+  /** A vertex in the archive, if one in 64 brings a new account: the chain never forgets those. */
+  storedVertex: 20,
+};
+
+export interface Holdings {
+  readonly nodes: number;
+  readonly processes: number;
+  /** Transactions of the whole network that are not final. */
+  readonly open: number;
+  /** All so far. */
+  readonly vertices: number;
+}
+
+/** The grid of a network that is too large for connections between all its processes. */
+export function gridOf({ nodes, processes }: Pick<Holdings, 'nodes' | 'processes'>): Grid | null {
+  return processes > defaultMeshMax(nodes / processes) ? new Grid(processes) : null;
+}
+
+/** An estimate for one process. */
+export function memoryBytes(holdings: Holdings): number {
+  const { nodes, processes, open, vertices } = holdings;
+  const neighbours = gridOf(holdings)?.neighboursMax ?? processes - 1;
+  const peers = neighbours * MEMORY_BYTES.neighbour + (processes - 1 - neighbours) * MEMORY_BYTES.farPeer;
+  const network = processes * MEMORY_BYTES.statements + nodes * MEMORY_BYTES.node;
+  const past = vertices * MEMORY_BYTES.storedVertex;
+  return MEMORY_BYTES.process + peers + network + open * MEMORY_BYTES.openTransaction + past;
+}

@@ -1,0 +1,44 @@
+import type { Machines } from '../../../simulator/cluster/machines.ts';
+import type { Entry } from '../../../simulator/cluster/types.ts';
+import type { Attacks } from '../core/byzantine/misbehave.ts';
+import type { Height, Id, NodeIndex, Transaction } from '../core/types.ts';
+import type { Parameters } from '../host/parameters.ts';
+import type { AvalancheMetrics } from '../metrics.ts';
+import type { Client } from './client.ts';
+import type { Costs } from './costs.ts';
+import type { Latencies } from './latencies.ts';
+import type { Requests } from './requests.ts';
+
+export type { Answer, Client } from './client.ts';
+
+/** The state that all processes share, in both modes. */
+export interface Network {
+  readonly machines: Machines;
+  readonly hostNodes: number;
+  readonly stakes: readonly number[];
+  readonly parameters: Parameters;
+  readonly costs: Costs;
+  readonly metrics: AvalancheMetrics;
+  readonly latencies: Latencies;
+  /** Whether clients spend inputs twice. */
+  readonly hasRivals: boolean;
+  readonly issued: { vertices: number };
+}
+
+export interface Process {
+  readonly requests: Requests;
+  /** The last checkpoint that it knows. */
+  readonly height: Height;
+  readonly last: Id;
+  readonly view: number;
+  /** Whether it knows a transaction that is not decided. */
+  readonly isBusy: boolean;
+  /** For how long a transaction may wait for its batch. */
+  readonly pauseMs: number;
+  start(): void;
+  crash(): void;
+  /** Takes a transaction whose signature is verified, and that `requests` has admitted. */
+  submit(transaction: Transaction, client: Client): void;
+  misbehave(attacks: Attacks | null, isHostile: (node: NodeIndex) => boolean): void;
+  entries(): Iterable<Entry>;
+}

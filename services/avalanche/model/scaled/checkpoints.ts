@@ -1,0 +1,312 @@
+import { assert } from '../../../../basics/assert.ts';
+import { simulatedDigest } from '../../../../simulator/avalanche/digest.ts';
+import { SIGNATURE } from '../../../../simulator/avalanche/node.ts';
+import type { Micros } from '../../../../simulator/types.ts';
+import { Accomplices, type Spoken } from '../../core/byzantine/accomplices.ts';
+import { TOLD } from '../../core/consensus.ts';
+import { Outbox, Requests } from '../../core/outbox.ts';
+import { Round, type RoundParts } from '../../core/round.ts';
+import { consensusRules } from '../../core/rules.ts';
+import { authorsOf, heightOf, idOf, withSignature } from '../../core/statements.ts';
+import type { Ballot, Id, Input, NodeIndex, Output } from '../../core/types.ts';
+import type { RepeatableStatement } from '../../host/repeat_filter.ts';
+import { BYTES } from '../costs.ts';
+import { PROGRESS } from './events.ts';
+import type { Host } from './host.ts';
+import type { Shown } from './ledger.ts';
+import type { Said } from './messages.ts';
+
+const ASK_AGAIN_US = 100_000;
+const TICK: Input = { type: 'tick' };
+const NO_LOOSE = new Map<never, never>();
+/** A stub of the graph: the `Ledger` holds the contents of reports. */
+const GRAPH: Omit<RoundParts['graph'], 'tips'> = {
+  loose: () => NO_LOOSE,
+  isKnown: () => true,
+  isMissing: () => false,
+  missing: () => [],
+  hasFullIssuer: () => false,
+};
+
+/** The conflicts as a round sees them: the transactions of all vertices that the process has not settled. */
+class Undecided {
+  readonly #process: Host;
+
+  constructor(host: Host) {
+    this.#process = host;
+  }
+
+  get size(): number {
+    const { network, index } = this.#process;
+    return network.unsettled.transactionsAt(index);
+  }
+}
+
+/** The core's `Round` of one process, with what the host does around it. */
+export class Checkpoints {
+  readonly #process: Host;
+  readonly #parts: RoundParts;
+  readonly #requests: Requests;
+  readonly #validators: readonly NodeIndex[];
+  #accomplices: Accomplices | null = null;
+  #round: Round;
+  /** For the height after this round. */
+  #early: Said[] = [];
+  /** The statements that this process has signed in this round. */
+  readonly #said = new Map<Id, Said>();
+  #shown: Shown | undefined;
+  #askedUs: Micros = -ASK_AGAIN_US;
+  /** The last tick that the round has had. */
+  #tick = 0;
+
+  constructor(host: Host) {
+    const { shared, electorate } = host.network;
+    const { perProcess, stakes } = electorate;
+    const conflicts = new Undecided(host);
+    const nodes = Array.from({ length: perProcess }, (_, place) => host.index * perProcess + place);
+    const config = { ...shared.parameters, stakes, index: nodes[0]!, nodes };
+    this.#process = host;
+    this.#validators = nodes;
+    this.#parts = {
+      config,
+      electorate,
+      digest: simulatedDigest,
+      rules: consensusRules,
+      chain: host,
+      conflicts,
+      graph: { ...GRAPH, tips: () => this.#show() },
+    };
+    this.#requests = new Requests(shared.parameters.repeatTicks);
+    this.#round = new Round(this.#parts, 0);
+  }
+
+  get view(): number {
+    return this.#round.view;
+  }
+
+  /** @param isHostile of the nodes of the electorate */
+  misbehave(isHostile: (node: NodeIndex) => boolean): void {
+    const { attacks, network } = this.#process;
+    const nodes = this.#validators;
+    if (attacks.checkpoints === undefined && this.#accomplices === null) return;
+    const host = this.#process;
+    const core = {
+      step: (input: Input) => this.#stepRound(input),
+      get height() {
+        return host.height;
+      },
+    };
+    const validators = network.electorate.stakes.length;
+    const parts = { core, nodes, validators, digest: simulatedDigest, random: network.random };
+    const { checkpoints } = attacks;
+    this.#accomplices = new Accomplices(parts, nodes.filter(isHostile), { checkpoints }, this.#accomplices);
+  }
+
+  /** A poll was repeated. */
+  hurry(): void {
+    if (this.#round.hasReported) return;
+    this.#wake(this.#process.tick);
+    this.#round.hurry();
+    this.#rest();
+  }
+
+  /** A tick that ends a lull. */
+  onTick(): void {
+    const { tick } = this.#process;
+    this.#wake(tick - 1);
+    this.#tick = tick;
+    this.#step(TICK);
+    if (tick % this.#parts.config.repeatTicks === 0) this.#tellProgress();
+  }
+
+  /** A new statement for this height or the next. */
+  take(said: Said): void {
+    if (said.height > this.#round.height) this.#early.push(said);
+    else this.#step({ type: 'statement', statement: said.statement });
+  }
+
+  /** Another process has said how far it is: helps it on, or catches up. */
+  compare(peer: number): void {
+    const { machines, index, network, height } = this.#process;
+    const other = network.processes[peer]!;
+    machines.received(index, BYTES.progress);
+    network.vertices.heardOf(index, peer);
+    if (other.height > height) this.#catchUp(other);
+    else if (other.height < height || other.view > this.view)
+      machines.transmit(index, peer, BYTES.progress, PROGRESS, index, null);
+    else if (other.view < this.view) {
+      const ballots = this.#round.admission(other.view);
+      machines.send(index, peer, BYTES.ballots(ballots.length), () => other.checkpoints.admit(ballots));
+    }
+  }
+
+  /** Takes the ballots by which a process in a later view lets this one follow. */
+  admit(ballots: readonly Ballot[]): void {
+    for (const ballot of ballots) this.#step({ type: 'statement', statement: { type: 'ballot', ballot } });
+  }
+
+  /** Notes what a report shows. @returns one tip, which makes it differ from the empty report of an equivocator */
+  #show(): Id[] {
+    const { conflicts, index, network } = this.#process;
+    const { hasRivals } = network.shared;
+    const preferred = hasRivals ? [...conflicts.values()].filter(({ isPreferred }) => isPreferred) : [];
+    this.#shown = {
+      vertices: hasRivals ? new Map() : network.unsettled.verticesAt(index),
+      transactions: preferred.map(({ transaction }) => transaction),
+    };
+    return ['shown'];
+  }
+
+  /** Steps the round as `Consensus` does. */
+  #stepRound(input: Input): Output {
+    const { tick } = this.#process;
+    const round = this.#round;
+    const outbox = new Outbox(this.#requests, tick);
+    if (input.type === 'found') for (const report of input.reports) round.found(report);
+    else if (input.type !== 'statement') this.#tickRound(outbox);
+    else if (heightOf(input.statement) === round.height) round.receive(input.statement, outbox);
+    round.advance(tick, outbox);
+    return outbox.toOutput();
+  }
+
+  #tickRound(outbox: Outbox): void {
+    const { tick } = this.#process;
+    this.#round.tick(tick, outbox);
+    if (tick % this.#parts.config.repeatTicks !== 0) return;
+    this.#requests.forget(tick);
+    this.#round.askAll(outbox);
+    if (this.#round.isSlow(tick)) for (const statement of this.#round.own) outbox.state(statement);
+  }
+
+  /** Gives the round what has come during its lull, up to a tick. */
+  #wake(tick: number): void {
+    const { network, index } = this.#process;
+    const heldBack = network.lulls.end(index);
+    if (heldBack.length === 0 && tick === this.#tick) return;
+    const round = this.#round;
+    const { view } = round;
+    const outbox = new Outbox(this.#requests, tick);
+    for (const { statement } of heldBack) round.receive(statement, outbox);
+    if (tick > this.#tick && round.hasReported) round.tick(tick, outbox);
+    this.#tick = tick;
+    round.advance(tick, outbox);
+    const { statements, wanted, evidence } = outbox.toOutput();
+    const isSilent = statements.length + wanted.length + evidence.length === 0;
+    assert(isSilent && round.view === view && round.certificate() === null, 'a round had work during its lull');
+  }
+
+  /** Begins a lull. It ends in time for the regular repeats. */
+  #rest(): void {
+    const { network, index, tick } = this.#process;
+    const { lulls, ledger } = network;
+    if (!lulls.areKept) return;
+    const { repeatTicks } = this.#parts.config;
+    const lull = this.#round.lull();
+    const repeatTick = tick + repeatTicks - (tick % repeatTicks);
+    const reporters = lull.reports.map((id) => ledger.report(id)?.reporter);
+    lulls.begin(index, lull, repeatTick, reporters);
+  }
+
+  #step(input: Input): void {
+    const { network, tick } = this.#process;
+    this.#wake(tick);
+    const { statements, wanted, evidence } = this.#accomplices?.step(input) ?? this.#stepRound(input);
+    for (const { type } of evidence) network.shared.metrics.evidence.inc({ type });
+    for (const { ids, from } of wanted) this.#find(ids, Math.floor(from / this.#validators.length));
+    for (const stated of statements) this.#say(stated);
+    const certificate = this.#round.certificate();
+    if (certificate === null) this.#rest();
+    else {
+      network.ledger.certified(certificate);
+      this.#next();
+    }
+  }
+
+  #next(): void {
+    const { network, tick } = this.#process;
+    this.#wake(tick);
+    this.#process.apply(network.ledger.at(this.#round.height));
+    this.#round = new Round(this.#parts, tick);
+    this.#said.clear();
+    for (const said of this.#early.splice(0)) this.take(said);
+  }
+
+  #say({ statement, to, isLie }: Spoken['statements'][number]): void {
+    const { machines, index, costs, network } = this.#process;
+    const { statements } = network;
+    const known = this.#said.get(idOf(statement));
+    const said = known ?? this.#signed(statement as RepeatableStatement, isLie ? undefined : this.#shown);
+    machines.at(index, known === undefined ? costs.sign(index) : machines.resources.freeAt(index), () => {
+      if (to !== undefined) statements.send(index, said, this.#processesOf(to));
+      else if (statement.type === 'proposal') statements.sendAtOnce(index, said);
+      else statements.pace(index, said, known !== undefined);
+      if (!isLie) statements.take(index, said);
+    });
+  }
+
+  #processesOf(nodes: readonly NodeIndex[]): number[] {
+    return [...new Set(nodes.map((node) => Math.floor(node / this.#validators.length)))];
+  }
+
+  #signed(unsigned: RepeatableStatement, shown: Shown | undefined): Said {
+    const { machines, network, index } = this.#process;
+    const statement = withSignature(unsigned, SIGNATURE);
+    const isReport = statement.type === 'report';
+    const said: Said = {
+      statement,
+      type: statement.type,
+      process: index,
+      stake: network.electorate.stakeOf(authorsOf(statement)),
+      height: heightOf(statement),
+      bytes: BYTES.statement(statement) + (isReport ? BYTES.want(shown?.transactions.length ?? 0) : 0),
+      taken: new Uint8Array(machines.count),
+    };
+    if (isReport) network.ledger.addReport(statement.report, shown);
+    this.#said.set(idOf(statement), said);
+    return said;
+  }
+
+  #tellProgress(): void {
+    const { machines, index, network } = this.#process;
+    for (let told = 0; told < TOLD && machines.count > 1; told++) {
+      const peer = (index + network.random.integer(1, machines.count)) % machines.count;
+      machines.transmit(index, peer, BYTES.progress, PROGRESS, index, null);
+    }
+  }
+
+  /** Reports that a proposal names. */
+  #find(ids: readonly Id[], peer: number): void {
+    const { machines, index, network, costs } = this.#process;
+    const found = ids.flatMap((id) => network.ledger.report(id) ?? []);
+    const bytes = found.reduce((sum, report) => sum + BYTES.report(report), 0);
+    machines.send(index, peer, BYTES.want(ids.length), () =>
+      machines.send(peer, index, bytes, () =>
+        machines.at(index, costs.check(index, found.length), () => {
+          const reports = found.filter(({ height }) => height === this.#round.height);
+          this.#step({ type: 'found', vertices: [], reports });
+        }),
+      ),
+    );
+  }
+
+  #catchUp(other: Host): void {
+    const { machines, index, network, costs, height: known } = this.#process;
+    if (machines.now < this.#askedUs + ASK_AGAIN_US) return;
+    this.#askedUs = machines.resources.freeAt(index) + machines.links.roundTripUs(index, other.index);
+    machines.send(index, other.index, BYTES.want(0), () => {
+      const { height } = other;
+      const decisions = Array.from({ length: height - known }, (_, i) => network.ledger.at(known + 1 + i));
+      const bytes = decisions.reduce((sum, each) => sum + each.bytes, 0);
+      machines.send(other.index, index, bytes, () => {
+        const news = decisions.filter((each) => each.height > this.#process.height);
+        this.#askedUs = costs.check(
+          index,
+          news.reduce((sum, { ballots }) => sum + ballots, 0),
+        );
+        machines.at(index, this.#askedUs, () => {
+          while (this.#process.height < height) this.#next();
+        });
+      });
+    });
+  }
+}

@@ -1,0 +1,142 @@
+import type { Machines } from '../../../../simulator/cluster/machines.ts';
+import type { Entry } from '../../../../simulator/cluster/types.ts';
+import type { Attacks } from '../../core/byzantine/misbehave.ts';
+import { Conflicts } from '../../core/conflicts.ts';
+import type { Height, Id, NodeIndex, Transaction } from '../../core/types.ts';
+import { Batches } from '../../host/batches.ts';
+import type { Costs } from '../costs.ts';
+import type { Client, Process } from '../network.ts';
+import { Requests } from '../requests.ts';
+import { Checkpoints } from './checkpoints.ts';
+import type { Host, Peers } from './host.ts';
+import type { Decision } from './ledger.ts';
+import { Polls } from './polls.ts';
+
+/** A process of the scaled mode. A crash costs it the work under way; what it had stored or signed stays. */
+export class ScaledProcess implements Process, Host {
+  readonly network: Peers;
+  readonly machines: Machines;
+  readonly index: number;
+  readonly nodes: readonly NodeIndex[];
+  readonly costs: Costs;
+  readonly requests: Requests;
+  /** With rivals it has all transactions. Without, only those that clients wait for here: the others are preferred as soon as they are known. */
+  readonly conflicts: Conflicts;
+  readonly polls: Polls;
+  readonly checkpoints: Checkpoints;
+  batches!: Batches<Transaction>;
+  /** The attacks of this process's hostile nodes. */
+  attacks: Attacks = {};
+  last: Id = '';
+
+  constructor(network: Peers, index: number) {
+    const { machines, hostNodes, parameters } = network.shared;
+    this.network = network;
+    this.machines = machines;
+    this.index = index;
+    this.nodes = Array.from({ length: hostNodes }, (_, place) => index * hostNodes + place);
+    this.costs = network.shared.costs;
+    this.requests = new Requests(network.shared, index);
+    this.conflicts = new Conflicts(parameters.limits);
+    this.polls = new Polls(this);
+    this.checkpoints = new Checkpoints(this);
+  }
+
+  get tick(): number {
+    return this.network.ticks[this.index]!;
+  }
+
+  get height(): Height {
+    return this.network.heights[this.index]!;
+  }
+
+  get view(): number {
+    return this.checkpoints.view;
+  }
+
+  get isBusy(): boolean {
+    return this.network.unsettled.transactionsAt(this.index) > 0;
+  }
+
+  get pauseMs(): number {
+    return this.batches.pauseMs;
+  }
+
+  start(): void {
+    const { machines, index } = this;
+    this.batches = new Batches(machines.count, (batch) => this.#issue(batch), {
+      now: () => machines.now / 1000,
+      after: (delayMs, action) => machines.at(index, machines.now + 1000 * delayMs, action),
+    });
+    this.network.statements.start(index);
+    this.network.onTick(index);
+  }
+
+  crash(): void {
+    this.misbehave(null, () => false);
+    this.network.vertices.crash(this.index);
+    this.polls.crash();
+    this.network.relays.crash(this.index);
+  }
+
+  submit(transaction: Transaction, client: Client): void {
+    const outcome = this.network.ledger.outcome(transaction, this.height);
+    if (outcome !== null) client.hear(outcome);
+    else if (this.requests.add(transaction, client))
+      this.batches.add(transaction, (this.machines.now - client.atUs) / 1000);
+  }
+
+  misbehave(attacks: Attacks | null, isHostile: (node: NodeIndex) => boolean): void {
+    this.attacks = attacks ?? {};
+    this.network.liars[this.index] = attacks?.votes === undefined ? 0 : this.nodes.filter(isHostile).length;
+    this.checkpoints.misbehave(isHostile);
+  }
+
+  entries(): Iterable<Entry> {
+    return this.network.ledger.entries(this.height);
+  }
+
+  /** Preferences count at once: their writes are not followed. */
+  keepPreferences(): void {
+    for (const id of this.conflicts.takeRemembered()) this.conflicts.stored(id);
+  }
+
+  /** Goes on to the next checkpoint. */
+  apply({ id, height, final, reports, contested }: Decision): void {
+    const { ledger, vertices, heights } = this.network;
+    heights[this.index] = height;
+    this.last = id;
+    this.costs.apply(this.index, final, reports);
+    for (const candidate of this.conflicts.values())
+      if (ledger.outcome(candidate.transaction, height) !== null) this.conflicts.remove(candidate);
+    this.conflicts.settle(contested);
+    this.keepPreferences();
+    vertices.reached(this.index, height);
+    this.machines.at(this.index, this.costs.sync(this.index), () => {
+      this.#tell(height);
+      vertices.certified(this.index, height);
+    });
+  }
+
+  #tell(height: Height): void {
+    for (const { transaction, isAccepted } of this.requests.values()) {
+      const type = this.network.ledger.outcome(transaction, height);
+      if (type !== null) this.requests.happened({ type, transaction: transaction.id, wasAccepted: isAccepted });
+    }
+  }
+
+  /** Issues a vertex with the new transactions of a batch. A resubmitted transaction may be in a vertex already. */
+  #issue(batch: readonly Transaction[]): void {
+    const { ledger, vertices } = this.network;
+    const news: Transaction[] = [];
+    for (const transaction of batch) {
+      const vertex = ledger.vertexOf(transaction);
+      this.costs.step(this.index);
+      if (ledger.outcome(transaction, this.height) !== null) continue;
+      if (vertex !== undefined && vertices.has(this.index, vertex)) vertices.watch(this.index, vertex, transaction);
+      else news.push(transaction);
+    }
+    this.costs.step(this.index);
+    if (news.length > 0) vertices.issue(this.index, news);
+  }
+}

@@ -1,0 +1,71 @@
+/** Measures and traces every request, and refuses those that a node must not work on. */
+import type { IncomingHttpHeaders } from 'node:http';
+import type { HttpMetrics } from '../../basics/metrics.ts';
+import { ServiceError } from './errors.ts';
+import type { RequestTrace, RequestTracing } from './request_spans.ts';
+
+/** The `route` label of a request that matches no route. */
+export const UNMATCHED = 'unmatched';
+
+export interface Arrival {
+  readonly method: string;
+  readonly url: string;
+  readonly headers: IncomingHttpHeaders;
+}
+
+/** A request from its arrival to the end of its answer. */
+export interface Visit {
+  readonly method: string;
+  readonly route: string;
+  /** On the clock of `performance.now()`. */
+  readonly startMs: number;
+  /** Null unless the request is traced. */
+  readonly trace: RequestTrace | null;
+  /** The answer to a request that is not admitted. */
+  readonly refusal: ServiceError | null;
+  /** Whether it counts towards the limit. */
+  readonly isCounted: boolean;
+}
+
+export class Admission {
+  /** Once it is set, only vital requests are admitted. */
+  closing = false;
+  readonly #metrics: HttpMetrics;
+  readonly #tracing: RequestTracing | null;
+  readonly #requestsMax: number;
+  #admitted = 0;
+
+  constructor(metrics: HttpMetrics, tracing: RequestTracing | null, requestsMax: number) {
+    this.#metrics = metrics;
+    this.#tracing = tracing;
+    this.#requestsMax = requestsMax;
+  }
+
+  /**
+   * @param route the pattern, never the path: a label's values must be bounded
+   * @param isVital such a request is neither refused nor traced
+   */
+  begin({ method, url, headers }: Arrival, route: string | undefined, isVital: boolean): Visit {
+    const startMs = performance.now();
+    const trace = isVital || this.#tracing === null ? null : this.#tracing.begin(method, route, url, headers);
+    const refusal = isVital ? null : this.#refusal();
+    const isCounted = !isVital && refusal === null;
+    if (isCounted) this.#admitted++;
+    this.#metrics.begun();
+    return { method, route: route ?? UNMATCHED, startMs, trace, refusal, isCounted };
+  }
+
+  /** Call it once for each visit. @param status of the answer, or `STATUS_CLIENT_GONE` */
+  end({ method, route, startMs, trace, isCounted }: Visit, status: number): void {
+    if (isCounted) this.#admitted--;
+    this.#metrics.ended(method, route, status, (performance.now() - startMs) / 1000, trace?.traceId);
+    trace?.end(status);
+  }
+
+  #refusal(): ServiceError | null {
+    if (this.closing) return new ServiceError('SHUTTING_DOWN', 'this node is shutting down: ask another one');
+    if (this.#admitted < this.#requestsMax) return null;
+    const message = `this node works on ${this.#admitted} requests already: requires at most ${this.#requestsMax}`;
+    return new ServiceError('OVERLOADED', message);
+  }
+}

@@ -1,0 +1,78 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { COMPILE_CACHE } from '../../../basics/program_command.ts';
+import { until } from '../../../basics/until.ts';
+
+export interface Readiness {
+  readonly ready: boolean;
+  readonly reason?: string;
+}
+
+/** A real process of a node, on a port that stays the same when it is started again. */
+export class NodeProcess {
+  readonly url: string;
+  readonly #main: string;
+  readonly #flags: readonly string[];
+  readonly #environment: Readonly<Record<string, string>>;
+  #child: ChildProcess | undefined;
+  stdout = '';
+  stderr = '';
+
+  /** @param main the file that is run @param flags with `port` among them */
+  constructor(
+    main: string,
+    flags: Readonly<Record<string, string | number>>,
+    environment: Readonly<Record<string, string>> = {},
+  ) {
+    this.url = `http://127.0.0.1:${flags.port}`;
+    this.#main = main;
+    this.#flags = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
+    this.#environment = environment;
+  }
+
+  start(): this {
+    this.stderr = '';
+    const child = spawn(process.execPath, ['--no-warnings', this.#main, ...this.#flags], {
+      env: { PATH: process.env.PATH, NODE_COMPILE_CACHE: COMPILE_CACHE, ...this.#environment },
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    child.stdout.on('data', (piece) => {
+      this.stdout += piece;
+    });
+    child.stderr.on('data', (piece) => {
+      this.stderr += piece;
+    });
+    this.#child = child;
+    return this;
+  }
+
+  /** Exit code, or the signal that ended it. */
+  async exit(): Promise<number | string | null> {
+    const child = this.#child!;
+    if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
+    return child.exitCode ?? child.signalCode;
+  }
+
+  async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<number | string | null> {
+    this.#child?.kill(signal);
+    return this.#child === undefined ? null : this.exit();
+  }
+
+  async ready(): Promise<this> {
+    const what = () => `readiness of ${this.url} (it said: ${this.stderr})`;
+    await until(async () => (await this.readiness())?.ready === true, { everyMs: 25, what });
+    return this;
+  }
+
+  async readiness(): Promise<Readiness | null> {
+    const response = await fetch(`${this.url}/ready`).catch(() => null);
+    return response === null ? null : ((await response.json()) as Readiness);
+  }
+
+  /** The sum of a metric's series with this text in their labels. */
+  async metric(name: string, labels = ''): Promise<number> {
+    const text = await (await fetch(`${this.url}/metrics`)).text();
+    const lines = text.split('\n').filter((line) => line.startsWith(name) && line.includes(labels));
+    return lines.reduce((sum, line) => sum + Number(line.slice(line.lastIndexOf(' ') + 1)), 0);
+  }
+}

@@ -1,0 +1,16 @@
+import { resolve } from 'node:path';
+import type { Cli } from '../../../orchestrator/commands/cli/cli.ts';
+import type { Context } from '../../../orchestrator/commands/cli/context.ts';
+import type { ExitCode } from '../../../orchestrator/model/exit_code.ts';
+
+/** The context of a command of `bombarder`. */
+export interface BombarderContext extends Context {
+  /** Absolute: `$STRESS_TEST_DATA`, or `data` in the working directory. */
+  readonly dataDirectory: string;
+}
+
+/** `cli.run` for a command of `bombarder`. */
+export function runBombarder(cli: Cli, command: (context: BombarderContext) => Promise<ExitCode>): Promise<void> {
+  const dataDirectory = resolve(cli.workingDirectory, cli.environment.STRESS_TEST_DATA || 'data');
+  return cli.run((context) => command({ ...context, dataDirectory }));
+}

@@ -1,0 +1,6 @@
+/** Entry point of `bombarder`. */
+import { runCommandLine } from '../../../orchestrator/commands/command_line.ts';
+import { createBombarder } from './program.ts';
+
+// Connections that are kept alive must not keep the process.
+process.exit(await runCommandLine(createBombarder));

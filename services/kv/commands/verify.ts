@@ -1,0 +1,32 @@
+/** `bombarder verify`: compares the states of key-value nodes, which it reads from their `/status`. */
+
+import type { ReportedState } from '../../../api/system.ts';
+import { printVerification } from '../../../orchestrator/commands/verify/output.ts';
+import { compareStates, type Verification } from '../../../orchestrator/commands/verify/verification.ts';
+import type { ExitCode } from '../../../orchestrator/model/exit_code.ts';
+import type { NodeStatus } from '../api.ts';
+import { nodesOf } from './cluster_commands.ts';
+import type { BombarderContext } from './context.ts';
+import { NodeClient } from './node_client.ts';
+
+export async function verifyCommand(
+  context: BombarderContext,
+  flags: { readonly nodes?: readonly string[]; readonly json: boolean },
+): Promise<ExitCode> {
+  const verification = await verify(await nodesOf(context, flags.nodes), context.signals.signal);
+  return printVerification(context, verification, flags);
+}
+
+export function verify(urls: readonly string[], signal: AbortSignal, withinMs?: number): Promise<Verification> {
+  return compareStates(urls, readState, signal, withinMs);
+}
+
+async function readState(url: string): Promise<ReportedState | undefined> {
+  const status = await new NodeClient(url).status();
+  // `--nodes` may name another system, whose `/status` has other fields.
+  return status?.checkpoint === undefined ? undefined : stateOf(status);
+}
+
+export function stateOf({ applied_index, state_hash, checkpoint, node_id, role, entries }: NodeStatus): ReportedState {
+  return { appliedIndex: applied_index, hash: state_hash, checkpoint, nodeId: node_id, role, entries };
+}
