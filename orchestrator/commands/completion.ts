@@ -30,8 +30,8 @@ async function completionCommand(context: Context, shell: string, program: Comma
   const script = { bash, zsh, fish }[shell as (typeof SHELLS)[number]];
   if (script === undefined)
     throw new GamedayError('USAGE', `no completion for "${shell}": expected ${SHELLS.join(', ')}`);
-  const [{ allRules }, { loadBenchmarks }] = await Promise.all([import('./drill/command.ts'), import('./bench.ts')]);
-  const alerts = [...(await allRules(context)).keys()];
+  const [{ readAlerts }, { loadBenchmarks }] = await Promise.all([import('../inputs/alerts.ts'), import('./bench.ts')]);
+  const alerts = [...(await readAlerts(context)).keys()];
   const benchmarks = Object.keys(await loadBenchmarks(context.root));
   print(context, script(wordsOf(program, { ...context, alerts, benchmarks })));
   return EXIT.pass;

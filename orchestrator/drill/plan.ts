@@ -1,11 +1,9 @@
 /** Finds the drill scenarios of the chosen alerts. Each scenario runs once, however many alerts it drills. */
 
 import { posix } from 'node:path';
-import type { AlertingRule } from '../inputs/rules/rule_set.ts';
+import { type Alerts, rulesNamed } from '../inputs/alerts.ts';
 import { isTestDrill } from '../model/drill.ts';
 import { GamedayError } from '../model/error.ts';
-import { suggestion } from '../model/problems.ts';
-import type { Scenario } from '../model/scenario.ts';
 
 export interface Drill {
   /** As in the annotation: `kv/drills/no-majority`. */
@@ -18,7 +16,7 @@ export interface Drill {
  * In the order of the rules; `chosen` empty means all of them. Throws USAGE for a name that is no alert, with the nearest one,
  * and for an alert without a drill.
  */
-export function planDrills(rules: ReadonlyMap<string, readonly AlertingRule[]>, chosen: readonly string[]): Drill[] {
+export function planDrills(rules: Alerts, chosen: readonly string[]): Drill[] {
   for (const name of chosen) rulesNamed(name, rules);
   const byScenario = new Map<string, string[]>();
   for (const [name, named] of rules) {
@@ -37,23 +35,9 @@ export function planDrills(rules: ReadonlyMap<string, readonly AlertingRule[]>, 
   return [...byScenario].map(([scenario, alerts]) => ({ scenario, alerts }));
 }
 
-/** The rules of an alert. Throws USAGE for an unknown name, and suggests the nearest one. */
-export function rulesNamed(name: string, rules: ReadonlyMap<string, readonly AlertingRule[]>): readonly AlertingRule[] {
-  const named = rules.get(name);
-  if (named !== undefined) return named;
-  const hint = suggestion(name, rules.keys()) || '.';
-  throw new GamedayError('USAGE', `unknown alert "${name}"${hint} \`gameday drill --list\` shows them all`);
-}
-
 /** The scenario beside a drill in which nothing happens and every alert must stay silent. */
 export function healthyBeside(drill: string): string {
   return `${posix.dirname(drill)}/healthy`;
 }
 
-/** A run's time apart from load and settling: starting nodes, Prometheus and k6, judging and reporting. Measured on two cores. */
-const OVERHEAD_MS = 12_000;
-
-/** How long the run of a scenario takes, in milliseconds, roughly. */
-export function expectedMs({ load, settleMs }: Pick<Scenario, 'load' | 'settleMs'>): number {
-  return load.durationMs + settleMs + OVERHEAD_MS;
-}
+export { expectedRunMs as expectedMs } from '../model/expected_time.ts';

@@ -11,11 +11,11 @@ import { FAULTS, type FaultKind, familyOf } from '../model/fault_kinds.ts';
 import { canBeIsolated } from '../model/isolation.ts';
 import { parameterValues } from '../model/parameters.ts';
 import type { TrialResult } from '../model/trial.ts';
+import { TRIAL_FAULTS } from '../model/trial_faults.ts';
 import { isJudged, whyUnjudged } from './coverage.ts';
 import type { Design, Load } from './design.ts';
 import { fits } from './draw_faults.ts';
 import type { Offering } from './exploration.ts';
-import { SEARCHED_FAULTS } from './searched_faults.ts';
 import type { Choices, FaultChoice, Space, WorkloadChoice } from './space.ts';
 
 /** A correct system may lose data under these, so they are tried only where they are named. */
@@ -126,8 +126,8 @@ export class Offer implements Offering {
 
   leftOut(): string[] {
     const wanted = this.#wantedFaults(this.#parameters);
-    const unwanted = SEARCHED_FAULTS.filter((kind) => !wanted.includes(kind) && this.#isSupported(kind));
-    const unsupported = SEARCHED_FAULTS.filter((kind) => !this.#isSupported(kind));
+    const unwanted = TRIAL_FAULTS.filter((kind) => !wanted.includes(kind) && this.#isSupported(kind));
+    const unsupported = TRIAL_FAULTS.filter((kind) => !this.#isSupported(kind));
     const unavailable = this.#unavailable.filter(({ kind }) => wanted.includes(kind) && this.#isSupported(kind));
     const { sizes } = this.space();
     const ofKinds = (kinds: readonly string[], why: string) =>
@@ -191,7 +191,7 @@ export class Offer implements Offering {
     // Without namespaces, losing packets takes a rule on the loopback that the whole machine uses.
     const sharesLoopback = this.#manifest.start !== undefined && !canBeIsolated(this.#manifest);
     const isUsual = (kind: FaultKind) => !ONLY_IF_NAMED.includes(kind) && !(kind === 'packet_loss' && sharesLoopback);
-    return SEARCHED_FAULTS.filter((kind) => named?.includes(kind) ?? isUsual(kind));
+    return TRIAL_FAULTS.filter((kind) => named?.includes(kind) ?? isUsual(kind));
   }
 
   #fault(kind: FaultKind, parameters: ParameterValues): FaultChoice | undefined {

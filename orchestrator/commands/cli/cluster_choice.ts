@@ -1,10 +1,13 @@
-/** Which standing cluster a command is about. */
+/** Chooses the standing cluster that a command is about. */
 import { GamedayError } from '../../model/error.ts';
 import { type ClusterSeen, clustersSeen, standingClusters } from './clusters_seen.ts';
 import { type Context, commandFor } from './context.ts';
 import { type ChosenSystem, manifestHere, oneSystem } from './system_choice.ts';
 
-/** The system that was named, else that of the manifest here, else the only one that is up. @throws USAGE when there is none, or more than one */
+/**
+ * Returns the system that was named, else that of the manifest here, else the only one that is up.
+ * @throws USAGE if there is none, or more than one
+ */
 export async function standingSystem(context: Context, word: string | undefined): Promise<ChosenSystem> {
   if (word !== undefined) return oneSystem(context, word);
   const here = manifestHere(context);
@@ -38,7 +41,10 @@ export async function clusterNamed(context: Context, word: string): Promise<Clus
   }
 }
 
-/** The systems that `status` lists, as words for `oneSystem`: in a manifest's folder, its system and those that run; elsewhere, all. */
+/**
+ * Returns the systems that `status` lists, as arguments for `oneSystem`. In a manifest's folder these are its system
+ * and all running ones. Elsewhere they are all known systems.
+ */
 export function systemsSeen(context: Context): string[] {
   const seen = clustersSeen(context).map(({ name, clusters, manifestFile }) => ({
     name,

@@ -13,7 +13,10 @@ export interface ClusterSeen {
   readonly manifestFile?: string;
 }
 
-/** The clusters of the working directory, then those of systems that were used from here. Two may have the same name. */
+/**
+ * Returns the clusters of the working directory, then those of systems that were used from here. Two may have the same
+ * name.
+ */
 export function clustersSeen({ directories: { data } }: Pick<Context, 'directories'>): ClusterSeen[] {
   const own = [data.own, ...data.others().map((other) => other.data.own)].flatMap(clustersIn);
   // An earlier version kept users' clusters in this folder. Clusters of Gameday's own systems there belong to another project.
@@ -41,13 +44,13 @@ export function allClusters(context: Context): ClusterSeen[] {
   return [...clustersSeen(context), ...own];
 }
 
-/** The `.gameday` of the working directory, and of the systems that were used from here. */
+/** Returns the data directories of the working directory, and of the systems that were used from here. */
 export function basesSeen({ directories: { data } }: Pick<Context, 'directories'>): string[] {
   const places = [data, ...data.others().map((other) => other.data)];
   return [...new Set(places.flatMap(({ base, own }) => [base, own]))];
 }
 
-/** The processes of killed runs and of all standing clusters. */
+/** Returns the processes of killed runs and of all standing clusters. */
 export function leftoversSeen(context: Pick<Context, 'directories'>): LeftoverSearch {
   const searches = basesSeen(context).map(findLeftovers);
   const standing = clustersSeen(context).filter(({ name, clusters }) => clusters.running(name).length > 0);
@@ -63,7 +66,7 @@ export function leftoversOf({ name, clusters }: ClusterSeen): Leftover[] {
   return findLeftovers(clusters.baseOf(name)).leftovers.filter(({ runId }) => runId === `up-${name}`);
 }
 
-/** The clusters that `up` started, of the chosen systems. */
+/** Returns the clusters that `up` has started for the chosen systems. */
 export function standingClusters({ directories: { data }, systems: { manifestFile } }: Context): StandingClusters {
   return new StandingClusters(data.own, manifestFile === undefined ? undefined : { base: data.earlier, manifestFile });
 }

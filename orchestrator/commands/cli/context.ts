@@ -6,12 +6,12 @@ import type { RunDirectories } from '../../run/directory.ts';
 import type { SignalWatch } from './signals.ts';
 import type { Terminal } from './terminal.ts';
 
-/** In a folder with a file of this name no command needs `--system`. */
+/** In a folder that has a file of this name, no command needs `--system`. */
 export const MANIFEST = 'system.ts';
 
 /** The dependencies of a command. `open_context.ts` creates them once. */
 export interface Context {
-  /** The project's root. */
+  /** The root of Gameday's own files. */
   readonly root: string;
   readonly workingDirectory: string;
   readonly terminal: Terminal;
@@ -19,15 +19,20 @@ export interface Context {
   readonly catalogue: ScenarioCatalogue;
   readonly directories: RunDirectories;
   readonly signals: SignalWatch;
-  /** The words that start this command again. Absent if it is no process of its own. */
+  /**
+   * The command line that starts this command again. It is absent if the command has no process of its own, as in
+   * tests.
+   */
   readonly ownCommand?: readonly string[];
-  /** Whether npx, or a script of a user's package.json, started this process: then the program need not be on the PATH. */
+  /**
+   * Whether npx or a script of a user's package.json started this process. The program then need not be on the PATH.
+   */
   readonly isCalledByNpm?: boolean;
-  /** Set where scripts on the command line stand for scenarios. */
+  /** It is set if k6 scripts on the command line stand for scenarios. */
   readonly scripts?: {
-    /** The script for each scenario that was written; absolute paths. */
+    /** The script of each generated scenario. Both are absolute paths. */
     readonly scriptOf: ReadonlyMap<string, string>;
-    /** False if the manifest was written, too. */
+    /** False if the manifest was generated, too. */
     readonly hasManifest: boolean;
   };
 }
@@ -35,7 +40,10 @@ export interface Context {
 /** The directory in which the command was run, the project's root, and whether npm started the command. */
 export type Place = Pick<Context, 'root' | 'workingDirectory' | 'isCalledByNpm'>;
 
-/** The program's name as the user must type it. Outside a clone or an npm project, npx might download the package. */
+/**
+ * Returns the program's name as the user must type it. Outside a clone or an npm project, npx might download the
+ * package.
+ */
 export function programName(place: Place): string {
   return place.isCalledByNpm || isInside(place) ? 'npx gameday' : 'gameday';
 }
@@ -51,8 +59,8 @@ export function isInside({ root, workingDirectory }: Place): boolean {
 }
 
 /**
- * A command about one system, as it can be typed here: `gameday up kv`, `gameday up --system my/system.ts`.
- * @param rest what follows, such as `--links`
+ * Returns a command about one system as it can be typed here: `gameday up kv`, `gameday up --system my/system.ts`.
+ * @param rest further arguments, such as `--links`
  */
 export function commandFor(context: Context, command: string, system: string, rest = ''): string {
   const { manifestFile } = context.systems;
@@ -69,12 +77,12 @@ export function commandOn(context: Context, command: string, manifestFile: strin
   return `${programName(context)} ${command}${isHere ? '' : ` --system ${pathWord(context, manifestFile)}`}`;
 }
 
-/** Lines for stdout: a command's result. */
+/** Prints a command's result on stdout. */
 export function print(context: Context, text: string): void {
   context.terminal.stdout.write(`${text}\n`);
 }
 
-/** Lines for stderr: progress, hints, warnings. */
+/** Prints progress, a hint or a warning on stderr. */
 export function note(context: Context, text: string): void {
   context.terminal.stderr.write(`${withProgramNames(context, text)}\n`);
 }
@@ -94,7 +102,7 @@ export function printJson(context: Context, document: unknown): void {
   print(context, JSON.stringify(document, null, 2));
 }
 
-/** A path from the working directory, quoted for a shell. */
+/** Returns the path relative to the working directory, quoted for a shell. */
 export function pathWord({ workingDirectory }: Pick<Context, 'workingDirectory'>, path: string): string {
   return shellWord(pathFrom(workingDirectory, path));
 }

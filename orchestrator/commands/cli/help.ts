@@ -46,7 +46,7 @@ function optionDescription(option: Option): string {
   return new Help().optionDescription(isEmpty ? Object.create(option, { defaultValue: { value: undefined } }) : option);
 }
 
-/** A block below the options: a heading, and terms with their descriptions or lines as they are. */
+/** Formats a block below the options. A row is a plain line, or a term with its description. */
 export function section(heading: string, rows: readonly (string | readonly [string, string])[]): string {
   const width = Math.max(0, ...rows.map((row) => (typeof row === 'string' ? 0 : row[0].length)));
   const lines = rows.map((row) => (typeof row === 'string' ? row : `${row[0].padEnd(width)}  ${row[1]}`));

@@ -1,10 +1,12 @@
 /** Obtains tools and programs for commands other than runs. A run shows this progress itself. */
 
 import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
+import { isSwitchedOff } from '../../../tools/locate.ts';
 import {
   type ObtainedTool,
   type ObtainOptions,
   obtain,
+  obtainAvailable,
   type ToolName,
   type ToolProgress,
 } from '../../../tools/obtain.ts';
@@ -12,7 +14,7 @@ import { obtainPrograms, programFolders } from '../../../tools/programs/obtain.t
 import { createProgressRenderer } from '../../../tools/progress.ts';
 import { programsOf } from '../../inputs/manifest/programs.ts';
 import { isEnclosed } from '../../programs/namespaces/own.ts';
-import type { Context } from './context.ts';
+import { type Context, note } from './context.ts';
 
 /** Shows progress on stderr when a tool has to be downloaded or built. */
 export async function obtainTools(
@@ -21,6 +23,28 @@ export async function obtainTools(
 ): Promise<ReadonlyMap<ToolName, ObtainedTool>> {
   if (names.length === 0) return new Map();
   return withProgress(context, (options) => obtain([...names], options));
+}
+
+/**
+ * Returns those of the tools that can be obtained. For each other tool it prints the reason and the remedy, unless the
+ * user has switched that tool off.
+ */
+export async function obtainOptionalTools(
+  context: Context,
+  names: readonly ToolName[],
+): Promise<ReadonlyMap<ToolName, ObtainedTool>> {
+  const wanted = names.filter((name) => !isSwitchedOff(name, { environment: process.env }));
+  const progress = createProgressRenderer(context.terminal.stderr);
+  const onProgress = (line: ToolProgress) => ['ready', 'failed'].includes(line.step) || progress.onProgress(line);
+  const { tools, failures } = await obtainAvailable(wanted, { signal: context.signals.signal, onProgress }).finally(
+    () => progress.end(),
+  );
+  for (const { tools: missing, attempts, remedy } of failures) {
+    const reasons = attempts.filter((attempt) => attempt.isPresent || attempt === attempts.at(-1));
+    note(context, `going on without ${missing.join(' and ')}: ${reasons.map(({ reason }) => reason).join('; ')}`);
+    note(context, `to get it, ${remedy}`);
+  }
+  return tools;
 }
 
 /** Obtains the manifest's `programs`, and returns the folders for the PATH of its nodes. */
@@ -39,7 +63,7 @@ async function withProgress<T>(
   work: (options: ObtainOptions) => Promise<T>,
 ): Promise<T> {
   const progress = createProgressRenderer(terminal.stderr);
-  // The process outside of the namespaces has obtained the same tools, and has said what there is to say.
+  // In namespaces, the parent process has already obtained these tools and shown its progress.
   const onProgress = (line: ToolProgress) => line.step === 'ready' || isEnclosed() || progress.onProgress(line);
   try {
     return await work({ signal: signals.signal, onProgress });

@@ -9,10 +9,9 @@ import { withPaging } from '../../drill/paged.ts';
 import { type Drill, expectedMs, healthyBeside, planDrills } from '../../drill/plan.ts';
 import { DrilledRunbooks } from '../../drill/runbook/drilled.ts';
 import { type RunbookResult, withRunbook } from '../../drill/runbook/result.ts';
-import { knownRuleFiles } from '../../inputs/manifest/systems.ts';
+import { readAlerts } from '../../inputs/alerts.ts';
 import { readRules } from '../../inputs/rules/catalogue.ts';
 import type { RuleSet } from '../../inputs/rules/rule_set.ts';
-import { seriesRules } from '../../inputs/rules/series_rules.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -106,14 +105,6 @@ function routesOf({ root, workingDirectory }: Context, { routes }: DrillFlags): 
   return readRoutes(resolve(workingDirectory, routes ?? join(root, 'alerts/alertmanager.yml')));
 }
 
-/** The alerting rules of every system, or of the one that is named, by name. */
-export async function allRules({ root, systems }: Context, system?: string): Promise<RuleSet['alerts']> {
-  const manifests = system === undefined ? await systems.manifests() : [await systems.manifest(system)];
-  const own = manifests.flatMap(({ files }) => files.rules);
-  const series = manifests.flatMap(seriesRules);
-  return (await readRules(root, knownRuleFiles(root, systems.home, own), series)).alerts;
-}
-
 /**
  * The rules to choose from: all if alerts were named, otherwise those whose drills are in this home. A shared alert may
  * be drilled elsewhere.
@@ -124,7 +115,7 @@ async function drilledRules(
   names: readonly string[],
   { backend = 'processes' }: DrillFlags,
 ): Promise<RuleSet['alerts']> {
-  const rules = await allRules(context);
+  const rules = await readAlerts(context);
   for (const name of names.filter((each) => !rules.has(each))) await refuseAlertOfCommand(context, name);
   if (names.length > 0) return rules;
   // `lines` belongs to Gameday's own systems, and has no image.

@@ -1,7 +1,7 @@
-/** What the clusters of `up` say about an alert. */
+/** Asks the standing clusters for the state of an alert. */
 import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
-import { type KnownCluster, type Variables, variablesOf } from '../../drill/runbook/variables.ts';
+import { type KnownCluster, runbookVariables, type Variables } from '../../model/runbook_variables.ts';
 import { type ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
 import { systemsSeen } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
@@ -13,7 +13,7 @@ export interface ClusterState {
   readonly state: 'firing' | 'pending' | 'silent' | 'unknown';
   /** Why the state is unknown. */
   readonly reason?: string;
-  /** One for each set of labels that fires or is pending. */
+  /** An entry for each set of labels that fires or is pending. */
   readonly alerts: readonly (Pick<ActiveAlert, 'labels' | 'state' | 'activeAt'> & { readonly variables: Variables })[];
   /** The variables of runbooks that do not depend on the labels. */
   readonly variables: Variables;
@@ -22,7 +22,7 @@ export interface ClusterState {
 /** The timeout is short, because a user is waiting for the output. */
 const ANSWER_MS = 3000;
 
-/** The systems that have a running cluster. With `--system`, only that one. */
+/** Returns the systems that have a running cluster; with `--system`, only that one. */
 export async function runningSystems(command: Context, word: string | undefined): Promise<ChosenSystem[]> {
   const running: ChosenSystem[] = [];
   for (const each of word === undefined ? systemsSeen(command) : [word]) {
@@ -35,7 +35,7 @@ export async function runningSystems(command: Context, word: string | undefined)
 export async function clusterState(chosen: ChosenSystem, alert: string): Promise<ClusterState> {
   const { context, name: system } = chosen;
   const cluster = knownCluster(chosen);
-  const common = { system, alerts: [], variables: variablesOf(cluster, {}) };
+  const common = { system, alerts: [], variables: runbookVariables(cluster, {}) };
   const unknown = (reason: string): ClusterState => ({ ...common, state: 'unknown', reason });
   const observers = standingClusters(context).read(system)?.observers;
   const url = observers?.find(({ name }) => name === 'prometheus')?.url;
@@ -49,7 +49,12 @@ export async function clusterState(chosen: ChosenSystem, alert: string): Promise
     if (unhealthy !== undefined) return unknown(unhealthy.lastError || 'the rule has not been evaluated yet');
     const alerts = (await api.alerts())
       .filter(({ labels }) => labels.alertname === alert)
-      .map(({ labels, state, activeAt }) => ({ labels, state, activeAt, variables: variablesOf(cluster, labels) }));
+      .map(({ labels, state, activeAt }) => ({
+        labels,
+        state,
+        activeAt,
+        variables: runbookVariables(cluster, labels),
+      }));
     const state = alerts.find((each) => each.state === 'firing')?.state ?? alerts[0]?.state ?? 'silent';
     return { ...common, state, alerts };
   } catch (error) {
@@ -76,7 +81,10 @@ function knownCluster({ context, name }: ChosenSystem): KnownCluster {
   };
 }
 
-/** `firing in the cluster kv (node 1), active since … UTC`. As in Prometheus, an alert is active from when it is pending. */
+/**
+ * Returns a text such as `firing in the cluster kv (node 1), active since … UTC`. As in Prometheus, an alert is active
+ * from the moment at which it becomes pending.
+ */
 export function stateText({ system, state, reason, alerts }: ClusterState): string {
   const start = `${state} in the cluster ${system}`;
   if (reason !== undefined) return `${start}: ${reason}`;

@@ -5,8 +5,7 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { DrillLedger } from '../../drill/ledger.ts';
 import type { DrillOutcome } from '../../drill/outcome.ts';
-import { rulesNamed } from '../../drill/plan.ts';
-import { assignments, usedIn } from '../../drill/runbook/variables.ts';
+import { readAlerts, rulesNamed } from '../../inputs/alerts.ts';
 import { RUNBOOKS } from '../../inputs/project.ts';
 import { readRules } from '../../inputs/rules/catalogue.ts';
 import type { AlertingRule } from '../../inputs/rules/rule_set.ts';
@@ -16,11 +15,11 @@ import { formatDuration } from '../../model/duration.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { withLinkTargets } from '../../model/runbook_links.ts';
 import { runbookFor } from '../../model/runbook_text.ts';
+import { assignments, usedIn } from '../../model/runbook_variables.ts';
 import { COMMAND_RULES } from '../../run/prometheus/command_rules.ts';
 import { currentState } from '../../run/prometheus/current_state.ts';
 import { type Context, commandFor, pathWord, print, printJson } from '../cli/context.ts';
 import { type ChosenSystem, contextOf, type SystemFlags } from '../cli/system_choice.ts';
-import { allRules } from '../drill/command.ts';
 import { resolved, runbookText, withStretch } from '../drill/table.ts';
 import { type ClusterState, clusterState, runningSystems, stateText } from './clusters.ts';
 
@@ -32,8 +31,8 @@ export async function explainCommand(
   const chosen = await contextOf(command, flags, { alerts: [alert] });
   const running = await withAlert(await runningSystems(command, flags.system), alert);
   // The alert of a cluster that is up can be explained in any folder.
-  const context = running.length === 0 || (await allRules(chosen)).has(alert) ? chosen : running[0]!.context;
-  const runRules = await allRules(context);
+  const context = running.length === 0 || (await readAlerts(chosen)).has(alert) ? chosen : running[0]!.context;
+  const runRules = await readAlerts(context);
   const commandRules = (await readRules(context.root, Object.values(COMMAND_RULES))).alerts;
   const named = rulesNamed(alert, new Map([...commandRules, ...runRules]));
   // Several rules may share a name. Their summary, drill and runbook are shown once.
@@ -99,7 +98,7 @@ export async function explainCommand(
 async function withAlert(systems: readonly ChosenSystem[], alert: string): Promise<ChosenSystem[]> {
   const found: ChosenSystem[] = [];
   for (const system of systems) {
-    const rules = await allRules(system.context, system.name);
+    const rules = await readAlerts(system.context, system.name);
     if (rules.has(alert)) found.push(system);
   }
   return found;

@@ -1,12 +1,13 @@
 /** A read-only Prometheus address and a Grafana, for as long as a command runs. They show one run at a time. */
+
+import { type GrafanaSetup, startGrafana } from '../../programs/grafana/start.ts';
 import { Child } from '../../programs/process/child.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import { PrometheusGateway } from '../../programs/prometheus/gateway.ts';
 import { openStoredSeries, type StoredSeries } from '../../programs/prometheus/stored.ts';
 import type { StageInput } from '../../run/options.ts';
-import type { Context } from '../cli/context.ts';
-import { type Shown, startGrafana } from './grafana.ts';
-import { obtainOptionalTools } from './optional_tools.ts';
+import { type Context, note } from '../cli/context.ts';
+import { obtainOptionalTools } from '../cli/obtain_tools.ts';
 import { Workplace } from './workplace.ts';
 
 const RUN_DASHBOARDS = ['overview', 'faults', 'soak'] as const;
@@ -53,7 +54,7 @@ export class Viewer implements AsyncDisposable {
   }
 
   /** The URL of Grafana, which the first call obtains and starts. Undefined if it cannot be had: a note has then said why. */
-  grafana(shown: Pick<Shown, 'ownDashboards' | 'scrapeIntervalMs'>): Promise<string | undefined> {
+  grafana(shown: Pick<GrafanaSetup, 'ownDashboards' | 'scrapeIntervalMs'>): Promise<string | undefined> {
     this.#grafanaUrl ??= this.#startGrafana(shown);
     return this.#grafanaUrl;
   }
@@ -71,7 +72,7 @@ export class Viewer implements AsyncDisposable {
     await this.#workplace.remove();
   }
 
-  async #startGrafana(shown: Pick<Shown, 'ownDashboards' | 'scrapeIntervalMs'>): Promise<string | undefined> {
+  async #startGrafana(shown: Pick<GrafanaSetup, 'ownDashboards' | 'scrapeIntervalMs'>): Promise<string | undefined> {
     const context = this.#context;
     const tool = (await obtainOptionalTools(context, ['grafana'])).get('grafana');
     if (tool === undefined) return undefined;
@@ -79,7 +80,7 @@ export class Viewer implements AsyncDisposable {
     await reserved.release();
     const { path, registry } = this.#workplace;
     const grafana = await startGrafana(
-      context,
+      { root: context.root, note: (text) => note(context, text) },
       tool,
       { ...shown, sharedDashboards: RUN_DASHBOARDS, port: reserved.ports[0]!, prometheusUrl: this.prometheusUrl },
       { directory: path, spawn: (child) => Child.start(child, registry), signal: context.signals.signal },

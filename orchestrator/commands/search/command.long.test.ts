@@ -5,11 +5,11 @@ import { afterAll, describe, expect, test } from '@jest/globals';
 import { Systems } from '../../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
+import { TRIAL_FAULTS } from '../../model/trial_faults.ts';
 import { scenarioText } from '../../search/design.ts';
 import { Generator } from '../../search/generator.ts';
 import { Offer } from '../../search/offer.ts';
 import { scriptLoads } from '../../search/script_loads.ts';
-import { SEARCHED_FAULTS } from '../../search/searched_faults.ts';
 import { learntOffer, METHODS } from '../../search/testing/fake_search.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
@@ -81,7 +81,7 @@ describe('what the generator draws passes the checks of scenarios', () => {
 
   test('for a system with every method, under every fault', async () => {
     const fields = `${CONNECTS} parameters: { sync: 'on', release: '1.10' }, claims: { isolation: 'serializable' },
-      search: { faults: ${JSON.stringify(SEARCHED_FAULTS)} }`;
+      search: { faults: ${JSON.stringify(TRIAL_FAULTS)} }`;
     const systems = await Systems.file(manifestWith('rich', fields), folder);
     const methods = { ...METHODS, calls: [...METHODS.calls, 'transaction', 'append', 'readLog', 'take'] };
     await check(systems, 'rich', learntOffer(await systems.manifest('rich'), {}, methods), 80);

@@ -3,7 +3,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
 import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
 import { suggestion } from '../../model/problems.ts';
-import { SEARCHED_FAULTS } from '../../search/searched_faults.ts';
+import { TRIAL_FAULTS } from '../../model/trial_faults.ts';
 import type { Cli } from '../cli/cli.ts';
 import { JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
@@ -25,7 +25,7 @@ export function declareSearch(command: Command, cli: Cli): void {
       10,
     )
     .option('--faults <kinds>', 'Kinds of fault to try, such as kill,partition, or none', (text) =>
-      text === 'none' ? [] : namesOf(text, SEARCHED_FAULTS),
+      text === 'none' ? [] : namesOf(text, TRIAL_FAULTS),
     )
     .option('--workloads <names>', `Workloads to try, of ${workloads.join(', ')}`, (text) => namesOf(text, workloads))
     .option('--seed <number>', 'Draw the trials of an earlier search again', integerFrom(0))

@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
+import { assignments, expanded, usedIn, type Variables } from '../../model/runbook_variables.ts';
 import { missingLines } from './expectations.ts';
 import type { StepResult } from './result.ts';
 import { runInShell, type ShellOptions, type ShellResult } from './shell.ts';
 import type { Command } from './steps.ts';
-import { assignments, expanded, usedIn, type Variables } from './variables.ts';
 
 export interface CommandsOptions extends Pick<ShellOptions, 'variables' | 'registry' | 'signal'> {
   /** The file that gets the commands with their output. */

@@ -6,6 +6,7 @@ import { RUNBOOKS } from '../../inputs/project.ts';
 import type { RuleSet } from '../../inputs/rules/rule_set.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { runbookFor } from '../../model/runbook_text.ts';
+import { runbookVariables } from '../../model/runbook_variables.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import type { RunContext, StoredRun } from '../../run/backend.ts';
@@ -16,7 +17,6 @@ import { FiringWatch, knownNodes } from './firing.ts';
 import { checkQuery } from './queries.ts';
 import type { RunbookResult, StepResult } from './result.ts';
 import { type Steps, stepsOf } from './steps.ts';
-import { variablesOf } from './variables.ts';
 
 interface Runbook extends Steps {
   readonly alert: string;
@@ -120,7 +120,7 @@ export class DrilledRunbooks {
   #checkQueries({ alert, queries }: Runbook, { record, directory }: StoredRun, api: PromApi): Promise<StepResult[]> {
     const criterion = firedCriterion(record, alert)!;
     const cluster = { home: this.#plan.loaded.home, nodes: knownNodes(record, directory.path) };
-    const variables = variablesOf(cluster, criterion.firing[0]!.labels);
+    const variables = runbookVariables(cluster, criterion.firing[0]!.labels);
     return Promise.all(queries.map((query) => checkQuery(api, query, criterion, variables)));
   }
 }

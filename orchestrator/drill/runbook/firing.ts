@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
+import { type KnownCluster, runbookVariables } from '../../model/runbook_variables.ts';
 import type { Criterion } from '../../model/scenario.ts';
 import { QUERY_OFFSET_MS } from '../../model/scrape_times.ts';
 import { type ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
@@ -11,7 +12,6 @@ import { readResumeState } from '../../run/resume/state.ts';
 import { runCommands } from './commands.ts';
 import type { StepResult } from './result.ts';
 import type { Command } from './steps.ts';
-import { type KnownCluster, variablesOf } from './variables.ts';
 
 export interface WatchedAlert {
   readonly alert: string;
@@ -83,7 +83,7 @@ export class FiringWatch {
     const { journal, registry, options } = this.#run;
     const log = join(RUN_FILES.logs, `runbook-${encodeURIComponent(alert)}.log`);
     const steps = await runCommands(commands, {
-      variables: variablesOf(this.#cluster(), labels),
+      variables: runbookVariables(this.#cluster(), labels),
       transcript: join(journal.directory.path, log),
       whyTooLate: () => this.#whyTooLate(watched),
       registry,

@@ -1,12 +1,12 @@
 /** Judges the queries of a runbook by the series that the drill stored. */
 import { hasCode } from '../../model/error.ts';
+import { expanded, type Variables } from '../../model/runbook_variables.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import type { MatrixSeries, PromApi, VectorElement } from '../../programs/prometheus/api.ts';
 import { formatValue } from '../../report/format.ts';
 import { meets } from './expectations.ts';
 import type { StepResult } from './result.ts';
 import type { Query } from './steps.ts';
-import { expanded, type Variables } from './variables.ts';
 
 type Values = Pick<VectorElement, 'labels' | 'value'>[];
 

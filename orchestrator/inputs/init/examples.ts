@@ -19,7 +19,7 @@ export function exampleFiles(example: string, name: string): HomeFile[] {
   return paths.map((path) => ({
     path,
     text: readFileSync(join(folder, path), 'utf8')
-      .replace("'../../kit/system.ts'", "'gameday'")
+      .replace("'../../api/system.ts'", "'gameday'")
       .replace('../../../scenarios/scenario.schema.json', `../${DATA_FOLDER}/scenario.schema.json`)
       .replace(`  name: '${example}',`, `  name: '${name}',`)
       .replace(new RegExp(`^(system|id): ${example}`, 'gm'), `$1: ${name}`),

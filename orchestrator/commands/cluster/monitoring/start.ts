@@ -7,14 +7,13 @@ import type { Observation, StandingObserver } from '../../../backends/processes/
 import { scrapeTimes } from '../../../model/scrape_times.ts';
 import { readRoutes, rehearsalOf } from '../../../programs/alertmanager/routes.ts';
 import { dashboardLink } from '../../../programs/grafana/server.ts';
+import { startGrafana } from '../../../programs/grafana/start.ts';
 import { reservePorts } from '../../../programs/process/ports.ts';
 import { isReady, type ServerPlace, startServer } from '../../../programs/process/server.ts';
 import { standingPage } from '../../../report/live/standing_page.ts';
 import type { Tools } from '../../../run/options.ts';
-import type { Context } from '../../cli/context.ts';
-import { obtainTools } from '../../cli/obtain_tools.ts';
-import { startGrafana } from '../../observe/grafana.ts';
-import { obtainOptionalTools } from '../../observe/optional_tools.ts';
+import { type Context, note } from '../../cli/context.ts';
+import { obtainOptionalTools, obtainTools } from '../../cli/obtain_tools.ts';
 import { ADDRESSES, type Addresses, observerPrograms, TRACING_TOOLS } from './programs.ts';
 import { type WatchedCluster, writeStandingFiles } from './prometheus_files.ts';
 import { startWithRulesLast } from './prometheus_start.ts';
@@ -91,7 +90,7 @@ async function startClusterGrafana(
     sharedDashboards: ['cluster', 'soak', ...(isTraced ? (['traces'] as const) : [])] as const,
     ownDashboards: (manifest.files.dashboards ?? []).map((file) => join(home, file)),
   };
-  const grafana = await startGrafana(context, tool, shown, options);
+  const grafana = await startGrafana({ root: context.root, note: (text) => note(context, text) }, tool, shown, options);
   if (grafana === undefined) return undefined;
   const { name, url, readyUrl } = grafana;
   return { name, url, readyUrl, link: dashboardLink(url, 'cluster', { from: 'now-15m', to: 'now' }) };

@@ -1,15 +1,15 @@
 /** The shell variables by which a runbook names the nodes. A drill sets them, and `explain` prints them. */
-import { shellWord } from '../../model/shell_word.ts';
+import { shellWord } from './shell_word.ts';
 
 export type Variables = Readonly<Record<string, string | readonly string[] | undefined>>;
 
-/** What is known about a node. Only a process of this machine has more than a URL. */
+/** What is known about a node. Only a process on this machine has a pid, a log and a data directory. */
 export interface KnownNode {
   readonly index: number;
   readonly url: string;
   readonly ports: Readonly<Record<string, number>>;
   readonly pid?: number;
-  /** Absolute, like `data`. */
+  /** The paths of the log and of the data directory are absolute. */
   readonly log?: string;
   readonly data?: string;
 }
@@ -24,10 +24,10 @@ export interface KnownCluster {
 }
 
 /**
- * The variables for an alert with these labels. A value is undefined if this cluster cannot tell it. The variables of
- * the alerting node are left out if the labels name no node.
+ * Returns the variables for an alert with these labels. A value is undefined if it is not known for this cluster. The
+ * variables of the alerting node are left out if the labels name no node.
  */
-export function variablesOf(cluster: KnownCluster, labels: Readonly<Record<string, string>>): Variables {
+export function runbookVariables(cluster: KnownCluster, labels: Readonly<Record<string, string>>): Variables {
   const { nodes } = cluster;
   const node = alertingNode(nodes, labels);
   const logs = nodes.flatMap(({ log }) => log ?? []);
@@ -61,7 +61,7 @@ function alertingNode(nodes: readonly KnownNode[], labels: Readonly<Record<strin
 
 const USE = /\$(?:\{(\w+)\}|(\w+))/g;
 
-/** Those of the variables that the text uses. */
+/** Returns the variables that the text uses. */
 export function usedIn(text: string, variables: Variables): Variables {
   const names = new Set([...text.matchAll(/\$\{?#?(\w+)/g)].map(([, name]) => name));
   return Object.fromEntries(Object.entries(variables).filter(([name]) => names.has(name)));
@@ -75,7 +75,10 @@ export function expanded(text: string, variables: Variables): string {
   });
 }
 
-/** One line of bash or zsh for each variable that has a value. Values are quoted, so no label can become a command. */
+/**
+ * Returns a line of bash or zsh for each variable that has a value. Values are quoted, so no label can become a
+ * command.
+ */
 export function assignments(variables: Variables): string[] {
   return Object.entries(variables).flatMap(([name, value]) => {
     if (value === undefined) return [];
