@@ -1,8 +1,9 @@
 /** Compares the figures of a run with published ones. The status of a row comes from its alert rules, never from the published figure. */
+
+import { formatValue } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
 import type { CriterionResult, Result } from '../model/verdict.ts';
-import { formatValue } from './format.ts';
 import { OUTCOMES, type ReportInput } from './input.ts';
 import { tileText, tileValue } from './page/tiles.ts';
 import type { PanelData } from './panels.ts';

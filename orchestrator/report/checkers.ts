@@ -2,9 +2,9 @@
 import type { Examples } from '../../checkers/checker.ts';
 import { CHECKERS, recordedResult } from '../../checkers/list.ts';
 import { appliesTo } from '../../checkers/scopes.ts';
+import { formatSeconds } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Result } from '../model/verdict.ts';
-import { formatSeconds } from './format.ts';
 
 type Checkers = NonNullable<RunRecord['checkers']>;
 

@@ -1,16 +1,16 @@
 /** Compares two runs: their setup, their criteria and their figures. */
 
+import { formatOffset, formatSeconds, formatValue } from '../model/format.ts';
 import { describeNodes } from '../model/hosting.ts';
 import { recoveryStart } from '../model/permanent_faults.ts';
 import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
-import { setupFacts } from '../model/setup_facts.ts';
 import type { Result } from '../model/verdict.ts';
-import { formatOffset, formatSeconds, formatValue } from './format.ts';
 import { expectationOf, type ReportInput, sortedCriteria } from './input.ts';
 import { formatLoad, loadName } from './load_sentence.ts';
 import { objectiveOf, type TileValue, tileText, tileValue } from './page/tiles.ts';
 import { hasData, type PanelData } from './panels.ts';
+import { setupFacts } from './setup_facts.ts';
 
 /** One text for each run; `–` where a run has none. */
 export interface ComparedText {

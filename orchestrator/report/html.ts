@@ -1,7 +1,7 @@
 /** `report.html`: one file that needs nothing else, neither network nor server. */
 
+import { formatInstant } from '../model/format.ts';
 import { baselineOf } from './baseline.ts';
-import { formatInstant } from './format.ts';
 import { bannerOf, type ReportInput } from './input.ts';
 import { html, type Markup } from './markup.ts';
 import type { PageAssets } from './page/assets.ts';

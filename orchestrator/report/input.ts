@@ -2,6 +2,7 @@
 
 import { counted } from '../../basics/counted.ts';
 import { expandTemplate, labelsText } from '../inputs/rules/text.ts';
+import { formatOffset, formatSeconds } from '../model/format.ts';
 import { compareReasons, type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
 import { loadedMs, type RunRecord } from '../model/record.ts';
 import type { Criterion } from '../model/scenario.ts';
@@ -17,7 +18,6 @@ import type { LoadSummary } from '../programs/k6/summary.ts';
 import { union } from '../verdict/spans.ts';
 import type { FailedAttempts } from './attempts.ts';
 import type { Figures } from './figures.ts';
-import { formatOffset, formatSeconds } from './format.ts';
 import type { Panels } from './panels.ts';
 import type { Performance } from './performance.ts';
 import type { Reference } from './reference.ts';

@@ -1,7 +1,7 @@
 /** The load of a scenario in a few words. */
 import { counted } from '../../basics/counted.ts';
+import { formatSeconds } from '../model/format.ts';
 import { type LoadPlan, percent } from '../model/scenario.ts';
-import { formatSeconds } from './format.ts';
 
 /** The script, or the workload with the nodes to which it sends: `workload set to the leader`. */
 export function loadName({ script, workload, sendTo }: LoadPlan): string {

@@ -3,17 +3,16 @@
 import { counted } from '../../basics/counted.ts';
 import { EVIDENCE_TITLES } from '../model/evidence.ts';
 import { existingText } from '../model/existing_text.ts';
+import { formatInstant, formatOffset, formatSeconds } from '../model/format.ts';
 import { describeNodes } from '../model/hosting.ts';
 import { recoveryStart } from '../model/permanent_faults.ts';
 import { describeFaultRecord, injectionName } from '../model/record.ts';
 import { repeatCommand } from '../model/repetition.ts';
-import { setupWords } from '../model/setup_facts.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { describeExample } from './anomaly.ts';
 import { asCode, asCodeBlock, asWritten } from './as_written.ts';
 import { baselineOf, cellsOf } from './baseline.ts';
 import { checkerExamples, checkerRows } from './checkers.ts';
-import { formatInstant, formatOffset, formatSeconds } from './format.ts';
 import {
   endOf,
   expectationOf,
@@ -36,6 +35,7 @@ import { formatLoad } from './load_sentence.ts';
 import { nodesText } from './page/clues.ts';
 import { tileName, tilesOf, tileText } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
+import { setupWords } from './setup_facts.ts';
 import { activeFaultsText, slowTitle, traceTitle, waterfallLines } from './waterfall.ts';
 
 function table(criteria: readonly CriterionResult[]): string[] {

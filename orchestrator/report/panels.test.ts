@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from '@jest/globals';
 import { parser } from '@prometheus-io/lezer-promql';
+import { KNOWN_UNITS } from '../model/format.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries } from '../programs/prometheus/api.ts';
 import { loadDashboards, parseDashboard } from './dashboards.ts';
-import { KNOWN_UNITS } from './format.ts';
 import { checkPanels, collectFiring, collectPanels, windowOf } from './panels.ts';
 import { START, SyntheticQueries } from './testdata/synthetic.ts';
 

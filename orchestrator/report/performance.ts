@@ -1,10 +1,10 @@
 /** The table of throughput and latency: a row for each part of a run, and one for the whole load. */
 import type { Coverage, Timing } from '../../checkers/history/timings.ts';
+import { formatValue } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Span } from '../model/verdict.ts';
 import { AttemptTally, type FailedAttempts } from './attempts.ts';
 import { type Figures, measureLoad } from './figures.ts';
-import { formatValue } from './format.ts';
 import { Latencies } from './latencies.ts';
 import type { RangeQueries } from './panels.ts';
 import { isRising, loadSpanOf, type NamedSpan, offeredIn, periodsOf } from './periods.ts';

@@ -7,8 +7,8 @@ import { Lexer, Marked, type Tokens } from 'marked';
 import { printable, withoutColors } from '../../basics/printable.ts';
 import { isPage } from '../inputs/pages.ts';
 import { PROJECT_ROOT } from '../inputs/project.ts';
+import { decoded, isRelative, type RelativeLink, withLinkTargets } from '../inputs/runbook_links.ts';
 import type { RunRecord } from '../model/record.ts';
-import { decoded, isRelative, type RelativeLink, withLinkTargets } from '../model/runbook_links.ts';
 import { runbookFor } from '../model/runbook_text.ts';
 import { escapeMarkup, type Markup, trusted } from './markup.ts';
 

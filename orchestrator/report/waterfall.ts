@@ -1,6 +1,7 @@
 /** Slow traces in words and as text, for the terminal and for Markdown. The page draws the same rows. */
+
+import { formatOffset, formatSeconds } from '../model/format.ts';
 import type { SlowTraces, Waterfall } from '../model/traces.ts';
-import { formatOffset, formatSeconds } from './format.ts';
 import { slowSpanOf } from './slow_span.ts';
 
 const BAR = { min: 10, max: 40 };

@@ -1,6 +1,6 @@
 /** One panel as a uPlot chart, with its legend and the marks of the run. */
 import type uPlotType from 'uplot';
-import { formatValue } from '../format.ts';
+import { formatValue } from '../../model/format.ts';
 import type { ChartData, PageData } from '../page/data.ts';
 import { isLimit, seriesColors } from '../series_colors.ts';
 import { bucketLabel, drawCells, largestCell } from './heatmap.ts';

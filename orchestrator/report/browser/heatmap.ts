@@ -1,6 +1,6 @@
 /** Draws a histogram over time: one row for each bucket, with darker cells for higher rates. */
 import type uPlot from 'uplot';
-import { formatValue } from '../format.ts';
+import { formatValue } from '../../model/format.ts';
 import type { ChartData, PageData } from '../page/data.ts';
 import { color } from './theme.ts';
 

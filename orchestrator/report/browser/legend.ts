@@ -1,5 +1,5 @@
 /** The table under a chart: each series with its last value and its extreme, or its value under the cursor. */
-import { formatClock, formatOffset, formatValue } from '../format.ts';
+import { formatClock, formatOffset, formatValue } from '../../model/format.ts';
 import type { ChartData } from '../page/data.ts';
 
 export interface Legend {

@@ -10,7 +10,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../basics/message_of.ts';
 import { findPage } from '../../inputs/pages.ts';
 import { PROJECT_ROOT } from '../../inputs/project.ts';
-import { decoded } from '../../model/runbook_links.ts';
+import { decoded } from '../../inputs/runbook_links.ts';
 import { refusalOf } from '../../programs/loopback.ts';
 import { loadRunbook } from '../runbooks.ts';
 import { dashboardCharts, largeCharts } from './charts.ts';

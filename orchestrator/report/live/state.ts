@@ -1,8 +1,8 @@
 /** Words what the live page says: the headline, and the lists of alerts and faults. Pure. */
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
+import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
-import { formatClock, formatOffset, formatSeconds } from '../format.ts';
 import { progressOf } from '../input.ts';
 import type { Firing } from './alert_watch.ts';
 import type { Entry, Headline, LiveState, Tone } from './data.ts';

@@ -1,7 +1,8 @@
 /** The page of `report A --against B`: tables of what differs, and the charts of both runs over each other. */
+
+import { formatInstant } from '../../model/format.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { ComparedFigure, Comparison } from '../comparison.ts';
-import { formatInstant } from '../format.ts';
 import { outcomeOf, type ReportInput } from '../input.ts';
 import { type Content, html } from '../markup.ts';
 import { hasData, type PanelData, type Panels, withoutEmptyPanels } from '../panels.ts';

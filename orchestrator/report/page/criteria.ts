@@ -2,8 +2,8 @@
 
 import { counted } from '../../../basics/counted.ts';
 import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inputs/rules/text.ts';
+import { formatSeconds } from '../../model/format.ts';
 import type { CriterionResult, Interval } from '../../model/verdict.ts';
-import { formatSeconds } from '../format.ts';
 import {
   descriptionOf,
   expectationOf,

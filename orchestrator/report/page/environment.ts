@@ -1,11 +1,11 @@
 /** The last section of the report: the run's environment, and the commands to type next. */
 
+import { formatInstant, formatValue } from '../../model/format.ts';
 import type { NodeRecord, RemoteWriteRecord } from '../../model/record.ts';
 import { backendFactsOf, backendOf, repeatCommand } from '../../model/repetition.ts';
-import { setupFacts } from '../../model/setup_facts.ts';
-import { formatInstant, formatValue } from '../format.ts';
 import { type ReportInput, startedFromText } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
+import { setupFacts } from '../setup_facts.ts';
 import { renderSentence } from './sentence.ts';
 
 function copyText({ url, sent, missing, reason }: RemoteWriteRecord): string {

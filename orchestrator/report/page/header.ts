@@ -3,12 +3,11 @@
 import { counted } from '../../../basics/counted.ts';
 import { errorText } from '../../model/error.ts';
 import { existingText } from '../../model/existing_text.ts';
+import { formatInstant, formatSeconds } from '../../model/format.ts';
 import { describeNodes } from '../../model/hosting.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { repeatCommand } from '../../model/repetition.ts';
 import type { Objective } from '../../model/scenario.ts';
-import { setupWords } from '../../model/setup_facts.ts';
-import { formatInstant, formatSeconds } from '../format.ts';
 import {
   bannerOf,
   endOf,
@@ -25,6 +24,7 @@ import {
 import { formatLoad } from '../load_sentence.ts';
 import { html, type Markup } from '../markup.ts';
 import type { PanelData } from '../panels.ts';
+import { setupWords } from '../setup_facts.ts';
 import { objectiveValueText } from './objectives.ts';
 import { renderSentence } from './sentence.ts';
 import { isLatencyUnderFault, objectiveOf, type TileValue, tileName, tileText, tileValue } from './tiles.ts';

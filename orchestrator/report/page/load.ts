@@ -1,7 +1,7 @@
 /** The section with k6's own summary. */
 
+import { formatSeconds, formatValue } from '../../model/format.ts';
 import type { LoadMetric } from '../../programs/k6/summary.ts';
-import { formatSeconds, formatValue } from '../format.ts';
 import type { ReportInput } from '../input.ts';
 import { loadName } from '../load_sentence.ts';
 import { html, type Markup } from '../markup.ts';

@@ -1,6 +1,7 @@
 /** The objectives of a scenario in words. */
+
+import { formatValue } from '../../model/format.ts';
 import type { Objective, Scenario } from '../../model/scenario.ts';
-import { formatValue } from '../format.ts';
 
 const UNITS = { seconds: 's', ratio: 'percentunit', per_second: 'ops' } as const;
 

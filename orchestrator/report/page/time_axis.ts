@@ -1,7 +1,8 @@
 /** The time axis that the timeline and the chart of operations share. */
+
+import { formatClock, formatOffset } from '../../model/format.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
-import { formatClock, formatOffset } from '../format.ts';
 import { originOf, shownWindowOf } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
 

@@ -3,11 +3,11 @@
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import type { Moment } from '../../../checkers/types/findings.ts';
+import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
 import { recoveryStart } from '../../model/permanent_faults.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
 import { union } from '../../verdict/spans.ts';
-import { formatClock, formatOffset, formatSeconds } from '../format.ts';
 import { endOf, originOf, type ReportInput, shownWindowOf, sortedCriteria, tookText } from '../input.ts';
 import { type Content, html, type Markup } from '../markup.ts';
 import type { FiringInterval } from '../panels.ts';

@@ -1,6 +1,7 @@
 /** The slowest traces behind failed criteria, as waterfalls. */
+
+import { formatSeconds } from '../../model/format.ts';
 import type { Waterfall } from '../../model/traces.ts';
-import { formatSeconds } from '../format.ts';
 import { originOf, type ReportInput } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
 import { activeFaultsText, rowsOf, slowSpanText, slowTitle, traceTitle } from '../waterfall.ts';

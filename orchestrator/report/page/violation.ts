@@ -1,7 +1,7 @@
 /** A violation of linearizability drawn: a lane for each process, a bar for each operation, the impossible one in red. */
 import type { Operation, Violation } from '../../../checkers/types/findings.ts';
+import { formatSeconds } from '../../model/format.ts';
 import { processName } from '../../model/record.ts';
-import { formatSeconds } from '../format.ts';
 import { html, type Markup } from '../markup.ts';
 import { beforeText, momentsOf, operationLabel } from '../violation.ts';
 

@@ -1,5 +1,5 @@
 /** The entry point of the live page's script: shows each state that the server sends, and keeps the charts up to date. */
-import { formatClock } from '../../format.ts';
+import { formatClock } from '../../../model/format.ts';
 import type { Entry, Headline, LiveState } from '../../live/data.ts';
 import { startTheme } from '../theme.ts';
 import { createChartGroup, type Shown } from './chart_group.ts';

@@ -1,5 +1,5 @@
 /** The parameters and programs of a run, as rows for the report and for the comparison of two runs. */
-import type { RunRecord } from './record.ts';
+import type { RunRecord } from '../model/record.ts';
 
 const SOURCES = { 'conda-forge': 'from conda-forge', go: 'from its Go module', path: 'from the PATH' };
 
