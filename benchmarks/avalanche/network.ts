@@ -90,30 +90,16 @@ export class Network {
       flush: true,
     });
     this.#sent += warmUp + count;
-    await this.#programs.run({
-      name: 'k6',
-      command: this.#programs.k6,
-      logFile,
-      arguments: [
-        'run',
-        '--quiet',
-        '--no-color',
-        '--no-usage-report',
-        '--address',
-        '',
-        this.#programs.script('avalanche/bench.ts'),
-      ],
-      environment: {
-        TRANSACTIONS,
-        SUMMARY,
-        TARGETS: this.#cluster.nodes.map(({ url }) => url).join(),
-        GOGC: '400',
-        WAIT: wait,
-        RATE: String(rate),
-        VUS: String(clients),
-        WARM_UP: String(warmUp),
-      },
-    });
+    const environment = {
+      TRANSACTIONS,
+      SUMMARY,
+      TARGETS: this.#cluster.nodes.map(({ url }) => url).join(),
+      WAIT: wait,
+      RATE: String(rate),
+      VUS: String(clients),
+      WARM_UP: String(warmUp),
+    };
+    await this.#programs.load('avalanche/bench.ts', environment, logFile);
     rmSync(TRANSACTIONS);
     const { metrics } = JSON.parse(readFileSync(SUMMARY, 'utf8')) as { metrics: Summary };
     const failed = metrics.failures?.values.count ?? 0;

@@ -22,24 +22,18 @@ export async function measureHttp(plan: CounterPlan): Promise<Findings> {
     const summary = join(server.directory, 'summary.json');
     const keys = join(server.directory, 'keys.json');
     writeFileSync(keys, '[""]');
-    await programs.run({
-      name: 'k6',
-      command: programs.k6,
-      arguments: ['run', '--quiet', '--no-color', '--no-usage-report', '--address', '', programs.script('bench.ts')],
-      environment: {
-        API: 'counter',
-        OPERATION: 'write',
-        TARGETS: server.cluster.nodes[0]!.url,
-        KEYS: keys,
-        RUN: 'bench',
-        VUS: String(CLIENTS),
-        SECONDS: String(seconds),
-        RAMP_SECONDS: '2',
-        SUMMARY: summary,
-        GOGC: '400',
-      },
-      logFile: join(server.directory, 'k6.log'),
-    });
+    const environment = {
+      API: 'counter',
+      OPERATION: 'write',
+      TARGETS: server.cluster.nodes[0]!.url,
+      KEYS: keys,
+      RUN: 'bench',
+      VUS: String(CLIENTS),
+      SECONDS: String(seconds),
+      RAMP_SECONDS: '2',
+      SUMMARY: summary,
+    };
+    await programs.load('bench.ts', environment, join(server.directory, 'k6.log'));
     const result = parseSummary(readFileSync(summary, 'utf8'), 1, seconds);
     if (result.failures > 0) throw new Error(`${result.failures} increments failed: see the load script's checks`);
     results.push(result);

@@ -52,26 +52,19 @@ export async function measureLoad(side: Side, load: Load, programs: Programs): P
   const fsyncsBefore = await side.fsyncs(programs.signal);
   const usageSince = watchUsage(side.pids);
   const begin = performance.now();
-  await programs.run({
-    name: 'k6',
-    command: programs.k6,
-    arguments: ['run', '--quiet', '--no-color', '--no-usage-report', '--address', '', programs.script('bench.ts')],
-    environment: {
-      API: side.api.name,
-      OPERATION: load.operation,
-      TARGETS: side.urls.join(','),
-      KEYS: load.keysFile,
-      RUN: run,
-      VUS: String(load.clients),
-      SECONDS: String(load.seconds),
-      RAMP_SECONDS: String(Math.max(SCENARIO_SECONDS_MIN, RAMP * load.seconds)),
-      RATE: String(load.rate ?? 0),
-      SUMMARY: summaryFile,
-      // The client leaves the machine to the sides: collecting its garbage at every doubling takes a fifth of its time.
-      GOGC: '400',
-    },
-    logFile,
-  });
+  const environment = {
+    API: side.api.name,
+    OPERATION: load.operation,
+    TARGETS: side.urls.join(','),
+    KEYS: load.keysFile,
+    RUN: run,
+    VUS: String(load.clients),
+    SECONDS: String(load.seconds),
+    RAMP_SECONDS: String(Math.max(SCENARIO_SECONDS_MIN, RAMP * load.seconds)),
+    RATE: String(load.rate ?? 0),
+    SUMMARY: summaryFile,
+  };
+  await programs.load('bench.ts', environment, logFile);
   const usage = usageSince();
   const seconds = (performance.now() - begin) / 1000;
   const fsyncs = (await side.fsyncs(programs.signal)) - fsyncsBefore;

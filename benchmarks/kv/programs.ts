@@ -1,6 +1,8 @@
 /** The programs that a benchmark runs to their end beside the nodes. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { runK6 } from '../../orchestrator/programs/k6/run.ts';
 import { Child, type ChildOptions } from '../../orchestrator/programs/process/child.ts';
 import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 
@@ -8,10 +10,9 @@ const STOP_MS = 1000;
 const LOG_LINES = 15;
 
 export class Programs {
-  /** k6's binary. */
-  readonly k6: string;
   /** Ends the benchmark. */
   readonly signal: AbortSignal;
+  readonly #k6: string;
   readonly #root: string;
   readonly #registry: ProcessRegistry;
 
@@ -21,18 +22,28 @@ export class Programs {
     readonly registry: ProcessRegistry;
     readonly signal: AbortSignal;
   }) {
-    this.k6 = given.k6;
+    this.#k6 = given.k6;
     this.#root = given.root;
     this.#registry = given.registry;
     this.signal = given.signal;
   }
 
-  /** Absolute path of a load script. */
-  script(name: string): string {
-    return join(this.#root, 'loadtests', name);
+  /** Runs k6 on a script of `loadtests/`, and rejects unless it passes. */
+  async load(script: string, environment: Readonly<Record<string, string>>, logFile: string): Promise<void> {
+    const { failure } = await runK6({
+      binary: this.#k6,
+      script: join(this.#root, 'loadtests', script),
+      environment,
+      workingDirectory: this.#root,
+      summaryFile: `${logFile}.summary.json`,
+      logFile,
+      registry: this.#registry,
+      signal: this.signal,
+    });
+    if (failure !== undefined) throw new Error(`k6 reports a failed test:\n${logTail(logFile)}`);
   }
 
-  /** Resolves when it has ended with code 0; rejects with the end of its log otherwise, and ends it when the benchmark is ended. */
+  /** Runs another program, and rejects with the end of its log unless it exits with 0. An interruption stops it. */
   async run(options: Omit<ChildOptions, 'workingDirectory'>): Promise<void> {
     this.signal.throwIfAborted();
     const child = await Child.start({ ...options, workingDirectory: this.#root }, this.#registry);

@@ -1,10 +1,9 @@
 /** Short loads with the scenario's script. Both sides get the script of the worktree, with the same seeds. */
 
-import { addAbortListener } from 'node:events';
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { plannedOperations } from '../../loadtests/profiles.ts';
-import { FAILED_TEST, specifierOf } from '../../tools/k6/interface.ts';
+import { specifierOf } from '../../tools/k6/interface.ts';
 import type { ProcessCluster } from '../backends/processes/cluster.ts';
 import { toolPaths } from '../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
@@ -12,11 +11,9 @@ import { scriptFile } from '../inputs/scenario/script_file.ts';
 import type { Side } from '../model/gate.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { type LoadInput, loadInput } from '../programs/k6/environment.ts';
-import { K6, reportsFailedTest } from '../programs/k6/k6.ts';
+import { readJsonLog } from '../programs/k6/log.ts';
 import { blockingOptions } from '../programs/k6/named_hosts.ts';
-import { Child } from '../programs/process/child.ts';
-import type { ExitStatus } from '../programs/process/exit_status.ts';
-import { reservePorts } from '../programs/process/ports.ts';
+import { type K6Result, runK6 } from '../programs/k6/run.ts';
 import { addressing } from '../run/load/addressing.ts';
 import type { LoadResult } from './load_result.ts';
 import { Samples } from './samples.ts';
@@ -26,8 +23,6 @@ import type { Workplace } from './workplace.ts';
 
 /** `loadtests/gate.ts` writes this to the console, followed by what setup() returned. */
 const SETUP = 'gate_setup ';
-/** Time beyond the load's own limit, after which a hanging k6 is stopped. k6 limits setup() and teardown() itself. */
-const HANG_TIMEOUT_MS = 600_000;
 
 export interface LoadRequest {
   readonly side: Side;
@@ -72,29 +67,26 @@ export class Loader {
     const { cluster, isSampled } = order;
     const files = this.#filesOf(order.side);
     for (const file of Object.values(files)) rmSync(file, { force: true });
-    const status = await this.#runK6(shape, order, files);
-    const log = readLog(files.log);
-    const tail = log.slice(-15).map(({ msg }) => msg);
-    if (reportsFailedTest(status, tail.join('\n')) && status.code === FAILED_TEST.marked)
-      throw new Error('the load script called the test failed');
+    const outcome = await this.#runK6(shape, order, files);
+    if (outcome.failure === 'marked') throw new Error('the load script called the test failed');
     if (!this.#setups.has(cluster)) {
-      const setup = readLog(files.console).find(({ msg }) => msg.startsWith(SETUP));
+      const setup = readJsonLog(files.console).find(({ msg }) => msg.startsWith(SETUP));
       if (setup !== undefined) this.#setups.set(cluster, JSON.parse(setup.msg.slice(SETUP.length)));
     }
-    const summary = Summary.read(files.summary);
+    const summary = new Summary(outcome.summary);
     const ports = [...cluster.plan.nodes, ...(cluster.plan.backing ?? [])].flatMap((each) => Object.values(each.ports));
     const isClosed = shape.size.closed !== undefined;
     return {
       summary,
       samples: isSampled ? await Samples.read(files.samples, ports) : undefined,
-      errors: log.flatMap(({ level, scenario, msg }) =>
+      errors: readJsonLog(files.log).flatMap(({ level, scenario, msg }) =>
         level === 'error' && scenario !== undefined ? [{ scenario, message: msg.split('\n')[0]! }] : [],
       ),
       isCutShort: summary.count('gate_begun') > summary.iterations || (isClosed && summary.droppedShare > 0),
     };
   }
 
-  async #runK6(shape: Shape, order: LoadRequest, files: Files): Promise<ExitStatus> {
+  async #runK6(shape: Shape, order: LoadRequest, files: Files): Promise<K6Result> {
     const { cluster, segment, isSampled } = order;
     const { registry, tools, signal } = this.#place;
     const targets = cluster.nodes.map(({ url }) => url);
@@ -106,10 +98,7 @@ export class Loader {
       ...(await this.prepare(shape, segment)),
       GAMEDAY_LOAD: JSON.stringify(this.#input(shape, segment, targets)),
     };
-    const flags = ['--log-format', 'json', ...(isSampled ? ['--out', `json=${files.samples}`] : [])];
-    const api = await reservePorts(1);
-    await api.release();
-    const k6 = await K6.start({
+    return runK6({
       binary: tools.get('k6')!.path,
       script: this.#script,
       entry: this.#wrapper(shape, order, addressed.changes.blocked),
@@ -118,15 +107,12 @@ export class Loader {
       summaryFile: files.summary,
       logFile: files.log,
       historyFile: files.console,
-      apiPort: api.ports[0]!,
-      spawn: (child) => Child.start({ ...child, arguments: [...child.arguments, ...flags] }, registry),
+      samplesFile: isSampled ? files.samples : undefined,
+      logFormat: 'json',
+      registry,
+      signal,
+      durationMsMax: 1000 * shape.secondsMax,
     });
-    const late = AbortSignal.timeout(1000 * shape.secondsMax + HANG_TIMEOUT_MS);
-    const listeners = [signal, late].map((each) => addAbortListener(each, () => k6.stop(3000)));
-    const status = await k6.exited;
-    for (const listener of listeners) listener[Symbol.dispose]();
-    signal.throwIfAborted();
-    return status;
   }
 
   get #script(): string {
@@ -178,18 +164,4 @@ export class Loader {
     };
     return loadInput({ runId: this.#place.directory.id, segment, seed: segment, targets, scenario, prometheusUrl: '' });
   }
-}
-
-/** k6 writes a JSON object for each message, and its summary as text. */
-function readLog(file: string): { readonly msg: string; readonly level?: string; readonly scenario?: string }[] {
-  const lines = readFileSync(file, 'utf8').split('\n');
-  return lines
-    .filter((line) => line.trim() !== '')
-    .map((line) => {
-      try {
-        return { msg: line, ...JSON.parse(line) };
-      } catch {
-        return { msg: line };
-      }
-    });
 }

@@ -35,8 +35,12 @@ export interface RunSettings {
   /** A file with `CONFIG`. */
   readonly configFile: string;
   readonly summaryFile: string;
-  /** The file for the script's console output, which is the history of all operations. */
-  readonly historyFile: string;
+  /** The file for the script's console output, which is the history of all operations. Without it, that goes to the log. */
+  readonly historyFile?: string | undefined;
+  /** The file to which k6 writes every sample, as one line of JSON each. */
+  readonly samplesFile?: string | undefined;
+  /** The format of the log and the console output. The default, `raw`, leaves console output as it is, but has no levels. */
+  readonly logFormat?: 'raw' | 'json' | undefined;
   readonly writesRemotely: boolean;
   readonly isPaused: boolean;
   readonly isProfiled: boolean;
@@ -58,11 +62,10 @@ export function runWords(settings: RunSettings): string[] {
     settings.summaryFile,
     ...(settings.isPaused ? ['--paused'] : []),
     ...(settings.isProfiled ? ['--profiling-enabled'] : []),
-    // Raw format, or k6 would wrap the console output in log lines. The cost is that k6's own log has no levels.
-    '--console-output',
-    settings.historyFile,
+    ...(settings.samplesFile ? ['--out', `json=${settings.samplesFile}`] : []),
+    ...(settings.historyFile ? ['--console-output', settings.historyFile] : []),
     '--log-format',
-    'raw',
+    settings.logFormat ?? 'raw',
   ];
 }
 

@@ -5,12 +5,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { obtain } from '../../../tools/obtain.ts';
 import { writeNewerK6 } from '../../../tools/testing/k6_stand_in.ts';
-import { Child } from '../process/child.ts';
-import { reservePorts } from '../process/ports.ts';
 import { ProcessRegistry } from '../process/registry.ts';
 import { entryFor } from './entry.ts';
-import { K6 } from './k6.ts';
 import { fittedLoad, inspect } from './own_load.ts';
+import { runK6 } from './run.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const top = mkdtempSync(join(tmpdir(), 'k6-entry-'));
@@ -45,9 +43,7 @@ function homeWith(name: string, files: Readonly<Record<string, string>>): string
 async function run(binary: string, home: string, script: string, entry: string | undefined): Promise<string> {
   const file = (name: string) => join(home, name);
   const registry = new ProcessRegistry({ file: file('processes.json'), runId: 'k6', runDirectory: home });
-  const api = await reservePorts(1);
-  await api.release();
-  const k6 = await K6.start({
+  const { failure } = await runK6({
     binary,
     script,
     entry,
@@ -56,10 +52,10 @@ async function run(binary: string, home: string, script: string, entry: string |
     summaryFile: file('summary.json'),
     logFile: file('k6.log'),
     historyFile: file('console.txt'),
-    apiPort: api.ports[0]!,
-    spawn: (options) => Child.start(options, registry),
+    registry,
+    signal: AbortSignal.timeout(60_000),
   });
-  if ((await k6.exited).code !== 0) throw new Error(k6.logTail());
+  expect(failure).toBeUndefined();
   return readFileSync(file('console.txt'), 'utf8');
 }
 

@@ -5,8 +5,6 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { deferred } from '../../../basics/deferred.ts';
 import { until } from '../../../basics/until.ts';
 import { obtain } from '../../../tools/obtain.ts';
-import { Child } from '../process/child.ts';
-import { reservePorts } from '../process/ports.ts';
 import { ProcessRegistry } from '../process/registry.ts';
 import { K6 } from './k6.ts';
 
@@ -35,8 +33,7 @@ const printed = () => (existsSync(file('console.txt')) ? readFileSync(file('cons
 /** Resolves when k6 has run its init code, and waits. */
 async function start(after: Promise<void>) {
   const registry = new ProcessRegistry({ file: file('processes.json'), runId: 'k6', runDirectory: directory });
-  const api = await reservePorts(1);
-  await api.release();
+  let apiPort = 0;
   writeFileSync(file('script.js'), SCRIPT);
   k6 = await K6.start({
     binary: (await obtain(['k6'])).get('k6')!.path,
@@ -46,12 +43,14 @@ async function start(after: Promise<void>) {
     summaryFile: file('summary.json'),
     logFile: file('k6.log'),
     historyFile: file('console.txt'),
-    apiPort: api.ports[0]!,
-    spawn: (options) => Child.start(options, registry),
+    registry,
+    onApiPort: (port) => {
+      apiPort = port;
+    },
     after,
   });
   const running = k6.running(AbortSignal.timeout(60_000));
-  const status = () => fetch(`http://127.0.0.1:${api.ports[0]}/v1/status`).then((answer) => answer.text(), String);
+  const status = () => fetch(`http://127.0.0.1:${apiPort}/v1/status`).then((answer) => answer.text(), String);
   const isPaused = async () => (await status()).includes(`"status":${PAUSED_BEFORE_RUN}`);
   await until(isPaused);
   return { running, isPaused };

@@ -2,26 +2,26 @@ import { describe, expect, test } from '@jest/globals';
 import { GamedayError } from '../../model/error.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { loadEnvironment } from './environment.ts';
-import { reportsFailedTest } from './k6.ts';
+import { interpretExit } from './k6.ts';
 
 describe("k6's exit code", () => {
   test.each([
-    [0, false],
-    [99, true],
-    [110, true],
-  ])('%d: the load was carried through, found the system wanting: %p', (code, crossed) =>
-    expect(reportsFailedTest({ code, signal: null }, '')).toBe(crossed),
+    [0, undefined],
+    [99, 'threshold'],
+    [110, 'marked'],
+  ])('%d: the load ran, with the failure %p', (code, failure) =>
+    expect(interpretExit({ code, signal: null }, '')).toBe(failure),
   );
 
   test.each([1, 97, 104, 105, 107, 108, 109])('%d: k6 could not do its work', (code) => {
-    expect(() => reportsFailedTest({ code, signal: null }, 'line 3: no such thing')).toThrow(GamedayError);
-    expect(() => reportsFailedTest({ code, signal: null }, 'line 3: no such thing')).toThrow(
+    expect(() => interpretExit({ code, signal: null }, 'line 3: no such thing')).toThrow(GamedayError);
+    expect(() => interpretExit({ code, signal: null }, 'line 3: no such thing')).toThrow(
       `k6 exited with code ${code}; the end of its log:\nline 3: no such thing`,
     );
   });
 
   test('a signal is neither', () => {
-    expect(() => reportsFailedTest({ code: null, signal: 'SIGKILL' }, '')).toThrow('k6 was ended by SIGKILL');
+    expect(() => interpretExit({ code: null, signal: 'SIGKILL' }, '')).toThrow('k6 was ended by SIGKILL');
   });
 });
 

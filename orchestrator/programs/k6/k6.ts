@@ -1,19 +1,31 @@
-/** Runs k6 on one load script and monitors it through its REST API. */
+/** The driver of k6. It starts k6 on one load script, follows it through its REST API, stops it, and reads its exit status. */
 
 import { writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { CONFIG, FAILED_TEST, REMOTE_WRITE_URL, RESUME, runWords, STATUS } from '../../../tools/k6/interface.ts';
+import {
+  CONFIG,
+  FAILED_TEST,
+  REMOTE_WRITE_URL,
+  RESUME,
+  type RunSettings,
+  runWords,
+  STATUS,
+} from '../../../tools/k6/interface.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { Child, ChildOptions } from '../process/child.ts';
+import { Child, type ChildOptions } from '../process/child.ts';
 import type { ExitStatus } from '../process/exit_status.ts';
 import { tailOf } from '../process/log_cause.ts';
+import { reservePorts } from '../process/ports.ts';
+import type { ProcessRegistry } from '../process/registry.ts';
 import { trustForGo } from '../trust.ts';
 import { k6Environment } from './k6_environment.ts';
+import { readJsonLog } from './log.ts';
+import { onOwnCore, pidsExceptK6 } from './own_core.ts';
 import { sourceFor } from './source.ts';
 
-export interface LoadOptions {
+export interface K6Options extends Pick<RunSettings, 'summaryFile' | 'historyFile' | 'samplesFile' | 'logFormat'> {
   /** k6's binary. */
   readonly binary: string;
   /** Absolute path of the script. */
@@ -22,20 +34,16 @@ export interface LoadOptions {
   readonly entry?: string;
   readonly environment: Readonly<Record<string, string>>;
   readonly workingDirectory: string;
-  readonly summaryFile: string;
   readonly logFile: string;
-  /** The file for the script's console output, which is the history of all operations. */
-  readonly historyFile: string;
-  /** A free port for k6's REST API. */
-  readonly apiPort: number;
-  readonly spawn: (options: ChildOptions) => Promise<Child>;
+  readonly registry: ProcessRegistry;
   /**
-   * Collect garbage once before the load, and after that only at the memory limit: on one core a collection stalls all
-   * virtual users for seconds. The load then reuses the memory of the init code. On a virtual machine, touching new
-   * memory takes k6 as long as its requests do.
+   * Gives k6 a core that the registry's other processes must leave. k6 then collects garbage once before the load, and after
+   * that only at the memory limit, because on one core a collection stalls all virtual users for seconds.
    */
-  readonly collectsFirst?: boolean;
-  /** k6 runs its init code at once, but setup() and the load only after this. If it rejects, so does `running`. */
+  readonly hasOwnCore?: boolean | undefined;
+  /** Called with the port of k6's REST API before the process starts. */
+  readonly onApiPort?: (port: number) => void;
+  /** k6 runs its init code at once, but setup() and the load only once this resolves. If it rejects, so does `running`. */
   readonly after?: Promise<void> | undefined;
 }
 
@@ -46,24 +54,47 @@ export interface LoadProgress {
   readonly failed: number;
 }
 
+export interface FollowOptions {
+  readonly signal: AbortSignal;
+  /** The longest that the iterations can last. By default there is no limit. */
+  readonly durationMsMax?: number | undefined;
+  /** The time between two polls; a second by default. */
+  readonly everyMs?: number;
+  readonly onPoll?: () => Promise<void>;
+}
+
+/** Why a load that ran counts as failed: a threshold was crossed, or the script called `exec.test.fail()`. */
+export type TestFailure = keyof typeof FAILED_TEST;
+
+/** How long k6 may run beyond the load, for the deadline of the last operations and for the summary. */
+const OVERTIME_MS = 60_000;
+const LOG_TAIL_LINES = 15;
 /** The time allowed for the init code of the script and of all virtual users. */
 const INIT_TIMEOUT_MS = 300_000;
 const POLL_MS = 25;
-/** Without a setup(), k6 runs this soon after it was told to. */
+/** The delay before the first poll after k6 was resumed. Without a setup(), its iterations have begun by then. */
 const RESUMED_MS = 2;
 const ANSWER_TIMEOUT_MS = 1000;
 const COLLECTION_TIMEOUT_MS = 30_000;
 
-/** Whether k6 ran the load and reported a failed test. Throws LOAD_FAILED if k6 itself failed. */
-export function reportsFailedTest(status: ExitStatus, logTail: string): boolean {
-  if (status.code === 0) return false;
-  if (status.code === FAILED_TEST.threshold || status.code === FAILED_TEST.marked) return true;
+/** Interprets k6's exit status. Returns undefined for a passed test, and throws LOAD_FAILED if k6 itself failed. */
+export function interpretExit(status: ExitStatus, logTail: string): TestFailure | undefined {
+  if (status.code === 0) return undefined;
+  if (status.code === FAILED_TEST.threshold) return 'threshold';
+  if (status.code === FAILED_TEST.marked) return 'marked';
   const how = status.signal ? `was ended by ${status.signal}` : `exited with code ${status.code}`;
   throw new GamedayError('LOAD_FAILED', `k6 ${how}; the end of its log:\n${logTail}`);
 }
 
+/** These two go when bombarder calls `runK6`. */
+type BombarderOptions = Omit<K6Options, 'registry'> & { apiPort: number; spawn(child: ChildOptions): Promise<Child> };
+export const reportsFailedTest = interpretExit;
+
 type K6Process = Pick<Child, 'status' | 'exited' | 'signal' | 'stop'>;
-type StartOptions = Pick<LoadOptions, 'collectsFirst' | 'after'>;
+interface StartOptions extends Pick<K6Options, 'after' | 'logFormat'> {
+  /** Whether k6 is made to collect garbage before it is resumed. The load then reuses the memory of the init code. */
+  readonly collectsFirst?: boolean | undefined;
+}
 
 export class K6 {
   readonly #child: K6Process;
@@ -78,8 +109,12 @@ export class K6 {
     this.#logFile = logFile;
   }
 
-  static async start(options: LoadOptions): Promise<K6> {
-    const { entry, script, environment, logFile, binary, spawn } = options;
+  static async start(options: K6Options | BombarderOptions): Promise<K6> {
+    const { entry, script, environment, logFile, binary, hasOwnCore = false } = options;
+    const reservation = await reservePorts(1);
+    await reservation.release();
+    const apiPort = reservation.ports[0]!;
+    options.onApiPort?.(apiPort);
     const directory = dirname(options.summaryFile);
     const configFile = join(directory, 'k6-config.json');
     writeFileSync(configFile, CONFIG);
@@ -88,13 +123,14 @@ export class K6 {
     const source = await sourceFor({ binary, script, entry, environment, workingDirectory, configFile });
     const words = runWords({
       ...options,
+      apiPort,
       configFile,
       writesRemotely: REMOTE_WRITE_URL in environment,
-      isPaused: Boolean(options.collectsFirst || options.after),
-      isProfiled: options.collectsFirst === true,
+      isPaused: hasOwnCore || options.after !== undefined,
+      isProfiled: hasOwnCore,
     });
-    const shell = options.collectsFirst ? { ...process.env, GOGC: process.env.GOGC || 'off' } : process.env;
-    const child = await spawn({
+    const shell = hasOwnCore ? { ...process.env, GOGC: process.env.GOGC || 'off' } : process.env;
+    const command: ChildOptions = {
       name: 'k6',
       command: binary,
       arguments: [...words, source.word],
@@ -102,8 +138,11 @@ export class K6 {
       workingDirectory,
       input: source.input,
       logFile,
-    });
-    return new K6(child, options.apiPort, logFile, options);
+    };
+    if ('spawn' in options) return new K6(await options.spawn(command), apiPort, logFile, options);
+    const { registry } = options;
+    const child = await Child.start(hasOwnCore ? await onOwnCore(command, pidsExceptK6(registry)) : command, registry);
+    return new K6(child, apiPort, logFile, { ...options, collectsFirst: hasOwnCore });
   }
 
   /**
@@ -115,7 +154,7 @@ export class K6 {
     for (;;) {
       signal.throwIfAborted();
       if (this.#child.status) {
-        reportsFailedTest(this.#child.status, this.logTail());
+        await this.testFailure();
         throw new GamedayError(
           'LOAD_FAILED',
           'k6 ended at once: the script has no load. Let it export `options` with what `loadOptions` returns, as loadtests/README.md shows',
@@ -136,18 +175,40 @@ export class K6 {
     }
   }
 
-  /** Waits until k6 is running or has ended. A k6 whose orchestrator was killed may still be waiting to be started. */
-  async runningOrEnded(signal: AbortSignal): Promise<void> {
+  /** Like `running`, but resolves with undefined if k6 ends first. */
+  async runningOrEnded(signal: AbortSignal): Promise<number | undefined> {
     const over = new AbortController();
     try {
-      await Promise.race([this.running(AbortSignal.any([signal, over.signal])), this.exited]);
+      const ended = this.exited.then(() => undefined);
+      return await Promise.race([this.running(AbortSignal.any([signal, over.signal])), ended]);
     } finally {
       over.abort();
     }
   }
 
-  async isInTeardown(): Promise<boolean> {
-    return (await this.#status()) === STATUS.teardown;
+  /** Polls a running k6 until it exits. Throws LOAD_FAILED if it is overdue, and then leaves it to the caller to stop it. */
+  async follow({ signal, durationMsMax, everyMs = 1000, onPoll }: FollowOptions): Promise<ExitStatus> {
+    let overdueAt = Date.now() + (durationMsMax ?? Number.POSITIVE_INFINITY) + OVERTIME_MS;
+    // A race with `exited` in each poll would add one more listener to it each time.
+    const ended = new AbortController();
+    const exited = this.exited.finally(() => ended.abort());
+    const woken = AbortSignal.any([signal, ended.signal]);
+    while (!ended.signal.aborted) {
+      await delay(everyMs, undefined, { signal: woken }).catch(() => undefined);
+      signal.throwIfAborted();
+      await onPoll?.();
+      if (durationMsMax === undefined) continue;
+      // k6 itself limits teardown().
+      if ((await this.#status()) === STATUS.teardown) overdueAt = Date.now() + OVERTIME_MS;
+      if (Date.now() > overdueAt)
+        throw new GamedayError('LOAD_FAILED', `k6 is still running ${OVERTIME_MS / 1000} s after the end of the load`);
+    }
+    return exited;
+  }
+
+  /** Waits for k6 to exit. Resolves with undefined for a passed test, and throws LOAD_FAILED if k6 itself failed. */
+  async testFailure(): Promise<TestFailure | undefined> {
+    return interpretExit(await this.exited, this.logTail());
   }
 
   get exited(): Promise<ExitStatus> {
@@ -184,7 +245,9 @@ export class K6 {
   }
 
   logTail(): string {
-    return tailOf(this.#logFile, 15);
+    if (this.#start.logFormat !== 'json') return tailOf(this.#logFile, LOG_TAIL_LINES);
+    const entries = readJsonLog(this.#logFile).slice(-LOG_TAIL_LINES);
+    return entries.map(({ msg }) => msg).join('\n');
   }
 
   async #status(): Promise<number | undefined> {
@@ -192,7 +255,7 @@ export class K6 {
     return answer?.data?.attributes?.status;
   }
 
-  /** @returns whether k6 has answered */
+  /** Starts the load of a paused k6. Resolves with whether k6 answered. */
   async #resume(): Promise<boolean> {
     // Requesting this heap profile makes Go collect garbage.
     if (this.#start.collectsFirst) await this.#ask('/debug/pprof/heap?gc=1', { timeout: COLLECTION_TIMEOUT_MS });

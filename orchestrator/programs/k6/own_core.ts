@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { GamedayError } from '../../model/error.ts';
 import type { ChildOptions } from '../process/child.ts';
+import type { ProcessRegistry } from '../process/registry.ts';
 
 export interface CoreSplit {
   readonly load: number;
@@ -52,6 +53,11 @@ export async function onOwnCore(k6: ChildOptions, pids: readonly number[], statu
     command: 'taskset',
     arguments: ['--cpu-list', String(split.load), k6.command, ...k6.arguments],
   };
+}
+
+/** Returns the processes of a run that `own_core` keeps off k6's core. */
+export function pidsExceptK6(registry: ProcessRegistry): number[] {
+  return registry.processes.flatMap(({ name, pid }) => (name === 'k6' ? [] : [pid]));
 }
 
 function ownStatus(): string {

@@ -1,32 +1,25 @@
 /** The load of a run: one k6 process, or several that follow each other. */
 
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import { toolPaths } from '../../inputs/manifest/systems.ts';
 import { loadTimeMaxMs } from '../../inputs/scenario/load_plan.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
-import { GamedayError } from '../../model/error.ts';
 import { loadedMs, RUN_FILES } from '../../model/record.ts';
 import { historyFile, loadFiles, type Segment } from '../../model/segment.ts';
-import { entryFor } from '../../programs/k6/entry.ts';
 import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../../programs/k6/environment.ts';
-import { K6, type LoadProgress, reportsFailedTest } from '../../programs/k6/k6.ts';
-import { reservePorts } from '../../programs/process/ports.ts';
+import { K6, type LoadProgress } from '../../programs/k6/k6.ts';
 import type { KilledRun } from '../resume/killed_run.ts';
 import { WARM_UP_MS } from '../resume/pause.ts';
 import { addressing } from './addressing.ts';
 import { connectedNodes } from './connected_nodes.ts';
 import type { LoadContext } from './context.ts';
 import { LoadFiles } from './files.ts';
+import { k6Options } from './k6_options.ts';
 import { measurePeak } from './peak_search.ts';
-import { spawnK6 } from './spawn.ts';
 import { SpeedMeter } from './speed_meter.ts';
 import { noteEarlierEntries, routeWorkload } from './workload_start.ts';
 
-const FOLLOW_MS = 1000;
-/** How long k6 may run beyond the load, for the deadline of the last operations and for the summary. */
-const OVERTIME_MS = 60_000;
 /** How long after the start of the load k6's connections are searched for one to a node. */
 const CONNECTED_MS = 10_000;
 /** A setup() that takes longer than this is reported to the user. */
@@ -141,6 +134,7 @@ export class LoadChain {
     const restMs = Math.max(0, record.scenario.load.durationMs - loadedMs(record, pause.from));
     this.#k6 = killedRun.k6();
     this.#segment = killedRun.state.segment;
+    // A k6 whose orchestrator was killed may still be waiting to be resumed.
     await this.#k6.runningOrEnded(this.#context.options.signal);
     if (!killedRun.isLoading) {
       await this.follow();
@@ -169,31 +163,22 @@ export class LoadChain {
     const { signal, loaded, emit } = options;
     const k6 = this.#k6!;
     const { number, durationMs, planned } = this.#segment!;
-    let overdueAt = Date.now() + loadTimeMaxMs({ ...loaded.scenario.load, durationMs }) + OVERTIME_MS;
-    // A race with `exited` in each turn would add a listener to it every second.
-    const ended = new AbortController();
-    const exited = k6.exited.finally(() => ended.abort());
-    const woken = AbortSignal.any([signal, ended.signal]);
     const earlier = this.#total;
     let last = { operations: (await k6.progress())?.operations ?? 0, at: Date.now() };
-    while (!ended.signal.aborted) {
-      await delay(FOLLOW_MS, undefined, { signal: woken }).catch(() => undefined);
-      signal.throwIfAborted();
+    const onPoll = async () => {
       onTick();
       await this.#noteConnections();
-      if (await k6.isInTeardown()) overdueAt = Date.now() + OVERTIME_MS;
-      if (Date.now() > overdueAt)
-        throw new GamedayError('LOAD_FAILED', `k6 is still running ${OVERTIME_MS / 1000} s after the end of the load`);
       const progress = await k6.progress();
-      if (progress === undefined) continue;
+      if (progress === undefined) return;
       const now = { ...progress, at: Date.now() };
       const ratePerSecond = ((now.operations - last.operations) * 1000) / Math.max(1, now.at - last.at);
       last = now;
       const times = { elapsedMs: loadedMs(journal.record, now.at), totalMs: loaded.scenario.load.durationMs };
       this.#total = { operations: earlier.operations + progress.operations, failed: earlier.failed + progress.failed };
       emit({ type: 'load', ...times, ...this.#total, ratePerSecond });
-    }
-    const status = await exited;
+    };
+    const durationMsMax = loadTimeMaxMs({ ...loaded.scenario.load, durationMs });
+    const status = await k6.follow({ signal, durationMsMax, onPoll });
     const before = journal.record.load!;
     // One segment that crossed a threshold is enough.
     const exitCode = status.code === null ? before.exitCode : Math.max(status.code, before.exitCode ?? 0);
@@ -203,7 +188,7 @@ export class LoadChain {
     const { peak } = journal.record;
     const loadSpeed = this.#meter?.recent((to - before.from) / 1000);
     if (peak !== undefined) journal.update({ peak: { ...peak, loadSpeed } });
-    reportsFailedTest(status, k6.logTail());
+    await k6.testFailure();
   }
 
   async #noteConnections(): Promise<void> {
@@ -226,35 +211,20 @@ export class LoadChain {
   }
 
   async #start(durationMs: number): Promise<K6> {
-    const {
-      options: { loaded, root },
-      journal,
-      registry,
-      tools,
-      onSegment,
-    } = this.#context;
+    const { journal, onSegment, watched } = this.#context;
     const { path } = journal.directory;
     const input = this.#inputOf(durationMs);
     const { segment, scenario } = input;
     const operations = scenario.load.own === undefined ? plannedOperations(loadInput(input)) : 0;
     const prepared = await this.#files.take(segment, operations);
-    const api = await reservePorts(1);
-    await api.release();
-    const apiPort = api.ports[0]!;
-    this.#segment = { number: segment, apiPort, durationMs, planned: (this.#segment?.planned ?? 0) + operations };
-    onSegment();
-    const script = scriptFile(loaded.home, scenario.load);
-    const { environment, changes } = addressing(script, loaded.manifest, scenario.load, this.#context);
+    const planned = (this.#segment?.planned ?? 0) + operations;
     return K6.start({
-      binary: tools.get('k6')!.path,
-      apiPort,
-      spawn: (child) => spawnK6(child, scenario.load, registry),
-      collectsFirst: scenario.load.hasOwnCore,
-      after: segment === 0 ? this.#context.watched?.() : undefined,
-      script,
-      entry: entryFor(script, root, loaded.home, changes),
-      environment: { ...environment, ...loaded.manifest.environment, ...prepared, ...loadEnvironment(input) },
-      workingDirectory: loaded.home,
+      ...k6Options(this.#context, { ...prepared, ...loadEnvironment(input) }),
+      onApiPort: (apiPort) => {
+        this.#segment = { number: segment, apiPort, durationMs, planned };
+        onSegment();
+      },
+      after: segment === 0 ? watched?.() : undefined,
       summaryFile: join(path, loadFiles(segment).summaryPath),
       logFile: join(path, loadFiles(segment).logPath),
       historyFile: join(path, historyFile(segment)),

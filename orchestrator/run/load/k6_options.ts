@@ -1,0 +1,28 @@
+import { scriptFile } from '../../inputs/scenario/script_file.ts';
+import { entryFor } from '../../programs/k6/entry.ts';
+import type { K6Options } from '../../programs/k6/k6.ts';
+import { addressing } from './addressing.ts';
+import type { LoadContext } from './context.ts';
+
+/**
+ * Returns the options that all k6 processes of a run share.
+ * @param variables override those of the manifest
+ */
+export function k6Options(
+  context: LoadContext,
+  variables: Readonly<Record<string, string>>,
+): Omit<K6Options, 'summaryFile' | 'logFile'> {
+  const { options, registry, tools } = context;
+  const { home, manifest, scenario } = options.loaded;
+  const script = scriptFile(home, scenario.load);
+  const { environment, changes } = addressing(script, manifest, scenario.load, context);
+  return {
+    binary: tools.get('k6')!.path,
+    registry,
+    hasOwnCore: scenario.load.hasOwnCore,
+    script,
+    entry: entryFor(script, options.root, home, changes),
+    environment: { ...environment, ...manifest.environment, ...variables },
+    workingDirectory: home,
+  };
+}
