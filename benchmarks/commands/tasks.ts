@@ -1,9 +1,8 @@
 /** The commands that are timed. Each is started as a user starts it: by the `node` on the PATH, from the checkout's folder. */
 import { type ExecFileException, execFile } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { keptFolder } from '../../orchestrator/files/kept_results.ts';
 import { GamedayError } from '../../orchestrator/model/error.ts';
 import { EXIT } from '../../orchestrator/model/exit_code.ts';
 import { RUN_FILES, type RunRecord } from '../../orchestrator/model/record.ts';
@@ -43,15 +42,6 @@ export const TASKS: readonly Task[] = [
     pairs: 7,
     warmsUp: true,
     seconds: (checkout, setting) => secondsOfNode(CHECK, checkout, setting),
-  },
-  {
-    metric: 'check_changed_rules_seconds',
-    pairs: 5,
-    warmsUp: true,
-    seconds(checkout, setting) {
-      rmSync(keptFolder(checkout), { recursive: true, force: true });
-      return secondsOfNode(CHECK, checkout, setting);
-    },
   },
   { metric: 'run_overhead_seconds', pairs: 1, warmsUp: false, seconds: overheadOfRun },
 ];

@@ -2,11 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import type { SystemManifest } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
 import type { BackendChoice, BackendFlagValues } from '../backends/choice.ts';
-import { KeptResults, keptFolder } from '../files/kept_results.ts';
 import { limitsOfSystem, scenarioLoader } from '../inputs/project.ts';
 import { HomeRules } from '../inputs/rules/home_rules.ts';
 import { type ScenarioCheck, scenarioFinder } from '../inputs/rules/links.ts';
@@ -36,16 +34,12 @@ export async function checkCommand(called: Context, named: readonly string[], gi
     );
   const { context, choice } = await chooseBackend(command, flags, { scenarios: words });
   const { catalogue } = context;
-  const kept = new KeptResults(keptFolder(context.root));
-  const rules = new HomeRules(context.root, context.systems.home, { despiteMistakes: true, kept });
-  // Asking promtool for its version takes a process. It starts in the pause, and runs while the scenarios are found.
-  const promtool = rules.promtool();
-  await setImmediate();
+  const rules = new HomeRules(context.root, context.systems.home, { despiteMistakes: true });
   const entries = words.length === 0 ? catalogue.list() : catalogue.find(words, context.workingDirectory);
   const loader = scenarioLoader(context.root, context.systems, rules);
-  const manifests = await manifestsOf(context, words.length === 0 ? context.systems.names() : systemsOf(entries));
-  const limits = await limitsOf(manifests, rules);
-  if ((await promtool) === undefined)
+  const manifests = await loadManifests(context, words.length === 0 ? context.systems.names() : systemNames(entries));
+  const limits = await listLimits(manifests, rules);
+  if ((await rules.promtool()) === undefined)
     limits.push('no promtool yet: functions and templates in rules are checked once a run has obtained Prometheus');
   const scenarioProblems: Problem[] = [];
   const version1Files = new Set<string>();
@@ -54,7 +48,7 @@ export async function checkCommand(called: Context, named: readonly string[], gi
       const problems = await loader.load(file, choice.scenarioOptions({ ci, timeScale: 1, set: flags.set })).then(
         async (loaded) => {
           if (loaded.scenario.version === 1) version1Files.add(file);
-          return [...loaded.warnings, ...(await problemsOfBackend(loaded, choice, context))];
+          return [...loaded.warnings, ...(await backendProblems(loaded, choice, context))];
         },
         (error: unknown) => {
           if (hasCode(error, 'SCENARIO_INVALID')) return error.details.problems!;
@@ -64,17 +58,20 @@ export async function checkCommand(called: Context, named: readonly string[], gi
       scenarioProblems.push(...problems);
     }
   }
-  // The problems of the rules are asked for last, since promtool has been working on them meanwhile.
-  const lostScenario = scenarioFinder(context.systems.home, catalogue);
-  const lostOnLines = scenarioFinder(context.root, new ScenarioCatalogue(join(context.root, LINES_HOME)));
-  const isOnLines = (name: string) => context.systems.manifestFile === undefined && lostOnLines(name) === undefined;
-  const lostDrill = (name: string) => {
-    const mistake = lostScenario(name);
+  const checkScenarioName = scenarioFinder(context.systems.home, catalogue);
+  const checkOnLines = scenarioFinder(context.root, new ScenarioCatalogue(join(context.root, LINES_HOME)));
+  const isOnLines = (name: string) => context.systems.manifestFile === undefined && checkOnLines(name) === undefined;
+  const checkDrillName = (name: string) => {
+    const mistake = checkScenarioName(name);
     return mistake === undefined || isOnLines(name) ? undefined : mistake;
   };
-  const ruleProblems = (await Promise.all(manifests.map((manifest) => rules.problems(manifest, lostDrill)))).flat();
+  const ruleProblems = (
+    await Promise.all(manifests.map((manifest) => rules.problems(manifest, checkDrillName)))
+  ).flat();
   const manifestProblems =
-    words.length === 0 ? manifests.flatMap((manifest) => missingDefaultScenario(context, manifest, lostScenario)) : [];
+    words.length === 0
+      ? manifests.flatMap((manifest) => missingDefaultScenario(context, manifest, checkScenarioName))
+      : [];
   const found = new Map(
     [...manifestProblems, ...ruleProblems, ...scenarioProblems].map((problem) => [formatProblem(problem), problem]),
   );
@@ -90,27 +87,27 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   return errors === 0 ? EXIT.pass : EXIT.usage;
 }
 
-async function problemsOfBackend(
+async function backendProblems(
   loaded: LoadedScenario,
   choice: BackendChoice,
   { systems }: Context,
 ): Promise<Problem[]> {
   const message = await choice.refusal(loaded, systems);
-  if (message === undefined) return obstaclesOf(loaded, choice);
+  if (message === undefined) return obstacleWarnings(loaded, choice);
   // A scenario that chooses its backend has a section of that name.
-  const line = lineOf(resolve(loaded.home, loaded.file), `${choice.backendFor(loaded).name}:`);
+  const line = lineContaining(resolve(loaded.home, loaded.file), `${choice.backendFor(loaded).name}:`);
   return [{ severity: 'error', file: loaded.file, line, column: 1, message }];
 }
 
-/** The scenario has no mistake if this machine cannot run it, so this is a warning. */
-function obstaclesOf(loaded: LoadedScenario, choice: BackendChoice): Problem[] {
+/** Reports what this machine lacks for the scenario. That is no mistake in the scenario, so it is a warning. */
+function obstacleWarnings(loaded: LoadedScenario, choice: BackendChoice): Problem[] {
   const message = choice.backendFor(loaded).obstacle?.(loaded);
   if (message === undefined) return [];
-  const line = lineOf(resolve(loaded.home, loaded.file), 'faults:');
+  const line = lineContaining(resolve(loaded.home, loaded.file), 'faults:');
   return [{ severity: 'warning', file: loaded.file, line, column: 1, message }];
 }
 
-function lineOf(path: string, word: string): number {
+function lineContaining(path: string, word: string): number {
   const lines = readFileSync(path, 'utf8').split('\n');
   return (
     1 +
@@ -126,12 +123,12 @@ function versionNote(files: readonly string[]): string {
   return `${which} \`version: 1\`, which judges only the alerts that it names. With \`version: 2\` all others must stay silent, and lines with only \`expect: silent\` can go.`;
 }
 
-function systemsOf(entries: readonly CatalogueEntry[]): string[] {
+function systemNames(entries: readonly CatalogueEntry[]): string[] {
   return [...new Set(entries.map(({ system }) => system))];
 }
 
-/** Skips unknown systems: loading the scenario reports them. */
-function manifestsOf({ systems }: Context, names: readonly string[]): Promise<SystemManifest[]> {
+/** Loads the manifests. Unknown systems are skipped, because loading their scenarios reports them. */
+function loadManifests({ systems }: Context, names: readonly string[]): Promise<SystemManifest[]> {
   return Promise.all(names.filter((name) => systems.names().includes(name)).map((name) => systems.manifest(name)));
 }
 
@@ -139,18 +136,18 @@ function manifestsOf({ systems }: Context, names: readonly string[]): Promise<Sy
 function missingDefaultScenario(
   { root, systems }: Context,
   manifest: SystemManifest,
-  lostScenario: ScenarioCheck,
+  checkScenarioName: ScenarioCheck,
 ): Problem[] {
   const { name, defaultScenario } = manifest;
-  const lost = lostScenario(defaultScenario);
-  if (lost === undefined) return [];
+  const mistake = checkScenarioName(defaultScenario);
+  if (mistake === undefined) return [];
   const path = systems.manifestFile ?? join(root, 'services', name, MANIFEST);
-  const place = { file: relative(systems.home, path), line: lineOf(path, 'defaultScenario'), column: 1 };
-  return [{ severity: 'error', ...place, message: `\`defaultScenario\`: ${lost}` }];
+  const place = { file: relative(systems.home, path), line: lineContaining(path, 'defaultScenario'), column: 1 };
+  return [{ severity: 'error', ...place, message: `\`defaultScenario\`: ${mistake}` }];
 }
 
 /** Lists the optional parts that the manifests leave out. They are notes, not mistakes. */
-async function limitsOf(manifests: readonly SystemManifest[], rules: HomeRules): Promise<string[]> {
+async function listLimits(manifests: readonly SystemManifest[], rules: HomeRules): Promise<string[]> {
   const limits = manifests.map(async (manifest) =>
     limitsOfSystem(manifest, await rules.of(manifest), await rules.alerts(manifest)).map(
       (limit) => `${manifest.name}: ${limit}`,

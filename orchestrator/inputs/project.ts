@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
 import { SCRAPE_MS, scrapeTimes } from '../model/scrape_times.ts';
 import { loadScripts, ruleFilesOfRun, type Systems } from './manifest/systems.ts';
-import { alertSummaries, EVALUATION_INTERVAL_MS, readRules, whyUnjudged } from './rules/catalogue.ts';
+import { alertShapes, EVALUATION_INTERVAL_MS, readRules, whyUnjudged } from './rules/catalogue.ts';
 import { HomeRules } from './rules/home_rules.ts';
 import type { RuleSet } from './rules/rule_set.ts';
 import { seriesRules } from './rules/series_rules.ts';
@@ -43,7 +43,7 @@ export function rulesOf(root: string, { home, manifest, scenario }: LoadedScenar
 export function limitsOfSystem(
   manifest: SystemManifest,
   rules: RuleSet,
-  alerts: readonly JudgedRule[] = alertSummaries(rules),
+  alerts: readonly JudgedRule[] = alertShapes(rules),
 ): string[] {
   const { intervalMs } = scrapeTimes(manifest.metrics);
   // With the default interval no range is too short, and no expression has to be parsed.

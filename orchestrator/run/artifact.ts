@@ -1,7 +1,7 @@
 /** Finds the runs in a folder that `ci/gameday.sh` made, or into which several such folders were downloaded. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { filesBelow } from '../files/files_below.ts';
+import { globSync } from 'tinyglobby';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 
 /** `ci/summary.mjs` writes this file beside the runs. */
@@ -14,19 +14,18 @@ export function holdsRuns(folder: string): boolean {
   return existsSync(join(folder, RESULTS_FILE)) && runsBelow(folder).length > 0;
 }
 
-/** The absolute paths of the runs in the folder and in its subfolders: failures first, and otherwise the oldest. */
+/** Returns the absolute paths of the runs in the folder and its subfolders, the worst result first, and then the oldest. */
 export function runsBelow(folder: string): string[] {
-  return filesBelow(folder, 2)
-    .filter((file) => file.endsWith(`/${RUN_FILES.record}`))
+  return globSync([`*/${RUN_FILES.record}`, `*/*/${RUN_FILES.record}`], { cwd: folder })
     .map((file) => join(folder, dirname(file)))
     .filter((path) => /^\d{8}T\d{6}Z-/.test(basename(path)))
-    .map((path) => ({ path, rank: ORDER.indexOf(resultOf(path)) }))
+    .map((path) => ({ path, rank: ORDER.indexOf(readResult(path)) }))
     .sort((a, b) => a.rank - b.rank || basename(a.path).localeCompare(basename(b.path)))
     .map(({ path }) => path);
 }
 
-/** Undefined for a run without a verdict, or with a damaged record. */
-function resultOf(path: string): string | undefined {
+/** Returns the run's result, or undefined if it has no verdict or its record is damaged. */
+function readResult(path: string): string | undefined {
   try {
     return (JSON.parse(readFileSync(join(path, RUN_FILES.record), 'utf8')) as RunRecord).verdict?.result;
   } catch {

@@ -16,7 +16,6 @@ import type { Faults } from './faults/types.ts';
 import type { Journal } from './journal.ts';
 import type { RunOptions, Tools } from './options.ts';
 import type { KilledRun } from './resume/killed_run.ts';
-import type { RunSeries } from './run_series.ts';
 
 /** The abilities that a backend may have, each with its row in the manual. */
 export const FEATURES = {
@@ -45,7 +44,7 @@ export interface Backend<Flags = object> {
   readonly features: readonly Feature[];
   /** The kinds of faults that it injects. With the feature `load`, a scenario with any other kind is refused. */
   readonly faults: readonly FaultKind[];
-  /** For some of the other kinds: the reason, or the kind to use instead. */
+  /** Explains why it does not inject a kind of fault, or names the kind to use instead. */
   readonly faultAdvice?: Readonly<Partial<Record<FaultKind, string>>>;
   readonly flags?: BackendFlags<Flags>;
   /** Another value of `--backend` under which this one may still be chosen, by its flags or by the manifest. */
@@ -59,9 +58,9 @@ export interface Backend<Flags = object> {
   manifest?(manifest: SystemManifest, flags: Flags, home: string): SystemManifest | Promise<SystemManifest>;
   /** Changes how scenarios are read. */
   scenarioOptions?(flags: Flags, host: Host): Partial<ScenarioOptions>;
-  /** Any further reason why it cannot run the scenario. `gameday check` asks too, so this must contact nothing. */
+  /** Returns any further reason why it cannot run the scenario. `gameday check` calls it too, so it must not contact anything. */
   refusal?(loaded: LoadedScenario, systems: Systems): string | undefined | Promise<string | undefined>;
-  /** What this machine lacks for the scenario, such as root, as a sentence. `gameday check` warns of it, and `prepare` must refuse. */
+  /** Says what this machine lacks for the scenario, such as root. `gameday check` shows it as a warning, and `prepare` must throw. */
   obstacle?(loaded: LoadedScenario): string | undefined;
   /** Called for every scenario before the first one runs. It may check the surroundings, but must create nothing. */
   prepare(loaded: LoadedScenario, flags: Flags, host: Host): Source | Promise<Source>;
@@ -80,7 +79,7 @@ export interface BackendFlags<Flags> {
   options(): Option[];
   /** The flags that choose the backend without `--backend`, such as `--targets`. */
   readonly choosing?: readonly string[];
-  /** The values as `run.json` records them, where `String(value)` would not do: absolute paths, no secrets. */
+  /** Returns the values for `run.json` where `String(value)` is not enough: paths become absolute, and secrets are removed. */
   recorded?(flags: Flags, host: Host): Partial<Record<keyof Flags, string | undefined>>;
 }
 
@@ -108,7 +107,7 @@ export interface Source {
   readonly namespaces?: readonly Namespace[];
   /** Writes rules, series and `run.json` to the run directory, and removes everything else that it created. */
   gather(run: RunContext): Promise<void>;
-  /** Lends the driver of its nodes, and removes afterwards what it made for them. Without it, the source makes no trials. */
+  /** Calls `use` with the driver of the nodes, and then removes what it created for them. Only a source with this can run trials. */
   drive?(run: RunContext, use: (driver: ClusterDriver) => Promise<void>): Promise<void>;
 }
 
@@ -118,8 +117,6 @@ export interface RunContext {
   readonly journal: Journal;
   readonly registry: ProcessRegistry;
   readonly tools: Tools;
-  /** Where this process will judge the run: lets a source start the judge's Prometheus ahead of time. */
-  readonly series?: RunSeries;
 }
 
 /** The part of a live run that differs between backends. `liveSource` makes a source of it. */

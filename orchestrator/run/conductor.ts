@@ -12,6 +12,7 @@ import { programsOf } from '../inputs/manifest/programs.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import { limitsOfSystem, projectVersion, rulesOf } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { keepOwnFiles } from '../inputs/system_files.ts';
 import { lackOfCores } from '../model/cores.ts';
 import { errorRecord } from '../model/error.ts';
 import { interruptedBy } from '../model/interruption.ts';
@@ -19,14 +20,15 @@ import { RUN_FILES } from '../model/record.ts';
 import type { Verdict } from '../model/verdict.ts';
 import type { RegisteredProcess } from '../programs/process/registry.ts';
 import { ProcessRegistry } from '../programs/process/registry.ts';
+import { LiveView } from '../report/live/run_view.ts';
+import { reportRun } from '../report/stored_run.ts';
+import { judgeRun } from '../verdict/judge.ts';
 import type { Backend, RunContext, Source, StoredRun } from './backend.ts';
 import type { RunDirectory } from './directory.ts';
 import { lockDirectory } from './directory.ts';
+import type { RunEvent } from './events.ts';
 import { Journal, newRecord } from './journal.ts';
-import { LiveView } from './live_view.ts';
 import type { RunOptions, StageInput, Tools } from './options.ts';
-import { keepOwnFiles } from './own_files.ts';
-import { RunSeries } from './run_series.ts';
 import { pageStretched } from './stretched_pages.ts';
 
 /** A scenario that a backend is ready to run. */
@@ -44,8 +46,12 @@ export interface ConductOptions extends RunOptions, PlannedRun {
   readonly keep: boolean;
   /** See `RunRecord.repeat`. */
   readonly repeat?: string;
-  readonly judge: (input: StageInput) => Promise<Verdict>;
-  readonly report: (input: StageInput) => Promise<void>;
+  /** See `StageInput.program`. */
+  readonly program?: string;
+  /** Skips the reports, for a caller that only needs the verdict. */
+  readonly withoutReport?: boolean;
+  readonly judge?: (input: StageInput) => Promise<Verdict>;
+  readonly report?: (input: StageInput) => Promise<void>;
 }
 
 interface ConductedRun extends RunContext {
@@ -55,7 +61,7 @@ interface ConductedRun extends RunContext {
 /** The part of an interrupted run's seven seconds that is left for the report. */
 const PARTIAL_REPORT_MS = 2500;
 
-/** Does not reject for a failure inside the run: the record then has the error or the interruption. */
+/** Conducts the run. A failure or an interruption inside the run does not reject: it is stored in the record. */
 export async function conduct(options: ConductOptions): Promise<StoredRun> {
   const startedAt = new Date();
   const { directories, loaded, backend, killedRun, root } = options;
@@ -85,7 +91,11 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
     if (backend.features.includes('live')) view = new LiveView(options, journal);
     await view?.start();
     const registry = runRegistry(directory, killedRun?.processes);
-    await perform({ options: { ...options, emit: view?.emit ?? options.emit }, journal, registry, tools: new Map() });
+    const emit = (event: RunEvent) => {
+      options.emit(event);
+      if (view) updateView(view, event);
+    };
+    await perform({ options: { ...options, emit }, journal, registry, tools: new Map() });
     return { record: journal.record, directory };
   } finally {
     await view?.stop();
@@ -94,45 +104,33 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
   }
 }
 
+/** The steps of a run, in their order. */
 async function perform(withoutTools: ConductedRun): Promise<void> {
-  const { options, journal } = withoutTools;
+  const { options, journal, registry } = withoutTools;
   let run = withoutTools;
   try {
     if (options.backend.features.includes('realNodes')) await reportLimits(run);
     await options.killedRun?.lastSeen();
-    const tools = await obtainRunTools(run, options, judgingTools(options));
-    run = { ...run, tools, series: seriesOf(run, tools) };
-    await gatherAndJudge(run);
-    await pageStretched(options, journal, run.registry, run.tools);
+    run = { ...run, tools: await obtainRunTools(run, options, judgingTools(options)) };
+    await options.source.gather(run);
+    enterJudging(run);
+    journal.update({ verdict: await judgeRun(stageInput(run, options.signal)) });
+    await pageStretched(options, journal, registry, run.tools);
   } catch (error) {
     // Nothing was taken over yet, so the run can still be resumed.
     if (options.killedRun !== undefined && run === withoutTools) throw error;
     const signal = interruptedBy(options.signal);
-    const ending = signal === undefined ? { error: errorRecord(error) } : { interrupted: { signal, at: Date.now() } };
-    // The report opens the series anew, since this Prometheus may be what has failed.
-    await closeSeries(run);
-    journal.update(ending);
+    journal.update(signal === undefined ? { error: errorRecord(error) } : { interrupted: { signal, at: Date.now() } });
   }
-  await writeReport(run);
-  await closeSeries(run);
+  if (!options.withoutReport) await writeReport(run);
   journal.enter('done');
 }
 
-function seriesOf({ options, journal, registry }: RunContext, tools: Tools): RunSeries {
-  return new RunSeries({
-    binary: tools.get('prometheus')!.path,
-    runDirectory: journal.directory.path,
-    name: 'judge',
-    signal: options.signal,
-    environment: registry.environment(),
-    onProcess: (pid) => registry.add('prometheus (judge)', pid),
-  });
-}
-
-async function closeSeries({ series, options }: RunContext): Promise<void> {
-  await series?.close().catch((error: unknown) => {
-    options.emit({ type: 'warning', message: `could not close the stored series: ${errorRecord(error).message}` });
-  });
+function updateView(view: LiveView, event: RunEvent): void {
+  if (event.type === 'prometheus') view.connect(event.url);
+  if (event.type === 'phase' && event.phase === 'loading') void view.watchAlerts();
+  if (event.type === 'phase' && event.phase === 'stopping') view.disconnect();
+  if (event.type === 'fault') view.publish();
 }
 
 /** Reports what the manifest leaves unjudged. This comes first, so that users do not wait for an impossible result. */
@@ -168,18 +166,6 @@ export async function obtainRunTools(
   return tools;
 }
 
-/** The judge begins when the series are complete. Its verdict counts only if the rest of the gathering succeeds. */
-async function gatherAndJudge(run: ConductedRun): Promise<void> {
-  const { options, journal, series } = run;
-  const gathered = options.source.gather(run);
-  const verdict = Promise.race([gathered, series!.judgeable]).then(() =>
-    options.judge({ ...stageInput(run, options.signal), gathered }),
-  );
-  const [gathering] = await Promise.allSettled([gathered.then(() => enterJudging(run)), verdict]);
-  if (gathering.status === 'rejected') throw gathering.reason;
-  journal.update({ verdict: await verdict });
-}
-
 function enterJudging({ options, journal }: ConductedRun): void {
   // Without the feature `live`, the run's phases have past times, and a phase at the current time would not fit.
   if (options.backend.features.includes('live')) journal.enter('judging');
@@ -192,13 +178,13 @@ async function writeReport(run: ConductedRun): Promise<void> {
   const signal = options.signal.aborted ? withTimeLimit(undefined, PARTIAL_REPORT_MS) : options.signal;
   try {
     keepOwnFiles(run.journal.record, run.journal.directory.path);
-    await options.report(stageInput(run, signal));
+    await reportRun(stageInput(run, signal));
   } catch (error) {
     options.emit({ type: 'warning', message: `could not write the report: ${errorRecord(error).message}` });
   }
 }
 
-function stageInput({ options, journal, registry, tools, series }: RunContext, signal: AbortSignal): StageInput {
+function stageInput({ options, journal, registry, tools }: ConductedRun, signal: AbortSignal): StageInput {
   const onProgress = (what: string) => options.emit({ type: 'judging', what });
   return {
     root: options.root,
@@ -206,13 +192,13 @@ function stageInput({ options, journal, registry, tools, series }: RunContext, s
     directory: journal.directory,
     registry,
     tools,
-    series,
+    program: options.program,
     signal,
     onProgress,
   };
 }
 
-/** The registry of the processes that work on a run directory. */
+/** Returns the registry of the processes that work on a run directory. */
 export function runRegistry({ id, path }: RunDirectory, inherited?: readonly RegisteredProcess[]): ProcessRegistry {
   return new ProcessRegistry({ file: join(path, RUN_FILES.processes), runId: id, runDirectory: path, inherited });
 }

@@ -1,11 +1,14 @@
-/** Refuses a run directory that leads to files outside itself. One from CI was written by the code of a pull request. */
+/**
+ * Refuses a run directory that refers to files outside itself. A run that was downloaded from CI may have been written by
+ * the code of a pull request, so it is not trusted.
+ */
 import { type Dirent, existsSync, readdirSync, realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { isBelow, OWN_FILES_FOLDER } from '../inputs/system_files.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { readConfiguration } from '../verdict/configuration.ts';
 import { type RunDirectory, readRecord } from './directory.ts';
-import { isBelow, OWN_FILES_FOLDER } from './own_files.ts';
 
 /** The folders that Gameday reads or writes after a run. Those of the nodes and of the load may have links. */
 const USED: readonly string[] = [
@@ -16,14 +19,14 @@ const USED: readonly string[] = [
   OWN_FILES_FOLDER,
 ];
 
-/** Like `readRecord`. @throws RUN_FOREIGN also if the run has a link, or names a file outside its directory */
+/** Reads `run.json` like `readRecord`. It also throws RUN_FOREIGN if the run has a link, or names a file outside its directory. */
 export async function readConfinedRecord(directory: RunDirectory): Promise<RunRecord> {
   const { path } = directory;
   const refusal = (what: string) => new GamedayError('RUN_FOREIGN', `${path} is not as Gameday writes a run: ${what}`);
-  const odd = entriesOf(path).find((entry) => !entry.isFile() && !entry.isDirectory());
+  const odd = usedEntries(path).find((entry) => !entry.isFile() && !entry.isDirectory());
   if (odd !== undefined) throw refusal(`${relative(path, join(odd.parentPath, odd.name))} is a link or a special file`);
   const record = readRecord(directory);
-  const named = [...filesOf(record).map((file) => join(path, file)), ...(await ruleFilesOf(path))];
+  const named = [...recordedFiles(record).map((file) => join(path, file)), ...(await configuredRuleFiles(path))];
   const outside = named.find((file) => existsSync(file) && !isBelow(realpathSync(path), realpathSync(file)));
   if (outside !== undefined) throw refusal(`it names ${outside}, which is outside it`);
   // The factor becomes a part of the name of a log.
@@ -32,7 +35,7 @@ export async function readConfinedRecord(directory: RunDirectory): Promise<RunRe
   return record;
 }
 
-function entriesOf(path: string): Dirent[] {
+function usedEntries(path: string): Dirent[] {
   const top = readdirSync(path, { withFileTypes: true });
   const below = top
     .filter((entry) => entry.isDirectory() && USED.includes(entry.name.toLowerCase()))
@@ -40,7 +43,7 @@ function entriesOf(path: string): Dirent[] {
   return [...top, ...below];
 }
 
-/** It does not follow links. */
+/** Lists everything below the folder except folders, without following links. */
 function entriesBelow(folder: string): Dirent[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
     entry.isDirectory() ? entriesBelow(join(folder, entry.name)) : [entry],
@@ -48,12 +51,12 @@ function entriesBelow(folder: string): Dirent[] {
 }
 
 /** The files of the run that the record names, relative to its directory. */
-function filesOf({ nodes, load }: RunRecord): string[] {
+function recordedFiles({ nodes, load }: RunRecord): string[] {
   const files = [...nodes.map(({ log }) => log), load?.summaryPath, ...(load?.earlierSummaryPaths ?? [])];
   return files.filter((file) => file !== undefined);
 }
 
-async function ruleFilesOf(path: string): Promise<readonly string[]> {
+async function configuredRuleFiles(path: string): Promise<readonly string[]> {
   // The judge reports a configuration that is missing or damaged.
   const configuration = await readConfiguration(join(path, RUN_FILES.prometheus, 'prometheus.yml')).catch(() => null);
   return configuration?.ruleFiles ?? [];

@@ -2,9 +2,10 @@
 import type { ToolProgress } from '../../tools/obtain.ts';
 import type { Notification } from '../model/paging.ts';
 import type { FaultRecord, PhaseName, RunRecord } from '../model/record.ts';
-import type { Firing, FiringStep } from '../report/live/alert_watch.ts';
+import type { LiveViewEvent } from '../report/live/run_view.ts';
 
 export type RunEvent =
+  | LiveViewEvent
   | { readonly type: 'created'; readonly record: RunRecord; readonly directory: string }
   /** A check that is skipped because the manifest omits a field. */
   | { readonly type: 'limit'; readonly text: string }
@@ -14,7 +15,6 @@ export type RunEvent =
   /** A status line from the backend. With `isPassing`, the next event replaces it. */
   | { readonly type: 'backend'; readonly label: string; readonly text: string; readonly isPassing?: boolean }
   | { readonly type: 'prometheus'; readonly url: string }
-  | { readonly type: 'live'; readonly url: string }
   /** See `RunRecord.nodeStatusUrl`. */
   | { readonly type: 'nodeStatus'; readonly url: string }
   | { readonly type: 'alertmanager'; readonly url: string }
@@ -38,7 +38,6 @@ export type RunEvent =
       /** The time of the step, if the run has a virtual clock. The default is now. */
       readonly at?: number;
     }
-  | { readonly type: 'alert'; readonly step: FiringStep; readonly firing: Firing; readonly loadStartedAt: number }
   | { readonly type: 'notified'; readonly notification: Notification }
   | { readonly type: 'nodeEnded'; readonly name: string; readonly how: string }
   | { readonly type: 'checking'; readonly what: string }

@@ -1,5 +1,5 @@
 /**
- * The experiment of a run in real time: the cluster, k6's load, the faults and the checkers. It does not depend on being watched.
+ * The experiment of a run in real time: the cluster, k6's load, the faults and the checkers. It needs no monitoring.
  * `live_run.ts` adds Prometheus and the orchestrator's metrics to it, and `trial/` runs it alone.
  */
 
@@ -35,18 +35,16 @@ import type { KilledRun } from './resume/killed_run.ts';
 import { WARM_UP_MS, withPause } from './resume/pause.ts';
 import type { ResumeState } from './resume/state.ts';
 
-/** Whoever watches an experiment. */
+/** The hooks by which a live run monitors an experiment. A trial leaves most of them out. */
 export interface Watcher {
   readonly checkers: CheckerMetrics;
   phase?(phase: 'starting' | 'loading' | 'settling'): void;
   fault?(outcome: FaultRecord): void;
-  /** For the fault `silence`: stops answering scrapes. */
+  /** Stops answering scrapes, for the fault `silence`. */
   silence(): Heal;
-  /** Where k6 sends its metrics. */
+  /** Returns the Prometheus to which k6 sends its metrics. */
   prometheusUrl?(): string;
-  /** Resolves once the watcher sees every node. k6 starts meanwhile, and its load begins after it. */
-  readonly watched?: () => Promise<void>;
-  /** Where the nodes send their spans. */
+  /** Returns the endpoint to which the nodes send their spans. */
   otlpEndpoint?(): string | undefined;
   /** Called whenever something changes that `gameday resume` would need. */
   keep?(state: Pick<ResumeState, 'plan' | 'segment' | 'toxiproxyUrl' | 'clockSteps'>): void;
@@ -92,7 +90,7 @@ export class Experiment {
     });
   }
 
-  /** Defined once `start` or `takeOver` has resolved. */
+  /** The cluster exists once `start` or `takeOver` has resolved. */
   get cluster(): Cluster {
     return this.#cluster!;
   }
@@ -134,7 +132,7 @@ export class Experiment {
     journal.update(paused);
   }
 
-  /** Makes the load, and injects the faults meanwhile. */
+  /** Runs the load, and injects the faults meanwhile. */
   async load(): Promise<void> {
     const { killedRun, loaded, emit } = this.#context.options;
     for (const message of optionWarnings(loaded.scenario.load, process.env)) emit({ type: 'warning', message });
@@ -177,7 +175,7 @@ export class Experiment {
       faults: journal.record.faults,
       own: ownCheckersOf(loaded.manifest, loaded.scenario.parameters),
       claims: claimsOf(loaded.manifest, loaded.scenario.parameters),
-      ...(await this.#witnesses()),
+      ...(await this.#nodesToCheck()),
       clockSteps,
       signal,
       runDirectory: path,
@@ -192,12 +190,12 @@ export class Experiment {
     emit({ type: 'checked', checkers });
   }
 
-  /** The reasons why the times of the run cannot be trusted. Ends the watch of the clock. */
+  /** Stops watching the clock, and returns the reasons why the times of the run cannot be trusted. */
   clockProblems(): readonly string[] {
     return this.#clock.stop();
   }
 
-  /** Heals all faults. Never fails for a fault: its outcome says that it could not be healed. */
+  /** Heals all faults. A fault that cannot be healed has the error in its record, and this does not reject. */
   heal(): Promise<void> {
     return runEveryStep([() => this.#faults.heal(), () => this.#noteNodes()]);
   }
@@ -207,7 +205,7 @@ export class Experiment {
     return this.#end(graceMs, async () => this.#cluster?.stop(graceMs));
   }
 
-  /** Like `stop`, but nothing gets time to end in order, and the data of the nodes may be lost. */
+  /** Kills every child process at once. The data of the nodes may be lost. */
   discard(): Promise<void> {
     return this.#end(0, async () => this.#cluster?.discard?.() ?? this.#cluster?.stop(0));
   }
@@ -220,18 +218,21 @@ export class Experiment {
     ]);
   }
 
-  /** The nodes that the checkers ask. Where only safety is judged, no alert reports a node that is gone, so the record does. */
-  async #witnesses(): Promise<{ readonly nodes: readonly ClusterNode[]; readonly unreadable?: string | undefined }> {
+  /**
+   * Returns the nodes that the checkers read from. If only safety is judged, no alert reports a node that has died, so this
+   * also records such nodes.
+   */
+  async #nodesToCheck(): Promise<{ readonly nodes: readonly ClusterNode[]; readonly unreadable?: string | undefined }> {
     const { options, journal } = this.#context;
     const { scenario, manifest } = options.loaded;
     const { faults, load } = journal.record;
     if (scenario.judge !== 'safety') return { nodes: remainingNodes(this.cluster.nodes, faults) };
     const giveUpAt = load!.to! + scenario.settleMs;
     const health = await checkFinalHealth(this.cluster.all, faults, manifest, giveUpAt, options.signal);
-    const { casualties, servesNobody, ...witnesses } = health;
+    const { casualties, servesNobody, ...toCheck } = health;
     if (casualties.length > 0) journal.update({ casualties });
     if (servesNobody) journal.update({ servesNobody });
-    return witnesses;
+    return toCheck;
   }
 
   /**
@@ -252,7 +253,7 @@ export class Experiment {
     return () => leftMs;
   }
 
-  /** Like `#beginLoad`, for a resumed run. The remaining load and faults are shifted by the pause. */
+  /** Continues the load of a resumed run, and returns the same as `#beginLoad`. The remaining load and faults are shifted by the pause. */
   async #resumeLoad(chain: LoadChain, killedRun: KilledRun): Promise<() => number> {
     const { loaded, emit } = this.#context.options;
     const endsAt = await chain.resume(killedRun);
@@ -272,7 +273,6 @@ export class Experiment {
       targets: cluster.nodes.map((node) => node.bridgeUrl ?? withCredentials(manifest, node.url)),
       front: cluster.front,
       prometheusUrl: this.#watcher.prometheusUrl?.(),
-      watched: this.#watcher.watched,
       onSegment: () => this.#keepState(),
       onTick: () => {
         this.#faults.assertLinked();

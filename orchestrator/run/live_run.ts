@@ -1,6 +1,6 @@
 /**
- * A run in real time: an experiment that Prometheus watches. Prometheus starts beside the nodes, scrapes them and the orchestrator
- * once they are ready, and stops after it has seen the checkers' results. The results are in the run directory.
+ * A run in real time: an experiment that Prometheus monitors. Prometheus starts when the nodes are ready, scrapes them and the
+ * orchestrator, and stops after it has seen the checkers' results. The results are in the run directory.
  */
 
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { processesOf } from '../model/hosting.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { RESULTS_SEEN_MS, type ScrapeTimes, scrapeTimes } from '../model/scrape_times.ts';
 import { Rehearsal } from '../programs/alertmanager/rehearsal.ts';
-import { splitCores } from '../programs/k6/own_core.ts';
+import { pidsExceptK6, splitCores } from '../programs/k6/own_core.ts';
 import { receiveSpans, type SpanReceiver } from '../programs/otlp/receiver.ts';
 import type { ProcessRegistry } from '../programs/process/registry.ts';
 import { type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
@@ -24,12 +24,11 @@ import { releaseOf } from './cluster/releases.ts';
 import { Experiment, runEveryStep, type Watcher } from './experiment.ts';
 import { systemClock } from './faults/clock.ts';
 import type { Journal } from './journal.ts';
-import { pidsExceptK6 } from './load/spawn.ts';
 import { MachineWatch } from './machine/machine_watch.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
 import type { RunOptions, Tools } from './options.ts';
-import { type ChangeFinder, changesOfRun } from './prometheus/changes.ts';
+import { changesOfRun } from './prometheus/changes.ts';
 import { drainCopy, endCopy } from './prometheus/copy_end.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 import { RemoteCopy } from './prometheus/remote_copy.ts';
@@ -39,14 +38,11 @@ import { unboundedSeries } from './prometheus/series_growth.ts';
 import { renamedMetrics } from './prometheus/taken_names.ts';
 import type { KilledRun } from './resume/killed_run.ts';
 import { removeResumeState, writeResumeState } from './resume/state.ts';
-import type { RunSeries } from './run_series.ts';
 
 /** Checking this many operations can block scrapes of the orchestrator, which would make the run inconclusive. */
 const LONG_HISTORY = 100_000;
 /** How long child processes get to exit before they are killed. An interrupted run has seven seconds in total. */
 const GRACE_MS = { normal: 8000, interrupted: 1500 };
-/** How long before the end of the settling the judge's Prometheus starts. That is after the judged window, which ends `QUERY_OFFSET_MS` before it. */
-const JUDGE_AHEAD_MS = 2000;
 
 export function liveSource(driver: ClusterDriver): Source {
   return {
@@ -60,7 +56,11 @@ export async function runLive(context: RunContext, driver: ClusterDriver): Promi
   const { killedRun, signal } = context.options;
   const run = new LiveRun(context, driver);
   try {
-    await (killedRun === undefined ? run.start() : run.takeOver(killedRun));
+    if (killedRun === undefined) {
+      await run.startNodes();
+      await run.startPrometheus();
+      await run.awaitFirstScrapes();
+    } else await run.takeOver(killedRun);
     await run.experiment.load();
     await run.settle();
   } finally {
@@ -83,9 +83,6 @@ class LiveRun {
   /** Set with `--remote-write`. */
   readonly #copy: RemoteCopy | undefined;
   readonly #rehearsal: Rehearsal | undefined;
-  readonly #series: RunSeries | undefined;
-  #changes: Promise<ChangeFinder> | undefined;
-  #watched: Promise<void> | undefined;
   #server: MetricsServer | undefined;
   #prometheus: Prometheus | undefined;
   #spans: SpanReceiver | undefined;
@@ -97,8 +94,6 @@ class LiveRun {
     this.#journal = journal;
     this.#tools = tools;
     this.#registry = registry;
-    // A resumed run ends every process that it has not taken over.
-    this.#series = options.killedRun ? undefined : context.series;
     this.#copy = options.remoteWrite && new RemoteCopy(options.remoteWrite, journal.directory);
     this.#rehearsal =
       options.routes &&
@@ -140,12 +135,6 @@ class LiveRun {
       fault: (outcome) => this.#metrics.fault(outcome),
       silence: () => this.#server!.silence(),
       prometheusUrl,
-      watched: () => {
-        this.#watched ??= this.#untilScraped();
-        // It may reject before k6 waits for it.
-        this.#watched.catch(() => undefined);
-        return this.#watched;
-      },
       otlpEndpoint: () => this.#spans?.url,
       keep: (state) =>
         writeResumeState(this.#journal.directory.path, {
@@ -157,38 +146,52 @@ class LiveRun {
     };
   }
 
-  /** Starts the nodes and Prometheus concurrently. The first scrapes follow while the load is prepared. */
-  async start(): Promise<void> {
-    const options = this.#options;
-    const { path } = this.#journal.directory;
-    options.emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
+  /** Starts what receives the nodes' telemetry, and then the nodes. Resolves when all of them are ready. */
+  async startNodes(): Promise<void> {
+    const { loaded, signal, emit } = this.#options;
+    emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
     await this.#startWatching();
-    if (this.#rehearsal) options.emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
-    const { home, manifest } = options.loaded;
-    const files = ruleFilesOfRun(options.root, home, manifest.files.rules, options.loaded.scenario);
-    const { configFile } = writePrometheusFiles(options.root, path, files, seriesRules(manifest), (document) => {
+    if (this.#rehearsal) emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
+    await this.experiment.start();
+    const { cluster } = this.experiment;
+    await watchBridge(cluster, this.#metrics.metrics, this.#journal);
+    const { release } = loaded.manifest;
+    if (release !== undefined) this.#journal.update({ release: await releaseOf(cluster.nodes, release, signal) });
+  }
+
+  /** Prometheus starts after the nodes, so that no rule sees them start. */
+  async startPrometheus(): Promise<void> {
+    const { root, loaded, signal, emit } = this.#options;
+    const { home, manifest, scenario } = loaded;
+    const { path } = this.#journal.directory;
+    const files = ruleFilesOfRun(root, home, manifest.files.rules, scenario);
+    const { configFile } = writePrometheusFiles(root, path, files, seriesRules(manifest), (document) => {
       delayRules(document, manifest.metrics);
       scrapeWithCredentials(document, manifest, path);
       this.#copy?.configure(document);
       this.#rehearsal?.configure(document);
     });
-    // Prometheus finds the targets at once if they are there when it begins to look. It would take up to 5 s for later ones.
-    const starting = this.#startNodes();
-    const [nodes, prometheus] = await Promise.allSettled([starting, this.#startPrometheus(configFile, starting)]);
-    if (prometheus.status === 'fulfilled') this.#prometheus = prometheus.value;
-    if (nodes.status === 'rejected') throw nodes.reason;
-    if (prometheus.status === 'rejected') throw prometheus.reason;
-    const { cluster } = this.experiment;
-    if (manifest.release !== undefined)
-      this.#journal.update({ release: await releaseOf(cluster.nodes, manifest.release, options.signal) });
-    options.emit({ type: 'prometheus', url: prometheus.value.url });
+    writeTargets(path, this.#targets());
+    this.#prometheus = await startPrometheus({
+      binary: this.#tools.get('prometheus')!.path,
+      directory: join(path, RUN_FILES.tsdb),
+      configFile,
+      logFile: join(path, RUN_FILES.logs, 'prometheus.log'),
+      mode: 'run',
+      signal,
+      environment: { ...this.#registry.environment(), ...trustForGo(process.env, () => path) },
+      onProcess: (pid) => this.#registry.add('prometheus', pid),
+    });
+    emit({ type: 'prometheus', url: this.#prometheus.url });
   }
 
-  /** Resolves when the nodes are ready, and are the targets of Prometheus. */
-  async #startNodes(): Promise<void> {
-    await this.experiment.start();
-    await watchBridge(this.experiment.cluster, this.#metrics.metrics, this.#journal);
-    writeTargets(this.#journal.directory.path, this.#targets());
+  /** Fails the run unless every node is scraped, because the rules about an unscraped node would all be silent. */
+  async awaitFirstScrapes(): Promise<void> {
+    const { loaded, signal, emit } = this.#options;
+    const { api } = this.#prometheus!;
+    await untilScraped(api, this.#targets().length, signal, scrapeTimes(loaded.manifest.metrics));
+    const renamed = await renamedMetrics(api);
+    if (renamed !== undefined) emit({ type: 'warning', message: renamed });
   }
 
   /** Takes over the processes of a killed orchestrator. */
@@ -222,7 +225,7 @@ class LiveRun {
     const { experiment } = this;
     const { loaded, signal } = this.#options;
     const { settleMs, judge, criteria } = loaded.scenario;
-    // The checkers alone need no time to pass, and do not mind a bridge that was slow.
+    // If only the checkers judge, no rule needs time to settle, and a slow bridge does not affect the result.
     const judgesOnlyCheckers = judge === 'safety' && criteria.every(({ byDefault }) => byDefault);
     const settledAt = Date.now() + (judgesOnlyCheckers ? 0 : settleMs);
     await experiment.recover();
@@ -235,8 +238,6 @@ class LiveRun {
     await experiment.cluster.bridge?.verify();
     const times = scrapeTimes(loaded.manifest.metrics);
     const endsAt = Math.max(settledAt, Date.now() + RESULTS_SEEN_MS + times.lateMs);
-    await systemClock.until(endsAt - JUDGE_AHEAD_MS, signal);
-    this.#series?.prepare();
     await systemClock.until(endsAt, signal);
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
@@ -246,16 +247,12 @@ class LiveRun {
     this.#journal.update({ inconclusive: [...this.#journal.record.inconclusive, ...broken] });
   }
 
-  /** Reading large rule files keeps this thread from answering scrapes, so call it outside the judged window. */
-  #changeFinder(): Promise<ChangeFinder> {
-    this.#changes ??= changesOfRun(this.#options.loaded, this.#journal.record.jobs);
-    return this.#changes;
-  }
-
+  /** Reading large rule files keeps this thread from answering scrapes, so this runs after the judged window. */
   async #noteChanges(): Promise<void> {
     if (this.#options.signal.aborted || this.experiment.loadStartedAt === 0 || this.#prometheus!.hasEnded()) return;
     const window = { from: this.#journal.record.startedAt, to: Date.now() };
-    const changes = await (await this.#changeFinder())(this.#prometheus!.api, window, !!this.#copy);
+    const findChanges = await changesOfRun(this.#options.loaded, this.#journal.record.jobs);
+    const changes = await findChanges(this.#prometheus!.api, window, !!this.#copy);
     if (changes.length > 0) this.#journal.update({ changes });
   }
 
@@ -268,13 +265,14 @@ class LiveRun {
     for (const message of found.concat(growth ?? [])) this.#options.emit({ type: 'warning', message });
   }
 
-  /** Heals all faults and stops every child process. Safe to call at any time, even after a failed `start`. */
+  /** Heals all faults and stops every child process. Safe to call at any time, even after a failed start. */
   stop(graceMs: number): Promise<void> {
     return runEveryStep([
       () => this.experiment.heal(),
       () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),
       () => this.#noteChanges(),
-      () => Promise.all([this.#stopPrometheus(graceMs), this.experiment.stop(graceMs), this.#rehearsal?.stop(graceMs)]),
+      () =>
+        Promise.all([this.#prometheus?.stop(graceMs), this.experiment.stop(graceMs), this.#rehearsal?.stop(graceMs)]),
       () => this.#server?.stop(),
       () => this.#options.killedRun?.cleanUpLeftovers(this.#registry.processes, graceMs),
       () => removeResumeState(this.#journal.directory.path),
@@ -287,26 +285,6 @@ class LiveRun {
     ]);
   }
 
-  async #stopPrometheus(graceMs: number): Promise<void> {
-    await this.#prometheus?.stop(graceMs);
-    this.#series?.stored();
-  }
-
-  #startPrometheus(configFile: string, after: Promise<void>): Promise<Prometheus> {
-    const { path } = this.#journal.directory;
-    return startPrometheus({
-      binary: this.#tools.get('prometheus')!.path,
-      directory: join(path, RUN_FILES.tsdb),
-      configFile,
-      logFile: join(path, RUN_FILES.logs, 'prometheus.log'),
-      mode: 'run',
-      after: () => after,
-      signal: this.#options.signal,
-      environment: { ...this.#registry.environment(), ...trustForGo(process.env, () => path) },
-      onProcess: (pid) => this.#registry.add('prometheus', pid),
-    });
-  }
-
   async #endCopy(): Promise<void> {
     if (this.#copy === undefined || this.#prometheus === undefined) return;
     const stored = {
@@ -316,17 +294,6 @@ class LiveRun {
       onProcess: (pid: number) => this.#registry.add('prometheus (stored series)', pid),
     };
     await endCopy(this.#copy, stored, this.#options);
-  }
-
-  /** Fails the run unless every node is scraped, because the rules about an unscraped node would all be silent. */
-  async #untilScraped(): Promise<void> {
-    const { loaded, signal, emit } = this.#options;
-    const { api } = this.#prometheus!;
-    // The wait is used for work that the end of the run needs.
-    await Promise.all([this.#changeFinder(), this.#series && import('./stages.ts')]);
-    await untilScraped(api, this.#targets().length, signal, scrapeTimes(loaded.manifest.metrics));
-    const renamed = await renamedMetrics(api);
-    if (renamed !== undefined) emit({ type: 'warning', message: renamed });
   }
 
   #targets() {

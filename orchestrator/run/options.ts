@@ -1,4 +1,4 @@
-/** The input of a run, and of its last two stages. */
+/** The options of a run, and what judging and reporting need of a stored one. */
 
 import type { LocatedAhead, ObtainedTool, ToolName } from '../../tools/obtain.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
@@ -9,7 +9,6 @@ import type { Endpoint } from '../programs/prometheus/endpoint.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { RunEvent } from './events.ts';
 import type { KilledRun } from './resume/killed_run.ts';
-import type { RunSeries } from './run_series.ts';
 
 export type Tools = ReadonlyMap<ToolName, ObtainedTool>;
 
@@ -20,13 +19,9 @@ export interface StageInput {
   readonly directory: RunDirectory;
   readonly tools: Tools;
   readonly registry: ProcessRegistry;
-  /** The Prometheus that the stages of a run share. Without it, each starts its own. */
-  readonly series?: RunSeries | undefined;
-  /** Resolves when the nodes have stopped and sent their last spans, if that may be yet to come. */
-  readonly gathered?: Promise<void>;
   readonly signal: AbortSignal;
   readonly onProgress: (what: string) => void;
-  /** How Gameday is called where the command was typed: `gameday`, or `npx gameday`. */
+  /** The name by which the user calls Gameday: `gameday`, or `npx gameday`. */
   readonly program?: string;
 }
 
@@ -38,15 +33,15 @@ export interface RunOptions {
   readonly seed: number;
   /** The endpoint that gets a copy of every sample. */
   readonly remoteWrite?: Endpoint;
-  /** Send the alerts through an Alertmanager with these routes. */
+  /** If set, the alerts are sent through an Alertmanager with these routes. */
   readonly routes?: Routes;
   /** The share of the operations that are traced; none when absent. */
   readonly traceShare?: number;
   /** The tools that the command has begun to look for. */
   readonly located?: LocatedAhead;
-  /** Continue this run instead of starting one. */
+  /** If set, this run is continued, and no new one is started. */
   readonly killedRun?: KilledRun;
-  /** Aborts the run. `interruptedBy` says whether a signal did it. */
+  /** Aborts the run. `interruptedBy` tells whether the cause was a signal to the process. */
   readonly signal: AbortSignal;
   readonly emit: (event: RunEvent) => void;
 }

@@ -14,7 +14,7 @@ import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import type { Criterion } from '../model/scenario.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
-import { withStoredSeries } from '../programs/prometheus/stored.ts';
+import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { verdictOf } from './conclusion.ts';
 import { type RunConfiguration, readConfiguration } from './configuration.ts';
@@ -26,11 +26,14 @@ import { readHeartbeats } from './heartbeat.ts';
 import type { MachineSeries, RunFacts } from './inputs.ts';
 import { readK6Output } from './k6_output.ts';
 import { machineSeries } from './machine.ts';
+import { inOrder } from './order.ts';
 import { RULES_AT_ONCE, RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
 import { scrapeGaps } from './scrapes.ts';
 import { withSlowPages } from './slow_pages.ts';
 import { Stretch, stretchableSelectors, withStretchedSeries } from './stretch.ts';
 import { AutoStretch } from './stretch_auto.ts';
+import { slowTraces } from './traces/slowest.ts';
+import { eachSpan } from './traces/stored.ts';
 import { readTraffic } from './traffic.ts';
 
 export interface JudgeOptions {
@@ -39,11 +42,9 @@ export interface JudgeOptions {
   readonly runDirectory: string;
   /** The rule files to judge by. The default is the copies in the run directory. */
   readonly rulesFiles?: readonly string[];
-  readonly tools: ReadonlyMap<'prometheus', { readonly path: string }>;
+  readonly tools: ReadonlyMap<string, { readonly path: string }>;
   /** False if no Prometheus monitored the run live, so that there is no `ALERTS` to compare with. Default true. */
   readonly live?: boolean;
-  /** A Prometheus that `openStoredSeries` has opened on the run, and nobody has written to. Without one, the judge opens its own. */
-  readonly opened?: Promise<PromApi | undefined> | undefined;
   readonly signal?: AbortSignal;
   readonly onProgress?: (line: string) => void;
   /** Called with the id of the judge's Prometheus process, so that it can be ended if this process is killed. */
@@ -52,8 +53,23 @@ export interface JudgeOptions {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
+export interface JudgedRun extends SeriesAccess, Pick<JudgeOptions, 'record' | 'rulesFiles' | 'onProgress'> {}
+
+/** Returns the verdict as `run.json` stores it, with sorted reasons and the slowest traces. Throws like `judge`. */
+export async function judgeRun({ directory, registry, ...options }: JudgedRun): Promise<Verdict> {
+  const { record, signal } = options;
+  const verdict = await judge({
+    ...options,
+    runDirectory: directory.path,
+    environment: registry.environment(),
+    onProcess: (pid) => registry.add('prometheus (judge)', pid),
+  });
+  const slow = await slowTraces(verdict.criteria, record.faults, (take) => eachSpan(directory.path, take, signal));
+  return { ...inOrder({ ...record, verdict }).verdict!, slowTraces: slow.length > 0 ? slow : undefined };
+}
+
 /**
- * Returns the verdict of a run. Throws if the data is missing or damaged, the rules are invalid or Prometheus does not
+ * Evaluates the criteria of a run on its stored series. Throws if the data is missing or damaged, the rules are invalid or Prometheus does not
  * start.
  */
 export async function judge(options: JudgeOptions): Promise<Verdict> {
@@ -74,14 +90,14 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   const context = { options, asked, configuration, rules, liveRules, phases };
   const { criteria, machine, load } = await onStoredSeries(options, async (api) => ({
     ...(await judgeAll(api, context)),
-    load: await loadOf(api, options),
+    load: await readLoad(api, options),
   }));
   const results = withSlowPages(record, withCheckerReasons(record, criteria));
   return verdictOf({ record, results, alerts: await alertFacts(rules), load, machine });
 }
 
 /** Reads k6's results; null if k6 did not run to its end or left no summary. */
-async function loadOf(api: PromApi, { record, runDirectory }: JudgeOptions): Promise<Load | null> {
+async function readLoad(api: PromApi, { record, runDirectory }: JudgeOptions): Promise<Load | null> {
   if (!hasLoaded(record) || record.interrupted !== undefined) return null;
   const seen = await readK6Output(runDirectory);
   return seen && { ...seen, traffic: await readTraffic(api, record, seen.summary) };
@@ -121,9 +137,8 @@ async function checkRunDirectory(record: RunRecord, runDirectory: string): Promi
 async function onStoredSeries<T>(options: JudgeOptions, work: (api: PromApi) => Promise<T>): Promise<T> {
   options.onProgress?.('opening the stored series');
   try {
-    const api = await options.opened;
-    const stored = { ...options, name: 'judge', binary: pathOf(options.tools) };
-    const result = await (api ? work(api) : withStoredSeries(stored, work));
+    const stored = { ...options, name: 'judge', binary: prometheusPath(options.tools) };
+    const result = await withStoredSeries(stored, work);
     options.signal?.throwIfAborted();
     return result;
   } catch (error) {
@@ -132,7 +147,7 @@ async function onStoredSeries<T>(options: JudgeOptions, work: (api: PromApi) => 
   }
 }
 
-function pathOf(tools: JudgeOptions['tools']): string {
+function prometheusPath(tools: JudgeOptions['tools']): string {
   const tool = tools.get('prometheus');
   if (tool === undefined)
     throw new GamedayError('PROMETHEUS_NOT_STARTED', 'no Prometheus was obtained: `gameday doctor` shows the tools');
@@ -242,7 +257,7 @@ async function judgeStretched(
     scrapeIntervalMs: 0,
     interrupted: run.interrupted,
   };
-  const stored = { ...options, name: 'stretch', binary: pathOf(options.tools) };
+  const stored = { ...options, name: 'stretch', binary: prometheusPath(options.tools) };
   return withStretchedSeries(realTime.api, realTime.data, selectors, stretch, stored, async (api) => {
     // The run's Prometheus evaluated in real time, so its `ALERTS` cannot be compared.
     const options = { ...realTime, api, live: null, data: stretch.span(realTime.data), run: virtual };

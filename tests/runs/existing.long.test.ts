@@ -20,7 +20,6 @@ import type { WrittenSeries } from '../../orchestrator/programs/prometheus/remot
 import { judgeConfiguration, type Prometheus, startPrometheus } from '../../orchestrator/programs/prometheus/server.ts';
 import { conduct } from '../../orchestrator/run/conductor.ts';
 import { RunDirectories } from '../../orchestrator/run/directory.ts';
-import { judgeStage } from '../../orchestrator/run/stages.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 import { parseMatch } from '../../orchestrator/verdict/foreign.ts';
 import { store } from '../../orchestrator/verdict/materialise.ts';
@@ -167,11 +166,10 @@ async function judged(
     loaded,
     seed: 1,
     keep: false,
-    judge: judgeStage,
     directories: new RunDirectories(join(directory, '.gameday')),
     signal: new AbortController().signal,
     emit: () => undefined,
-    report: async () => undefined,
+    withoutReport: true,
     backend: prometheusBackend,
     arguments: [],
     source: existingSystem({

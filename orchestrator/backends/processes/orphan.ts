@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
+import { FAILED_TEST } from '../../../tools/k6/interface.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { BRIDGE } from '../../model/bridge.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
@@ -23,7 +24,6 @@ import type { ClusterNode, ClusterOptions } from '../../run/cluster/types.ts';
 import type { KilledRun } from '../../run/resume/killed_run.ts';
 import { whyNotResumable } from '../../run/resume/pause.ts';
 import { type ResumeState, readResumeState } from '../../run/resume/state.ts';
-import { EXIT_CODE_CALLED_FAILED } from '../../verdict/facts.ts';
 import { ProcessCluster } from './cluster.ts';
 
 /** The credentials of `--remote-write`, the hold of Prometheus, and the judge's folder, which is made before the settling ends. */
@@ -175,7 +175,7 @@ export class Orphan implements KilledRun {
     if (!existsSync(join(this.path, summaryPath))) return { code: null, signal: 'SIGKILL' };
     const log = readFileSync(join(this.path, logPath), 'utf8');
     if (/^test (run was )?aborted/m.test(log)) return { code: null, signal: 'SIGTERM' };
-    return { code: /marked as failed/.test(log) ? EXIT_CODE_CALLED_FAILED : 0, signal: null };
+    return { code: /marked as failed/.test(log) ? FAILED_TEST.marked : 0, signal: null };
   }
 
   #process(wanted: string): AdoptedProcess | undefined {

@@ -1,13 +1,14 @@
 import { ownCheckersOf } from '../../inputs/manifest/own_checkers.ts';
+import { homeHere } from '../../inputs/system_files.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
+import { reportRun } from '../../report/stored_run.ts';
 import { recheckHistory, withCompletedCheckers, withStoredHistory } from '../../run/checkers/stored_history.ts';
 import { writeRecord } from '../../run/directory.ts';
 import type { StageInput } from '../../run/options.ts';
-import { homeHere } from '../../run/own_files.ts';
 import { judgeByCurrentRules } from '../../run/prometheus/current_rules.ts';
-import { judgeStage, reportStage } from '../../run/stages.ts';
+import { judgeRun } from '../../verdict/judge.ts';
 import { type Context, note, print, printJson } from '../cli/context.ts';
 import { exitCodeOfVerdict } from '../cli/exit_code.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
@@ -42,12 +43,12 @@ export async function recheckCommand(
     const completed = { ...input, record: withCompletedCheckers(input.record, history) };
     const judged = isCurrent
       ? await byCurrentRules(context, completed)
-      : { ...completed.record, verdict: await judgeStage(completed) };
+      : { ...completed.record, verdict: await judgeRun(completed) };
     const verdict = withStoredHistory(judged.verdict, history, input.record);
     const record: RunRecord = { ...judged, verdict };
     if (!isCurrent) {
       writeRecord(input.directory.path, record);
-      await reportStage({ ...input, record });
+      await reportRun({ ...input, record });
     }
     for (const { text, same } of history) note(context, same ? text : context.terminal.errColors.yellow(text));
     const exitCode = exitCodeOfVerdict(verdict, flags.inconclusive === 'warn');

@@ -3,8 +3,8 @@
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { pathFrom } from '../../model/shell_word.ts';
+import { compareStoredRuns, reportRun } from '../../report/stored_run.ts';
 import type { StageInput } from '../../run/options.ts';
-import { compareStage, reportStage } from '../../run/stages.ts';
 import { type Context, print, printJson } from '../cli/context.ts';
 import { widthOf } from '../cli/terminal.ts';
 import { comparisonTable } from './comparison_table.ts';
@@ -24,7 +24,7 @@ export async function reportCommand(
   return withRun(context, word, async (input) => {
     if (against !== undefined) return compare(context, input, against, json);
     if (json) throw new GamedayError('USAGE', '--json needs --against: the report of one run as JSON is its run.json');
-    await reportStage(input);
+    await reportRun(input);
     printReportPath(context, input.directory);
     return EXIT.pass;
   });
@@ -37,7 +37,7 @@ async function compare(context: Context, a: StageInput, against: string, json: b
       `both are the run ${a.directory.id}: name another one, see \`gameday list --runs\``,
     );
   return withRun(context, against, async (b) => {
-    const { page, ...comparison } = await compareStage(a, b);
+    const { page, ...comparison } = await compareStoredRuns(a, b);
     const { setup, criteria, figures } = comparison;
     if (json) printJson(context, { a: a.directory.id, b: b.directory.id, setup, criteria, figures, page });
     else {

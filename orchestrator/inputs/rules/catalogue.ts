@@ -33,29 +33,21 @@ export async function readRules(
   return parseRules([...sources, ...more], EVALUATION_INTERVAL_MS);
 }
 
-/** The plain data of an `AlertShape`. */
-export type AlertSummary = Omit<AlertShape, 'stretchPlans'>;
-
-export function alertShapes(rules: RuleSet, summaries: readonly AlertSummary[] = alertSummaries(rules)): AlertShape[] {
-  return summaries.map((summary) => {
-    const stretchPlans: AlertShape['stretchPlans'] = (criterion, schedule) =>
-      rules.alerts.get(summary.name)!.map((rule) => planStretch(rule, rules, criterion, schedule));
-    return summary.unjudged === undefined ? { ...summary, stretchPlans } : summary;
-  });
-}
-
-export function alertSummaries(rules: RuleSet): AlertSummary[] {
+export function alertShapes(rules: RuleSet): AlertShape[] {
   return [...rules.alerts].map(([name, named]) => {
-    const shapes = named.map((rule) => shapeOf(rule, rules));
+    const shapes = named.map((rule) => ruleShape(rule, rules));
     // An alert fires as soon as one of its rules does.
     const [quickest] = shapes.toSorted((a, b) => a.forMs + a.rangeMs - b.forMs - b.rangeMs);
     const [unjudged] = shapes.flatMap((shape) => shape.unjudged ?? []);
     const metrics = [...new Set(shapes.flatMap((shape) => shape.metrics))];
-    return { name, ...quickest!, metrics, unjudged, isOwn: named.some(isOwnRule) };
+    const shape = { name, ...quickest!, metrics, unjudged, isOwn: named.some(isOwnRule) };
+    const stretchPlans: AlertShape['stretchPlans'] = (criterion, schedule) =>
+      named.map((rule) => planStretch(rule, rules, criterion, schedule));
+    return unjudged === undefined ? { ...shape, stretchPlans } : shape;
   });
 }
 
-function shapeOf(rule: AlertingRule, rules: RuleSet): Omit<AlertShape, 'name' | 'isOwn'> {
+function ruleShape(rule: AlertingRule, rules: RuleSet): Omit<AlertShape, 'name' | 'isOwn'> {
   // A rule that cannot be judged is an error only in a scenario that names it.
   const unjudged = whyUnjudged(rule, rules);
   if (unjudged !== null) return { metrics: [], forMs: rule.forMs, rangeMs: 0, unjudged };

@@ -2,18 +2,16 @@
 
 import { isAbsolute, relative, sep } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import type { KeptResults } from '../../files/kept_results.ts';
 import { problemsError } from '../../model/error.ts';
 import type { Problem } from '../../model/problems.ts';
 import { knownRuleFiles } from '../manifest/systems.ts';
 import type { AlertShape } from '../scenario/check.ts';
-import { analyse } from './analysis.ts';
-import { alertShapes } from './catalogue.ts';
+import { alertShapes, EVALUATION_INTERVAL_MS } from './catalogue.ts';
 import { readExpression } from './expression.ts';
-import { type RuleFile, warningsOf } from './file.ts';
+import { type RuleFile, readRuleFile, warningsOf } from './file.ts';
 import { brokenLinks, type ScenarioCheck } from './links.ts';
 import { type Promtool, promtool, refusedByPrometheus } from './promtool.ts';
-import { type RuleSet, readRuleSources } from './rule_set.ts';
+import { type RuleSet, readRuleSources, ruleSetOf } from './rule_set.ts';
 import { seriesRules } from './series_rules.ts';
 
 /** The parts of a manifest that determine a system's rules. */
@@ -24,29 +22,25 @@ interface SystemRules {
   readonly rules: RuleSet;
   readonly alerts: readonly AlertShape[];
   /** The errors for which Prometheus would refuse the rules. `rules` has the valid ones. */
-  readonly mistakes: Promise<readonly Problem[]>;
+  readonly mistakes: readonly Problem[];
 }
 
 export interface HomeRulesOptions {
-  /** Return the valid rules even if others have errors, so that further problems can be found. */
+  /** If set, the valid rules are returned even if others have errors, so that further problems can be found. */
   readonly despiteMistakes?: boolean;
-  /** Spares the analysis and promtool's check of rules that have not changed. Nothing that a run records may come from it. */
-  readonly kept?: KeptResults;
 }
 
 export class HomeRules {
   readonly #root: string;
   readonly #home: string;
   readonly #despiteMistakes: boolean;
-  readonly #kept: KeptResults | undefined;
   readonly #systems = new Map<RuleManifest, Promise<SystemRules>>();
   #promtool: Promise<Promtool | undefined> | undefined;
 
-  constructor(root: string, home: string, { despiteMistakes = false, kept }: HomeRulesOptions = {}) {
+  constructor(root: string, home: string, { despiteMistakes = false }: HomeRulesOptions = {}) {
     this.#root = root;
     this.#home = home;
     this.#despiteMistakes = despiteMistakes;
-    this.#kept = kept;
   }
 
   /** All rules that a run of the system has. Throws RULES_INVALID. */
@@ -65,13 +59,13 @@ export class HomeRules {
     // Skip the shared rule files, whose links refer to Gameday's own scenarios.
     const own = files.filter(({ name }) => !isAbsolute(name));
     const links = own.flatMap((file) => [...brokenLinks(file, this.#home, lostScenario)]);
-    const found = [...(await mistakes), ...warningsOf(files), ...links];
+    const found = [...mistakes, ...warningsOf(files), ...links];
     return files.flatMap(({ name }) =>
       found.filter(({ file }) => file === name).sort((a, b) => a.line - b.line || a.column - b.column),
     );
   }
 
-  /** Undefined if promtool is not installed yet. It is looked for once. */
+  /** Looks for promtool once. Resolves with undefined if it is not installed yet. */
   promtool(): Promise<Promtool | undefined> {
     this.#promtool ??= promtool();
     return this.#promtool;
@@ -79,7 +73,7 @@ export class HomeRules {
 
   async #usable(manifest: RuleManifest): Promise<SystemRules> {
     const read = await this.#once(manifest);
-    const mistakes = this.#despiteMistakes ? [] : await read.mistakes;
+    const mistakes = this.#despiteMistakes ? [] : read.mistakes;
     if (mistakes.length > 0) throw problemsError('RULES_INVALID', mistakes);
     return read;
   }
@@ -91,19 +85,17 @@ export class HomeRules {
   }
 
   async #read(manifest: RuleManifest): Promise<SystemRules> {
-    const located = this.promtool();
     const stored = await readRuleSources(knownRuleFiles(this.#root, this.#home, manifest.files.rules));
     const sources = [
       ...stored.map((source) => ({ ...source, name: this.#shown(source.name), path: source.name })),
       ...seriesRules(manifest),
     ];
-    const { files, rules, summaries } = analyse(sources, this.#kept);
-    const program = await located;
+    const files = sources.map(readRuleFile);
+    const rules = ruleSetOf(files, EVALUATION_INTERVAL_MS);
+    const program = await this.promtool();
     // Without promtool, the run's Prometheus reports what this check misses.
-    const refused =
-      program === undefined ? files.flatMap(unreadExpressions) : refusedByPrometheus(program, files, this.#kept);
-    const mistakes = Promise.resolve(refused).then((found) => [...files.flatMap(errorsOf), ...found]);
-    return { files, rules, alerts: alertShapes(rules, summaries()), mistakes };
+    const refused = program ? await refusedByPrometheus(program, files) : files.flatMap(unreadExpressions);
+    return { files, rules, alerts: alertShapes(rules), mistakes: [...files.flatMap(fileErrors), ...refused] };
   }
 
   /** The name of a file in messages: relative to the home if it is inside, as for scenario files. */
@@ -113,7 +105,7 @@ export class HomeRules {
   }
 }
 
-function errorsOf({ problems }: RuleFile): readonly Problem[] {
+function fileErrors({ problems }: RuleFile): readonly Problem[] {
   return problems.filter(({ severity }) => severity === 'error');
 }
 

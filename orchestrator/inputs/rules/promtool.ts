@@ -3,10 +3,8 @@
  * the version of the Prometheus that will judge the run.
  */
 import { execFile } from 'node:child_process';
-import { readFileSync, statSync } from 'node:fs';
 import { type LocatedTool, locate } from '../../../tools/locate.ts';
 import { thisMachine } from '../../../tools/surroundings.ts';
-import { type KeptResults, keyOf } from '../../files/kept_results.ts';
 import { type Problem, suggestion } from '../../model/problems.ts';
 import { type FileGroup, type RuleFile, rulesJson } from './file.ts';
 
@@ -17,55 +15,37 @@ const RULE_ERROR = /^[\d: ]*group "/;
 /** The variables that Prometheus predefines in templates. */
 const VARIABLES = ['$labels', '$value', '$externalLabels', '$externalURL'];
 
-export type Promtool = Pick<LocatedTool, 'path' | 'version'>;
+export type Promtool = Pick<LocatedTool, 'path'>;
 
-/** One call of `promtool check rules`. */
-interface Call {
-  /** The names of the rule files that it is about. */
-  readonly names: readonly string[];
-  readonly paths: readonly string[];
-  readonly input: string;
-}
-
-/** Makes the call, and resolves with promtool's output. */
-type Check = (call: Call) => Promise<string>;
-
-/** Undefined if promtool is not installed yet. */
+/** Finds promtool. Returns undefined if it is not installed yet. */
 export async function promtool(): Promise<Promtool | undefined> {
   return (await locate('promtool', thisMachine())).tool;
 }
 
-/** The errors that promtool reports. It has been started when this returns, so the caller can work meanwhile. */
-export async function refusedByPrometheus(
-  program: Promtool,
-  files: readonly RuleFile[],
-  kept?: KeptResults,
-): Promise<Problem[]> {
-  const check: Check = async (call) =>
-    kept === undefined ? (await checkRules(program, call)).output : checkOnce(program, call, kept);
-  const [unread, ofRules] = await Promise.all([refusedFiles(check, files), refusedRules(check, files)]);
+/** Returns the errors that promtool finds in the files. */
+export async function refusedByPrometheus(program: Promtool, files: readonly RuleFile[]): Promise<Problem[]> {
+  const [unread, ofRules] = await Promise.all([refusedFiles(program, files), refusedRules(program, files)]);
   if (Array.isArray(ofRules)) return [...unread, ...ofRules];
   // One bad file kept promtool from reading any rule, so check the files one by one.
   const others = files.filter(({ name }) => unread.every(({ file }) => file !== name));
   const alone = others.map(async (file) => {
-    const refused = await refusedRules(check, [file]);
+    const refused = await refusedRules(program, [file]);
     return Array.isArray(refused) ? refused : [refusal(file.name, refused)];
   });
   return [...unread, ...(await Promise.all(alone)).flat()];
 }
 
 /** Reports the files that promtool's YAML parser rejects; it differs from ours. */
-async function refusedFiles(check: Check, files: readonly RuleFile[]): Promise<Problem[]> {
+async function refusedFiles(program: Promtool, files: readonly RuleFile[]): Promise<Problem[]> {
   const stored = files.flatMap(({ name, path, areResources, problems }) => {
     const isRead = !areResources && problems.every(({ severity }) => severity === 'warning');
     return isRead && path !== undefined ? [{ name, path }] : [];
   });
   if (stored.length === 0) return [];
-  const output = await check({
-    names: stored.map(({ name }) => name),
-    paths: stored.map(({ path }) => path),
-    input: '',
-  });
+  const output = await checkRules(
+    program,
+    stored.map(({ path }) => path),
+  );
   return stored.flatMap(({ name, path }) => {
     const [, message] = output.split(`\n${path}: `);
     return message === undefined || RULE_ERROR.test(message) ? [] : [refusal(name, message)];
@@ -85,10 +65,10 @@ function refusal(file: string, output: string): Problem {
 }
 
 /** The errors in expressions, labels and templates, or promtool's message if it could not read the rules at all. */
-async function refusedRules(check: Check, files: readonly RuleFile[]): Promise<Problem[] | string> {
+async function refusedRules(program: Promtool, files: readonly RuleFile[]): Promise<Problem[] | string> {
   const groups = files.flatMap((file) => file.groups.map((group) => ({ file, group })));
   const input = rulesJson({ groups: groups.map(({ group }, index) => numbered(group, index)) });
-  const output = await check({ names: files.map(({ name }) => name), paths: [], input });
+  const output = await checkRules(program, [], input);
   const refused = [...output.matchAll(REFUSAL)].map(([, index, number, message]): Problem => {
     const { file, group } = groups[Number(index)]!;
     const rule = group.rules[Number(number) - 1]!;
@@ -103,35 +83,12 @@ function numbered({ labels, rules, ...group }: FileGroup, index: number): FileGr
   return { ...group, name: `${index}`, rules: labelled };
 }
 
-/** Keeps the output only if promtool has accepted the rules, and they were the same before and after it read them. */
-async function checkOnce(program: Promtool, call: Call, kept: KeptResults): Promise<string> {
-  const name = [call.paths.length > 0 ? 'promtool files' : 'promtool rules', ...call.names];
-  const key = keyOfCall(program, call);
-  const known = key && kept.read<string>(name, key);
-  if (known !== undefined) return known;
-  const { output, isAccepted } = await checkRules(program, call);
-  if (isAccepted && key !== undefined && key === keyOfCall(program, call)) kept.write(name, key, output);
-  return output;
-}
-
-/** Covers the binary, its arguments, its input and the bytes of the files. Undefined if one of them is gone. */
-function keyOfCall({ path, version }: Promtool, { paths, input }: Call): string | undefined {
-  try {
-    const { ino, size, ctimeMs } = statSync(path);
-    const contents = paths.map((file) => readFileSync(file, 'base64'));
-    return keyOf([path, version, ino, size, ctimeMs, CHECK, paths, contents, input]);
-  } catch {
-    return undefined;
-  }
-}
-
-function checkRules({ path }: Promtool, { paths, input }: Call): Promise<{ output: string; isAccepted: boolean }> {
+/** Runs `promtool check rules` on the files, or else on `input`, and returns its output. */
+function checkRules({ path }: Promtool, paths: readonly string[], input = ''): Promise<string> {
   return new Promise((resolve) => {
-    // Collecting garbage less often saves promtool a third of its time.
-    const options = { env: { GOGC: '400', ...process.env }, maxBuffer: Number.POSITIVE_INFINITY };
-    // The exit code is 1 whenever promtool finds an error.
-    const child = execFile(path, [...CHECK, ...paths], options, (error, stdout, stderr) =>
-      resolve({ output: `${stdout}\n${stderr}`, isAccepted: error === null }),
+    // The error is ignored, since the exit code is 1 whenever promtool finds a mistake.
+    const child = execFile(path, [...CHECK, ...paths], { maxBuffer: Number.POSITIVE_INFINITY }, (_, stdout, stderr) =>
+      resolve(`${stdout}\n${stderr}`),
     );
     // If promtool stops reading its input, its output says why.
     child.stdin!.on('error', () => undefined).end(input);

@@ -5,12 +5,15 @@
 
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { listText } from '../../../basics/list_text.ts';
-import { filesBelow } from '../../files/files_below.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';
 import { ALL_ALIASES, parseYamlText, readYamlText } from './yaml_text.ts';
+
+/** Scenario files lie at most two folders deep. */
+const SCENARIO_FILES = ['*.{yaml,yml}', '*/*.{yaml,yml}', '*/*/*.{yaml,yml}'];
 
 /** The scenarios of `gameday scale`. */
 export const SCALE_FOLDER = 'avalanche/scale';
@@ -102,8 +105,7 @@ export class ScenarioCatalogue {
   }
 
   #listed(): readonly Listed[] {
-    this.#files ??= filesBelow(join(this.#home, this.#folder), 2)
-      .filter((path) => /\.ya?ml$/.test(path))
+    this.#files ??= globSync(SCENARIO_FILES, { cwd: join(this.#home, this.#folder), ignore: '**/node_modules/**' })
       .sort()
       .sort((a, b) => a.split('/').length - b.split('/').length)
       .map((path) => {

@@ -4,10 +4,13 @@
  * expected.
  */
 
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import type { DefinedError, ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
 import { type Document, isAlias, isMap, isNode, isPair, isScalar, type LineCounter, visit } from 'yaml';
 import type { ParameterValues } from '../../../api/system.ts';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import type { Problem } from '../../model/problems.ts';
 import { nearest, suggestion } from '../../model/problems.ts';
@@ -156,13 +159,20 @@ export interface ParsedDocument {
   readonly at: Locator;
 }
 
-/** The schema as code, which `docs/generate.ts` writes: to compile it takes longer than all else that `check` does with a scenario. */
-const VALIDATOR = './generated/validate.cjs';
+let validator: ValidateFunction<ScenarioSource> | undefined;
+
+/** Loads Ajv and compiles the schema on the first call, so that a command which parses no scenario does neither. */
+function scenarioValidator(): ValidateFunction<ScenarioSource> {
+  if (validator !== undefined) return validator;
+  const { Ajv2020 }: typeof import('ajv/dist/2020.js') = createRequire(import.meta.url)('ajv/dist/2020.js');
+  const ajv = new Ajv2020({ allErrors: true, verbose: true, useDefaults: true, inlineRefs: false });
+  ajv.addVocabulary(['errorMessage']);
+  const schema: object = JSON.parse(readFileSync(join(PROJECT_ROOT, 'scenarios/scenario.schema.json'), 'utf8'));
+  validator = ajv.compile<ScenarioSource>(schema);
+  return validator;
+}
 
 export class ScenarioParser {
-  readonly #validate: ValidateFunction<ScenarioSource> = createRequire(import.meta.url)(VALIDATOR);
-  readonly #mender = new Mender(this.#validate.schema as object, this.#validate);
-
   /** @throws INPUT_TOO_LARGE */
   parse(text: string, file: string): ParsedDocument {
     const { document, lines, aliases, problems: syntaxErrors } = parseYamlText(text);
@@ -179,9 +189,10 @@ export class ScenarioParser {
       const problem = at.syntaxProblem(aliasProblem(document, aliases, error as Error));
       return { problems: [...syntax, problem], readings: [], at };
     }
-    if (this.#validate(value)) return { problems: syntax, readings: [value], at };
-    const problems = [...syntax, ...describeErrors(this.#validate.errors ?? [], at)];
-    return { problems, readings: this.#mender.readings(value), at };
+    const validate = scenarioValidator();
+    if (validate(value)) return { problems: syntax, readings: [value], at };
+    const problems = [...syntax, ...describeErrors(validate.errors ?? [], at)];
+    return { problems, readings: new Mender(validate.schema as object, validate).readings(value), at };
   }
 }
 

@@ -68,8 +68,8 @@ export async function endLeftovers(leftovers: readonly Leftover[], graceMs: numb
 
 /**
  * Deletes the temporary folders that a killed orchestrator left in run directories: the judge's copies of the series,
- * the hold of Prometheus, and the credentials for nodes and for `--remote-write`. Runs that are `inUse` are skipped.
- * Returns the number of folders deleted.
+ * the credentials for nodes and for `--remote-write`, and the `.hold-*` of earlier versions. Runs that are `inUse` are
+ * skipped. Returns the number of folders deleted.
  */
 export function removeJudgeCopies(base: string, inUse: (runDirectory: string) => boolean): number {
   const copies = globSync('{runs,bench}/*/.{judge-*,hold-*,remote-write-*,node-credentials}', {

@@ -7,7 +7,6 @@ import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { GamedayError } from '../../model/error.ts';
 import { PromApi } from './api.ts';
-import { Hold } from './hold.ts';
 import type { Login } from './login.ts';
 
 export interface PrometheusOptions {
@@ -24,15 +23,10 @@ export interface PrometheusOptions {
    * (judgeConfiguration).
    */
   readonly mode: 'run' | 'judge';
-  /** With it, Prometheus takes no samples, and answers only requests that have this login. */
+  /** If set, Prometheus accepts no samples, and answers only requests that have this login. */
   readonly readOnly?: Login;
   /** Aborting stops the process. */
   readonly signal?: AbortSignal;
-  /**
-   * Prometheus begins its start at once, but opens its store, scrapes and evaluates only when this has resolved. If it
-   * rejects, so does the start.
-   */
-  readonly after?: (() => Promise<unknown>) | undefined;
   /** Variables added to this process's environment. */
   readonly environment?: Readonly<Record<string, string>>;
   /** Called with the process id as soon as the process exists. */
@@ -84,7 +78,7 @@ const START_MS = 30_000;
 const POLL_MS = 10;
 const ANSWER_MS = 2000;
 
-function commandLine(options: PrometheusOptions, hold: Hold | undefined): string[] {
+function commandLine(options: PrometheusOptions): string[] {
   const { readOnly } = options;
   return [
     `--config.file=${options.configFile}`,
@@ -93,11 +87,10 @@ function commandLine(options: PrometheusOptions, hold: Hold | undefined): string
     '--storage.tsdb.retention.time=100y',
     `--web.listen-address=127.0.0.1:${options.port ?? 0}`,
     readOnly ? `--web.config.file=${readOnly.webConfigFile}` : '--web.enable-remote-write-receiver',
-    ...(hold ? [`--web.config.file=${hold.file}`] : []),
     NO_OTHER_ORIGINS,
     '--enable-feature=exemplar-storage',
     `--query.lookback-delta=${LOOKBACK}`,
-    // Five seconds by default, which a run would wait for its first scrape.
+    // The default of five seconds would delay the first scrape of a run by as much.
     '--scrape.discovery-reload-interval=10ms',
     // The default is a minute. A run that uses remote write has already waited for it before stopping Prometheus.
     '--storage.remote.flush-deadline=1s',
@@ -113,20 +106,8 @@ function commandLine(options: PrometheusOptions, hold: Hold | undefined): string
 export async function startPrometheus(options: PrometheusOptions): Promise<Prometheus> {
   options.signal?.throwIfAborted();
   await mkdir(dirname(options.logFile), { recursive: true });
-  // A login takes the flag that a hold needs.
-  const hold = options.after && !options.readOnly ? await Hold.create(options.directory) : undefined;
-  if (hold === undefined) await options.after?.();
-  try {
-    return await launch(options, hold);
-  } catch (error) {
-    hold?.remove();
-    throw error;
-  }
-}
-
-async function launch(options: PrometheusOptions, hold: Hold | undefined): Promise<Prometheus> {
   const log = openSync(options.logFile, 'w');
-  const child = spawn(options.binary, commandLine(options, hold), {
+  const child = spawn(options.binary, commandLine(options), {
     stdio: ['ignore', log, log],
     detached: true,
     env: { ...process.env, ...options.environment },
@@ -137,14 +118,12 @@ async function launch(options: PrometheusOptions, hold: Hold | undefined): Promi
   options.signal?.addEventListener('abort', abort, { once: true });
   try {
     if (child.pid !== undefined) options.onProcess?.(child.pid);
-    if (hold !== undefined) await options.after?.();
-    const url = await running.ready(options, hold);
-    hold?.removePipe();
-    const api = new PromApi(url, { headers: headersOf(options) });
+    const url = await running.ready(options);
+    const api = new PromApi(url, { headers: loginHeaders(options) });
     const stop = async (timeoutMs?: number): Promise<'clean' | 'killed'> => {
       options.signal?.removeEventListener('abort', abort);
       await api.close();
-      return running.stop(timeoutMs).finally(() => hold?.remove());
+      return running.stop(timeoutMs);
     };
     return { url, pid: child.pid ?? -1, api, stop, hasEnded: () => running.hasEnded };
   } catch (error) {
@@ -172,13 +151,12 @@ class PrometheusProcess {
   }
 
   /** Waits for the address in the log and then for readiness (the write-ahead log is replayed). */
-  async ready(options: PrometheusOptions, hold: Hold | undefined): Promise<string> {
+  async ready(options: PrometheusOptions): Promise<string> {
     const deadline = performance.now() + START_MS;
     let url: string | null = null;
     for (;;) {
       if (options.signal?.aborted === true) throw new GamedayError('ABORTED', 'stopped while Prometheus was starting');
       if (this.hasEnded) throw await this.#startFailure(options);
-      if (url === null) hold?.release();
       url ??= listeningUrl(await readFile(options.logFile, 'utf8'));
       if (url !== null && (await isReady(url, options))) return url;
       const isReplaying = url !== null && options.mode === 'judge';
@@ -254,14 +232,15 @@ export function listeningUrl(log: string): string | null {
   return match === null ? null : `http://${match[1]}`;
 }
 
-function headersOf({ readOnly }: PrometheusOptions): Record<string, string> {
+function loginHeaders({ readOnly }: PrometheusOptions): Record<string, string> {
   return readOnly ? { authorization: readOnly.authorization } : {};
 }
 
-/** It uses `fetch`, whose first call is slow. A manifest's functions then do not pay for that within their timeouts. */
+/** The first call of `fetch` in a process is slow. Making it here keeps that delay out of the timeouts of a manifest's functions. */
 async function isReady(url: string, options: PrometheusOptions): Promise<boolean> {
   try {
-    return (await fetch(`${url}/-/ready`, { headers: headersOf(options), signal: AbortSignal.timeout(ANSWER_MS) })).ok;
+    return (await fetch(`${url}/-/ready`, { headers: loginHeaders(options), signal: AbortSignal.timeout(ANSWER_MS) }))
+      .ok;
   } catch {
     return false;
   }

@@ -1,6 +1,6 @@
 /** Checks and clones the TSDB of a run, so that judging leaves the original unchanged. */
 
-import { constants, existsSync } from 'node:fs';
+import { constants } from 'node:fs';
 import { copyFile, link, mkdir, mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { GamedayError } from '../../model/error.ts';
@@ -50,9 +50,6 @@ export async function cloneStore(directory: string, target: string): Promise<voi
       cause,
     });
   }
-  // A Prometheus that waits for the clone, as in `hold.ts`, would otherwise judge a part of it.
-  if (existsSync(join(target, 'lock')))
-    throw new GamedayError('PROMETHEUS_NOT_STARTED', `Prometheus opened ${target} before it was complete`);
 }
 
 async function cloneTree(from: string, to: string, inBlock: boolean): Promise<void> {

@@ -1,7 +1,9 @@
 /** Opens the stored series of a run for reading, without changing them. */
-import { rename, rm, writeFile } from 'node:fs/promises';
+import { rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import type { ProcessRegistry } from '../process/registry.ts';
 import type { PromApi } from './api.ts';
 import { writeLogin } from './login.ts';
 import { judgeConfiguration, startPrometheus } from './server.ts';
@@ -15,18 +17,24 @@ export interface StoredOptions {
    * The name of the log, which ends up as `logs/<name>.log`. After a failure it keeps the name that the message shows.
    */
   readonly name: string;
-  /** For series that people look at: the copy cannot be written to, and its port needs `authorization`. */
+  /** Set for series that people look at. The copy then accepts no samples, and every request needs `authorization`. */
   readonly isReadOnly?: boolean;
-  /** The series are complete only after this. Prometheus starts meanwhile. */
-  readonly after?: Promise<void> | undefined;
   readonly signal?: AbortSignal;
   readonly environment?: Readonly<Record<string, string>>;
   readonly onProcess?: (pid: number) => void;
 }
 
+/** A run directory, and what a command needs to start a Prometheus on its series. */
+export interface SeriesAccess {
+  readonly directory: { readonly path: string };
+  readonly tools: ReadonlyMap<ToolName, ObtainedTool>;
+  readonly registry: ProcessRegistry;
+  readonly signal: AbortSignal;
+}
+
 export interface StoredSeries {
   readonly url: string;
-  /** With `isReadOnly`: the value of the header `Authorization`. */
+  /** The value of the header `Authorization`, if `isReadOnly` was set. */
   readonly authorization?: string;
   readonly api: PromApi;
   /** Stops Prometheus at once and removes the clone. */
@@ -38,21 +46,15 @@ export interface StoredSeries {
  * TSDB_CORRUPT or an error of `startPrometheus`, and then leaves neither process nor clone behind.
  */
 export async function openStoredSeries(options: StoredOptions): Promise<StoredSeries> {
-  const { runDirectory, name, binary, after, signal, environment, onProcess } = options;
+  const { runDirectory, name, binary, signal, environment, onProcess } = options;
   const stored = join(runDirectory, RUN_FILES.tsdb);
-  if (after === undefined) await checkStore(stored);
+  await checkStore(stored);
   const clone = await cloneFolder(stored);
   const directory = join(clone.path, 'tsdb');
-  const fillLater = async () => {
-    await after;
-    signal?.throwIfAborted();
-    await checkStore(stored);
-    await cloneStore(stored, directory);
-  };
   // The log has a unique name while Prometheus runs, so that concurrent judges do not read each other's address.
   const logFile = join(runDirectory, RUN_FILES.logs, `${name}${basename(clone.path)}.log`);
   try {
-    if (after === undefined) await cloneStore(stored, directory);
+    await cloneStore(stored, directory);
     const configFile = join(clone.path, 'prometheus.yml');
     await writeFile(configFile, judgeConfiguration());
     const readOnly = options.isReadOnly ? await writeLogin(join(clone.path, 'web.yml')) : undefined;
@@ -63,7 +65,6 @@ export async function openStoredSeries(options: StoredOptions): Promise<StoredSe
       mode: 'judge' as const,
       readOnly,
       directory,
-      after: after && fillLater,
       signal,
       environment,
       onProcess,
@@ -81,11 +82,21 @@ export async function openStoredSeries(options: StoredOptions): Promise<StoredSe
     }
     return { url: prometheus.url, authorization: readOnly?.authorization, api: prometheus.api, stop };
   } catch (error) {
-    // A start ahead of time is made again if the series are needed, and then writes the log that its error names.
-    if (after !== undefined) await rm(logFile, { force: true });
     await clone.remove();
     throw error;
   }
+}
+
+/** Opens a run's series like `openStoredSeries`, and lists the Prometheus in the run's registry of processes. */
+export function openRunSeries({ directory, tools, signal, registry }: SeriesAccess): Promise<StoredSeries> {
+  return openStoredSeries({
+    binary: tools.get('prometheus')!.path,
+    runDirectory: directory.path,
+    name: 'stored-series',
+    signal,
+    environment: registry.environment(),
+    onProcess: (pid) => registry.add('prometheus (stored series)', pid),
+  });
 }
 
 /**

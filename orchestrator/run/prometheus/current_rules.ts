@@ -11,8 +11,9 @@ import { readRuleSources } from '../../inputs/rules/rule_set.ts';
 import { SERIES_FILE } from '../../inputs/rules/series_rules.ts';
 import { type Change, RUN_FILES, type RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
+import { openRunSeries } from '../../programs/prometheus/stored.ts';
+import { judgeRun } from '../../verdict/judge.ts';
 import type { StageInput } from '../options.ts';
-import { judgeStage, openSeries } from '../stages.ts';
 import { changeFinder, changesOfFiles } from './changes.ts';
 import { ruleOfRun } from './run_rules.ts';
 
@@ -41,7 +42,7 @@ export async function judgeByCurrentRules(
     const own = sources.map((source, index) =>
       isScraped ? fileOfRun(source, join(scratch, `${index}`)) : source.name,
     );
-    const verdict = await judgeStage({ ...input, record: { ...record, changes }, rulesFiles: [...own, ...mappings] });
+    const verdict = await judgeRun({ ...input, record: { ...record, changes }, rulesFiles: [...own, ...mappings] });
     return { verdict, changes };
   } finally {
     tidyAway(scratch);
@@ -57,7 +58,7 @@ async function storedChanges(
   const { system, startedAt, phases, remoteWrite } = input.record;
   const mappings = mappingFiles.length === 0 ? [] : await readRuleSources(mappingFiles);
   const window = { from: startedAt, to: phases.at(-1)?.to ?? Date.now() };
-  const series = await openSeries(input);
+  const series = await openRunSeries(input);
   try {
     const isCopied = remoteWrite !== undefined;
     const findChanges = await changeFinder({ name: system, home, files, mappings });

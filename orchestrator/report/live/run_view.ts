@@ -1,34 +1,46 @@
 /** Shows a run while it is under way: serves its live page, and reports its alerts as events. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { messageOf } from '../../basics/message_of.ts';
-import { describeNodes } from '../model/hosting.ts';
-import { RUN_FILES } from '../model/record.ts';
-import { SCRAPE_MS } from '../model/scrape_times.ts';
-import { PromApi } from '../programs/prometheus/api.ts';
-import { AlertWatch, ANSWER_MS } from '../report/live/alert_watch.ts';
-import { expectationOf, timingOf } from '../report/live/expectation.ts';
-import { LivePage } from '../report/live/server.ts';
-import { watchedRules } from '../report/live/subject.ts';
-import { trafficOfLoad } from '../report/live/traffic.ts';
-import { formatLoad } from '../report/load_sentence.ts';
-import type { RunEvent } from './events.ts';
-import type { Journal } from './journal.ts';
-import type { RunOptions } from './options.ts';
-import { reportOptions } from './report_options.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { describeNodes } from '../../model/hosting.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { SCRAPE_MS } from '../../model/scrape_times.ts';
+import { PromApi } from '../../programs/prometheus/api.ts';
+import { formatLoad } from '../load_sentence.ts';
+import { type ReportedRun, reportOptions } from '../run_options.ts';
+import { AlertWatch, ANSWER_MS, type Firing, type FiringStep } from './alert_watch.ts';
+import { expectationOf, timingOf } from './expectation.ts';
+import { LivePage } from './server.ts';
+import { watchedRules } from './subject.ts';
+import { trafficOfLoad } from './traffic.ts';
+
+export type LiveViewEvent =
+  | { readonly type: 'live'; readonly url: string }
+  | { readonly type: 'alert'; readonly step: FiringStep; readonly firing: Firing; readonly loadStartedAt: number }
+  | { readonly type: 'warning'; readonly message: string };
+
+interface LiveViewOptions {
+  /** The root of Gameday's own files. */
+  readonly root: string;
+  readonly signal: AbortSignal;
+  readonly emit: (event: LiveViewEvent) => void;
+}
+
+/** The view reads `record` again each time, so it sees the run's progress. */
+type CurrentRun = Pick<ReportedRun, 'record' | 'directory'>;
 
 /** How long the end of a run waits for open pages to fetch the report. An interrupted run has seven seconds in total. */
 const HANDOVER_MS = { normal: 2500, interrupted: 500 };
 
 export class LiveView {
-  readonly #options: Pick<RunOptions, 'emit' | 'signal'>;
-  readonly #journal: Journal;
+  readonly #options: LiveViewOptions;
+  readonly #journal: CurrentRun;
   readonly #page: LivePage;
   #api: PromApi | undefined;
   #rules: ReturnType<typeof watchedRules> | undefined;
   #alerts: AlertWatch | undefined;
 
-  constructor(options: Pick<RunOptions, 'root' | 'emit' | 'signal'>, journal: Journal) {
+  constructor(options: LiveViewOptions, journal: CurrentRun) {
     const { record, directory } = journal;
     const { scenario, system } = record;
     const { dashboards, ownMetricsOf, runbooks } = reportOptions({ root: options.root, directory, record });
@@ -53,32 +65,30 @@ export class LiveView {
     this.#options.emit({ type: 'live', url: await this.#page.start() });
   }
 
-  /** Takes each event of the run, and passes it on. */
-  readonly emit = (event: RunEvent): void => {
-    this.#options.emit(event);
-    if (event.type === 'prometheus') this.#connect(event.url);
-    if (event.type === 'phase' && event.phase === 'loading') void this.#watchAlerts();
-    if (event.type === 'phase' && event.phase === 'stopping') this.#disconnect();
-    if (event.type === 'fault') this.#page.publish();
-  };
+  /** Sends the current state of the run to the open pages. */
+  publish(): void {
+    this.#page.publish();
+  }
 
   /** Turns the open pages into the report, and stops the server. */
   async stop(): Promise<void> {
-    this.#disconnect();
+    this.disconnect();
     const file = join(this.#journal.directory.path, RUN_FILES.reportHtml);
     const waitMs = this.#options.signal.aborted ? HANDOVER_MS.interrupted : HANDOVER_MS.normal;
     await this.#page.stop(() => readFile(file, 'utf8').catch(() => undefined), waitMs);
   }
 
-  #connect(url: string): void {
+  /** Call this when the run's Prometheus is ready. */
+  connect(url: string): void {
     this.#api = new PromApi(url, { timeoutMs: ANSWER_MS });
     // The rules are read before the load, since large files keep this thread from answering scrapes.
     this.#rules = watchedRules(join(this.#journal.directory.path, RUN_FILES.prometheus, 'prometheus.yml'));
-    // `#watchAlerts` reports the error.
+    // `watchAlerts` reports the error.
     this.#rules.catch(() => undefined);
   }
 
-  async #watchAlerts(): Promise<void> {
+  /** Call this when the load starts. It resolves after `disconnect`. */
+  async watchAlerts(): Promise<void> {
     const { emit } = this.#options;
     const watched = await this.#rules?.catch(
       (error) => void emit({ type: 'warning', message: `alerts are not shown during this run: ${messageOf(error)}` }),
@@ -97,7 +107,7 @@ export class LiveView {
         expectationOf(journal.record, alert, timingOf(alert, rules, journal.record.scrapeIntervalMs), at, labels),
       onStep: (step, firing) => {
         this.#page.publish();
-        // Lasting damage is not undone when the series that showed it end.
+        // An alert about lasting damage does not count as resolved when its series end.
         if (step === 'resolved' && timingOf(firing.alert, rules).stays) return;
         emit({ type: 'alert', step, firing, loadStartedAt });
       },
@@ -106,7 +116,8 @@ export class LiveView {
     await this.#alerts.follow();
   }
 
-  #disconnect(): void {
+  /** Call this before the run's Prometheus stops. */
+  disconnect(): void {
     this.#alerts?.stop();
     this.#page.monitor(undefined);
     void this.#api?.close();

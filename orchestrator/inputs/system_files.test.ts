@@ -2,9 +2,8 @@ import { mkdtempSync, readdirSync, realpathSync, renameSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { writeHome } from '../inputs/init/home.ts';
-import type { RunDirectory } from './directory.ts';
-import { keepOwnFiles, ownFilesOf } from './own_files.ts';
+import { writeHome } from './init/home.ts';
+import { keepOwnFiles, ownFilesOf, type RunLocation } from './system_files.ts';
 
 const top = realpathSync(mkdtempSync(join(tmpdir(), 'own-files-')));
 afterAll(() => rmSync(top, { recursive: true }));
@@ -36,7 +35,7 @@ test('files from outside the home are copied into the run, which finds them on a
 
   const path = join(top, 'downloaded');
   renameSync(join(top, 'runs/a'), path);
-  expect(ownFilesOf(top, record, { path, isOutside: true } as RunDirectory)).toEqual({
+  expect(ownFilesOf(top, record, { path, isOutside: true } as RunLocation)).toEqual({
     dashboards: [join(path, 'system/dashboards/0-board.json')],
     reference: join(path, 'system/figures.json'),
     runbooks: join(path, 'system/runbooks'),

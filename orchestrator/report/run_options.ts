@@ -2,26 +2,27 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { RUNBOOKS } from '../inputs/project.ts';
+import { isDownloaded, ownFilesOf, type RunLocation } from '../inputs/system_files.ts';
 import type { RunRecord } from '../model/record.ts';
-import type { PromApi } from '../programs/prometheus/api.ts';
-import type { ReportOptions } from '../report/write.ts';
 import { inOrder } from '../verdict/order.ts';
-import type { StageInput } from './options.ts';
-import { isDownloaded, ownFilesOf } from './own_files.ts';
+import type { ReportOptions } from './write.ts';
 
-type ReportedRun = Pick<StageInput, 'root' | 'directory' | 'record' | 'program'>;
+export interface ReportedRun {
+  /** The root of Gameday's own files. */
+  readonly root: string;
+  readonly record: RunRecord;
+  readonly directory: RunLocation;
+  /** The name by which the user calls Gameday: `gameday`, or `npx gameday`. */
+  readonly program?: string | undefined;
+}
 
-/** The files and settings from which a run's pages are made. */
-export function reportOptions(
-  { directory, root, program, ...input }: ReportedRun,
-  prometheus?: PromApi,
-): ReportOptions {
+/** Returns the files and settings from which a run's pages are made. */
+export function reportOptions({ directory, root, program, ...input }: ReportedRun): ReportOptions {
   const record = inOrder(input.record);
   const own = ownFilesOf(root, record, directory);
   return {
     // A runbook embeds the pages of the home to which it links.
     record: isDownloaded(record, directory) ? { ...record, home: undefined } : record,
-    prometheus,
     program,
     runDirectory: directory.path,
     dashboards: dashboards(root, record, own.dashboards),

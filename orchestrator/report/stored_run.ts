@@ -1,0 +1,32 @@
+/** Writes the reports of a stored run, or its comparison with another one. */
+import { openRunSeries, type SeriesAccess } from '../programs/prometheus/stored.ts';
+import { type Comparison, compareRuns } from './comparison.ts';
+import { type ReportedRun, reportOptions } from './run_options.ts';
+import { collectInput, type ReportOptions, writeComparison, writeReports } from './write.ts';
+
+type StoredRun = ReportedRun & SeriesAccess & { readonly onProgress: (what: string) => void };
+
+/** Writes the reports. They have no charts if the stored series cannot be opened or the signal aborts. */
+export async function reportRun(run: StoredRun): Promise<void> {
+  run.onProgress('writing the report');
+  await withSeries(run, writeReports);
+}
+
+/** Returns the differences between two runs, and the path of the comparison page in the directory of `a`. */
+export async function compareStoredRuns(a: StoredRun, b: StoredRun): Promise<Comparison & { readonly page: string }> {
+  a.onProgress('comparing the stored series');
+  const comparison = compareRuns(await withSeries(a, collectInput), await withSeries(b, collectInput));
+  return { ...comparison, page: await writeComparison(comparison, a.directory.path) };
+}
+
+async function withSeries<T>(run: StoredRun, work: (options: ReportOptions) => Promise<T>): Promise<T> {
+  const options = { ...reportOptions(run), signal: run.signal };
+  try {
+    const series = await openRunSeries(run);
+    return await work({ ...options, prometheus: series.api }).finally(() => series.stop());
+  } catch {
+    // The series are missing or damaged, Prometheus is unavailable, or time ran out. A report without charts is still
+    // useful.
+    return work(options);
+  }
+}
