@@ -1,10 +1,9 @@
 /** How fast this machine is at what a write is made of, when nothing is replicated: no store can be faster. */
-import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
-import { writeCertificate } from '../../services/kit/x509.ts';
+import { obtainCertificates } from '../../services/kit/certificates.ts';
 import type { Findings } from '../bench.ts';
 import { alone, median } from '../bench.ts';
 import { buildGoClient, measureGoLoad, NO_GO } from './go_load.ts';
@@ -20,10 +19,9 @@ export const LIMIT_METRICS: readonly string[] = [
 const ROUND_TRIPS = 5_000;
 const WARM_UP_ROUND_TRIPS = 1_000;
 const MESSAGE_BYTES = 400;
-const CERTIFICATE_MS = 86_400_000;
 
 export async function measureLimits(plan: Plan): Promise<Findings> {
-  writeKeyAndCertificate(plan.context.directory);
+  await writeKeyAndCertificate(plan.context.directory);
   await using side = await plan.start('bare');
   const keysFile = await side.prefill(1, plan.context.signal);
   const load = { operation: 'write', seconds: plan.seconds, keysFile } as const;
@@ -75,16 +73,8 @@ async function tlsRoundTrip(port: number, signal: AbortSignal): Promise<number> 
   return median(seconds);
 }
 
-function writeKeyAndCertificate(directory: string): void {
-  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const certificate = writeCertificate({
-    commonName: 'bench',
-    uri: 'gameday://bench',
-    publicKey,
-    signingKey: privateKey,
-    notBefore: new Date(),
-    notAfter: new Date(Date.now() + CERTIFICATE_MS),
-  });
-  writeFileSync(join(directory, 'bare.pem'), new X509Certificate(certificate).toString());
-  writeFileSync(join(directory, 'bare.key'), privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 });
+async function writeKeyAndCertificate(directory: string): Promise<void> {
+  const { certificate, key } = await obtainCertificates(join(directory, 'bare-ca'), 0);
+  writeFileSync(join(directory, 'bare.pem'), certificate);
+  writeFileSync(join(directory, 'bare.key'), key, { mode: 0o600 });
 }

@@ -1,10 +1,9 @@
-import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { deriveAuthority, obtainCertificates, peerIdentity } from './certificates.ts';
-import { writeCertificate } from './x509.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gameday-certificates-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -40,10 +39,27 @@ test('an authority of another algorithm is refused', async () => {
   await expect(obtainCertificates(join(folder, 'other'), 0, 'ML-DSA-65')).rejects.toThrow('is not one of ML-DSA-65');
 });
 
-test('times before and from 2050 on, which are written differently, are read back', () => {
-  const { publicKey, privateKey: signingKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const times = { notBefore: new Date('2049-12-31T23:59:59.5Z'), notAfter: new Date('2050-01-01T00:00:00.5Z') };
-  const request = { commonName: 'a', uri: 'gameday://a', publicKey, signingKey, ...times };
-  const { validFrom, validTo } = new X509Certificate(writeCertificate(request));
-  expect([validFrom, validTo]).toEqual(['Dec 31 23:59:59 2049 GMT', 'Jan  1 00:00:00 2050 GMT']);
+/** Release 0.4.0 issued this to node 0, under the authority that it derived from the secret `secret`. */
+const RELEASED_CERTIFICATE = `-----BEGIN CERTIFICATE-----
+MIIB0DCCAXagAwIBAgIQRSR1VcUmBi7DYlqiix7XpzAKBggqhkjOPQQDAjA/MT0w
+OwYDVQQDEzRnYW1lZGF5IGNsdXN0ZXIgNWJlNTZiZDAtYjJlZC1lNjM2LTYyYzgt
+YzIzOWM1NzQ5ZWE1MB4XDTI2MTIyOTA1MDIzMVoXDTI5MDQwMzA1MDIzMVowETEP
+MA0GA1UEAxMGbm9kZSAwMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE+6HrbNef
+FDIU5eUu595rSQsg8mhK5vd5aJQEf4/rSS0NjA2MR8SRTzgfxuf6mZPsFeGKnQI8
+x+6ugQKIhwZEnKOBgTB/MAwGA1UdEwEB/wQCMAAwDgYDVR0PAQH/BAQDAgeAMB0G
+A1UdJQQWMBQGCCsGAQUFBwMBBggrBgEFBQcDAjBABgNVHREEOTA3hjVnYW1lZGF5
+Oi8vNWJlNTZiZDAtYjJlZC1lNjM2LTYyYzgtYzIzOWM1NzQ5ZWE1L25vZGUvMDAK
+BggqhkjOPQQDAgNIADBFAiEA5wp+97tTZGz12JHRN/dF0o28dZyxB68oxX04DY99
+FBECIB5N4JvkbQrGI2DYVJazTTHqKVbTJst3f3c3AcmDMIQF
+-----END CERTIFICATE-----`;
+
+test('a derived authority accepts a certificate of release 0.4.0, as a rolling upgrade needs', async () => {
+  const directory = join(folder, 'upgrade');
+  await deriveAuthority(directory, 'secret');
+  const issued = await obtainCertificates(directory, 1);
+  const authority = new X509Certificate(issued.authority);
+  const released = new X509Certificate(RELEASED_CERTIFICATE);
+  expect(released.checkIssued(authority)).toBe(true);
+  expect(released.verify(authority.publicKey)).toBe(true);
+  expect(peerIdentity(released.subjectAltName)).toEqual({ clusterId: issued.clusterId, nodeId: 0 });
 });

@@ -5,26 +5,26 @@ import {
   generateKeyPairSync,
   type KeyObject,
   randomUUID,
+  webcrypto,
   X509Certificate,
 } from 'node:crypto';
 import { mkdir, readFile, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { derive } from './derive.ts';
 import { syncDirectory, writeDurably } from './durable_files.ts';
-import { type CertificateRequest, writeCertificate } from './x509.ts';
 
 /** The certificates and the key that a node needs for TLS with its peers. */
 export interface NodeCertificates {
-  /** Comes from the certificate authority: nodes with the same authority belong to the same cluster. */
+  /** The id in the authority's certificate. Nodes with the same authority belong to the same cluster. */
   readonly clusterId: string;
-  /** PEM. */
+  /** The certificates of the authority and of the node are in PEM. */
   readonly authority: string;
   readonly certificate: string;
-  /** PEM, PKCS #8; stays in memory. */
+  /** The node's private key, as PKCS #8 in PEM. It is never written to disk. */
   readonly key: string;
 }
 
-/** Who a certificate belongs to: the URI `gameday://<cluster id>/node/<node id>` among its alternative names. */
+/** The owner of a certificate, from its alternative name `gameday://<cluster id>/node/<node id>`. */
 export interface PeerIdentity {
   readonly clusterId: string;
   readonly nodeId: number;
@@ -34,6 +34,10 @@ export interface PeerIdentity {
 export type CertificateAlgorithm = 'P-256' | 'ML-DSA-65';
 
 const CURVE = 'prime256v1';
+const WEB_CRYPTO_ALGORITHMS = {
+  'P-256': { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' },
+  'ML-DSA-65': { name: 'ML-DSA-65' },
+};
 const DAY_MS = 86_400_000;
 const AUTHORITY_DAYS = 3650;
 /** A node's certificate is issued at every start. A node that runs longer than this must be restarted. */
@@ -46,9 +50,9 @@ export class CertificateError extends Error {
 }
 
 /**
- * A fresh certificate for this node, signed by the authority in `directory`, which is made if there is none. Nodes that start at the
- * same time agree on one authority: it is prepared under a private name and renamed into place, and a rename cannot replace a directory
- * that holds something.
+ * Issues a certificate for this node from the authority in `directory`, and creates the authority if there is none. Nodes that
+ * start at the same time agree on one authority: each renames its own into place, and a rename cannot replace a directory
+ * that has files.
  * @param directory `<base>/ca`; to run nodes on several machines, copy it to each
  * @throws CertificateError
  */
@@ -58,14 +62,14 @@ export async function obtainCertificates(
   algorithm: CertificateAlgorithm = 'P-256',
 ): Promise<NodeCertificates> {
   const existing = await loadAuthority(directory, algorithm);
-  if (existing === null) await createAuthority(directory, randomUUID(), generateKey(algorithm));
+  if (existing === null) await createAuthority(directory, randomUUID(), generateKey(algorithm), algorithm);
   const authority = existing ?? (await loadAuthority(directory, algorithm));
   if (authority === null)
     throw new CertificateError(`${directory} holds no certificate authority: remove it and start again`);
   return issue(authority, nodeId);
 }
 
-/** Makes the authority that follows from a secret, unless there is one: nodes that know the secret trust each other without sharing a file. */
+/** Derives the authority from a secret, unless one exists. Nodes that know the secret then trust each other without a shared file. */
 export async function deriveAuthority(
   directory: string,
   secret: string,
@@ -75,15 +79,16 @@ export async function deriveAuthority(
   const clusterId = derive(secret, 'cluster id', 16)
     .toString('hex')
     .replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
-  await createAuthority(directory, clusterId, keyOf(derive(secret, 'certificate authority'), algorithm));
+  const key = keyFromSeed(derive(secret, 'certificate authority'), algorithm);
+  await createAuthority(directory, clusterId, key, algorithm);
 }
 
-function keyOf(seed: Buffer, algorithm: CertificateAlgorithm): KeyObject {
+function keyFromSeed(seed: Buffer, algorithm: CertificateAlgorithm): KeyObject {
   if (algorithm === 'ML-DSA-65')
     return createPrivateKey({ key: seed, format: 'raw-seed', asymmetricKeyType: 'ml-dsa-65' });
   const curve = createECDH(CURVE);
   curve.setPrivateKey(seed);
-  // A byte for the format, then both coordinates.
+  // The point has one byte for its format, followed by both coordinates.
   const point = curve.getPublicKey();
   const [d, x, y] = [seed, point.subarray(1, 33), point.subarray(33)].map((part) => part.toString('base64url'));
   return createPrivateKey({ key: { kty: 'EC', crv: 'P-256', d, x, y }, format: 'jwk' });
@@ -107,7 +112,7 @@ async function loadAuthority(directory: string, algorithm: CertificateAlgorithm)
   try {
     const certificate = new X509Certificate(texts[0]);
     const key = createPrivateKey(texts[1]);
-    if (!isOf(key, algorithm)) throw new Error(`its key is not one of ${algorithm}`);
+    if (!hasAlgorithm(key, algorithm)) throw new Error(`its key is not one of ${algorithm}`);
     const clusterId = /^URI:gameday:\/\/([0-9a-f-]{36})(?:,|$)/.exec(certificate.subjectAltName ?? '')?.[1];
     if (clusterId === undefined) throw new Error('it names no cluster');
     const notAfter = new Date(certificate.validTo);
@@ -121,19 +126,33 @@ async function loadAuthority(directory: string, algorithm: CertificateAlgorithm)
   }
 }
 
-function isOf({ asymmetricKeyType, asymmetricKeyDetails }: KeyObject, algorithm: CertificateAlgorithm): boolean {
+function hasAlgorithm(
+  { asymmetricKeyType, asymmetricKeyDetails }: KeyObject,
+  algorithm: CertificateAlgorithm,
+): boolean {
   return algorithm === 'P-256' ? asymmetricKeyDetails?.namedCurve === CURVE : asymmetricKeyType === 'ml-dsa-65';
 }
 
-async function createAuthority(directory: string, clusterId: string, key: KeyObject): Promise<void> {
-  const certificate = pemOf({
-    commonName: `gameday cluster ${clusterId}`,
-    uri: `gameday://${clusterId}`,
+async function createAuthority(
+  directory: string,
+  clusterId: string,
+  key: KeyObject,
+  algorithm: CertificateAlgorithm,
+): Promise<void> {
+  const x509 = await loadX509();
+  const name = `CN=gameday cluster ${clusterId}`;
+  const certificate = await x509.X509CertificateGenerator.create({
+    subject: name,
+    issuer: name,
     ...validity(AUTHORITY_DAYS),
-    publicKey: createPublicKey(key),
-    signingKey: key,
+    ...(await convertKeys(key, key, algorithm)),
+    extensions: [
+      new x509.BasicConstraintsExtension(true, 0, true),
+      new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign, true),
+      new x509.SubjectAlternativeNameExtension([{ type: 'url', value: `gameday://${clusterId}` }]),
+    ],
   });
-  await placeAuthority(directory, certificate, exportKey(key));
+  await placeAuthority(directory, `${certificate.toString('pem')}\n`, exportKey(key));
 }
 
 async function placeAuthority(directory: string, certificate: string, key: string): Promise<void> {
@@ -147,36 +166,55 @@ async function placeAuthority(directory: string, certificate: string, key: strin
   } catch (error) {
     await rm(temporary, { recursive: true, force: true });
     const code = (error as NodeJS.ErrnoException).code;
-    // Another node was first: its authority is the one.
+    // These codes mean that another node was first, and its authority is used.
     if (code !== 'ENOTEMPTY' && code !== 'EEXIST') throw error;
   }
 }
 
-function issue(authority: Authority, nodeId: number): NodeCertificates {
-  const { clusterId } = authority;
-  const key = generateKey(authority.algorithm);
-  const certificate = pemOf({
-    commonName: `node ${nodeId}`,
-    uri: `gameday://${clusterId}/node/${nodeId}`,
+async function issue(authority: Authority, nodeId: number): Promise<NodeCertificates> {
+  const x509 = await loadX509();
+  const { clusterId, algorithm } = authority;
+  const authorityPem = authority.certificate.toString();
+  const key = generateKey(algorithm);
+  const certificate = await x509.X509CertificateGenerator.create({
+    subject: `CN=node ${nodeId}`,
+    issuer: new x509.X509Certificate(authorityPem).subjectName,
     ...validity(NODE_DAYS),
-    publicKey: createPublicKey(key),
-    issuer: authority.certificate,
-    signingKey: authority.key,
+    ...(await convertKeys(key, authority.key, algorithm)),
+    extensions: [
+      new x509.BasicConstraintsExtension(false, undefined, true),
+      new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
+      new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth, x509.ExtendedKeyUsage.clientAuth]),
+      new x509.SubjectAlternativeNameExtension([{ type: 'url', value: `gameday://${clusterId}/node/${nodeId}` }]),
+    ],
   });
-  return { clusterId, authority: authority.certificate.toString(), certificate, key: exportKey(key) };
+  return { clusterId, authority: authorityPem, certificate: `${certificate.toString('pem')}\n`, key: exportKey(key) };
 }
 
-function pemOf(request: CertificateRequest): string {
-  return new X509Certificate(writeCertificate(request)).toString();
+/** The library is slow to load, so only a process that makes a certificate loads it. It needs `reflect-metadata` first. */
+async function loadX509() {
+  await import('reflect-metadata');
+  return import('@peculiar/x509');
 }
 
-/** @param alternativeNames as Node gives them: `URI:gameday://…, DNS:…` */
+/** Converts the private keys of a certificate's subject and issuer to the forms that the library takes. */
+async function convertKeys(subjectKey: KeyObject, issuerKey: KeyObject, algorithm: CertificateAlgorithm) {
+  const signingAlgorithm = WEB_CRYPTO_ALGORITHMS[algorithm];
+  const pkcs8 = issuerKey.export({ type: 'pkcs8', format: 'der' });
+  return {
+    publicKey: createPublicKey(subjectKey).export({ type: 'spki', format: 'der' }),
+    signingKey: await webcrypto.subtle.importKey('pkcs8', pkcs8, signingAlgorithm, false, ['sign']),
+    signingAlgorithm,
+  };
+}
+
+/** Parses alternative names in Node's form, `URI:gameday://…, DNS:…`. Returns null if none names a node. */
 export function peerIdentity(alternativeNames: string | undefined): PeerIdentity | null {
   const match = /(?:^|, )URI:gameday:\/\/([0-9a-f-]{36})\/node\/(\d{1,9})(?:,|$)/.exec(alternativeNames ?? '');
   return match === null ? null : { clusterId: match[1]!, nodeId: Number(match[2]) };
 }
 
-/** From yesterday, because clocks differ. */
+/** A certificate is valid from yesterday, because the clocks of nodes differ. */
 function validity(days: number): { notBefore: Date; notAfter: Date } {
   return { notBefore: new Date(Date.now() - DAY_MS), notAfter: new Date(Date.now() + days * DAY_MS) };
 }
