@@ -52,11 +52,6 @@ declare module 'rocksdb-native' {
     iterator(range: Range, options?: IteratorOptions): AsyncIterable<{ key: Uint8Array; value: Uint8Array | null }>;
     /** Writes what is in memory as a sorted file, durably. */
     flush(): Promise<void>;
-    /** Internal: `compactRange` of the database itself takes an end in bytes for options, and compacts everything from the start on. */
-    readonly _state: {
-      /** Frees the disk of what was deleted. */
-      compactRange(database: RocksDB, start: Uint8Array, end: Uint8Array, options: object): Promise<void>;
-    };
     /** The file of the write-ahead log that takes the next write. `path` begins with a slash and is relative to the database. */
     currentWalFile(): Promise<{ path: string; number: number }>;
     /** The same database; with `snapshot` as it is now. To be closed. */

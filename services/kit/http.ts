@@ -4,7 +4,7 @@ import type { Metrics } from '../../basics/metrics.ts';
 import { Admission, UNMATCHED, type Visit } from './admission.ts';
 import { ServiceError } from './errors.ts';
 import { addFastPath } from './fast_path/fast_path.ts';
-import { answerUnparsable, schemaError, sendError, toServiceError } from './http_errors.ts';
+import { ClientErrors, schemaError, sendError, toServiceError } from './http_errors.ts';
 import { addJsonRoute, type JsonRoute } from './json_route.ts';
 import { type Logger, traceFields } from './logger.ts';
 import { type RequestTrace, type RequestTracing, STATUS_CLIENT_GONE } from './request_spans.ts';
@@ -62,6 +62,7 @@ const PARAMETER_CHARACTERS_MAX = 4096;
  */
 export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   const { bodyBytesMax = 1_048_576, requestsMax = 2_000, tracing = null, fastRoutes = [], nodeId, upgradeTo } = options;
+  const clientErrors = new ClientErrors();
   const app = Fastify({
     bodyLimit: bodyBytesMax,
     // How long a part of a path may be is for each route's schema to say.
@@ -69,9 +70,10 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
     requestTimeout: REQUEST_TIMEOUT_MS,
     return503OnClosing: false,
     http: { shouldUpgradeCallback: ({ headers }) => headers.upgrade?.toLowerCase() === upgradeTo },
-    clientErrorHandler: answerUnparsable(),
+    clientErrorHandler: clientErrors.onError,
     frameworkErrors: (error, _request, reply) => void sendError(reply, toServiceError(error, bodyBytesMax)),
   });
+  app.server.on('request', clientErrors.onRequest);
   app.decorateRequest('trace', null);
   const admission = new Admission(options.metrics.http, tracing, requestsMax);
   const headers: Record<string, string> = nodeId === undefined ? {} : { 'x-node-id': String(nodeId) };

@@ -1,4 +1,4 @@
-import type { ServerResponse } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { FastifyReply, FastifySchemaValidationError } from 'fastify';
 import { errorBody, ServiceError } from './errors.ts';
@@ -55,31 +55,40 @@ export function errorHeaders(error: ServiceError, isFirstAnswer: boolean): Recor
   return headers;
 }
 
-/** Node keeps the response whose turn it is here. */
-type HttpSocket = Socket & { readonly _httpMessage?: ServerResponse | null };
-
 /**
- * Handles what a server cannot parse. The connection ends with one error, which comes after the answers to all earlier requests: a client takes
- * answers in the order of its requests (RFC 9112, section 9.3.2).
+ * Answers what a server cannot parse. The connection ends with one error, which follows the responses to all earlier requests,
+ * because a client matches responses to requests by their order (RFC 9112, section 9.3.2).
  */
-export function answerUnparsable(): (error: Error & { readonly code?: string }, socket: Socket) => void {
-  // Everything else that arrives on such a connection is an error, too.
-  const failed = new WeakSet<Socket>();
-  const answer = (error: ServiceError, socket: HttpSocket): void => {
-    const response = socket._httpMessage;
-    // A request that is not complete is the one that cannot be parsed.
-    if (response && (response.req.complete || response.headersSent))
-      response.once('close', () => answer(error, socket));
-    else {
-      if (socket.writable) socket.write(bareResponse(error));
-      socket.destroySoon();
+export class ClientErrors {
+  /** Holds the unfinished responses of each connection, oldest first. */
+  readonly #responses = new WeakMap<Socket, Set<ServerResponse>>();
+  /** After its first error, everything that arrives on a connection is an error too. */
+  readonly #failed = new WeakSet<Socket>();
+
+  /** Listens to the server's event `request`. */
+  readonly onRequest = ({ socket }: IncomingMessage, response: ServerResponse): void => {
+    const responses = this.#responses.get(socket) ?? new Set();
+    this.#responses.set(socket, responses.add(response));
+    response.on('close', () => responses.delete(response));
+  };
+
+  /** Listens to the server's event `clientError`. */
+  readonly onError = (error: Error & { readonly code?: string }, socket: Socket): void => {
+    if (this.#failed.has(socket)) return;
+    this.#failed.add(socket);
+    this.#answer(unparsable(error.code), socket);
+  };
+
+  #answer(error: ServiceError, socket: Socket): void {
+    const [response] = this.#responses.get(socket) ?? [];
+    // An incomplete request is the one that cannot be parsed, so its response is not waited for.
+    if (response && (response.req.complete || response.headersSent)) {
+      response.once('close', () => this.#answer(error, socket));
+      return;
     }
-  };
-  return (error, socket) => {
-    if (failed.has(socket)) return;
-    failed.add(socket);
-    answer(unparsable(error.code), socket);
-  };
+    if (socket.writable) socket.write(bareResponse(error));
+    socket.destroySoon();
+  }
 }
 
 function bareResponse(error: ServiceError): string {

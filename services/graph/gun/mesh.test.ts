@@ -4,9 +4,8 @@ import { WebSocket } from 'ws';
 import { createLogger } from '../../kit/logger.ts';
 import { graphOf, readFrames } from './frames.ts';
 import { greeted } from './greeting.ts';
-import { SeenIds } from './seen_ids.ts';
 
-const { Mesh } = await greeted(createLogger({ level: 'fatal', bindings: {} }), () => import('./mesh.ts'));
+const { Mesh, SeenIds } = await greeted(createLogger({ level: 'fatal', bindings: {} }), () => import('./mesh.ts'));
 
 afterEach(() => {
   jest.restoreAllMocks();

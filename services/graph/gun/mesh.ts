@@ -1,10 +1,18 @@
+/**
+ * The only file that uses GUN's private fields. GUN's public interface keeps every record in memory for ever, and cannot
+ * filter messages. `mesh_fields.test.ts` names each field, and fails when GUN drops one.
+ */
+import { randomUUID } from 'node:crypto';
 import Gun from 'gun/gun.js';
-import type { WebSocket } from 'ws';
+import { WebSocket } from 'ws';
 import { graphOf, readFrames } from './frames.ts';
-import { Peer } from './peer.ts';
-import { SeenIds } from './seen_ids.ts';
 
-/** The part of GUN that is used here; its own types leave it out. */
+/** A slow peer is disconnected when more bytes than this wait for it. It asks for what it missed when it is back. */
+const WAITING_BYTES_MAX = 16 * 1024 * 1024;
+const OPEN_BATCH = '[';
+/** The id of a message is remembered for at least this long, as in GUN. */
+const GENERATION_MS = 9000;
+
 interface GunRoot {
   dup: SeenIds;
   /** GUN's in-memory records, by soul. */
@@ -29,7 +37,7 @@ interface GunPut {
   readonly put: { readonly '#': string; readonly ':': unknown };
 }
 
-const gun = Gun as unknown as {
+export const gun = Gun as unknown as {
   (options: object): { readonly _: GunRoot };
   Mesh(root: GunRoot): GunMesh;
 };
@@ -42,7 +50,7 @@ export interface MeshOptions {
 }
 
 /**
- * GUN's mesh in this process: what is sent reaches every peer of every peer once. It keeps nothing, because GUN would hold every text in memory for ever.
+ * GUN's mesh in this process. A text that is sent reaches every peer of every peer once, and is not kept.
  */
 export class Mesh {
   readonly #root: GunRoot;
@@ -78,7 +86,7 @@ export class Mesh {
     this.#isSending = false;
   }
 
-  /** Makes an open connection one of the mesh, until it is closed. @param onMessages told how many came at once */
+  /** Adds an open connection to the mesh until it closes. `onMessages` gets the number of messages that arrived together. */
   join(socket: WebSocket, onMessages: (count: number) => void = () => {}): void {
     const mesh = this.#mesh;
     const peer = new Peer(socket);
@@ -91,4 +99,77 @@ export class Mesh {
     socket.on('close', () => mesh.bye(peer));
     mesh.hi(peer);
   }
+}
+
+/**
+ * A connection, as GUN's mesh sees it. After each message GUN starts a timer, and holds further ones in `batch` until that fires, a millisecond or more
+ * later. This peer's batch is always open and always empty: what GUN appends is sent at once, and no timer is started.
+ */
+class Peer {
+  /** GUN lists in a message the peers that have it, by this id, and leaves them out. So each needs its own. */
+  readonly id = randomUUID();
+  /** GUN sets it to null when the peer has left. */
+  readonly wire: WebSocket;
+  readonly #socket: WebSocket;
+
+  constructor(socket: WebSocket) {
+    this.wire = socket;
+    this.#socket = socket;
+  }
+
+  get batch(): string {
+    return OPEN_BATCH;
+  }
+
+  set batch(appended: string) {
+    this.say(appended.slice(OPEN_BATCH.length));
+  }
+
+  /** The number of characters in the batch. It stays 0, so GUN never finds the batch full. */
+  get tail(): number {
+    return 0;
+  }
+
+  set tail(_characters: number) {}
+
+  /** GUN calls this instead of writing to the socket. */
+  say(raw: string): void {
+    const socket = this.#socket;
+    if (socket.bufferedAmount > WAITING_BYTES_MAX) socket.terminate();
+    else if (socket.readyState === WebSocket.OPEN) socket.send(raw);
+  }
+}
+
+/**
+ * The ids of recent messages, by which GUN passes each on only once. It takes the place of GUN's `dup`, which keeps two records for each message and
+ * holds up the process while it walks through them all. Here a whole generation is dropped at once.
+ */
+export class SeenIds {
+  /** GUN looks here for the way back of an answer. The nodes' messages get no answers. */
+  readonly s = {};
+  readonly #nowMs: () => number;
+  #young = new Set<string>();
+  #old = new Set<string>();
+  #begunMs: number;
+
+  constructor(nowMs: () => number) {
+    this.#nowMs = nowMs;
+    this.#begunMs = nowMs();
+  }
+
+  /** GUN calls this and `track` without their object. */
+  readonly check = (id: string): boolean => this.#young.has(id) || this.#old.has(id);
+
+  /** @param id an object for each single value of a message, which only answers refer to @returns a record for GUN to write into */
+  readonly track = (id: string | object): object => {
+    if (typeof id !== 'string' || this.#young.has(id)) return {};
+    const nowMs = this.#nowMs();
+    if (nowMs - this.#begunMs >= GENERATION_MS) {
+      this.#old = this.#young;
+      this.#young = new Set();
+      this.#begunMs = nowMs;
+    }
+    this.#young.add(id);
+    return {};
+  };
 }
