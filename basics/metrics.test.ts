@@ -96,3 +96,45 @@ describe('createMetrics', () => {
     expect(edges).toEqual('0.001 0.0025 0.005 0.01 0.025 0.05 0.1 0.25 0.5 1 2.5 5 +Inf'.split(' '));
   });
 });
+
+test.each([false, true])('each request is in the next scrape, once (exemplars: %s)', async (exemplars) => {
+  const metrics = createMetrics({ info, runtime: false, exemplars });
+  for (const total of [1000, 2000]) {
+    for (let i = 0; i < 1000; i++) {
+      metrics.http.begun();
+      metrics.http.ended('GET', '/a', i % 2 === 0 ? 200 : 404, 0.5, i === 7 ? 'abc' : undefined);
+    }
+    metrics.http.begun();
+    const { body } = await metrics.exposition();
+    expect(body).toContain(`http_requests_total{method="GET",route="/a",status="404"} ${total / 2}\n`);
+    expect(body).toContain(`http_request_duration_seconds_sum{method="GET",route="/a"} ${total / 2}\n`);
+    expect(body).toContain(`http_requests_in_flight ${total / 1000}\n`);
+    expect(body.includes('trace_id="abc"')).toBe(exemplars);
+  }
+});
+
+test('requests that differ in one label are kept apart', async () => {
+  const metrics = createMetrics({ info, runtime: false });
+  metrics.http.ended('GET', '/a', 200, 1);
+  metrics.http.ended('PUT', '/a', 200, 1);
+  metrics.http.ended('PUT', '/b', 200, 1);
+  metrics.http.ended('PUT', '/b', 404, 1);
+  expect((await metrics.exposition()).body.match(/^http_requests_total.* 1$/gm)).toHaveLength(4);
+});
+
+test('a bucket keeps its last exemplar, also the one beyond all bounds', async () => {
+  const metrics = createMetrics({ info, runtime: false, exemplars: true });
+  for (const [seconds, traceId] of [
+    [0.3, 'a'],
+    [0.4, 'b'],
+    [9, 'c'],
+  ] as const)
+    metrics.http.ended('GET', '/', 200, seconds, traceId);
+  await metrics.exposition();
+  metrics.http.ended('GET', '/', 200, 0.5);
+  const { body } = await metrics.exposition();
+  expect(body.match(/le=.* # .*/g)).toEqual([
+    expect.stringMatching(/^le="0.5".* 3 # \{trace_id="b"\} 0.4 \d{10}(\.\d+)?$/),
+    expect.stringMatching(/^le="\+Inf".* 4 # \{trace_id="c"\} 9 /),
+  ]);
+});

@@ -27,8 +27,10 @@ const EXPORT_MS = 1000;
 /** V8 compiles much during the first writes. */
 const WARM_UP_TURNS = 30;
 
-const TARGETS = ['metrics_throughput', 'metrics_p95', 'traces_throughput', 'traces_p95'].map(
-  (name): Target => ({ metric: `${name}_cost_upper`, of: 'value', is: 'below', bound: 3 }),
+/** The highest costs allowed, in percent. The cost of traces includes that of metrics. */
+const COSTS_MAX = { metrics_throughput: 3, metrics_p95: 3, traces_throughput: 10, traces_p95: 10 };
+const TARGETS = Object.entries(COSTS_MAX).map(
+  ([name, bound]): Target => ({ metric: `${name}_cost_upper`, of: 'value', is: 'below', bound }),
 );
 
 export const telemetry: Bench = {

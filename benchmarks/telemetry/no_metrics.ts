@@ -1,21 +1,29 @@
-/** Loaded into a node with `--import`: its metrics record nothing, and nothing watches its event loop or its garbage collector. The nodes have no such setting. */
-import { monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks';
-import { createMetrics } from '../../basics/metrics.ts';
+/**
+ * Turns off the metrics of a node that loads this file with `--import`; nodes have no such setting. The file takes the place of
+ * prom-client, so nothing is recorded, and nothing watches the event loop or the garbage collector.
+ */
+import { registerHooks } from 'node:module';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 
-const metrics = createMetrics({ info: { system: '', node: '', version: '' }, runtime: false });
+class SilentMetric {
+  inc(): void {}
+  dec(): void {}
+  set(): void {}
+  observe(): void {}
+  zero(): void {}
+  reset(): void {}
+  remove(): void {}
 
-function silence(metric: object, ...methods: string[]): void {
-  const prototype = Object.getPrototypeOf(metric);
-  for (const method of methods) {
-    if (!Object.hasOwn(prototype, method)) throw new Error(`a metric no longer has the method ${method}`);
-    prototype[method] = () => {};
+  labels(): this {
+    return this;
   }
 }
 
-silence(metrics.counter({ name: 'a', help: 'a' }), 'incWithoutExemplar');
-silence(metrics.gauge({ name: 'b', help: 'b' }), 'set', 'inc', 'dec');
-silence(metrics.histogram({ name: 'c', help: 'c', buckets: [1] }), 'observeWithoutExemplar');
-silence(metrics.tally(metrics.counter({ name: 'd', help: 'd' })), 'add');
-silence(metrics.samples(metrics.histogram({ name: 'e', help: 'e', buckets: [1] })), 'observe');
-silence(monitorEventLoopDelay(), 'enable');
-silence(new PerformanceObserver(() => {}), 'observe');
+export { Registry } from 'prom-client';
+export { SilentMetric as Counter, SilentMetric as Gauge, SilentMetric as Histogram };
+export function collectDefaultMetrics(): void {}
+
+registerHooks({
+  resolve: (specifier, context, next) => next(specifier === 'prom-client' ? import.meta.url : specifier, context),
+});
+Object.getPrototypeOf(monitorEventLoopDelay({ samplePerIteration: true })).enable = () => false;

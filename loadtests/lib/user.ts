@@ -151,7 +151,7 @@ export class StoreUser extends VirtualUser {
   }
 
   #deleted(result: OperationResult<Reply>, entry: AcknowledgedEntry): void {
-    // Gone is what was asked for, when an attempt without an answer may have done it.
+    // A 404 counts as success if an earlier, unanswered attempt may have deleted the entry.
     const gone = result.reply.status === 404 && result.uncertain;
     this.metrics.operation('write', result.ok || gone, result.seconds);
     if (result.reply.status === 404 && !gone && this.#mustKnow(result.node, entry)) this.metrics.check(false);

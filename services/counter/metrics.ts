@@ -11,7 +11,7 @@ const SIZES = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000];
 export type CounterMetrics = ReturnType<typeof createCounterMetrics>;
 
 /** Every metric of a node that is not one of the kit's. */
-export function createCounterMetrics({ counter, gauge, histogram, tally, samples }: Metrics) {
+export function createCounterMetrics({ counter, gauge, histogram }: Metrics) {
   const metrics = {
     operations: counter({
       name: 'counter_operations_total',
@@ -107,16 +107,7 @@ export function createCounterMetrics({ counter, gauge, histogram, tally, samples
   metrics.coreSpeed.set(coreSpeed());
   metrics.natsConnected.set(0);
   metrics.streamAvailable.set(0);
-  /** The series that each increment changes. */
-  const frequent = {
-    counted: tally(metrics.operations, { outcome: 'counted' }),
-    repeated: tally(metrics.operations, { outcome: 'repeated' }),
-    acknowledged: tally(metrics.acknowledged),
-    batchSize: samples(metrics.batchSize),
-    publishDuration: samples(metrics.publishDuration),
-    convergenceDuration: samples(metrics.convergenceDuration),
-  };
-  return { ...metrics, frequent };
+  return metrics;
 }
 
 /** One node, one actor, 100,000 operations. */

@@ -127,9 +127,8 @@ export class CounterNode implements CounterNodeApi {
     };
     try {
       const answer = await this.#add(operation, options);
-      const { repeated, counted, acknowledged } = this.#metrics.frequent;
-      (answer.repeated ? repeated : counted).add();
-      acknowledged.add();
+      this.#metrics.operations.inc({ outcome: answer.repeated ? 'repeated' : 'counted' });
+      this.#metrics.acknowledged.inc();
       return answer;
     } catch (error) {
       const isLate = error instanceof ServiceError && error.code === 'TIMEOUT';
@@ -300,7 +299,7 @@ export class CounterNode implements CounterNodeApi {
     const begin = performance.now();
     const operations = this.#author.underWay.length;
     this.#isBusy = operations > 1;
-    this.#metrics.frequent.batchSize.observe(operations);
+    this.#metrics.batchSize.observe(operations);
     const garbled = this.#parts.decorators?.garble(publication.bytes) ?? publication.bytes;
     const traced = this.#author.underWay.filter(({ trace }) => trace !== undefined);
     const reply = await session.publish({ ...publication, bytes: garbled }, traceHeaders(traced));
@@ -314,7 +313,7 @@ export class CounterNode implements CounterNodeApi {
       await delay(RETRY_MS);
       this.#author.lost();
     } else {
-      if (reply.kind === 'stored') this.#metrics.frequent.publishDuration.observe((performance.now() - begin) / 1000);
+      if (reply.kind === 'stored') this.#metrics.publishDuration.observe((performance.now() - begin) / 1000);
       this.#author.answered(publication, reply);
     }
     this.#schedule();

@@ -142,7 +142,7 @@ export class Reader {
     author.applied(sequence, message, applied);
     decorators?.spoil(this.#replica, message);
     if (message.kind === 'delta' && this.#target === null && message.node !== node) {
-      metrics.frequent.convergenceDuration.observe(Math.max(0, wallMs() - storedMs) / 1000);
+      metrics.convergenceDuration.observe(Math.max(0, wallMs() - storedMs) / 1000);
       // Decoding the headers takes longer than applying a small delta.
       if (isTracing) followTrace(delivered.headers, node);
     }

@@ -1,110 +1,65 @@
 /**
- * A span for each sampled HTTP request. It decides before OpenTelemetry is asked, so the other requests cost one random number. No
- * context is current: whoever works on a request is handed its trace.
+ * Starts a span for each sampled HTTP request. The sample is drawn before OpenTelemetry is called, so any other request costs
+ * one random number. There is no active context: the code that works on a request gets its trace as an argument.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import {
-  type Attributes,
-  isSpanContextValid,
-  propagation,
-  ROOT_CONTEXT,
-  type SpanContext,
-  SpanKind,
-  trace,
-} from '@opentelemetry/api';
-import type { SpanSink } from './span_sink.ts';
-import type { Trace } from './spans.ts';
+import { propagation, ROOT_CONTEXT, type Span, SpanKind, SpanStatusCode, trace } from '@opentelemetry/api';
+import { clockOriginMs, SCOPE, type Trace } from './spans.ts';
 
 /** The status that proxies log when a client disconnects before the response. */
 export const STATUS_CLIENT_GONE = 499;
 
 export interface RequestTrace extends Trace {
-  /** Ends the request's span; call it once. @param status of the response, or `STATUS_CLIENT_GONE` */
+  /** Ends the request's span. Call it once, with the status of the response or `STATUS_CLIENT_GONE`. */
   end(status: number): void;
 }
 
 export interface RequestTracing {
-  /** The only headers that `begin` reads, in lower case. */
-  readonly headerNames: readonly string[];
   /**
-   * Null if the request is not traced.
+   * Starts the span of a request. Returns null if the request is not sampled.
    * @param route the pattern, such as `/things/:id`; undefined if none matches
    * @param url the path, with or without its query
    */
   begin(method: string, route: string | undefined, url: string, headers: IncomingHttpHeaders): RequestTrace | null;
 }
 
-/** The headers of propagators that name no trace. */
+/** Propagators read these headers too, but they name no trace. */
 const OTHER_HEADERS = ['tracestate', 'baggage'];
 
-/** @param ratio share of the requests without a caller's trace that start a trace */
-export function traceRequests(sink: SpanSink, ratio: number): RequestTracing {
-  const headerNames = propagation.fields();
-  const traceHeaders = headerNames.filter((name) => !OTHER_HEADERS.includes(name));
-  const parentIn = (headers: IncomingHttpHeaders): SpanContext | undefined => {
-    for (const name of traceHeaders) if (headers[name] !== undefined) return extractParent(headers);
-    return undefined;
+/** @param ratio the share of requests without a caller's trace that are offered to the SDK's sampler */
+export function traceRequests(ratio: number): RequestTracing {
+  const tracer = trace.getTracer(SCOPE);
+  const traceHeaders = propagation.fields().filter((name) => !OTHER_HEADERS.includes(name));
+  return {
+    begin(method, route, url, headers) {
+      const hasHeader = traceHeaders.some((name) => headers[name] !== undefined);
+      const parent = hasHeader ? propagation.extract(ROOT_CONTEXT, headers) : ROOT_CONTEXT;
+      const caller = hasHeader ? trace.getSpanContext(parent) : undefined;
+      const hasCaller = caller !== undefined && trace.isSpanContextValid(caller);
+      if (!hasCaller && Math.random() >= ratio) return null;
+
+      // The query is left out, because it may hold what users store.
+      const attributes = { 'http.request.method': method, 'http.route': route, 'url.path': url.split('?', 1)[0] };
+      const originMs = clockOriginMs();
+      const options = { kind: SpanKind.SERVER, attributes, startTime: originMs + performance.now() };
+      const span = tracer.startSpan(route === undefined ? method : `${method} ${route}`, options, parent);
+      return span.isRecording() ? wrapSpan(span, originMs) : null;
+    },
   };
-  const begin: RequestTracing['begin'] = (method, route, url, headers) => {
-    const parent = parentIn(headers);
-    if (parent === undefined && Math.random() >= ratio) return null;
-    return RequestSpan.begin(sink, parent, { method, route, url });
+}
+
+function wrapSpan(span: Span, originMs: number): RequestTrace {
+  const { traceId, spanId, traceState } = span.spanContext();
+  return {
+    traceId,
+    spanId,
+    traceparent: `00-${traceId}-${spanId}-01`,
+    tracestate: traceState?.serialize(),
+    end(status) {
+      if (status === STATUS_CLIENT_GONE) span.setStatus({ code: SpanStatusCode.ERROR, message: 'the client gave up' });
+      else span.setAttribute('http.response.status_code', status);
+      if (status >= 500) span.setStatus({ code: SpanStatusCode.ERROR, message: `status ${status}` });
+      span.end(originMs + performance.now());
+    },
   };
-  return { headerNames, begin };
-}
-
-function extractParent(headers: IncomingHttpHeaders): SpanContext | undefined {
-  const parent = trace.getSpanContext(propagation.extract(ROOT_CONTEXT, headers));
-  return parent !== undefined && isSpanContextValid(parent) ? parent : undefined;
-}
-
-interface RequestLine {
-  readonly method: string;
-  readonly route: string | undefined;
-  readonly url: string;
-}
-
-class RequestSpan implements RequestTrace {
-  readonly traceId: string;
-  readonly spanId: string;
-  readonly traceparent: string;
-  readonly tracestate: string | undefined;
-  readonly #sink: SpanSink;
-  readonly #parentId: string | undefined;
-  readonly #line: RequestLine;
-  readonly #startMs = performance.now();
-
-  static begin(sink: SpanSink, parent: SpanContext | undefined, line: RequestLine): RequestSpan | null {
-    const traceId = parent?.traceId ?? sink.newId(32);
-    return sink.samples(traceId, parent) ? new RequestSpan(sink, traceId, parent, line) : null;
-  }
-
-  private constructor(sink: SpanSink, traceId: string, parent: SpanContext | undefined, line: RequestLine) {
-    this.traceId = traceId;
-    this.spanId = sink.newId(16);
-    this.traceparent = `00-${traceId}-${this.spanId}-01`;
-    this.tracestate = parent?.traceState?.serialize();
-    this.#sink = sink;
-    this.#parentId = parent?.spanId;
-    this.#line = line;
-  }
-
-  end(status: number): void {
-    const { traceId, spanId, tracestate } = this;
-    const { method, route, url } = this.#line;
-    const attributes: Attributes = { 'http.request.method': method };
-    if (route !== undefined) attributes['http.route'] = route;
-    // Without the query, which may hold what users store.
-    const queryAt = url.indexOf('?');
-    attributes['url.path'] = queryAt < 0 ? url : url.slice(0, queryAt);
-    if (status !== STATUS_CLIENT_GONE) attributes['http.response.status_code'] = status;
-    const name = route === undefined ? method : `${method} ${route}`;
-    const details = { kind: SpanKind.SERVER, attributes, tracestate, error: errorOf(status) };
-    this.#sink.record(name, { traceId, spanId, parentId: this.#parentId }, this.#startMs, details);
-  }
-}
-
-function errorOf(status: number): string | undefined {
-  if (status === STATUS_CLIENT_GONE) return 'the client gave up';
-  return status >= 500 ? `status ${status}` : undefined;
 }

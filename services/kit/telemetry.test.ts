@@ -4,13 +4,13 @@ import { createServer, request, type Server } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { context, createTraceState, ROOT_CONTEXT, SpanKind, SpanStatusCode, trace } from '@opentelemetry/api';
+import { context, ROOT_CONTEXT, SpanKind, SpanStatusCode } from '@opentelemetry/api';
 import type { FastifyInstance } from 'fastify';
 import { createMetrics } from '../../basics/metrics.ts';
 import { createApp } from './http.ts';
 import { createLogger } from './logger.ts';
 import { recordSpan } from './spans.ts';
-import { batchesIn, startTelemetry, type Telemetry } from './telemetry.ts';
+import { startTelemetry, type Telemetry } from './telemetry.ts';
 
 interface Span {
   readonly name: string;
@@ -60,26 +60,19 @@ async function postSlowly(url: string, headers: Record<string, string>, body: st
 }
 
 const SPAN_KIND_SERVER = 2;
+const SPAN_KIND_CONSUMER = 5;
 const PARENT = '0af7651916cd43dd8448eb211c80319c';
 
-/** The same span twice: as a node records it, and by the SDK's tracer. Two that must not be recorded come first. */
-function recordTwins(): void {
-  const [spanId, tracestate, attributes] = ['b7ad6b7169203331', 'team=storage', { text: 'a', number: 2 }];
-  const kind = SpanKind.CONSUMER;
-  recordSpan('twin', `00-${PARENT}-${spanId}-00`, performance.now());
-  recordSpan('twin', `00-${'0'.repeat(32)}-${spanId}-01`, performance.now());
-  recordSpan('twin', `00-${PARENT}-${spanId}-01`, performance.now() - 250, {
-    kind,
-    attributes,
-    tracestate,
-    error: 'bad',
+/** Records one span of batched work. The first two calls have an unsampled and an invalid parent, and must record none. */
+function recordWork(): void {
+  const spanId = 'b7ad6b7169203331';
+  recordSpan('work', `00-${PARENT}-${spanId}-00`, performance.now());
+  recordSpan('work', `00-${'0'.repeat(32)}-${spanId}-01`, performance.now());
+  recordSpan('work', `00-${PARENT}-${spanId}-01`, performance.now() - 250, {
+    kind: SpanKind.CONSUMER,
+    attributes: { text: 'a' },
+    tracestate: 'team=storage',
   });
-  const parent = { traceId: PARENT, spanId, traceFlags: 1, traceState: createTraceState(tracestate), isRemote: true };
-  trace
-    .getTracer('gameday')
-    .startSpan('twin', { kind, attributes }, trace.setSpanContext(ROOT_CONTEXT, parent))
-    .setStatus({ code: SpanStatusCode.ERROR, message: 'bad' })
-    .end();
 }
 
 describe('with an endpoint', () => {
@@ -120,7 +113,7 @@ describe('with an endpoint', () => {
     await postSlowly(`${url}/things/7?q=s3cret`, headers, '{"value":"s3cret"}');
     await fetch(`${url}/nowhere`);
     await fetch(`${url}/broken`);
-    recordTwins();
+    recordWork();
     await telemetry.stop();
   });
   afterAll(async () => {
@@ -145,16 +138,25 @@ describe('with an endpoint', () => {
     });
   });
 
-  test("a span arrives as one of the SDK's own would", () => {
-    const twins = spansOf(bodies).filter(({ name }) => name === 'twin');
-    expect(twins).toHaveLength(2);
-    // The SDK's does not wait in the sink.
-    const [theirs, ours] = twins as [Span, Span];
-    const { spanId, startTimeUnixNano, endTimeUnixNano } = ours;
-    expect(ours).toEqual({ ...theirs, spanId, startTimeUnixNano, endTimeUnixNano });
-    expect(spanId).toMatch(/^[0-9a-f]{16}$/);
-    expect(Number(endTimeUnixNano) - Number(startTimeUnixNano)).toBeGreaterThan(249e6);
-    expect(Math.abs(Number(endTimeUnixNano) - Number(theirs.endTimeUnixNano))).toBeLessThan(60e9);
+  test('a span of batched work has its parent, its details and its times', () => {
+    const spans = spansOf(bodies).filter(({ name }) => name === 'work');
+    expect(spans).toMatchObject([
+      {
+        traceId: PARENT,
+        parentSpanId: 'b7ad6b7169203331',
+        traceState: 'team=storage',
+        kind: SPAN_KIND_CONSUMER,
+        attributes: [{ key: 'text', value: { stringValue: 'a' } }],
+      },
+    ]);
+    const [startMs, endMs] = [Number(spans[0]!.startTimeUnixNano) / 1e6, Number(spans[0]!.endTimeUnixNano) / 1e6];
+    expect(endMs - startMs).toBeGreaterThan(249);
+    expect(Math.abs(Date.now() - endMs)).toBeLessThan(60_000);
+  });
+
+  test('a status from 500 on marks the span as an error', () => {
+    const span = spansOf(bodies).find(({ name }) => name === 'GET /broken');
+    expect(span).toMatchObject({ status: { code: SpanStatusCode.ERROR, message: 'status 500' } });
   });
 
   test('no context is current, so that no promise pays for one', () => {
@@ -188,8 +190,8 @@ describe('without an endpoint', () => {
       import { registerHooks } from 'node:module';
       const loaded = [];
       registerHooks({ load(url, context, next) { loaded.push(url); return next(url, context); } });
-      const { startTelemetry } = await import('./kit/telemetry.ts');
-      await import('./kit/http.ts');
+      const { startTelemetry } = await import('./services/kit/telemetry.ts');
+      await import('./services/kit/http.ts');
       const service = { name: 'demo', instance: '0', version: '1' };
       const logger = { warn: (_, message) => console.error(message) };
       const { tracing, stop } = await startTelemetry({ endpoint: process.argv[1] || null, ratio: 1, service, logger });
@@ -208,18 +210,5 @@ describe('without an endpoint', () => {
     expect(await run('http://127.0.0.1:1')).toEqual({ tracing: true, sdk: true, said });
     // As gRPC has it.
     expect(await run('127.0.0.1:4317')).toEqual({ tracing: false, sdk: false, said: 'no traces are sent' });
-  });
-});
-
-test.each([
-  ['0', 0],
-  ['2.5e3', 2500],
-  ['', 1000],
-  ['-1', 1000],
-  ['soon', 1000],
-])('with OTEL_BSP_SCHEDULE_DELAY=%j, spans wait for %d ms', (text, delayMs) => {
-  expect(batchesIn({ OTEL_BSP_SCHEDULE_DELAY: text, OTEL_BSP_MAX_QUEUE_SIZE: '0' })).toEqual({
-    batchSize: 512,
-    delayMs,
   });
 });

@@ -1,8 +1,7 @@
 import { trace } from '@opentelemetry/api';
 import type { Logger } from './logger.ts';
 import { type RequestTracing, traceRequests } from './request_spans.ts';
-import { type SinkOptions, SpanSink } from './span_sink.ts';
-import { recordSpansIn } from './spans.ts';
+import { SCOPE } from './spans.ts';
 
 export interface TelemetryOptions {
   /** Base URL of an OTLP/HTTP receiver, e.g. `http://127.0.0.1:4318`; null leaves it to the `OTEL_*` variables. */
@@ -14,26 +13,22 @@ export interface TelemetryOptions {
 }
 
 export interface Telemetry {
-  /** For `createApp`; null when off. */
+  /** Pass this to `createApp`. It is null when tracing is off. */
   readonly tracing: RequestTracing | null;
-  /** Sends what is still waiting; what cannot be sent within two seconds is given up. */
+  /** Exports the remaining spans, and gives up after two seconds. */
   stop(): Promise<void>;
 }
 
-/** The defaults of a node where they are not those of the SDK. */
+/** A node's defaults differ from the SDK's in these variables. */
 const DEFAULTS = {
   OTEL_EXPORTER_OTLP_PROTOCOL: 'http/json',
   // A receiver that does not answer holds up the end of the process for this many milliseconds.
   OTEL_EXPORTER_OTLP_TIMEOUT: '2000',
+  // A node that is killed loses the spans of this many milliseconds.
+  OTEL_BSP_SCHEDULE_DELAY: '1000',
   // The detector `process` would send the command line, which may hold a token.
   OTEL_NODE_RESOURCE_DETECTORS: 'env',
 };
-
-/** The default of `OTEL_BSP_SCHEDULE_DELAY`. A node that is killed loses the spans of this many milliseconds. */
-const DELAY_MS = 1000;
-/** The SDK's defaults of `OTEL_BSP_MAX_EXPORT_BATCH_SIZE` and `OTEL_BSP_MAX_QUEUE_SIZE`. */
-const BATCH_SIZE = 512;
-const QUEUE_SIZE = 2048;
 
 /** The samplers that the SDK applies. With any other, or none, `traceRequests` draws the sample, which costs less. */
 const SDK_SAMPLERS = ['always_on', 'always_off', 'traceidratio', 'parentbased_always_on', 'parentbased_always_off'];
@@ -46,7 +41,7 @@ export async function startTelemetry(options: TelemetryOptions): Promise<Telemet
   try {
     if (isWanted(options.endpoint)) return await startSdk(options);
   } catch (error) {
-    // A node serves without traces, too.
+    // A failure of tracing must not keep the node from serving.
     options.logger.warn({ err: error }, 'no traces are sent');
   }
   return { tracing: null, stop: async () => {} };
@@ -65,9 +60,6 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
   const sdkSamples = SDK_SAMPLERS.includes(variable('OTEL_TRACES_SAMPLER') ?? '');
   // The SDK would complain of a sampler that it does not know.
   if (!sdkSamples) process.env.OTEL_TRACES_SAMPLER = 'parentbased_always_on';
-  const batches = batchesIn(process.env);
-  // Spans have waited in the sink, so the SDK is to send them at once. It takes no less.
-  process.env.OTEL_BSP_SCHEDULE_DELAY = '1';
 
   const { NodeSDK, resources } = await import('@opentelemetry/sdk-node');
   const sdk = new NodeSDK({
@@ -79,31 +71,15 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
     // Prometheus scrapes the metrics, and the logs go to the standard output.
     metricReaders: [],
     logRecordProcessors: [],
-    // A trace is handed on explicitly. A current context costs every promise and callback something. The SDK's type lacks null.
+    // Traces are passed as arguments, because an active context slows every promise. The SDK accepts null; its type does not.
     contextManager: null as never,
   });
   sdk.start();
-  const sink = new SpanSink(trace.getTracer('gameday'), { asksSampler: sdkSamples, ...batches });
-  recordSpansIn(sink);
+  // Without an exporter the SDK registers no tracer, and spans get no ids. This span never ends, so it is not sent.
+  if (!trace.isSpanContextValid(trace.getTracer(SCOPE).startSpan('probe').spanContext()))
+    throw new Error('OTEL_TRACES_EXPORTER names no exporter that the SDK has: use otlp, zipkin or console');
   const lost = (error: unknown) => logger.warn({ err: error }, 'the last spans could not be sent');
-  const stop = () => {
-    sink.flush();
-    return sdk.shutdown().catch(lost);
-  };
-  return { tracing: traceRequests(sink, sdkSamples ? 1 : ratio), stop };
-}
-
-/** When the sink hands spans over, as the `OTEL_BSP_*` variables say. */
-export function batchesIn(environment: NodeJS.ProcessEnv): Pick<SinkOptions, 'batchSize' | 'delayMs'> {
-  const number = (name: string, least: number) => {
-    const value = Number(environment[name]?.trim() || undefined);
-    return value >= least ? Math.floor(value) : undefined;
-  };
-  const batchSize = Math.min(
-    number('OTEL_BSP_MAX_EXPORT_BATCH_SIZE', 1) ?? BATCH_SIZE,
-    number('OTEL_BSP_MAX_QUEUE_SIZE', 1) ?? QUEUE_SIZE,
-  );
-  return { batchSize, delayMs: number('OTEL_BSP_SCHEDULE_DELAY', 0) ?? DELAY_MS };
+  return { tracing: traceRequests(sdkSamples ? 1 : ratio), stop: () => sdk.shutdown().catch(lost) };
 }
 
 /** Throws if the endpoint is no URL although the protocol needs one. The SDK would silently send to `localhost:4318`. */
@@ -115,7 +91,7 @@ function checkEndpoint(): void {
   throw new Error('the OTLP endpoint is no http:// or https:// URL; for gRPC, set OTEL_EXPORTER_OTLP_PROTOCOL=grpc');
 }
 
-/** The value of a variable. OpenTelemetry treats an empty one as unset. */
+/** Returns the value of a variable. OpenTelemetry treats an empty one as unset. */
 function variable(name: string): string | undefined {
   return process.env[name]?.trim() || undefined;
 }

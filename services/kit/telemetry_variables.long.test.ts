@@ -12,8 +12,8 @@ import { nodeCommand } from './node_command.ts';
 
 /** A node that gets one request, with the headers in its argument, and records a span of batched work for it. With IS_KILLED it sends nothing at its end. */
 const NODE = `
-  import { recordSpan } from './kit/spans.ts';
-  import { startTelemetry } from './kit/telemetry.ts';
+  import { recordSpan } from './services/kit/spans.ts';
+  import { startTelemetry } from './services/kit/telemetry.ts';
   const { tracing, stop } = await startTelemetry({
     endpoint: process.env.OTEL_EXPORTER_OTLP_ENDPOINT ?? null,
     ratio: Number(process.env.OTEL_TRACES_SAMPLER_ARG ?? 1),
@@ -68,6 +68,7 @@ test('endpoint for traces, protocol, headers, service name and attributes; no me
 test.each([
   [{ OTEL_SDK_DISABLED: 'true' }, 0],
   [{ OTEL_TRACES_EXPORTER: 'none' }, 0],
+  [{ OTEL_TRACES_EXPORTER: 'unknown' }, 0],
   [{ OTEL_TRACES_SAMPLER: 'always_off' }, 0],
   [{ OTEL_TRACES_SAMPLER: 'always_on', OTEL_TRACES_SAMPLER_ARG: '0' }, 1],
   [{ OTEL_TRACES_SAMPLER: 'jaeger_remote', OTEL_TRACES_SAMPLER_ARG: '0' }, 0],

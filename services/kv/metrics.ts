@@ -1,5 +1,4 @@
-import type { Metrics } from '../../basics/metrics.ts';
-import { byKey, type Tally } from '../../basics/tallies.ts';
+import type { Counter, Metrics } from '../../basics/metrics.ts';
 import type { Message, Role } from './core/raft/types.ts';
 
 /**
@@ -27,21 +26,7 @@ export function createKvMetrics(metrics: Metrics) {
   showAllSeries(raft);
   const wal = createWalMetrics(metrics);
   const store = createStoreMetrics(metrics);
-  const { beforeScrape, tally, samples } = metrics;
-  /** The series that writes and reads change. */
-  const frequent = {
-    committed: tally(raft.proposals, { outcome: 'committed' }),
-    acknowledged: tally(store.acknowledged),
-    sent: byKey((type: string) => tally(raft.messagesSent, { type })),
-    received: byKey((type: string) => tally(raft.messagesReceived, { type })),
-    bytesSent: tally(raft.messageBytesSent),
-    commitDuration: samples(raft.commitDuration),
-    readIndexDuration: samples(raft.readIndexDuration),
-    bytesWritten: tally(wal.bytesWritten),
-    fsyncDuration: samples(wal.fsyncDuration),
-    recordsPerFsync: samples(wal.recordsPerFsync),
-  };
-  return { raft, wal, store, frequent, beforeScrape };
+  return { raft, wal, store, beforeScrape: metrics.beforeScrape };
 }
 
 /** A series that appears with its first event hides that event from `increase`: all exist from the start. */
@@ -166,6 +151,6 @@ export function showRole({ raft }: KvMetrics, role: Role, hasLeader: boolean): v
   raft.hasLeader.set(hasLeader ? 1 : 0);
 }
 
-export function countMessages(tallyOf: (type: string) => Tally, messages: readonly Message[]): void {
-  for (const { type } of messages) tallyOf(type).add();
+export function countMessages(counter: Counter<'type'>, messages: readonly Message[]): void {
+  for (const { type } of messages) counter.inc({ type });
 }

@@ -140,7 +140,7 @@ export class Member {
         leaderKnown: () => this.#leader !== null,
         appliedIndex: () => this.appliedIndex,
       },
-      (seconds) => metrics.frequent.readIndexDuration.observe(seconds),
+      (seconds) => metrics.raft.readIndexDuration.observe(seconds),
       prefix,
       options.now,
     );
@@ -234,7 +234,7 @@ export class Member {
   receive(frame: Frame): void {
     const { from, sender, messages } = frame;
     this.#heardMs.set(from, this.#now());
-    countMessages(this.#parts.metrics.frequent.received, messages);
+    countMessages(this.#parts.metrics.raft.messagesReceived, messages);
     this.#audit.report(from, sender.durableIndex, sender.quorumDurableIndex);
     if (sender.storageFull) this.#storageFull.add(from);
     else this.#storageFull.delete(from);
@@ -402,7 +402,7 @@ export class Member {
         this.#engine.send(messages);
         this.#engine.input({ type: 'persisted', number });
       },
-      synced: (records) => metrics.frequent.recordsPerFsync.observe(records),
+      synced: (records) => metrics.wal.recordsPerFsync.observe(records),
       diskFull: (full) => {
         space.stuck = full;
         this.#stuckSinceMs = full ? this.#now() : null;
@@ -436,12 +436,12 @@ export class Member {
   }
 
   #writeEvents(): ConstructorParameters<typeof Writes>[1] {
-    const { raft, store, frequent } = this.#parts.metrics;
+    const { raft, store } = this.#parts.metrics;
     return {
       acknowledged: (index, seconds) => {
-        frequent.committed.add();
-        frequent.commitDuration.observe(seconds);
-        frequent.acknowledged.add();
+        raft.proposals.inc({ outcome: 'committed' });
+        raft.commitDuration.observe(seconds);
+        store.acknowledged.inc();
         if (!this.#audit.isDurable(index)) store.acknowledgedBeforeSync.inc();
       },
       refused: () => raft.proposals.inc({ outcome: 'refused' }),

@@ -423,13 +423,13 @@ function selfRecord(config: KvConfig, identity: Identity): MemberRecord {
 }
 
 /** Only what really reached the disk is counted, and only the log's own calls are the log's metrics. */
-function createDisk({ frequent }: KvMetrics, decorators: Decorators): Disk {
+function createDisk({ wal }: KvMetrics, decorators: Decorators): Disk {
   return decorators.disk((observer) => new FileSystemDisk(observer), {
     wrote: (path, bytes) => {
-      if (path.endsWith('.wal')) frequent.bytesWritten.add(bytes);
+      if (path.endsWith('.wal')) wal.bytesWritten.inc(bytes);
     },
     synced: (path, seconds) => {
-      if (path.endsWith('.wal')) frequent.fsyncDuration.observe(seconds);
+      if (path.endsWith('.wal')) wal.fsyncDuration.observe(seconds);
     },
   });
 }

@@ -89,8 +89,8 @@ export class PeerDesk implements TransportEvents {
   }
 
   sent(_to: NodeId, messages: readonly Message[], bytes: number): void {
-    countMessages(this.#parts.metrics.frequent.sent, messages);
-    this.#parts.metrics.frequent.bytesSent.add(bytes);
+    countMessages(this.#parts.metrics.raft.messagesSent, messages);
+    this.#parts.metrics.raft.messageBytesSent.inc(bytes);
   }
 
   peer(node: NodeId, open: boolean, reason: string | null): void {

@@ -1,6 +1,5 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import type { SpanSink } from '../../kit/span_sink.ts';
-import { recordSpansIn } from '../../kit/spans.ts';
+import { type Tracer, trace } from '@opentelemetry/api';
 import type { Entry, Message } from '../core/raft/types.ts';
 import { encodeCommand } from '../core/store/command.ts';
 import { WriteSpans } from './write_spans.ts';
@@ -8,11 +7,16 @@ import { WriteSpans } from './write_spans.ts';
 let recorded: string[];
 let spans: WriteSpans;
 
+const startSpan: Tracer['startSpan'] = (name, _options, context) => {
+  const parent = trace.getSpanContext(context!)!;
+  recorded.push(`${name} ${parent.traceId[0]}`);
+  return trace.wrapSpanContext(parent);
+};
+trace.setGlobalTracerProvider({ getTracer: () => ({ startSpan }) as Tracer });
+
 beforeEach(() => {
   recorded = [];
   spans = new WriteSpans();
-  const record = (name: string, traceparent: string) => void recorded.push(`${name} ${traceparent[3]}`);
-  recordSpansIn({ record } as unknown as SpanSink);
 });
 
 /** A write that comes in at this node. Its trace is named by one digit. */
