@@ -4,16 +4,16 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { PROJECT_ROOT } from '../../basics/installation.ts';
 import { DATA_FOLDER, hideFromGit, makeFolder } from './data_directory.ts';
 import { replaceFile } from './replace_file.ts';
 
-const ROOT = join(import.meta.dirname, '../..');
 /** The folder of the k6 library, relative to a home. */
 export const K6_LIBRARY = `${DATA_FOLDER}/k6`;
 
 /** The file names of the k6 library, such as `register.ts`. */
 export function k6Library(): string[] {
-  const names = readdirSync(join(ROOT, 'loadtests/lib'));
+  const names = readdirSync(join(PROJECT_ROOT, 'loadtests/lib'));
   return [...names.filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts')), 'profiles.ts'];
 }
 
@@ -30,7 +30,7 @@ function k6Source(name: string): string {
 }
 
 function sourceText(path: string): string {
-  return readFileSync(join(ROOT, path), 'utf8');
+  return readFileSync(join(PROJECT_ROOT, path), 'utf8');
 }
 
 function writeChanged(home: string, path: string, text: string): void {

@@ -46,7 +46,7 @@ export function limitsOfSystem(
   alerts: readonly JudgedRule[] = alertShapes(rules),
 ): string[] {
   const { intervalMs } = scrapeTimes(manifest.metrics);
-  // With the default interval no range is too short, and no expression has to be parsed.
+  // With the default interval no range is too short.
   const atRisk = intervalMs > SCRAPE_MS ? [...rules.alerts.values()].flat() : [];
   const judged = atRisk.filter((rule) => whyUnjudged(rule, rules) === null);
   const short = judged.flatMap((rule) => shortRangeOfNodes(rule, rules, intervalMs) ?? []);

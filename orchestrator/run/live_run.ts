@@ -28,7 +28,7 @@ import { MachineWatch } from './machine/machine_watch.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
 import type { RunOptions, Tools } from './options.ts';
-import { changesOfRun } from './prometheus/changes.ts';
+import { findChanges } from './prometheus/changes.ts';
 import { drainCopy, endCopy } from './prometheus/copy_end.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 import { RemoteCopy } from './prometheus/remote_copy.ts';
@@ -250,9 +250,10 @@ class LiveRun {
   /** Reading large rule files keeps this thread from answering scrapes, so this runs after the judged window. */
   async #noteChanges(): Promise<void> {
     if (this.#options.signal.aborted || this.experiment.loadStartedAt === 0 || this.#prometheus!.hasEnded()) return;
-    const window = { from: this.#journal.record.startedAt, to: Date.now() };
-    const findChanges = await changesOfRun(this.#options.loaded, this.#journal.record.jobs);
-    const changes = await findChanges(this.#prometheus!.api, window, !!this.#copy);
+    const { home, manifest } = this.#options.loaded;
+    const { jobs, startedAt } = this.#journal.record;
+    const system = { name: manifest.name, jobs, home, files: manifest.files.rules, mappings: seriesRules(manifest) };
+    const changes = await findChanges(system, this.#prometheus!.api, { from: startedAt, to: Date.now() }, !!this.#copy);
     if (changes.length > 0) this.#journal.update({ changes });
   }
 

@@ -1,11 +1,11 @@
 /** The source of a run whose nodes are already running. */
 import type { SystemManifest } from '../../../api/system.ts';
-import { storedSecret } from '../../files/stored_secret.ts';
 import { systemTools } from '../../inputs/manifest/systems.ts';
 import type { ClusterDriver, Source } from '../../run/backend.ts';
 import { Bridge } from '../../run/bridge/bridge.ts';
 import type { NodeClient } from '../../run/cluster/node_client.ts';
 import { liveSource } from '../../run/live_run.ts';
+import { storedSecret } from '../stored_secret.ts';
 import { connectElsewhere } from './cluster.ts';
 import { disconnection } from './disconnection.ts';
 

@@ -3,7 +3,6 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, NodePlace, PortPlan } from '../../../api/system.ts';
-import { ensureSecret, storedSecret } from '../../files/stored_secret.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { assertFitsLoopback } from '../../model/isolation.ts';
 import { dialledLinks } from '../../model/links.ts';
@@ -13,6 +12,7 @@ import { Bridge } from '../../run/bridge/bridge.ts';
 import { untilWritable } from '../../run/bridge/first_write.ts';
 import { staysInForeground, waitUntilReady } from '../../run/cluster/readiness.ts';
 import type { Cluster, ClusterOptions } from '../../run/cluster/types.ts';
+import { ensureSecret, storedSecret } from '../stored_secret.ts';
 import { ProcessNode } from './node.ts';
 import { startInOrder } from './start_order.ts';
 

@@ -15,9 +15,9 @@ import {
 import { dirname, join, normalize } from 'node:path';
 import type { NodeCommand } from '../../../api/system.ts';
 import { giveTree } from '../../files/owned_tree.ts';
-import { SECRET_FILE } from '../../files/stored_secret.ts';
 import { GamedayError } from '../../model/error.ts';
 import { type Account, accountOf } from '../../programs/process/account.ts';
+import { SECRET_FILE } from '../stored_secret.ts';
 
 /** The group may write, and the sticky bit keeps it from renaming or removing the files of others. */
 const SHARED_BITS = 0o1070;

@@ -1,6 +1,6 @@
 /** Finds the YAML documents of a rule file that hold rules, and warns about the others. */
 import { type Document, isMap, isNode, isSeq, type YAMLMap } from 'yaml';
-import { isEmpty } from '../../files/yaml_fields.ts';
+import { isEmpty } from './yaml_fields.ts';
 
 /** A YAML node that should be a mapping with the field `groups`. */
 export interface RuleContent {

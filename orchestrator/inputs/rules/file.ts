@@ -5,7 +5,6 @@
 
 import { Document, isNode, visit } from 'yaml';
 import { isEscapedInOutput } from '../../../basics/printable.ts';
-import { isEmpty, type Shape, YamlFields } from '../../files/yaml_fields.ts';
 import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 import { type GamedayError, hasCode, problemsError } from '../../model/error.ts';
@@ -13,6 +12,7 @@ import type { Problem } from '../../model/problems.ts';
 import { syntaxProblems } from '../scenario/yaml_text.ts';
 import { type RuleContent, ruleDocuments } from './documents.ts';
 import { exceededLimit } from './expression.ts';
+import { isEmpty, type Shape, YamlFields } from './yaml_fields.ts';
 
 type Texts = Readonly<Record<string, string>>;
 

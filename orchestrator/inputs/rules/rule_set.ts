@@ -129,33 +129,21 @@ function rulesOf(group: FileGroup, file: RuleFile, evaluationIntervalMs: number)
     const at = file.at(rule);
     const base = {
       name: rule.alert ?? rule.record ?? '',
+      expression: readExpression(rule.expr),
       labels: { ...group.labels, ...rule.labels },
       group: { key, intervalMs, limit },
       index,
       place: `${at.file}:${at.line}`,
     };
-    if (rule.record) return withExpression({ kind: 'recording' as const, ...base }, rule.expr);
-    const alert = {
-      kind: 'alerting' as const,
+    if (rule.record) return { kind: 'recording', ...base };
+    return {
+      kind: 'alerting',
       ...base,
       forMs: milliseconds(rule.for),
       keepFiringForMs: milliseconds(rule.keep_firing_for),
       annotations: rule.annotations ?? {},
     };
-    return withExpression(alert, rule.expr);
   });
-}
-
-/** The expression is parsed when it is first read. */
-function withExpression<Fields>(fields: Fields, text: string): Fields & Pick<Rule, 'expression'> {
-  let expression: Expression | undefined;
-  return {
-    ...fields,
-    get expression() {
-      expression ??= readExpression(text);
-      return expression;
-    },
-  };
 }
 
 function milliseconds(duration: string | undefined): number {

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
@@ -68,6 +68,15 @@ describe('a word on the command line', () => {
     }
     const listed = catalogue.list().map(({ name }) => name);
     expect(listed).toEqual(['top', 'counter/steady', 'kv/leader-kill', 'kv/smoke', 'kv/drills/disk']);
+  });
+
+  test('follows links, but not into packages', () => {
+    mkdirSync(join(root, 'scenarios/node_modules'));
+    mkdirSync(join(root, 'elsewhere'));
+    for (const name of ['scenarios/node_modules/no.yaml', 'elsewhere/far.yaml']) writeFileSync(join(root, name), '');
+    const links = { linked: '../elsewhere', 'kv/alias.yaml': 'smoke.yaml', 'lost.yaml': 'nowhere', 'kv/circle': '..' };
+    for (const [name, target] of Object.entries(links)) symlinkSync(target, join(root, 'scenarios', name));
+    expect(names('all')).toEqual(['counter/steady', 'kv/alias', 'kv/leader-kill', 'kv/smoke', 'linked/far']);
   });
 
   test('several words name each scenario once', () => {

@@ -46,7 +46,6 @@ export class ScenarioCatalogue {
   readonly #home: string;
   readonly #folder: string;
   readonly #listing: string;
-  readonly #texts = new Map<string, string>();
   readonly #entries = new Map<string, CatalogueEntry>();
   #files: readonly Listed[] | undefined;
 
@@ -115,17 +114,10 @@ export class ScenarioCatalogue {
     return this.#files;
   }
 
-  /** Whether the word is the scenario's name or id. No id has a slash. Parsing is slow, so the text is searched first. */
+  /** Whether the word is the scenario's name or id. No id has a slash, so such a word needs no file to be read. */
   #isNamed({ name, file }: Listed, word: string): boolean {
     if (name === word) return true;
-    return !word.includes('/') && mayHoldId(this.#text(file), word) && this.#entry(file).id === word;
-  }
-
-  /** Empty for an unreadable file. Each file is read once: a command may look up every scenario by its name. */
-  #text(file: string): string {
-    const text = this.#texts.get(file) ?? readOrNothing(resolve(this.#home, file));
-    this.#texts.set(file, text);
-    return text;
+    return !word.includes('/') && this.#entry(file).id === word;
   }
 
   #unknown(word: string): string {
@@ -155,7 +147,7 @@ export class ScenarioCatalogue {
 
   #parsed(file: string): CatalogueEntry {
     const name = this.#nameOf(file);
-    const { id, title, system, load, ci, simulator } = fieldsOf(this.#text(file));
+    const { id, title, system, load, ci, simulator } = readFields(resolve(this.#home, file));
     const text = (value: unknown, fallback: string) => (typeof value === 'string' ? value : fallback);
     return {
       name,
@@ -199,23 +191,10 @@ export function folderOf({ name }: Listed): string {
  * Returns no fields for an unreadable file, so that other scenarios stay usable. The loader reports the error if the
  * file is selected.
  */
-function fieldsOf(text: string): Fields {
+function readFields(path: string): Fields {
   try {
-    return parseYamlText(text).document?.toJS(ALL_ALIASES) ?? {};
+    return parseYamlText(readYamlText(path)).document?.toJS(ALL_ALIASES) ?? {};
   } catch {
     return {};
   }
-}
-
-function readOrNothing(path: string): string {
-  try {
-    return readYamlText(path);
-  } catch {
-    return '';
-  }
-}
-
-/** False if no value in this YAML text can be the word. Only an escape, a line break or a doubled quote spells a word otherwise. */
-function mayHoldId(text: string, word: string): boolean {
-  return text.includes(word) || text.includes('\\') || /[\s']/.test(word);
 }

@@ -172,28 +172,26 @@ function scenarioValidator(): ValidateFunction<ScenarioSource> {
   return validator;
 }
 
-export class ScenarioParser {
-  /** @throws INPUT_TOO_LARGE */
-  parse(text: string, file: string): ParsedDocument {
-    const { document, lines, aliases, problems: syntaxErrors } = parseYamlText(text);
-    const at = new SourceLocator(document, lines, file);
-    const syntax = syntaxErrors.map((problem) => at.syntaxProblem(problem));
-    if (syntaxErrors.some(({ isHarmless }) => !isHarmless)) return { problems: syntax, readings: [], at };
-    if (document === undefined)
-      return { problems: [at.problem([], 'the file is empty: a scenario begins with `version: 2`')], readings: [], at };
-    let value: unknown;
-    try {
-      value = withParametersAsText(withoutEmpty(document.toJS(ALL_ALIASES)), document);
-    } catch (error) {
-      // `toJS` resolves aliases, and throws if one has no anchor or merges something other than a mapping.
-      const problem = at.syntaxProblem(aliasProblem(document, aliases, error as Error));
-      return { problems: [...syntax, problem], readings: [], at };
-    }
-    const validate = scenarioValidator();
-    if (validate(value)) return { problems: syntax, readings: [value], at };
-    const problems = [...syntax, ...describeErrors(validate.errors ?? [], at)];
-    return { problems, readings: new Mender(validate.schema as object, validate).readings(value), at };
+/** @throws INPUT_TOO_LARGE */
+export function parseScenario(text: string, file: string): ParsedDocument {
+  const { document, lines, aliases, problems: syntaxErrors } = parseYamlText(text);
+  const at = new SourceLocator(document, lines, file);
+  const syntax = syntaxErrors.map((problem) => at.syntaxProblem(problem));
+  if (syntaxErrors.some(({ isHarmless }) => !isHarmless)) return { problems: syntax, readings: [], at };
+  if (document === undefined)
+    return { problems: [at.problem([], 'the file is empty: a scenario begins with `version: 2`')], readings: [], at };
+  let value: unknown;
+  try {
+    value = withParametersAsText(withoutEmpty(document.toJS(ALL_ALIASES)), document);
+  } catch (error) {
+    // `toJS` resolves aliases, and throws if one has no anchor or merges something other than a mapping.
+    const problem = at.syntaxProblem(aliasProblem(document, aliases, error as Error));
+    return { problems: [...syntax, problem], readings: [], at };
   }
+  const validate = scenarioValidator();
+  if (validate(value)) return { problems: syntax, readings: [value], at };
+  const problems = [...syntax, ...describeErrors(validate.errors ?? [], at)];
+  return { problems, readings: new Mender(validate.schema as object, validate).readings(value), at };
 }
 
 /** Drops top-level fields without a value, so that they count as absent. */

@@ -13,7 +13,7 @@ import { forWorkloads } from '../manifest/connected.ts';
 import { hasOwnNodeAlert } from '../manifest/systems.ts';
 import { checkScenario } from './check.ts';
 import type { AlertShape } from './check_input.ts';
-import { type Locator, type ParsedDocument, ScenarioParser, type ScenarioSource } from './document.ts';
+import { type Locator, type ParsedDocument, parseScenario, type ScenarioSource } from './document.ts';
 import { withFaultObjectives } from './fault_objectives.ts';
 import { withInapplicable } from './inapplicable.ts';
 import { resolveScenario, type ScenarioOptions } from './resolve.ts';
@@ -47,7 +47,6 @@ export interface LoadedScenario {
 
 export class ScenarioLoader {
   readonly #surroundings: ScenarioSurroundings;
-  readonly #parser = new ScenarioParser();
 
   constructor(surroundings: ScenarioSurroundings) {
     this.#surroundings = surroundings;
@@ -62,7 +61,7 @@ export class ScenarioLoader {
     const refusal = (line: number, message: string) =>
       problemsError('SCENARIO_INVALID', [{ severity: 'error', file, line, column: 1, message }]);
     try {
-      return this.#parser.parse(readYamlText(isAbsolute(file) ? file : join(this.#surroundings.home, file)), file);
+      return parseScenario(readYamlText(isAbsolute(file) ? file : join(this.#surroundings.home, file)), file);
     } catch (error) {
       if (hasCode(error, 'ENCODING_UNKNOWN', 'INPUT_TOO_LARGE')) throw refusal(error.details.line!, error.message);
       throw refusal(1, `cannot be read: ${(error as Error).message}`);

@@ -1,8 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
-import { ScenarioParser } from './document.ts';
+import { parseScenario } from './document.ts';
 import { loadPlan, loadTimeMaxMs } from './load_plan.ts';
-
-const parser = new ScenarioParser();
 
 function parse(load: string, ci = '') {
   const text = `version: 1
@@ -12,7 +10,7 @@ system: kv
 load: ${load}
 criteria: [{ alert: KvNoLeader, expect: silent }]
 ${ci}`;
-  return parser.parse(text, 'x.yaml');
+  return parseScenario(text, 'x.yaml');
 }
 
 function plan(load: string, options: { ci?: string; timeScale?: number } = {}) {

@@ -3,7 +3,7 @@ import type { SystemManifest } from '../../../api/system.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { ownTargets } from '../../model/targets.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
-import { ScenarioParser } from './document.ts';
+import { parseScenario } from './document.ts';
 import { resolveScenario } from './resolve.ts';
 
 export type LoneFault =
@@ -27,7 +27,7 @@ export function parseLoneFault(
     criteria: [{ alert: 'None', expect: 'silent' }],
   };
   // JSON is YAML.
-  const parsed = new ScenarioParser().parse(JSON.stringify(scenario), 'fault');
+  const parsed = parseScenario(JSON.stringify(scenario), 'fault');
   const { problems: schemaProblems, readings, at } = parsed;
   const [source] = readings;
   if (source === undefined || schemaProblems.length > 0)

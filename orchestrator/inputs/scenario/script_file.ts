@@ -1,9 +1,8 @@
 import { join } from 'node:path';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
-
-const ROOT = join(import.meta.dirname, '../../..');
 
 /** The absolute path of a load's k6 script. That of a workload comes with Gameday. */
 export function scriptFile(home: string, load: Pick<LoadPlan, 'script' | 'scriptPath' | 'workload'>): string {
-  return join(load.workload === undefined ? home : ROOT, load.scriptPath ?? join('loadtests', load.script));
+  return join(load.workload === undefined ? home : PROJECT_ROOT, load.scriptPath ?? join('loadtests', load.script));
 }

@@ -2,10 +2,13 @@
 
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
+import { obtain } from '../../../tools/obtain.ts';
 import { hasCode } from '../../model/error.ts';
 import type { Problem } from '../../model/problems.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
+import { addressValues, addressVariables } from '../../programs/k6/address_variables.ts';
 import { sourcesOf, unresolvedImports } from '../../programs/k6/imports.ts';
+import { fittedLoad, inspect } from '../../programs/k6/own_load.ts';
 import type { Locator } from './document.ts';
 import { findScript } from './folders.ts';
 import type { ScenarioOptions } from './resolve.ts';
@@ -56,18 +59,15 @@ async function withOwnLength(
   home: string,
   manifest: SystemManifest,
   load: LoadPlan,
-  { timeScale, obtainTools }: ScenarioOptions,
+  { timeScale, obtainTools = obtain }: ScenarioOptions,
 ): Promise<LoadPlan> {
-  const { addressValues, addressVariables } = await import('../../programs/k6/address_variables.ts');
-  const { fittedLoad, inspect } = await import('../../programs/k6/own_load.ts');
-  const obtain = obtainTools ?? (await import('../../../tools/obtain.ts')).obtain;
   const script = scriptFile(home, load);
   const environment = {
     ...addressValues(addressVariables(script), PLACEHOLDER),
     ...manifest.environment,
     GAMEDAY_LOAD: JSON.stringify({ targets: [PLACEHOLDER] }),
   };
-  const binary = (await obtain(['k6'])).get('k6')!.path;
+  const binary = (await obtainTools(['k6'])).get('k6')!.path;
   const inspection = await inspect({ binary, script, environment, workingDirectory: home });
   return { ...load, ...fittedLoad(inspection, load.durationMs, timeScale) };
 }

@@ -61,6 +61,12 @@ interface RawSeries {
 /** Prometheus' error for a query that would hold more than `--query.max-samples`, 50 million by default. */
 const TOO_MANY_SAMPLES = /would load too many samples/;
 
+export const WRITE_HEADERS = {
+  'content-type': 'application/x-protobuf',
+  'content-encoding': 'snappy',
+  'x-prometheus-remote-write-version': '0.1.0',
+};
+
 /** A target of `/api/v1/targets`. */
 export interface ScrapeTarget {
   readonly labels: Readonly<Record<string, string>>;
@@ -82,8 +88,8 @@ export class PromApi {
   readonly #timeoutMs: number;
   readonly #headers: Readonly<Record<string, string>>;
   readonly #whole: boolean;
-  // An agent of our own: a proxy from the environment must not stand between two processes on loopback.
-  // It is made for the first request, since a run would otherwise load undici before it starts its nodes.
+  // The client has its own agent, so that requests on loopback never go through a proxy from the environment.
+  // The first request creates it, because undici takes long to load.
   #agent: Promise<Agent> | undefined;
 
   /**
@@ -200,12 +206,7 @@ export class PromApi {
 
   /** Sends one remote-write request: snappy-compressed protobuf. */
   async write(body: Uint8Array): Promise<void> {
-    const headers = {
-      'content-type': 'application/x-protobuf',
-      'content-encoding': 'snappy',
-      'x-prometheus-remote-write-version': '0.1.0',
-    };
-    const { status, text } = await this.#send('write', 'POST', headers, body);
+    const { status, text } = await this.#send('write', 'POST', WRITE_HEADERS, body);
     if (status >= 300)
       throw new GamedayError('QUERY_FAILED', `Prometheus refused recomputed samples (${status}): ${text.trim()}`);
   }

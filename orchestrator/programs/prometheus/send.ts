@@ -1,12 +1,7 @@
 /** Sends samples to a user's receiver, with its credentials. */
+import { WRITE_HEADERS } from './api.ts';
 import { authorization, type Endpoint } from './endpoint.ts';
 import type { WrittenSeries } from './remote_write.ts';
-
-const HEADERS = {
-  'content-type': 'application/x-protobuf',
-  'content-encoding': 'snappy',
-  'x-prometheus-remote-write-version': '0.1.0',
-};
 
 /** Sends the series by remote write, in one request. */
 export async function sendSeries(
@@ -20,7 +15,7 @@ export async function sendSeries(
     method: 'POST',
     redirect: 'manual',
     signal,
-    headers: { ...HEADERS, ...authorization(endpoint) },
+    headers: { ...WRITE_HEADERS, ...authorization(endpoint) },
     body: new Uint8Array(encodeWriteRequest(series)),
   }).catch((error: Error) => {
     throw new Error(`${endpoint.shown} does not answer`, { cause: error });

@@ -1,7 +1,7 @@
 /** The fault `corrupt_file`: a node starts on data of which one file is damaged. */
 import { Prng } from '../../../basics/prng.ts';
-import { type Damage, damageFile } from '../../files/damage.ts';
 import type { ClusterNode } from '../cluster/types.ts';
+import { type Damage, damageFile } from './damage.ts';
 import { injectIntoEach, type RestartListener } from './process.ts';
 import type { Fault, Heal, Strike } from './types.ts';
 

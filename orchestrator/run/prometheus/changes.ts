@@ -1,14 +1,12 @@
 /** Finds the changes that a run makes to a system's rules and series: the entries of `RunRecord.changes`. */
 
 import { join, relative } from 'node:path';
-import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { EVALUATION_INTERVAL_MS, whyUnjudged } from '../../inputs/rules/catalogue.ts';
 import { labelMatchers, type Selector } from '../../inputs/rules/expression.ts';
 import { type RuleSource, readRuleFile, warningsOf } from '../../inputs/rules/file.ts';
 import { dependencies, parseRules, type Rule, type RuleSet, readRuleSources } from '../../inputs/rules/rule_set.ts';
-import { seriesRules } from '../../inputs/rules/series_rules.ts';
 import { jobMatcher } from '../../model/jobs.ts';
 import type { Change } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
@@ -39,32 +37,12 @@ export async function changesOfFiles(home: string, files: readonly string[]): Pr
  * Finds all changes of a run whose Prometheus has scraped the nodes.
  * @param isCopied whether `--remote-write` sends the series elsewhere
  */
-export type ChangeFinder = (api: Api, window: Span, isCopied: boolean) => Promise<Change[]>;
-
-/** Reads the rules of a run, which is the slow part of finding its changes. */
-export function changesOfRun(
-  { home, manifest }: { readonly home: string; readonly manifest: SystemManifest },
-  jobs?: readonly string[],
-): Promise<ChangeFinder> {
-  return changeFinder({
-    name: manifest.name,
-    jobs,
-    home,
-    files: manifest.files.rules,
-    mappings: seriesRules(manifest),
-  });
-}
-
-/** Like `changesOfRun`, for callers that have no manifest. */
-export async function changeFinder(system: SystemRules): Promise<ChangeFinder> {
+export async function findChanges(system: SystemRules, api: Api, window: Span, isCopied: boolean): Promise<Change[]> {
   const sources = await ownSources(system.home, system.files);
   // Invalid rules were rejected before the run. A file that has been edited since must not end the run.
   const rules = parseRules([...sources, ...system.mappings], EVALUATION_INTERVAL_MS, { tolerant: true });
-  const known = [...fileChanges(sources), ...rewritings(rules)];
-  return async (api, window, isCopied) => {
-    const stored = new StoredSeries(api, system.jobs ?? [system.name], window);
-    return [...known, ...(await seriesChanges(rules, system, stored, isCopied))];
-  };
+  const stored = new StoredSeries(api, system.jobs ?? [system.name], window);
+  return [...fileChanges(sources), ...rewritings(rules), ...(await seriesChanges(rules, system, stored, isCopied))];
 }
 
 async function seriesChanges(

@@ -14,7 +14,7 @@ import type { Verdict } from '../../model/verdict.ts';
 import { openRunSeries } from '../../programs/prometheus/stored.ts';
 import { judgeRun } from '../../verdict/judge.ts';
 import type { StageInput } from '../options.ts';
-import { changeFinder, changesOfFiles } from './changes.ts';
+import { changesOfFiles, findChanges } from './changes.ts';
 import { ruleOfRun } from './run_rules.ts';
 
 /**
@@ -60,9 +60,7 @@ async function storedChanges(
   const window = { from: startedAt, to: phases.at(-1)?.to ?? Date.now() };
   const series = await openRunSeries(input);
   try {
-    const isCopied = remoteWrite !== undefined;
-    const findChanges = await changeFinder({ name: system, home, files, mappings });
-    return await findChanges(series.api, window, isCopied);
+    return await findChanges({ name: system, home, files, mappings }, series.api, window, remoteWrite !== undefined);
   } finally {
     await series.stop();
   }

@@ -2,9 +2,9 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
-import { groupingLabels } from '../../inputs/rules/label_use.ts';
 import type { Rule } from '../../inputs/rules/rule_set.ts';
 import type { Change } from '../../model/record.ts';
+import { groupingLabels } from './label_use.ts';
 import { nodeNumberEdits } from './run_rules.ts';
 
 type Labels = Readonly<Record<string, string>>;

@@ -17,7 +17,7 @@ import {
   textOf,
 } from '../../inputs/rules/expression.ts';
 import type { FileRule } from '../../inputs/rules/file.ts';
-import { droppedLabels, groupingLabels } from '../../inputs/rules/label_use.ts';
+import { droppedLabels, groupingLabels } from './label_use.ts';
 
 /** The parts of a rule that determine its meaning. */
 interface RuleParts {

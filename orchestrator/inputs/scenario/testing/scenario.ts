@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import type { SystemManifest } from '../../../../api/system.ts';
 import { hasCode } from '../../../model/error.ts';
 import type { AlertShape } from '../check.ts';
-import { ScenarioParser } from '../document.ts';
+import { parseScenario } from '../document.ts';
 import { type LoadedScenario, ScenarioLoader, type ScenarioSurroundings } from '../load.ts';
 import type { ScenarioOptions } from '../resolve.ts';
 
@@ -48,7 +48,6 @@ export const surroundings: ScenarioSurroundings = {
   loadScripts: () => ['kv/steady.ts'],
   evaluationIntervalMs: 1000,
 };
-const parser = new ScenarioParser();
 const usual = new ScenarioLoader(surroundings);
 
 export const VALID = `version: 1
@@ -74,7 +73,7 @@ export async function load(
   options: Partial<ScenarioOptions> = {},
   own?: Partial<ScenarioSurroundings>,
 ): Promise<LoadedScenario> {
-  const parsed = parser.parse(text, 'x.yaml');
+  const parsed = parseScenario(text, 'x.yaml');
   const loader = own === undefined ? usual : new ScenarioLoader({ ...surroundings, ...own });
   return loader.check(parsed, 'x.yaml', { ci: false, timeScale: 1, ...options });
 }

@@ -4,9 +4,9 @@ import { constants, createReadStream } from 'node:fs';
 import { type FileHandle, lstat, open, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { glob } from 'tinyglobby';
-import { counted } from '../../basics/counted.ts';
-import type { Prng } from '../../basics/prng.ts';
-import type { FileDamage } from '../model/fault_kinds.ts';
+import { counted } from '../../../basics/counted.ts';
+import type { Prng } from '../../../basics/prng.ts';
+import type { FileDamage } from '../../model/fault_kinds.ts';
 
 export interface Damage {
   /** What was done, such as `bit 3 of byte 812 of wal/1.log (4,096 bytes) was flipped`. */

@@ -2,7 +2,7 @@ import { linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, wr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { Prng } from '../../basics/prng.ts';
+import { Prng } from '../../../basics/prng.ts';
 import { damageFile } from './damage.ts';
 
 /** A log of 100 bytes in a file that was allocated ahead. */
