@@ -1,11 +1,11 @@
 /** `gameday bench gate`: how often the gate is wrong, by resampling pairs of one version against itself. */
+
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { judgedIn } from '../orchestrator/gate/regression/outcome.ts';
+import { type GateRecord, judgedFigures, type Trials } from '../orchestrator/gate/index.ts';
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
-import type { GateRecord, Trials } from '../orchestrator/model/gate.ts';
 import { alone } from './bench.ts';
 import { resample } from './gate/resample.ts';
 import { type Target, verdictsOf } from './targets.ts';
@@ -41,7 +41,7 @@ export const gate: Bench = {
     for (const slowdown of SLOWDOWNS) {
       context.signal.throwIfAborted();
       const rates = new Map<string, number>();
-      for (const figure of judgedIn(recorded))
+      for (const figure of judgedFigures(recorded))
         rates.set(figure, (await resample(recorded, seeds, { figure, factor: 1 + slowdown / 100 })).fail);
       metrics.push(alone(`detection_rate_${slowdown}`, Math.min(...rates.values()), 'share'));
       notes.push(`${slowdown} % found: ${[...rates].map((rate) => rate.join(' ')).join(', ')}`);

@@ -1,7 +1,7 @@
 /**
  * Runs any script for `gameday gate`: each of its scenarios with the gate's executor, and only during its turns. Two k6 processes, one for
  * each version, take turns by the wall clock. A machine's speed changes from second to second, and short turns give both the same share of
- * that. `orchestrator/gate/samples.ts` reads the metrics and metadata that are added here.
+ * that. `orchestrator/gate/measure/samples.ts` reads the metrics and metadata that are added here.
  */
 import { sleep } from 'k6';
 import exec from 'k6/execution';

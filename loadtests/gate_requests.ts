@@ -12,7 +12,7 @@ type Call = (...values: unknown[]) => unknown;
 type Calls = Record<string, Call>;
 
 /** The time for which a handler of `k6/ws` ran while an answer was due. k6 stamps a message only when no handler runs. */
-const deafness = new Trend('gate_deafness', true);
+const handlerBlocked = new Trend('gate_handler_blocked', true);
 
 /** The metadata of this virtual user's samples; absent outside of iterations, and when samples are not written. */
 let metadata: Record<string, string | number | boolean> | undefined;
@@ -69,7 +69,7 @@ function watchSocket(socket: Calls, prepare: Call): void {
     (...values) => {
       const begunMs = Date.now();
       (handler as Call)(...values);
-      if (due > 0) deafness.add(Date.now() - Math.max(begunMs, dueSinceMs));
+      if (due > 0) handlerBlocked.add(Date.now() - Math.max(begunMs, dueSinceMs));
     };
   const sending =
     (name: string): Call =>

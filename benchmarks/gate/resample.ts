@@ -1,9 +1,16 @@
 /** Runs the gate's own sequence, with its early looks and its repeat, on pairs that are drawn from recorded ones. */
+
 import { setImmediate as turn } from 'node:timers/promises';
 import { Prng } from '../../basics/prng.ts';
-import { outcomeOf } from '../../orchestrator/gate/regression/outcome.ts';
-import { measureRounds, suspects } from '../../orchestrator/gate/regression/sequence.ts';
-import type { Figure, Side, Trial, Trials } from '../../orchestrator/model/gate.ts';
+import {
+  decideOutcome,
+  type Figure,
+  measureRounds,
+  type Side,
+  suspects,
+  type Trial,
+  type Trials,
+} from '../../orchestrator/gate/index.ts';
 
 export interface Slowdown {
   readonly figure: Figure;
@@ -26,7 +33,7 @@ export async function resample(
   let block = 0;
   let fail = 0;
   let inconclusive = 0;
-  // Two neighbouring pairs are drawn together, which keeps the order AB BA and what they have in common.
+  // Two neighbouring pairs are drawn mergeRounds, which keeps the order AB BA and what they have in common.
   const measure = async (order: readonly Side[]) => {
     if (calls % 2 === 0) block = random.integer(0, Math.floor(sides.head.length / 2));
     const pair = 2 * block + (calls++ % 2);
@@ -35,7 +42,7 @@ export async function resample(
   for (let gate = 0; gate < count; gate++) {
     const rounds = await measureRounds({ measure });
     const [first, repeat = []] = rounds.map(suspects);
-    const { result } = outcomeOf(
+    const { result } = decideOutcome(
       rounds,
       first!.filter((figure) => repeat.includes(figure)),
     );

@@ -1,38 +1,34 @@
 /** Compares two versions of one system. */
 
-import { processes } from '../backends/processes/backend.ts';
-import { processSource } from '../backends/processes/source.ts';
 import { writeHomeLibrary } from '../files/home_library.ts';
 import { tidyAway } from '../files/housekeeping.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
-import type { SystemResult, Trial, Trials } from '../model/gate.ts';
 import { describeNodes } from '../model/hosting.ts';
 import type { RunRecord } from '../model/record.ts';
 import { conduct } from '../run/conductor.ts';
 import { traceShare } from '../run/load/trace_share.ts';
-import { judgeStage } from '../run/stages.ts';
-import { isComparable } from './calibration.ts';
-import type { Checkouts } from './difference.ts';
-import { controlFigures } from './machine.ts';
-import { outcomeOf, withDoubts } from './regression/outcome.ts';
+import type { GateContext } from './context.ts';
+import { isComparable } from './measure/calibration.ts';
+import { controlFigures } from './measure/machine.ts';
+import { TrialRunner } from './measure/trial_runner.ts';
+import type { SystemResult, Trial, Trials } from './record.ts';
+import { decideOutcome, withDoubts } from './regression/outcome.ts';
+import { firingFigures } from './regression/rule.ts';
 import { measureRounds, type SequenceOptions } from './regression/sequence.ts';
 import { pairText } from './report.ts';
-import { Rig } from './rig.ts';
-import { firingFigures } from './rule.ts';
-import { type StoredSystem, trialOfRun } from './stored.ts';
-import type { Workplace } from './workplace.ts';
+import { readTrial, type StoredSystem } from './stored.ts';
+import type { Checkouts } from './versions/difference.ts';
 
 export interface Comparison {
   readonly loaded: LoadedScenario;
   readonly built: { readonly head: Systems; readonly base?: Systems };
   readonly checkouts: Checkouts;
   readonly stored?: StoredSystem;
-  readonly pairs?: number;
 }
 
-export function workloadOf({ scenario }: Pick<LoadedScenario, 'scenario'>): string {
+export function describeWorkload({ scenario }: Pick<LoadedScenario, 'scenario'>): string {
   const { script, readShare } = scenario.load;
   return `${script}${readShare === undefined ? '' : ` with ${Math.round(100 * readShare)}% reads`} on ${describeNodes(scenario)}`;
 }
@@ -41,20 +37,21 @@ export function unmeasured(system: string, result: 'skipped' | 'error', reason: 
   return { system, result, reason, rounds: [], figures: [] };
 }
 
-export async function compare(comparison: Comparison, place: Workplace): Promise<SystemResult> {
-  const { loaded, built, stored, pairs } = comparison;
+export async function compare(comparison: Comparison, context: GateContext): Promise<SystemResult> {
+  const { loaded, built, stored } = comparison;
+  const { pairs } = context.options;
   const { system } = loaded.scenario;
   if (!built.head.names().includes(system)) return unmeasured(system, 'error', 'the head does not have it');
   if (built.base?.names().includes(system) === false) return unmeasured(system, 'skipped', 'the base does not have it');
   const onPair = (trials: Trials, isRepeat: boolean) =>
-    place.say(system, `${isRepeat ? 'repeat, ' : ''}${pairText(trials)}`);
+    context.say(system, `${isRepeat ? 'repeat, ' : ''}${pairText(trials)}`);
   try {
-    const { measure, doubts, ...about } = await methodOf(comparison, place);
+    const { measure, doubts, ...about } = await chooseMethod(comparison, context);
     const rounds = await measureRounds({ measure, stored: stored?.trials, pairs, onPair });
-    const outcome = outcomeOf(rounds, await firingFigures({ system, rounds }, place));
+    const outcome = decideOutcome(rounds, await firingFigures({ system, rounds }, context));
     return { system, ...withDoubts(outcome, doubts()), ...about, rounds };
   } catch (error) {
-    place.signal.throwIfAborted();
+    context.signal.throwIfAborted();
     if (hasCode(error, 'USAGE', 'GATE_FAILED')) return unmeasured(system, 'error', error.message);
     throw error;
   }
@@ -65,73 +62,72 @@ interface Method extends Pick<SystemResult, 'load' | 'workload'>, Pick<SequenceO
   readonly doubts: () => readonly string[];
 }
 
-async function methodOf(comparison: Comparison, place: Workplace): Promise<Method> {
+async function chooseMethod(comparison: Comparison, context: GateContext): Promise<Method> {
   const { loaded, built, checkouts, stored } = comparison;
   if (stored?.run !== undefined) {
-    const doubts = await inspectHead(comparison, place);
-    const measure = async () => [await repeatRun(stored.run, comparison, place)];
-    return { workload: workloadOf(stored.run), measure, doubts: () => doubts };
+    const doubts = await inspectHead(comparison, context);
+    const measure = async () => [await repeatRun(stored.run, comparison, context)];
+    return { workload: describeWorkload(stored.run), measure, doubts: () => doubts };
   }
-  const workload = workloadOf(loaded);
+  const workload = describeWorkload(loaded);
   if (stored !== undefined && stored.workload !== workload)
     throw new GamedayError(
       'GATE_FAILED',
       `the base ran ${stored.workload}, and this would be ${workload}: give the same --scenario`,
     );
-  const rig = new Rig(loaded, built, checkouts, place);
-  const fitting = await rig.calibrate(stored === undefined ? 'base' : 'head');
+  const runner = new TrialRunner(loaded, built, checkouts, context);
+  const fitting = await runner.calibrate(stored === undefined ? 'base' : 'head');
   const load = stored?.load ?? fitting;
   if (!isComparable(load, fitting))
     throw new GamedayError(
       'GATE_FAILED',
       'the stored gate did not time the same scenarios of the script, or it timed their think time: give a commit as --base',
     );
-  place.say(
+  context.say(
     loaded.scenario.system,
     `each trial: a warm-up, ${load.operations} operations at full speed, then ${load.ratePerSecond} a second`,
   );
-  return { workload, load, measure: (sides) => rig.measure(sides, load), doubts: () => rig.doubts() };
+  return { workload, load, measure: (sides) => runner.measure(sides, load), doubts: () => runner.doubts() };
 }
 
 /** Starts the head once to check which program it runs. The repeated runs start their own nodes, which the gate cannot inspect. */
-async function inspectHead({ loaded, built, checkouts }: Comparison, place: Workplace): Promise<readonly string[]> {
-  const rig = new Rig(loaded, built, checkouts, place);
-  await rig.inspect('head');
-  return rig.doubts();
+async function inspectHead({ loaded, built, checkouts }: Comparison, context: GateContext): Promise<readonly string[]> {
+  const runner = new TrialRunner(loaded, built, checkouts, context);
+  await runner.inspect('head');
+  return runner.doubts();
 }
 
 /** Measures the head by repeating a stored run. Prometheus and the history cost time in a run, so only another run is comparable. */
 async function repeatRun(
   { scenario, seed }: RunRecord,
   { loaded, built: { head } }: Comparison,
-  place: Workplace,
+  context: GateContext,
 ): Promise<Trial> {
   const control = await controlFigures();
   writeHomeLibrary(head.home);
   const onHead = { ...loaded, scenario, home: head.home, manifest: await head.manifest(scenario.system) };
   const { record, directory } = await conduct({
-    root: place.root,
-    directories: place.directories,
+    root: context.root,
+    directories: context.directories,
     systems: head,
-    signal: place.signal,
+    signal: context.signal,
     loaded: onHead,
-    backend: processes,
-    source: processSource(onHead),
+    backend: context.backend,
+    source: context.source(onHead),
     arguments: scenario.overlay === 'ci' ? ['--ci'] : [],
     seed,
     keep: false,
     traceShare: traceShare(scenario.load),
-    emit: (event) => event.type === 'created' && place.watch(event.directory),
-    judge: judgeStage,
-    report: async () => {},
+    emit: (event) => event.type === 'created' && context.watch(event.directory),
+    withoutReport: true,
   });
-  place.watch(place.directory.path);
+  context.watch(context.directory.path);
   if (record.verdict?.result !== 'pass')
     throw new GamedayError(
       'GATE_FAILED',
       `the head did not pass the run ${record.id}: ${record.error?.message ?? record.verdict?.reasons[0]}`,
     );
-  const trial = { ...control, ...trialOfRun(directory, record) };
+  const trial = { ...control, ...readTrial(directory, record) };
   // Only the newest runs are kept, and trials must not push the user's own out.
   tidyAway(directory.path);
   return trial;

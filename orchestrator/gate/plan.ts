@@ -1,27 +1,26 @@
 /** Plans a gate: finds the two versions, and the systems that their difference can affect. */
 
-import type { Systems } from '../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { GamedayError } from '../model/error.ts';
-import type { SystemResult } from '../model/gate.ts';
-import type { RunDirectories } from '../run/directory.ts';
-import { unmeasured } from './compare.ts';
+import { expectedRunMs } from '../model/expected_time.ts';
+import { describeWorkload, unmeasured } from './compare.ts';
+import type { GateHost } from './context.ts';
+import type { GateOptions } from './options.ts';
+import type { SystemResult } from './record.ts';
 import { affectsBundledSystem } from './regression/reach.ts';
-import { Repository, type Version } from './repository.ts';
+import { PAIRS_MAX, PAIRS_MIN } from './regression/sequence.ts';
 import { findStored, type Stored } from './stored.ts';
-import { EXPECTED, findWaiver } from './waiver.ts';
+import { Repository, type Version } from './versions/repository.ts';
+import { EXPECTED, findWaiver } from './versions/waiver.ts';
 
-export interface PlanFlags {
-  readonly base: string;
-  readonly head: string;
-  readonly all: boolean;
-  readonly perfRegressionExpected: boolean;
-}
+/** The estimated time for one pair, including the start of the clusters and of k6. */
+const PAIR_MS = 25_000;
 
 export interface GatePlan {
   readonly repository: Repository;
   readonly base: Version | Stored;
   readonly head: Version;
-  /** The worktree has uncommitted changes that the head lacks. */
+  /** Whether the worktree has uncommitted changes that the head lacks. */
   readonly leavesOutChanges: boolean;
   readonly expected?: string;
   /** Why a commit that seems to announce a regression does not count. */
@@ -34,28 +33,22 @@ export interface GatePlan {
   readonly skipped: readonly SystemResult[];
 }
 
-interface PlanContext {
-  readonly systems: Systems;
-  readonly directories: RunDirectories;
-  readonly workingDirectory: string;
-}
-
 export async function planGate(
   names: readonly string[],
-  flags: PlanFlags,
-  { systems, directories, workingDirectory }: PlanContext,
+  options: GateOptions,
+  { systems, directories, workingDirectory }: GateHost,
 ): Promise<GatePlan> {
   const repository = await Repository.of(systems.home);
-  const base = (await repository.version(flags.base)) ?? findStored(flags.base, directories, workingDirectory);
+  const base = (await repository.version(options.base)) ?? findStored(options.base, directories, workingDirectory);
   if (base === undefined)
     throw new GamedayError(
       'USAGE',
-      `--base ${flags.base} is neither a commit nor a stored run; in a shallow clone, fetch it first`,
+      `--base ${options.base} is neither a commit nor a stored run; in a shallow clone, fetch it first`,
     );
   const worktree = await repository.worktree();
-  const head = flags.head === 'worktree' ? worktree : await repository.version(flags.head);
-  if (head === undefined) throw new GamedayError('USAGE', `--head ${flags.head} is neither a commit nor "worktree"`);
-  const flag = flags.perfRegressionExpected ? `--${EXPECTED}` : undefined;
+  const head = options.head === 'worktree' ? worktree : await repository.version(options.head);
+  if (head === undefined) throw new GamedayError('USAGE', `--head ${options.head} is neither a commit nor "worktree"`);
+  const flag = options.perfRegressionExpected ? `--${EXPECTED}` : undefined;
   const choose = (reached: readonly string[], reason: string) => ({
     repository,
     base,
@@ -73,9 +66,9 @@ export async function planGate(
   const changed = await repository.changed(base, head);
   const common = await repository.commonCommit(base.commit!, head.commit);
   const isReached = (name: string) =>
-    flags.all || (systems.manifestFile === undefined ? affectsBundledSystem(name, changed) : changed.length > 0);
+    options.all || (systems.manifestFile === undefined ? affectsBundledSystem(name, changed) : changed.length > 0);
   const waiver =
-    flag === undefined ? await findWaiver(repository, base.commit!, head.commit ?? 'HEAD', flags.base) : {};
+    flag === undefined ? await findWaiver(repository, base.commit!, head.commit ?? 'HEAD', options.base) : {};
   return {
     ...choose(names.filter(isReached), 'no changed file reaches it; --all measures it anyway'),
     branchPoint: common === base.commit ? undefined : common?.slice(0, 7),
@@ -83,4 +76,32 @@ export async function planGate(
     waiverWarning: waiver.warning,
     changed,
   };
+}
+
+/** Says what will be compared, and how long that takes. */
+export function announcePlan(
+  plan: GatePlan,
+  scenarios: readonly LoadedScenario[],
+  { pairs }: GateOptions,
+  { say }: GateHost,
+): void {
+  const { base, head, leavesOutChanges, expected, waiverWarning, branchPoint } = plan;
+  say('base', 'tree' in base ? base.name : `${base.name}; without pairs the bounds are wider`);
+  say('head', `${head.name}${leavesOutChanges ? '; uncommitted changes are not measured' : ''}`);
+  if (expected !== undefined) say('expected', `a regression was announced by ${expected}`);
+  if (waiverWarning !== undefined) say('warning', waiverWarning);
+  if (branchPoint)
+    say('warning', `the base has commits that the head lacks: to judge only your change, use --base ${branchPoint}`);
+  const counts = pairs === undefined ? [PAIRS_MIN, PAIRS_MAX] : [pairs];
+  for (const loaded of scenarios) {
+    const { system } = loaded.scenario;
+    const run = 'tree' in base ? undefined : base.systems.get(system)!.run;
+    const [unit, eachMs] =
+      'tree' in base ? ['pairs', PAIR_MS] : ['trials', run ? expectedRunMs(run.scenario) : PAIR_MS];
+    const minutes = counts.map((count) => Math.ceil((count * eachMs) / 60_000)).join(' to ');
+    say(
+      'plan',
+      `${system}: ${counts.join(' to ')} ${unit} of ${describeWorkload(run ?? loaded)}, about ${minutes} min; again if it looks worse`,
+    );
+  }
 }

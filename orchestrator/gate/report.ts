@@ -1,29 +1,30 @@
-/** A gate's result in words, for the terminal and for `report.md`. */
-import type { Figure, GateRecord, SystemResult, Trials } from '../model/gate.ts';
-import { figuresIn } from '../model/statistics.ts';
-import { asWritten } from '../report/as_written.ts';
-import { formatValue } from '../report/format.ts';
-import { driftOf, type HistoryEntry } from './regression/history.ts';
-import { FIGURE_NAMES, isJudged, percent } from './regression/outcome.ts';
+/** Puts a gate's result into words, for the terminal and for `report.md`. */
 
-/** The most points in the chart of `report.md`. */
+import { formatValue } from '../model/format.ts';
+import { asWritten } from '../report/as_written.ts';
+import type { Figure, GateRecord, SystemResult, Trials } from './record.ts';
+import { cumulativeDrift, type HistoryEntry } from './regression/history.ts';
+import { FIGURE_NAMES, isJudged, percent } from './regression/outcome.ts';
+import { commonFigures } from './regression/statistics.ts';
+
+/** The chart of `report.md` shows at most this many points. */
 const CHART_POINTS_MAX = 60;
 
 const signed = (ratio: number) => `${ratio >= 0 ? '+' : ''}${percent(ratio)}`;
 const valueText = (figure: Figure, value: number) =>
   figure === 'throughput' ? `${Math.round(value)}/s` : formatValue(value, 's');
 
-/** The progress line for the latest pair. */
+/** Returns the progress line for the latest pair. */
 export function pairText(trials: Trials): string {
   const sides = trials.isPaired ? [trials.base, trials.head] : [trials.head];
-  const figures = figuresIn(trials)
+  const figures = commonFigures(trials)
     .filter(isJudged)
     .map((figure) => `${figure} ${sides.map((side) => valueText(figure, side.at(-1)![figure]!)).join(' → ')}`);
   return `${trials.isPaired ? 'pair' : 'trial'} ${trials.head.length}: ${figures.join(', ')}`;
 }
 
-/** The rows of a system's table, with a header row; empty when nothing was measured. */
-export function rowsOf({ system, figures }: SystemResult): string[][] {
+/** Returns the rows of a system's table, with a header row. There are none if nothing was measured. */
+export function resultTable({ system, figures }: SystemResult): string[][] {
   const rows = figures.map(({ figure, base, head, change, lower, upper }) => [
     `${FIGURE_NAMES[figure]}${isJudged(figure) ? '' : ' (not judged)'}`,
     valueText(figure, base),
@@ -50,7 +51,7 @@ export function verdictText({ system, result, reason }: SystemResult, { expected
 
 export function renderMarkdown(record: GateRecord, history: readonly HistoryEntry[]): string {
   const parts = record.systems.flatMap((result) => {
-    const rows = rowsOf(result).map((cells) => `| ${cells.join(' | ')} |`);
+    const rows = resultTable(result).map((cells) => `| ${cells.join(' | ')} |`);
     const table =
       rows.length === 0
         ? []
@@ -60,9 +61,9 @@ export function renderMarkdown(record: GateRecord, history: readonly HistoryEntr
   return `${[`### Performance of ${asWritten(record.sides.head.name)} against ${asWritten(record.sides.base.name)}`, ...parts].join('\n\n')}\n`;
 }
 
-/** A chart of the drift on the main branch, in Mermaid, which GitHub and GitLab draw. */
+/** Draws the drift on the main branch in Mermaid, which GitHub and GitLab render. */
 function driftChart(system: string, history: readonly HistoryEntry[]): string[] {
-  const points = [0, ...driftOf(history, system, 'cpu').map(({ drift }) => (100 * drift).toFixed(1))].slice(
+  const points = [0, ...cumulativeDrift(history, system, 'cpu').map(({ drift }) => (100 * drift).toFixed(1))].slice(
     -CHART_POINTS_MAX,
   );
   if (points.length < 3) return [];

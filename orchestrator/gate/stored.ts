@@ -1,13 +1,13 @@
-/** An earlier gate or run as the base, for a version that can no longer be built. */
+/** Reads an earlier gate or run as the base, for a version that can no longer be built. */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { GamedayError } from '../model/error.ts';
-import { GATE_FILE, type GateLoad, type GateRecord, type Trial } from '../model/gate.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { type RunDirectories, type RunDirectory, readRecord } from '../run/directory.ts';
-import { machineText } from './machine.ts';
-import { Summary } from './summary.ts';
+import { machineText } from './measure/machine.ts';
+import { Summary } from './measure/summary.ts';
+import { GATE_FILE, type GateLoad, type GateRecord, type Trial } from './record.ts';
 
 export const GATES = 'gates';
 
@@ -22,7 +22,7 @@ export interface Stored {
   readonly systems: ReadonlyMap<string, StoredSystem>;
 }
 
-/** @param word an id or a path. @returns undefined when it is neither a gate nor a run */
+/** Finds a gate or a run by its id or path. Returns undefined if the word names neither. */
 export function findStored(word: string, directories: RunDirectories, workingDirectory: string): Stored | undefined {
   const path = resolve(workingDirectory, word);
   const gate = [join(directories.base, GATES, word, GATE_FILE), join(path, GATE_FILE), path].find(
@@ -33,8 +33,8 @@ export function findStored(word: string, directories: RunDirectories, workingDir
   return /^\d{8}T/.test(word) ? readStoredRun(directories.find(word, workingDirectory), directories) : undefined;
 }
 
-/** A run's latencies, from its operations or else its requests. Iterations would include think time. */
-export function trialOfRun({ path }: RunDirectory, { load }: RunRecord): Trial {
+/** Reads a run's latencies from its operations, or else from its requests. The times of iterations would include think time. */
+export function readTrial({ path }: RunDirectory, { load }: RunRecord): Trial {
   const summary = Summary.read(join(path, load!.summaryPath));
   if (summary.droppedShare + summary.failedShare > 0.01) return { isSaturated: true };
   const operations = summary.times('operation_duration');
@@ -47,7 +47,7 @@ function readStoredGate(file: string): Stored {
   try {
     record = JSON.parse(readFileSync(file, 'utf8'));
   } catch {
-    // Refused below.
+    // The next check refuses a file that cannot be read.
   }
   if (record?.version !== 1 || !Array.isArray(record.systems))
     throw new GamedayError('USAGE', `${file} is not the record of a gate in version 1`);
@@ -70,7 +70,7 @@ function readStoredRun(directory: RunDirectory, directories: RunDirectories): St
     );
   requireSameMachine(run.id, machineText(run.runtime.platform, run.runtime.cpus));
   directories.keep(directory.id);
-  return { name: run.id, systems: new Map([[run.system, { run, trials: [trialOfRun(directory, run)] }]]) };
+  return { name: run.id, systems: new Map([[run.system, { run, trials: [readTrial(directory, run)] }]]) };
 }
 
 function requireSameMachine(id: string, machine: string): void {

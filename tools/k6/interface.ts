@@ -1,4 +1,7 @@
-/** How Gameday drives k6. Runs and the self-test both take it from here, so the self-test tries what a run does. */
+/**
+ * The arguments, variables and codes with which Gameday drives k6. Runs and the self-test share them, so the self-test tries what
+ * a run does.
+ */
 import { pathToFileURL } from 'node:url';
 
 /** k6's execution statuses. k6 itself limits setup() and teardown(), by `setupTimeout` and `teardownTimeout`. */
@@ -14,19 +17,22 @@ export const REMOTE_WRITE_URL = 'K6_PROMETHEUS_RW_SERVER_URL';
  * defaults plus `count`, which reveals a metric without samples: its other values are 0, and its thresholds are met.
  */
 export const CONFIG = `${JSON.stringify({ summaryTrendStats: ['count', 'avg', 'min', 'med', 'max', 'p(90)', 'p(95)', 'p(99)'] })}\n`;
-/** Followed by the script. k6 then prints the script's options, with its executors and their length. */
+/** These arguments, followed by a script, make k6 print the script's options, with its executors and their length. */
 export const INSPECT = ['inspect', '--execution-requirements', '--include-system-env-vars', '--log-format', 'raw'];
 
 /**
- * The arguments that pack a script with its modules, without the script. An archive fixes the options, so it needs the
- * configuration. The variables stay out of it: the load gets its own.
+ * Returns the arguments that pack a script with its modules; the script must follow. An archive fixes the options, so it needs the
+ * configuration. The variables stay out of it, because the load gets its own.
  */
-export function archiveWords(configFile: string, archiveFile: string): string[] {
+export function archiveArguments(configFile: string, archiveFile: string): string[] {
   const variables = ['--include-system-env-vars', '--exclude-env-vars'];
   return ['archive', '--config', configFile, ...variables, '--log-format', 'raw', '--archive-out', archiveFile];
 }
 
-/** For an archive on the standard input. Before 1.4, the search for extensions takes all input for JavaScript. */
+/**
+ * k6 needs these variables to read an archive from its standard input. Before 1.4, its search for extensions takes all input for
+ * JavaScript.
+ */
 export const ARCHIVE_VARIABLES = { K6_AUTO_EXTENSION_RESOLUTION: 'false' } as const;
 
 export interface RunSettings {
@@ -46,8 +52,8 @@ export interface RunSettings {
   readonly isProfiled: boolean;
 }
 
-/** The arguments of a load, without the script. */
-export function runWords(settings: RunSettings): string[] {
+/** Returns the arguments of a load; the script must follow. */
+export function runArguments(settings: RunSettings): string[] {
   return [
     'run',
     '--quiet',
@@ -69,7 +75,7 @@ export function runWords(settings: RunSettings): string[] {
   ];
 }
 
-/** The variables with which k6 sends its metrics to the Prometheus at this base URL. */
+/** Returns the variables with which k6 sends its metrics to the Prometheus at this base URL. */
 export function remoteWriteVariables(prometheusUrl: string): Record<string, string> {
   return {
     [REMOTE_WRITE_URL]: `${prometheusUrl}/api/v1/write`,
@@ -87,15 +93,15 @@ export function remoteWriteVariables(prometheusUrl: string): Record<string, stri
 const NEEDS_ESCAPES = /[%#?\\\p{Cc}]/u;
 
 /**
- * The string literal with which a script on k6's standard input imports a file. It is absolute, since k6 resolves a relative
- * one against its working directory before 1.4, and against `/` from then on.
+ * Returns the string literal with which a script on k6's standard input imports a file. The path is absolute, since k6 resolves a
+ * relative one against its working directory before 1.4, and against `/` from then on.
  */
-export function specifierOf(file: string): string {
+export function importSpecifier(file: string): string {
   return JSON.stringify(NEEDS_ESCAPES.test(file) ? pathToFileURL(file).href : file);
 }
 
 /**
- * The variables that k6 needs to read this script from its standard input. Before 1.4, its search for extensions takes a
+ * Returns the variables that k6 needs to read this script from its standard input. Before 1.4, its search for extensions takes a
  * file URL for a path, and ends k6 because there is no such file.
  */
 export function inputVariables(source: string | undefined): Record<string, string> {

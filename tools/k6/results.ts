@@ -16,13 +16,13 @@ interface Result {
   readonly path: string;
   /** Epoch milliseconds. */
   readonly at: number;
-  /** Absent after a pass. */
+  /** Why the self-test failed; absent after a pass. */
   readonly flaw?: string | undefined;
 }
 
 /**
- * What this k6 does otherwise than Gameday needs it; undefined if it passes the self-test. Where the cache cannot be written, each
- * call makes the test.
+ * Returns why this k6 fails the self-test, or undefined if it passes. If the cache cannot be written, each call runs the test
+ * again.
  */
 export async function flawOfK6(
   { path, version }: { readonly path: string; readonly version: string },
@@ -51,7 +51,10 @@ function remembered(file: string, { GAMEDAY_K6 }: Environment): Result | undefin
   }
 }
 
-/** Tells two builds of one version apart, such as a confined package and a release, and one self-test from the next. */
+/**
+ * Returns a hash that differs between two builds of one version, such as a confined package and a release, and between versions of
+ * the self-test.
+ */
 function fingerprint(path: string): string {
   const { size, mtimeMs } = statSync(path);
   const sources = SOURCES.map((name) =>

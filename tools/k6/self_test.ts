@@ -13,31 +13,31 @@ import { type ClientResult, runClient } from '../client.ts';
 import type { Environment } from '../distribution.ts';
 import {
   ARCHIVE_VARIABLES,
-  archiveWords,
+  archiveArguments,
   CONFIG,
   FAILED_TEST,
   INSPECT,
   inputVariables,
   RESUME,
   remoteWriteVariables,
-  runWords,
+  runArguments,
   STATUS,
 } from './interface.ts';
 import { CONSOLE_LINE, FILES, HANDLED_SUMMARY, TAG, wrapperIn } from './self_test_script.ts';
 
-/** A sound k6 needs a second. The rest is for a busy machine. */
+/** A working k6 needs about a second. The rest of this limit is for a busy machine. */
 const LIMIT_MS = 30_000;
 const POLL_MS = 20;
 /** Names that alert rules read, as k6 must send them. The duration has this name only as a native histogram. */
 const SERIES = ['k6_operations_total', 'k6_http_reqs_total', 'k6_http_req_duration_seconds'];
 
-/** A thing that k6 does otherwise. The message continues the sentence "it fails the self-test: …". */
+/** A way in which k6 differs from what Gameday needs. The message continues the sentence "it fails the self-test: …". */
 class Flaw extends Error {}
 
 /** The folder, the server and the variables of one self-test. */
-interface Bench {
+interface Fixture {
   readonly folder: string;
-  readonly server: Peer;
+  readonly server: StandInServer;
   readonly k6: (
     words: readonly string[],
     input?: string | Uint8Array,
@@ -52,7 +52,7 @@ export async function selfTest(binary: string, shell: Environment, signal: Abort
   const { folder } = scratch;
   for (const [name, text] of Object.entries({ ...FILES, 'config.json': CONFIG }))
     writeFileSync(join(folder, name), text);
-  await using server = await Peer.listen();
+  await using server = await StandInServer.listen();
   const environment = {
     ...Object.fromEntries(Object.entries(shell).filter(([name]) => !name.startsWith('K6_'))),
     ...inputVariables(wrapperIn(folder)),
@@ -64,16 +64,16 @@ export async function selfTest(binary: string, shell: Environment, signal: Abort
   const late = withTimeLimit(undefined, LIMIT_MS);
   const limited = AbortSignal.any([signal, late, over.signal]);
   const started: Promise<unknown>[] = [];
-  const k6: Bench['k6'] = (words, input, variables) => {
+  const k6: Fixture['k6'] = (words, input, variables) => {
     const options = { environment: { ...environment, ...variables }, workingDirectory: folder, signal: limited, input };
     const ended = runClient(binary, words, options);
     started.push(ended);
     return ended;
   };
   try {
-    const bench = { folder, server, k6, signal: limited };
-    await Promise.all([tryLoad(bench), tryInspection(bench)]);
-    await tryArchive(bench);
+    const fixture = { folder, server, k6, signal: limited };
+    await Promise.all([tryLoad(fixture), tryInspection(fixture)]);
+    await tryArchive(fixture);
     return undefined;
   } catch (error) {
     signal.throwIfAborted();
@@ -91,30 +91,30 @@ function temporaryFolder(): { readonly folder: string } & Disposable {
   return { folder, [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }) };
 }
 
-function demand(isMet: boolean, flaw: string): void {
+function assertThat(isMet: boolean, flaw: string): void {
   if (!isMet) throw new Flaw(flaw);
 }
 
-async function tryInspection({ folder, k6 }: Bench): Promise<void> {
+async function tryInspection({ folder, k6 }: Fixture): Promise<void> {
   const { output } = await k6([...INSPECT, join(folder, 'script.ts')]);
   const options = parsed(output.join('\n'));
-  demand(
+  assertThat(
     valueAt(options, 'scenarios', 'only', 'iterations') === 2 && valueAt(options, 'totalDuration') === '1m30s',
     "`k6 inspect` does not tell a script's executors and their length",
   );
 }
 
 /** A run in a network namespace gets its script as an archive. */
-async function tryArchive({ folder, k6 }: Bench): Promise<void> {
+async function tryArchive({ folder, k6 }: Fixture): Promise<void> {
   const file = join(folder, 'archive.tar');
-  const packed = await k6([...archiveWords(join(folder, 'config.json'), file), '-'], wrapperIn(folder));
-  demand(packed.code === 0 && existsSync(file), `\`k6 archive\` does not pack a script: ${complaintOf(packed)}`);
+  const packed = await k6([...archiveArguments(join(folder, 'config.json'), file), '-'], wrapperIn(folder));
+  assertThat(packed.code === 0 && existsSync(file), `\`k6 archive\` does not pack a script: ${errorText(packed)}`);
   const read = await k6([...INSPECT, '-'], readFileSync(file), ARCHIVE_VARIABLES);
-  demand(read.code === 0, `it does not read an archive from its standard input: ${complaintOf(read)}`);
+  assertThat(read.code === 0, `it does not read an archive from its standard input: ${errorText(read)}`);
 }
 
-async function tryLoad(bench: Bench): Promise<void> {
-  const { folder, k6, server } = bench;
+async function tryLoad(fixture: Fixture): Promise<void> {
+  const { folder, k6, server } = fixture;
   const settings = {
     apiPort: await freePort(),
     configFile: join(folder, 'config.json'),
@@ -124,50 +124,53 @@ async function tryLoad(bench: Bench): Promise<void> {
     isPaused: true,
     isProfiled: true,
   };
-  const ended = k6([...runWords(settings), '-'], wrapperIn(folder));
-  const early = await Promise.race([ended, steer(bench, settings.apiPort)]);
-  if (early) throw new Flaw(`it does not run Gameday's wrapper of a script: ${complaintOf(early)}`);
+  const ended = k6([...runArguments(settings), '-'], wrapperIn(folder));
+  const early = await Promise.race([ended, resumeAndFollow(fixture, settings.apiPort)]);
+  if (early) throw new Flaw(`it does not run Gameday's wrapper of a script: ${errorText(early)}`);
   server.release();
   const { code } = await ended;
-  demand(
+  assertThat(
     code === FAILED_TEST.threshold,
     `it exits with ${code}, not ${FAILED_TEST.threshold}, after a crossed threshold`,
   );
-  const printed = textOf(settings.historyFile).trim();
-  demand(printed === CONSOLE_LINE, `its console output is ${printed || 'empty'}, not ${CONSOLE_LINE}`);
-  const metrics = valueAt(parsed(textOf(settings.summaryFile)), 'metrics');
-  demand(
+  const printed = readOrEmpty(settings.historyFile).trim();
+  assertThat(printed === CONSOLE_LINE, `its console output is ${printed || 'empty'}, not ${CONSOLE_LINE}`);
+  const metrics = valueAt(parsed(readOrEmpty(settings.summaryFile)), 'metrics');
+  assertThat(
     valueAt(metrics, 'http_req_duration', 'count') === 2 &&
       valueAt(metrics, 'operations', 'thresholds', 'count<1') === true,
     'the file of `--summary-export` lacks its counts or its crossed threshold',
   );
-  demand(textOf(join(folder, HANDLED_SUMMARY)) === '2', 'handleSummary() gets other data, or its file is not written');
-  for (const name of SERIES) demand(server.hasReceived(name), `its remote write has no series ${name}`);
-  demand(server.hasReceived(TAG), 'its remote write lacks the tag that the wrapper gives to requests');
+  assertThat(
+    readOrEmpty(join(folder, HANDLED_SUMMARY)) === '2',
+    'handleSummary() gets other data, or its file is not written',
+  );
+  for (const name of SERIES) assertThat(server.hasReceived(name), `its remote write has no series ${name}`);
+  assertThat(server.hasReceived(TAG), 'its remote write lacks the tag that the wrapper gives to requests');
 }
 
 /** Starts the paused k6 through its REST API, and follows it into its second iteration. */
-async function steer({ server, signal }: Bench, apiPort: number): Promise<undefined> {
+async function resumeAndFollow({ server, signal }: Fixture, apiPort: number): Promise<undefined> {
   const ask = (path: string, body?: string) => askApi(`http://127.0.0.1:${apiPort}${path}`, body, signal);
   const status = async () => valueAt(await ask('/v1/status'), 'status');
   const waitFor = async (isMet: () => Promise<boolean> | boolean, flaw: string) => {
     while (!(await isMet())) {
-      demand(!signal.aborted, `${flaw} within ${LIMIT_MS / 1000} s`);
+      assertThat(!signal.aborted, `${flaw} within ${LIMIT_MS / 1000} s`);
       await delay(POLL_MS);
     }
   };
   const isPaused = async () => (await status()) === STATUS.pausedBeforeRun;
   await waitFor(async () => server.isHolding || (await isPaused()), 'its REST API does not say that it is paused');
-  demand(!server.isHolding, 'it does not wait with `--paused`');
+  assertThat(!server.isHolding, 'it does not wait with `--paused`');
   await ask('/v1/status', RESUME);
   await waitFor(() => server.isHolding, 'its REST API does not start a paused load');
-  demand((await status()) === STATUS.running, 'its REST API does not say that the load is running');
-  // k6 counts in batches.
+  assertThat((await status()) === STATUS.running, 'its REST API does not say that the load is running');
+  // k6 updates its counts in batches, so the iteration may show late.
   const iterations = async () => valueAt(await ask('/v1/metrics/iterations'), 'sample', 'count');
   await waitFor(async () => (await iterations()) === 1, 'its REST API does not count an iteration');
 }
 
-/** The attributes in an answer of k6's REST API; undefined without one. A body makes it a PATCH. */
+/** Calls k6's REST API, with PATCH if there is a body. Returns the answer's attributes, or undefined if there is no answer. */
 async function askApi(url: string, body: string | undefined, signal: AbortSignal): Promise<unknown> {
   const asked = request(url, { method: body === undefined ? 'GET' : 'PATCH', agent: false, signal }).on(
     'error',
@@ -181,8 +184,8 @@ async function askApi(url: string, body: string | undefined, signal: AbortSignal
   }
 }
 
-/** Plays the node that the load goes to, and Prometheus. */
-class Peer implements AsyncDisposable {
+/** A server that stands in for the node that gets the load, and for Prometheus. */
+class StandInServer implements AsyncDisposable {
   readonly #server: Server;
   readonly #written: Buffer[] = [];
   #held: ServerResponse | undefined;
@@ -202,8 +205,8 @@ class Peer implements AsyncDisposable {
     });
   }
 
-  static async listen(): Promise<Peer> {
-    const peer = new Peer();
+  static async listen(): Promise<StandInServer> {
+    const peer = new StandInServer();
     await once(peer.#server.listen(0, '127.0.0.1'), 'listening');
     return peer;
   }
@@ -232,11 +235,11 @@ class Peer implements AsyncDisposable {
 }
 
 async function freePort(): Promise<number> {
-  await using peer = await Peer.listen();
+  await using peer = await StandInServer.listen();
   return Number(new URL(peer.url).port);
 }
 
-function complaintOf({ code, errors, output }: ClientResult): string {
+function errorText({ code, errors, output }: ClientResult): string {
   return [...errors, ...output].slice(-2).join(' ').slice(0, 300) || `it exits with ${code}`;
 }
 
@@ -252,7 +255,7 @@ function parsed(text: string): unknown {
   }
 }
 
-function textOf(file: string): string {
+function readOrEmpty(file: string): string {
   try {
     return readFileSync(file, 'utf8');
   } catch {

@@ -1,5 +1,5 @@
 /** The scripts of k6's self-test. They do what Gameday's wrappers and its library do. */
-import { specifierOf } from './interface.ts';
+import { importSpecifier } from './interface.ts';
 
 /** The value of the tag that the wrapper adds to requests. */
 export const TAG = 'tag-of-the-wrapper';
@@ -7,7 +7,10 @@ export const TAG = 'tag-of-the-wrapper';
 export const CONSOLE_LINE = '{"imported":"module","opened":"text","variable":"set","refused":1212}';
 export const HANDLED_SUMMARY = 'handled.txt';
 
-/** By name. The second iteration waits for the answer to `/held`, and the threshold is crossed. */
+/**
+ * The files of the self-test, by name. The script's second iteration waits for the answer to `/held`, and its threshold is
+ * crossed.
+ */
 export const FILES = {
   'data.txt': 'text',
   'module.ts': "export const imported: string = 'module';\n",
@@ -49,8 +52,8 @@ Object.defineProperty(globalThis, '__ENV', {
 `,
 };
 
-/** The script for k6's standard input. @param folder has `FILES` */
+/** Returns the script for k6's standard input. The folder must hold `FILES`. */
 export function wrapperIn(folder: string): string {
-  const script = specifierOf(`${folder}/script.ts`);
-  return `import ${specifierOf(`${folder}/changes.js`)};\nexport * from ${script};\nexport { default } from ${script};\n`;
+  const script = importSpecifier(`${folder}/script.ts`);
+  return `import ${importSpecifier(`${folder}/changes.js`)};\nexport * from ${script};\nexport { default } from ${script};\n`;
 }

@@ -3,8 +3,8 @@
 /** Ordinary k6 scripts under the gate. The node waits instead of working, so the figures hold on a busy machine. */
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import type { SystemResult } from '../../gate/index.ts';
 import { nodeThat, Project } from '../../gate/testing/project.ts';
-import type { SystemResult } from '../../model/gate.ts';
 
 const IMPORTS = `import { check, fail, sleep } from 'k6';
   import exec from 'k6/execution';

@@ -1,9 +1,12 @@
-/** Results on the main branch, one line of JSON each. Ten changes of 3 % pass the gate one by one, and show here. */
+/**
+ * Keeps the results of the main branch, one line of JSON each. Ten changes of 3 % pass the gate one by one, but their sum shows
+ * here.
+ */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { makeFolder } from '../../files/data_directory.ts';
 import { noteWritten } from '../../files/housekeeping.ts';
-import type { Figure, FigureResult, GateRecord } from '../../model/gate.ts';
+import type { Figure, FigureResult, GateRecord } from '../record.ts';
 import { isUndisturbed } from './outcome.ts';
 
 export interface HistoryEntry {
@@ -55,8 +58,8 @@ export async function addToHistory(
   }
 }
 
-/** How much worse each head is than the first base. It multiplies ratios, so each entry may be from another machine. */
-export function driftOf(
+/** Returns how much worse each head is than the first base. It multiplies ratios, so each entry may be from another machine. */
+export function cumulativeDrift(
   history: readonly HistoryEntry[],
   system: string,
   figure: Figure,
@@ -66,7 +69,7 @@ export function driftOf(
   return history.flatMap(({ at, base, head, ...entry }) => {
     const found = entry.figures.find((each) => each.figure === figure);
     if (entry.system !== system || found === undefined) return [];
-    // The commits since the last entry did not reach the system.
+    // An unknown base starts at the last level, because the commits since the last entry did not affect the system.
     if (!levels.has(base)) levels.set(base, level);
     level = levels.get(base)! * (1 + found.change);
     levels.set(head, level);

@@ -1,6 +1,8 @@
 /** Turns the rule's result into pass, fail or inconclusive. A silent rule is a pass only when the data could have shown a regression. */
-import type { Estimate, Figure, SystemResult, Trials } from '../../model/gate.ts';
-import { estimate, figuresIn, mean, resultsOf, together } from '../../model/statistics.ts';
+
+import { mean } from '../../model/statistics.ts';
+import type { Estimate, Figure, SystemResult, Trials } from '../record.ts';
+import { commonFigures, compareFigures, estimate, mergeRounds } from './statistics.ts';
 
 export const RULE = 'RegressionOver10Percent';
 
@@ -10,8 +12,8 @@ const OTHERS_MAX = 0.2;
 /** The largest change of the control figure between the base and the head. */
 const CONTROL_CHANGE_MAX = 0.1;
 /**
- * The largest factor of the control figure between the two halves of the trials. Recorded A/A pairs vary by 2.1, which
- * taking turns cancels.
+ * The largest factor by which the control figure may differ between the two halves of the trials. In recorded A/A pairs it differs
+ * by 2.1, and taking turns cancels that.
  */
 const CONTROL_FACTOR_MAX = 2.5;
 
@@ -27,9 +29,9 @@ export const percent = (ratio: number) => `${(100 * ratio).toFixed(1)}%`;
 export const isCleared = ({ upper }: Estimate) => upper < UPPER_MAX;
 /** The p95 of a few seconds is not judged: it varies too much for a limit of 10 %. */
 export const isJudged = (figure: Figure) => figure !== 'p95';
-export const judgedIn = (trials: Trials) => figuresIn(trials).filter(isJudged);
+export const judgedFigures = (trials: Trials) => commonFigures(trials).filter(isJudged);
 
-/** Why the machine, and not the code, may explain the figures. */
+/** Returns why the machine, and not the code, may explain the figures, or undefined if it was quiet. */
 export function disturbance(trials: Trials): string | undefined {
   const others = Math.max(...[trials.base, trials.head].map((side) => mean(side.map((trial) => trial.others ?? 0))));
   if (others > OTHERS_MAX) return `other programs used ${percent(others)} of the processors`;
@@ -50,16 +52,16 @@ export function disturbance(trials: Trials): string | undefined {
 export function isUndisturbed({ result, rounds, doubts }: SystemResult): boolean {
   if (doubts !== undefined) return false;
   if (result !== 'inconclusive') return result === 'pass' || result === 'fail';
-  return disturbance(together(rounds)) === undefined;
+  return disturbance(mergeRounds(rounds)) === undefined;
 }
 
 /** @param firing the figures for which the rule fires */
-export function outcomeOf(
+export function decideOutcome(
   rounds: readonly Trials[],
   firing: readonly Figure[],
 ): Pick<SystemResult, 'result' | 'reason' | 'figures'> {
-  const all = together(rounds);
-  const figures = resultsOf(all);
+  const all = mergeRounds(rounds);
+  const figures = compareFigures(all);
   const inconclusive = (reason: string) => ({ result: 'inconclusive', reason, figures }) as const;
   const disturbed = disturbance(all);
   if (disturbed !== undefined) return inconclusive(`${disturbed}: repeat it on a quiet machine`);
@@ -88,7 +90,7 @@ export function outcomeOf(
   );
 }
 
-/** Missing evidence makes a pass inconclusive, and leaves a failure as it is. @param doubts messages, each with advice */
+/** Missing evidence makes a pass inconclusive, and leaves a failure as it is. Each doubt is a message with advice. */
 export function withDoubts<Outcome extends Pick<SystemResult, 'result' | 'reason'>>(
   outcome: Outcome,
   doubts: readonly string[],

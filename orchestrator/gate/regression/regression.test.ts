@@ -2,12 +2,12 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
-import type { Side, Trial } from '../../model/gate.ts';
-import { estimate } from '../../model/statistics.ts';
-import { addToHistory, driftOf, readHistory } from './history.ts';
-import { isUndisturbed, outcomeOf, withDoubts } from './outcome.ts';
+import type { Side, Trial } from '../record.ts';
+import { addToHistory, cumulativeDrift, readHistory } from './history.ts';
+import { decideOutcome, isUndisturbed, withDoubts } from './outcome.ts';
 import { affectsBundledSystem } from './reach.ts';
 import { measureRounds, type SequenceOptions } from './sequence.ts';
+import { estimate } from './statistics.ts';
 
 const USUAL = { throughput: 1000, p50: 1, control: 1, others: 0 };
 
@@ -18,7 +18,7 @@ async function gate(head: (number: number) => Trial, options: Partial<SequenceOp
   const measure = async (sides: readonly Side[]) =>
     sides.map((side) => ({ ...USUAL, ...(order.push(side) && side === 'head' && head(number++)) }));
   const rounds = await measureRounds({ measure, ...options });
-  return { order, rounds, pairs: rounds.map((round) => round.head.length), ...outcomeOf(rounds, []) };
+  return { order, rounds, pairs: rounds.map((round) => round.head.length), ...decideOutcome(rounds, []) };
 }
 
 test('the interval is that of a paired t-test', () => {
@@ -40,7 +40,7 @@ describe('the sequence', () => {
   test('repeats what looks worse, which fails only if the rule fires', async () => {
     const { pairs, rounds, result } = await gate(() => ({ throughput: 800 }));
     expect([pairs, result]).toEqual([[4, 4], 'inconclusive']);
-    expect(outcomeOf(rounds, ['throughput'])).toMatchObject({
+    expect(decideOutcome(rounds, ['throughput'])).toMatchObject({
       result: 'fail',
       reason: expect.stringContaining('throughput is 25.0% worse'),
     });
@@ -85,7 +85,12 @@ test.each([
 test.each([
   ['services/kv/app.ts', true],
   ['services/kit/http.ts', true],
+  ['api/system.ts', true],
+  ['basics/prng.ts', true],
+  ['kit/http.ts', true],
   ['package-lock.json', true],
+  ['services/kv/commands/verify.ts', false],
+  ['services/kv/model/cost.ts', false],
   ['services/graph/app.ts', false],
   ['services/kv/app.test.ts', false],
   ['services/kv/README.md', false],
@@ -128,7 +133,7 @@ test('the history multiplies changes, counts none twice, and survives a torn lin
     );
     appendFileSync(file, '\n{"version":1,"sys');
   }
-  const drift = driftOf(readHistory(file), 'kv', 'cpu').map((point) => point.drift.toFixed(4));
+  const drift = cumulativeDrift(readHistory(file), 'kv', 'cpu').map((point) => point.drift.toFixed(4));
   rmSync(folder, { recursive: true });
   expect(drift).toEqual(['0.0500', '0.1025', '0.1025', '0.0700']);
 });

@@ -1,10 +1,11 @@
 /**
- * How many pairs are measured. After every second pair the gate looks at the data, and ends the round if the answer holds with 99 %. These
- * early looks are stricter than the last one, so that they add few errors (Haybittle 1971, Peto 1976). `gameday bench gate` counts the errors.
+ * Decides how many pairs are measured. After every second pair the gate looks at the data, and ends the round if the answer holds
+ * with 99 % confidence. These early looks are stricter than the last one, so that they add few errors (Haybittle 1971, Peto 1976).
+ * `gameday bench gate` counts the errors.
  */
-import type { Estimate, Figure, Side, Trial, Trials } from '../../model/gate.ts';
-import { estimate } from '../../model/statistics.ts';
-import { disturbance, isCleared, judgedIn } from './outcome.ts';
+import type { Estimate, Figure, Side, Trial, Trials } from '../record.ts';
+import { disturbance, isCleared, judgedFigures } from './outcome.ts';
+import { estimate } from './statistics.ts';
 
 export const PAIRS_MIN = 4;
 export const PAIRS_MAX = 10;
@@ -22,13 +23,13 @@ export interface SequenceOptions {
   readonly onPair?: (trials: Trials, isRepeat: boolean) => void;
 }
 
-/** The condition of `RegressionOver10Percent` for one round. Here it only decides whether to go on measuring. */
+/** Applies the condition of `RegressionOver10Percent` to one round. Here it only decides whether to go on measuring. */
 export function looksWorse({ change, lower }: Estimate): boolean {
   return change >= 0.1 && lower > 0;
 }
 
 export function suspects(trials: Trials): Figure[] {
-  return judgedIn(trials).filter((figure) => looksWorse(estimate(trials, figure)));
+  return judgedFigures(trials).filter((figure) => looksWorse(estimate(trials, figure)));
 }
 
 export async function measureRounds(options: SequenceOptions): Promise<Trials[]> {
@@ -55,7 +56,7 @@ async function measureRound(options: SequenceOptions, suspected?: readonly Figur
 }
 
 function isClear(trials: Trials, suspected?: readonly Figure[]): boolean {
-  const figures = judgedIn(trials).filter((figure) => suspected?.includes(figure) ?? true);
+  const figures = judgedFigures(trials).filter((figure) => suspected?.includes(figure) ?? true);
   const estimates = figures.map((figure) => estimate(trials, figure, 99));
   return estimates.some(looksWorse) || estimates.every(isCleared);
 }

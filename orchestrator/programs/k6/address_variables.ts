@@ -15,7 +15,7 @@ const USUAL = ['BASE_URL', 'BASEURL', 'API_BASE_URL', 'API_URL', 'TARGET_URL', '
 const URL_NAME = /(URL|URI|ENDPOINT|(?<!DATA)BASE|TARGET|ORIGIN)$/i;
 const HOST_NAME = /(HOST|HOSTNAME|ADDR|ADDRESS|SERVER|DOMAIN)$/i;
 const PORT_NAME = /(^|_)PORT$/i;
-/** Names of servers that a script uses beside the one under test. */
+/** Matches the names of other servers that a script may use besides the one under test. */
 const OTHER_SERVER =
   /AUTH|TOKEN|LOGIN|ISSUER|KEYCLOAK|SLACK|HOOK|CALLBACK|REDIRECT|PROXY|REPORT|INFLUX|PROM|GRAFANA|OTEL|DATABASE|(^|_)(DB|K6|CI)_/i;
 
@@ -28,20 +28,20 @@ const READ = new RegExp(
 const DESTRUCTURED = /\{([^{}]*)\}\s*=\s*__ENV\b(?![.[?])/g;
 const DESTRUCTURED_NAME = new RegExp(`^\\s*(\\w+)(?:\\s*:\\s*\\w+)?(?:\\s*=\\s*${TEXT})?`);
 
-/** Empty for a script that reads no address, and for one that takes its addresses from `GAMEDAY_LOAD`. */
+/** Returns the variables that hold the address. A script that takes its addresses from `GAMEDAY_LOAD` has none. */
 export function addressVariables(script: string): AddressVariable[] {
   return addressVariablesIn(sourcesOf(script).join('\n'));
 }
 
-/** @param source without comments */
+/** Like `addressVariables`, for a source without comments. */
 export function addressVariablesIn(source: string): AddressVariable[] {
   const read = variablesIn(source);
   if (read.has('GAMEDAY_LOAD')) return [];
   const main = mainVariable(read);
   if (main === undefined) return [];
   // A variable with the same default server, such as `WS_URL`, means the same system.
-  const server = serverOf(read.get(main));
-  const alike = [...read.keys()].filter((name) => server !== undefined && serverOf(read.get(name)) === server);
+  const server = hostAndPort(read.get(main));
+  const alike = [...read.keys()].filter((name) => server !== undefined && hostAndPort(read.get(name)) === server);
   const prefix = main.replace(HOST_NAME, '');
   const port = [...read.keys()].find((name) => PORT_NAME.test(name) && [prefix, ''].includes(name.slice(0, -4)));
   const variables = [...new Set([main, ...alike])].map((name): AddressVariable => {
@@ -53,7 +53,7 @@ export function addressVariablesIn(source: string): AddressVariable[] {
   return needsPort ? [...variables, { name: port!, form: 'port', fallback: read.get(port!) }] : variables;
 }
 
-/** The variables that the source reads, with their defaults. */
+/** Returns the variables that the source reads, with their defaults. */
 export function variablesIn(source: string): Map<string, string | undefined> {
   const direct = [...source.matchAll(READ)].map(([, dotted, quoted, text, number]) => [
     dotted ?? quoted,
@@ -81,8 +81,8 @@ export function isAddressName(name: string): boolean {
   return URL_NAME.test(name) || HOST_NAME.test(name);
 }
 
-/** `localhost:8080` of `ws://localhost:8080/feed`. */
-function serverOf(fallback: string | undefined): string | undefined {
+/** Returns the host and port of a default: `localhost:8080` for `ws://localhost:8080/feed`. */
+function hostAndPort(fallback: string | undefined): string | undefined {
   return /^(?:\w+:\/\/([^/]+)|([\w.-]+:\d+)$)/
     .exec(fallback ?? '')
     ?.slice(1)
@@ -98,7 +98,7 @@ function isUrl(name: string, fallback: string | undefined, source: string): bool
   return !followsScheme && !isGrpc;
 }
 
-/** The values that send the script to a base URL. The path of its default stays, unless the URL has one. */
+/** Returns the values that send the script to a base URL. The path of a variable's default stays, unless the URL has one. */
 export function addressValues(variables: readonly AddressVariable[], baseUrl: string): Record<string, string> {
   const { host, hostname, port, protocol, pathname } = new URL(baseUrl);
   const valueFor = ({ form, fallback = '' }: AddressVariable): string => {
@@ -112,7 +112,7 @@ export function addressValues(variables: readonly AddressVariable[], baseUrl: st
   return Object.fromEntries(variables.map((variable) => [variable.name, valueFor(variable)]));
 }
 
-/** The addresses that the script has in its text, those of its defaults first. */
+/** Returns the addresses that are written in the script, those of its defaults first. */
 export function writtenAddresses(script: string): string[] {
   const source = sourcesOf(script).join('\n');
   const variables = addressVariablesIn(source);

@@ -3,7 +3,7 @@
  * addresses of its requests, or if the run changes where or for how long it sends them.
  */
 import { join, sep } from 'node:path';
-import { specifierOf } from '../../../tools/k6/interface.ts';
+import { importSpecifier } from '../../../tools/k6/interface.ts';
 import { sourcesOf } from './imports.ts';
 import { blockingOptions } from './named_hosts.ts';
 
@@ -24,12 +24,12 @@ export interface ScriptChanges {
   readonly hosts?: Readonly<Record<string, string>> | undefined;
   /** Hosts to which k6 refuses to connect. */
   readonly blocked?: readonly string[];
-  /** Executors in the place of the script's own. */
+  /** Executors that replace the script's own. */
   readonly scenarios?: Readonly<Record<string, object>> | undefined;
 }
 
 /**
- * The source of the wrapper; undefined if the script can run as it is. Gameday's own scripts need none, since they
+ * Returns the source of the wrapper, or undefined if the script can run as it is. Gameday's own scripts need none, since they
  * count their requests by node.
  * @param root Gameday's folder
  * @param workingDirectory the folder for the files that `handleSummary` writes
@@ -44,9 +44,9 @@ export function entryFor(
   if (script.startsWith(own + sep)) return undefined;
   const isChanged = Object.values(changes).some(Boolean);
   if (!isChanged && !sourcesOf(script).some((source) => HIDES_ADDRESSES.test(source))) return undefined;
-  const spreader = changes.isSpread ? `import ${specifierOf(join(own, 'spread.ts'))};\n` : '';
-  const tagger = specifierOf(join(own, 'addresses.ts'));
-  const itself = specifierOf(script);
+  const spreader = changes.isSpread ? `import ${importSpecifier(join(own, 'spread.ts'))};\n` : '';
+  const tagger = importSpecifier(join(own, 'addresses.ts'));
+  const itself = importSpecifier(script);
   return `${spreader}import { keepOutcomeTags } from ${tagger};
 import * as script from ${itself};
 
@@ -64,13 +64,13 @@ export async function handleSummary(data) {
 `;
 }
 
-/** The source of a wrapper that drops the option `vus` unless `duration`, `iterations` or `stages` go with it. */
+/** Returns the source of a wrapper that drops the option `vus` unless `duration`, `iterations` or `stages` go with it. */
 export function entryWithoutLoneUsers(script: string): string {
-  return `import * as script from ${specifierOf(script)};
+  return `import * as script from ${importSpecifier(script)};
 
 const own = script.options ?? {};
 export const options = own.duration || own.iterations || own.stages ? own : { ...own, vus: null };
-export * from ${specifierOf(script)};
+export * from ${importSpecifier(script)};
 ${DEFAULT_EXPORT}
 `;
 }

@@ -91,7 +91,7 @@ function closedInput({ count, concurrency, burst }: ClosedLoad): NonNullable<Loa
   return { count, concurrency, burst: { size: burst.size, pauseSeconds: burst.pauseMs / 1000 } };
 }
 
-/** Variables for the k6 process, on top of the orchestrator's own environment. */
+/** Returns the variables that k6 gets in addition to the orchestrator's own environment. */
 export function loadEnvironment(options: LoadEnvironmentOptions): Record<string, string> {
   const own = { GAMEDAY_LOAD: JSON.stringify(loadInput(options)), K6_NO_USAGE_REPORT: 'true' };
   if (options.prometheusUrl === undefined) return own;

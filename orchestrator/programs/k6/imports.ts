@@ -1,11 +1,12 @@
 /** Checks that k6 will find a load script's imports. k6 itself would fail only after the nodes have started. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve, sep } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { nearestName } from '../../../basics/nearest_name.ts';
-import { filesBelow } from '../../files/files_below.ts';
 import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/home_library.ts';
 
-export interface LostImport {
+export interface UnresolvedImport {
   /** The importing file, relative to the home. */
   readonly file: string;
   readonly line: number;
@@ -30,32 +31,32 @@ const IS_PATH = /^\.{0,2}\//;
 const K6_MODULE_OR_URL = /^(k6$|k6\/|\w+:\/\/)/;
 
 /**
- * The unresolved imports of the script and the files that it imports. Writes the home's k6 library if one of them needs
- * it.
+ * Returns the unresolved imports of the script and of the files that it imports. It writes the home's k6 library if one of them
+ * needs it.
  */
-export async function unresolvedImports(home: string, script: string): Promise<LostImport[]> {
-  const imports = importsOf(script);
+export async function unresolvedImports(home: string, script: string): Promise<UnresolvedImport[]> {
+  const imports = collectImports(script);
   const library = join(home, K6_LIBRARY) + sep;
-  if (imports.some((each) => targetOf(each).startsWith(library))) writeHomeLibrary(home);
-  const lost: LostImport[] = [];
+  if (imports.some((each) => resolveImport(each).startsWith(library))) writeHomeLibrary(home);
+  const lost: UnresolvedImport[] = [];
   for (const each of imports) if (!isFound(each) && (await isKept(each))) lost.push(describe(home, each));
   return lost;
 }
 
-/** The script, and each file that it imports. */
+/** Returns the script, and each file that it imports. */
 export function filesOf(script: string): string[] {
   const files = new Set<string>();
-  importsOf(script, files);
+  collectImports(script, files);
   return [...files];
 }
 
-/** The text of the script and of each file that it imports, without comments. */
+/** Returns the text of the script and of each file that it imports, without comments. */
 export function sourcesOf(script: string): string[] {
   return filesOf(script).map((file) => withoutComments(readFileSync(file, 'utf8')));
 }
 
-/** The imports of the file and, recursively, of the files that it imports. */
-function importsOf(script: string, seen = new Set<string>()): Import[] {
+/** Returns the imports of the file and, recursively, of the files that it imports. */
+function collectImports(script: string, seen = new Set<string>()): Import[] {
   if (seen.has(script) || !existsSync(script)) return [];
   seen.add(script);
   const source = readFileSync(script, 'utf8');
@@ -63,7 +64,7 @@ function importsOf(script: string, seen = new Set<string>()): Import[] {
     const path = found[1]!;
     return { file: script, source, at: found.index + found[0].lastIndexOf(path), path };
   });
-  return [...own, ...own.flatMap((each) => (IS_PATH.test(each.path) ? importsOf(targetOf(each), seen) : []))];
+  return [...own, ...own.flatMap((each) => (IS_PATH.test(each.path) ? collectImports(resolveImport(each), seen) : []))];
 }
 
 /** Replaces comments with spaces, so that positions stay the same. */
@@ -72,10 +73,10 @@ function withoutComments(source: string): string {
 }
 
 function isFound(each: Import): boolean {
-  return IS_PATH.test(each.path) ? existsSync(targetOf(each)) : K6_MODULE_OR_URL.test(each.path);
+  return IS_PATH.test(each.path) ? existsSync(resolveImport(each)) : K6_MODULE_OR_URL.test(each.path);
 }
 
-function targetOf({ file, path }: Import): string {
+function resolveImport({ file, path }: Import): string {
   return resolve(dirname(file), path);
 }
 
@@ -86,7 +87,7 @@ async function isKept({ source, path }: Import): Promise<boolean> {
   return code.includes(`"${path}"`) || code.includes(`'${path}'`);
 }
 
-function describe(home: string, { file, source, at, path }: Import): LostImport {
+function describe(home: string, { file, source, at, path }: Import): UnresolvedImport {
   const before = source.slice(0, at).split('\n');
   const place = { file: relative(home, file), line: before.length, column: before.at(-1)!.length + 1 };
   const what = IS_PATH.test(path) ? 'does not exist' : 'is a package, and k6 loads only files and URLs';
@@ -106,9 +107,11 @@ function remedy(home: string, file: string, path: string): string {
 
 /** Suggests another script of the home with a similar name. */
 function similar(home: string, file: string, path: string): string {
-  const scripts = filesBelow(join(home, 'loadtests'))
+  const found = globSync('**/*.{js,ts}', { cwd: join(home, 'loadtests'), ignore: '**/node_modules/**' });
+  const scripts = found
+    .sort()
     .map((other) => resolve(home, 'loadtests', other))
-    .filter((other) => /\.[jt]s$/.test(other) && other !== file);
+    .filter((other) => other !== file);
   const byName = new Map(scripts.map((other) => [parse(other).name, other]));
   const name = nearestName(parse(path).name, [...byName.keys()]);
   if (name === undefined) return '';

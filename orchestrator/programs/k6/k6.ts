@@ -10,7 +10,7 @@ import {
   REMOTE_WRITE_URL,
   RESUME,
   type RunSettings,
-  runWords,
+  runArguments,
   STATUS,
 } from '../../../tools/k6/interface.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -43,8 +43,6 @@ export interface K6Options extends Pick<RunSettings, 'summaryFile' | 'historyFil
   readonly hasOwnCore?: boolean | undefined;
   /** Called with the port of k6's REST API before the process starts. */
   readonly onApiPort?: (port: number) => void;
-  /** k6 runs its init code at once, but setup() and the load only once this resolves. If it rejects, so does `running`. */
-  readonly after?: Promise<void> | undefined;
 }
 
 export interface LoadProgress {
@@ -91,7 +89,7 @@ type BombarderOptions = Omit<K6Options, 'registry'> & { apiPort: number; spawn(c
 export const reportsFailedTest = interpretExit;
 
 type K6Process = Pick<Child, 'status' | 'exited' | 'signal' | 'stop'>;
-interface StartOptions extends Pick<K6Options, 'after' | 'logFormat'> {
+interface StartOptions extends Pick<K6Options, 'logFormat'> {
   /** Whether k6 is made to collect garbage before it is resumed. The load then reuses the memory of the init code. */
   readonly collectsFirst?: boolean | undefined;
 }
@@ -121,12 +119,12 @@ export class K6 {
     // k6 looks for protocol files beside its script, or in the working directory if the script comes from stdin.
     const workingDirectory = entry === undefined ? options.workingDirectory : dirname(script);
     const source = await sourceFor({ binary, script, entry, environment, workingDirectory, configFile });
-    const words = runWords({
+    const words = runArguments({
       ...options,
       apiPort,
       configFile,
       writesRemotely: REMOTE_WRITE_URL in environment,
-      isPaused: hasOwnCore || options.after !== undefined,
+      isPaused: hasOwnCore,
       isProfiled: hasOwnCore,
     });
     const shell = hasOwnCore ? { ...process.env, GOGC: process.env.GOGC || 'off' } : process.env;
@@ -215,7 +213,7 @@ export class K6 {
     return this.#child.exited;
   }
 
-  /** The operation counts so far; undefined if k6 does not answer, as when it has ended. */
+  /** Returns the operation counts so far, or undefined if k6 does not answer, as when it has ended. */
   async progress(): Promise<LoadProgress | undefined> {
     const [iterations, operations = 0] = await Promise.all([this.#count('iterations'), this.#count('operations')]);
     // Successes are asked for last. Otherwise an operation that ends between the two answers would look failed.
@@ -239,7 +237,7 @@ export class K6 {
     return async () => this.#child.signal('SIGCONT');
   }
 
-  /** SIGTERM lets k6 write its summary; SIGKILL follows after `graceMs`. */
+  /** Sends SIGTERM, which lets k6 write its summary, and SIGKILL after `graceMs`. */
   async stop(graceMs: number): Promise<ExitStatus> {
     return this.#child.stop(graceMs);
   }
@@ -259,11 +257,10 @@ export class K6 {
   async #resume(): Promise<boolean> {
     // Requesting this heap profile makes Go collect garbage.
     if (this.#start.collectsFirst) await this.#ask('/debug/pprof/heap?gc=1', { timeout: COLLECTION_TIMEOUT_MS });
-    await this.#start.after;
     return (await this.#ask('/v1/status', { method: 'PATCH', body: RESUME })) !== undefined;
   }
 
-  /** Calls the REST API; undefined if there is no JSON response. */
+  /** Calls the REST API. Resolves with undefined if there is no JSON response. */
   async #ask(path: string, { method = 'GET', body: sent = '', timeout = ANSWER_TIMEOUT_MS } = {}): Promise<unknown> {
     return new Promise((resolve) => {
       const asked = request(this.#api + path, { method, agent: false, timeout }, (response) => {

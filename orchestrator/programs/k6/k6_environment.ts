@@ -6,20 +6,20 @@ import { memoryLimitBytes } from '../../../basics/memory_limit.ts';
 import type { LoadInput } from './environment.ts';
 
 /**
- * The variables that are passed on: those for how k6 connects and which extensions it has. Those that change where it
- * connects, such as `K6_HOSTS`, are not.
+ * Matches the variables that are passed on: those for how k6 connects and which extensions it has. Those that change where it
+ * connects, such as `K6_HOSTS`, are withheld.
  */
 const KEPT =
   /^K6_(?:INSECURE_SKIP_TLS_VERIFY|TLS_CIPHER_SUITES|TLSAUTH|DNS|LOCAL_IPS|USER_AGENT|HTTP_DEBUG|BROWSER_\w+|SECRET_SOURCE\w*|PROVISION_\w+|AUTO_EXTENSION_RESOLUTION|BUILD_SERVICE_URL|DEPENDENCIES_MANIFEST)$/;
 
-/** The sorted names of the shell's variables that are withheld from k6. */
+/** Returns the sorted names of the shell's variables that are withheld from k6. */
 export function ignoredOptions(shell: NodeJS.ProcessEnv): string[] {
   return Object.keys(shell)
     .filter((name) => name.startsWith('K6_') && !KEPT.test(name) && shell[name] !== '')
     .sort();
 }
 
-/** The environment of k6's process. An undefined value removes a variable of the shell. */
+/** Returns the environment of k6's process. An undefined value removes a variable of the shell. */
 export function k6Environment(
   shell: NodeJS.ProcessEnv,
   environment: Readonly<Record<string, string>>,
@@ -41,8 +41,8 @@ function rareCollections({ GOGC, GOMEMLIMIT }: NodeJS.ProcessEnv): Record<string
 }
 
 /**
- * Makes k6 bypass the shell's proxy for the nodes, as readiness checks, scrapes and checkers do. So it does for the hosts that a
- * run blocks or leads elsewhere, since the proxy would connect to the real ones.
+ * Makes k6 bypass the shell's proxy for the nodes, as readiness checks, scrapes and checkers do. It also bypasses it for the hosts
+ * that a run blocks or redirects, since the proxy would connect to the real ones.
  */
 function proxyBypass(
   shell: NodeJS.ProcessEnv,

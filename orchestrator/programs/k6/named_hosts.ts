@@ -9,18 +9,18 @@ const WRITTEN =
 /** The names that k6 accepts in its options. */
 const HOST = /^(?!-)[a-z0-9-]+(?<!-)(\.(?!-)[a-z0-9-]+(?<!-))*$/;
 const THIS_MACHINE = /^(localhost|.+\.localhost|127\.0\.0\.1|0\.0\.0\.0)$/;
-/** A script may get its tokens from a server that is no part of the system. */
+/** Matches the names of login servers. A script may get its tokens from a server that is no part of the system. */
 const LOGIN = /auth(?!ors?(\b|_))|token|login|issuer|keycloak|okta|cognito|(\b|_)sso(\b|_)/i;
 
-/** `shop.example.org` of a URL or of `shop.example.org:443`; undefined for any other text. */
+/** Returns the host of a URL or of a text such as `shop.example.org:443`, and undefined for any other text. */
 export function hostOf(address: string): string | undefined {
   const host = /^(?:\w+:\/\/)?(?:[^/@]*@)?([^/:?#]*)/.exec(address)![1]!.toLowerCase();
   return HOST.test(host) && /\D/.test(host) ? host : undefined;
 }
 
 /**
- * The hosts on other machines to which the script could send requests, without servers for logins.
- * @param source without comments
+ * Returns the hosts on other machines to which the script could send requests, except login servers.
+ * @param source the script without comments
  * @param given the variables that k6 gets
  */
 export function namedHosts(source: string, given: Readonly<Record<string, string | undefined>>): string[] {
@@ -34,7 +34,7 @@ export function namedHosts(source: string, given: Readonly<Record<string, string
   return [...new Set(hosts)].filter((host) => !THIS_MACHINE.test(host) && !LOGIN.test(host) && !logins.includes(host));
 }
 
-/** The source of the options with which k6 refuses these hosts, beside those that the module `script` refuses. */
+/** Returns the source of the options with which k6 refuses these hosts, in addition to those that the module `script` refuses. */
 export function blockingOptions(hosts: readonly string[] = []): string[] {
   const added = (option: string, values: readonly string[]) =>
     values.length === 0 ? [] : [`${option}: [...(script.options?.${option} ?? []), ...${JSON.stringify(values)}]`];

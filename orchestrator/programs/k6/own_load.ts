@@ -24,11 +24,11 @@ export interface Inspection {
   readonly scenarios: Readonly<Record<string, Executor>>;
   /** The longest that k6 lets the load last. */
   readonly totalDuration: string;
-  /** Whether k6 would run other executors, unless it is given these. */
+  /** Whether these executors must be passed to k6, because it would otherwise run different ones. */
   readonly isOverridden?: boolean;
 }
 
-/** The load of a script that leaves it to k6's command line. */
+/** The load for a script that defines none, and expects it on k6's command line. */
 export const STAND_IN = { ratePerSecond: 10, durationMs: 30_000, users: 50 } as const;
 /** k6's default time for the last iterations to end. */
 const GRACEFUL_STOP_MS = 30_000;
@@ -62,7 +62,7 @@ async function inspection(reading: Reading): Promise<Inspection> {
 }
 
 /**
- * The length of the script's load, and the executors that replace its own where it must last otherwise.
+ * Returns the length of the script's load, and the executors that replace its own if it must have another length.
  * @param wantedMs the scenario's `duration`, already scaled; 0 without one
  */
 export function fittedLoad(
@@ -73,7 +73,7 @@ export function fittedLoad(
   const executors = Object.values(scenarios);
   const replaced = (durationMs: number, change: (executor: Executor) => object, ratePerSecond = 0) => {
     const changed = Object.entries(scenarios).map(([name, executor]) => [name, change(executor)]);
-    const limitMs = Math.max(msOf(totalDuration), durationMs + GRACEFUL_STOP_MS);
+    const limitMs = Math.max(parseMs(totalDuration), durationMs + GRACEFUL_STOP_MS);
     return { durationMs, ratePerSecond, own: { limitMs, scenarios: Object.fromEntries(changed) } };
   };
   if (executors.length === 1 && isUnset(executors[0]!)) {
@@ -83,13 +83,17 @@ export function fittedLoad(
   const ownMs = Math.max(...executors.map(endMs));
   const durationMs = wantedMs || Math.round(ownMs * timeScale);
   if (durationMs === ownMs)
-    return { durationMs, ratePerSecond: 0, own: { limitMs: msOf(totalDuration), ...(isOverridden && { scenarios }) } };
+    return {
+      durationMs,
+      ratePerSecond: 0,
+      own: { limitMs: parseMs(totalDuration), ...(isOverridden && { scenarios }) },
+    };
   return replaced(durationMs, (executor) =>
     ownMs === 0 ? lasting(executor, durationMs) : scaled(executor, durationMs / ownMs),
   );
 }
 
-function msOf(text = '0s'): number {
+function parseMs(text = '0s'): number {
   return parseDuration(text) ?? 0;
 }
 
@@ -98,10 +102,10 @@ function isUnset({ executor, vus, iterations }: Executor): boolean {
   return executor === 'per-vu-iterations' && vus === undefined && iterations === undefined;
 }
 
-/** When the executor ends; 0 if it makes a number of iterations, however long they take. */
+/** Returns when the executor ends, or 0 if it runs a fixed number of iterations. */
 function endMs({ startTime, duration, stages = [] }: Executor): number {
-  const lengthMs = stages.reduce((sum, stage) => sum + msOf(stage.duration), msOf(duration));
-  return lengthMs === 0 ? 0 : msOf(startTime) + lengthMs;
+  const lengthMs = stages.reduce((sum, stage) => sum + parseMs(stage.duration), parseMs(duration));
+  return lengthMs === 0 ? 0 : parseMs(startTime) + lengthMs;
 }
 
 function standIn(executor: Executor, durationMs: number): object {
@@ -109,13 +113,13 @@ function standIn(executor: Executor, durationMs: number): object {
   return { ...lasting(executor, durationMs), executor: 'constant-arrival-rate', vus: undefined, rate, preAllocatedVUs };
 }
 
-/** The users of an executor of iterations, for a time. */
+/** Turns an executor with a fixed number of iterations into one whose users run for a fixed time. */
 function lasting({ iterations: _, maxDuration: __, startTime: ___, ...rest }: Executor, durationMs: number): object {
   return { ...rest, executor: 'constant-vus', vus: rest.vus ?? 1, duration: `${durationMs}ms` };
 }
 
 function scaled(executor: Executor, factor: number): object {
-  const times = (text: string, leastMs = 0) => `${Math.max(leastMs, Math.round(msOf(text) * factor))}ms`;
+  const times = (text: string, leastMs = 0) => `${Math.max(leastMs, Math.round(parseMs(text) * factor))}ms`;
   const { startTime, duration, stages } = executor;
   return {
     ...executor,

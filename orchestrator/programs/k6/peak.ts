@@ -41,10 +41,10 @@ export async function findPeak(firstRate: number, offer: (rate: number) => Promi
       `k6 could not offer ${tooMuch} operations a second, and the system served what it got: give k6 a core of its own with \`own_core\``,
     );
   if (served === 0) throw notFound(`the system did not even serve ${tooMuch} operations a second: lower \`rate\``);
-  return peakOf(steps);
+  return summarize(steps);
 }
 
-function peakOf(steps: readonly PeakStep[]): PeakRecord {
+function summarize(steps: readonly PeakStep[]): PeakRecord {
   const speeds = steps.flatMap((step) => step.speed ?? []);
   const speed = speeds.length === 0 ? undefined : Math.round(speeds.reduce((sum, each) => sum + each) / speeds.length);
   const rates = steps.map((step) => step.succeeded / step.seconds / speedRatio(step.speed, speed));

@@ -1,7 +1,7 @@
 /**
- * Lets k6 read a script without running its load: `k6 inspect` and `k6 archive`. They run only the script's top level, which can send
- * no request, but k6 fetches the modules that it imports by URL. A run in a network namespace has no way to those, so it asks the
- * process that has stayed outside.
+ * Lets k6 read a script without running its load: `k6 inspect` and `k6 archive`. They run only the script's top level, which can
+ * send no request, but k6 fetches the modules that it imports by URL. A run in a network namespace cannot reach those, so it asks
+ * its parent process outside the namespace to run k6.
  */
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -33,7 +33,7 @@ export interface ReadingRequest {
 type Outcome = { readonly output: Buffer } | { readonly failure: string };
 export type ReadingAnswer = { readonly type: 'read'; readonly id: string } & Outcome;
 
-/** The script may fetch modules, and read large files. */
+/** The limit is long, because the script may fetch modules and read large files. */
 const LIMIT_MS = 120_000;
 
 /** Whether this process is in a network namespace, and can ask one outside of it. */
@@ -48,7 +48,7 @@ export async function read(reading: Reading): Promise<Buffer> {
   return outcome.output;
 }
 
-/** The part of the process outside. It does not reject. */
+/** Answers a request in the process outside the namespace. It does not reject. */
 export async function answerReading({ id, reading }: ReadingRequest, signal: AbortSignal): Promise<ReadingAnswer> {
   return { type: 'read', id, ...(await readHere(reading, signal)) };
 }

@@ -1,5 +1,5 @@
 /** Hands a script to `k6 run`: by its path, through a wrapper on the standard input, or as an archive with the modules of its URLs. */
-import { ARCHIVE_VARIABLES, archiveWords, inputVariables } from '../../../tools/k6/interface.ts';
+import { ARCHIVE_VARIABLES, archiveArguments, inputVariables } from '../../../tools/k6/interface.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { sourcesOf } from './imports.ts';
 import { type Reading, read, readsOutside } from './reading.ts';
@@ -27,7 +27,7 @@ export async function sourceFor({ script, entry: input, configFile, ...k6 }: Scr
   if (!readsOutside() || !sourcesOf(script).some((source) => MAY_FETCH.test(source)))
     return { word, input, variables: inputVariables(input) };
   try {
-    const archive = await read({ ...k6, words: [...archiveWords(configFile, '-'), word], input });
+    const archive = await read({ ...k6, words: [...archiveArguments(configFile, '-'), word], input });
     return { word: '-', input: archive, variables: ARCHIVE_VARIABLES };
   } catch (error) {
     if (!hasCode(error, 'LOAD_FAILED')) throw error;

@@ -4,7 +4,7 @@ import { sourcesOf } from './imports.ts';
 const ALL = Array.from({ length: 100 }, (_, offset) => 400 + offset);
 
 /**
- * The 4xx statuses that the script names. 400 is also a common number of milliseconds, so it counts only in a line that
+ * Returns the 4xx statuses that the script names. 400 is also a common number of milliseconds, so it counts only in a line that
  * mentions a status.
  */
 export function namedStatuses(script: string): number[] {

@@ -25,7 +25,7 @@ export interface LoadCheck {
 
 export interface LoadSummary {
   readonly metrics: readonly LoadMetric[];
-  /** Empty where the script has turned the tags `check` and `group` off. */
+  /** The list is empty if the script has turned the tags `check` and `group` off. */
   readonly checks?: readonly LoadCheck[];
   readonly thresholds: readonly LoadThreshold[];
 }
@@ -34,7 +34,7 @@ function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function numbersOf(value: Record<string, unknown>): Record<string, number> {
+function numericFields(value: Record<string, unknown>): Record<string, number> {
   return Object.fromEntries(
     Object.entries(value).filter((entry): entry is [string, number] => typeof entry[1] === 'number'),
   );
@@ -46,8 +46,11 @@ function numbersOf(value: Record<string, unknown>): Record<string, number> {
  */
 const TIME = /duration|^(http_req|ws|grpc)_/;
 
-/** A trend has quantiles, a counter `count`, a rate `passes` or `rate` alone, a gauge `value`. */
-function typeOf(values: Readonly<Record<string, number>>): string {
+/**
+ * Infers a metric's type. A trend has quantiles, a counter has `count`, a rate has `passes` or only `rate`, and a gauge has
+ * `value`.
+ */
+function inferType(values: Readonly<Record<string, number>>): string {
   if (Object.keys(values).some((name) => /^(?:med|avg|p\()/.test(name))) return 'trend';
   if ('count' in values) return 'counter';
   return 'passes' in values || 'rate' in values ? 'rate' : 'gauge';
@@ -57,7 +60,7 @@ function typeOf(values: Readonly<Record<string, number>>): string {
  * Reads a metric's thresholds. In handleSummary's data each is `{ ok }`; in the file of `--summary-export` it is a
  * boolean that is true if the threshold was crossed.
  */
-function thresholdsOf(metric: string, thresholds: unknown): LoadThreshold[] {
+function readThresholds(metric: string, thresholds: unknown): LoadThreshold[] {
   if (!isRecord(thresholds)) return [];
   return Object.entries(thresholds).map(([expression, state]) => ({
     metric,
@@ -67,13 +70,13 @@ function thresholdsOf(metric: string, thresholds: unknown): LoadThreshold[] {
 }
 
 /** Groups and checks are objects by name in the file of `--summary-export`, and lists in handleSummary's data. */
-function checksOf(group: unknown): LoadCheck[] {
+function readChecks(group: unknown): LoadCheck[] {
   if (!isRecord(group)) return [];
   const own = Object.values(group.checks ?? {}).map(({ name, path, passes, fails }) => ({ name, path, passes, fails }));
-  return [...own, ...Object.values(group.groups ?? {}).flatMap(checksOf)];
+  return [...own, ...Object.values(group.groups ?? {}).flatMap(readChecks)];
 }
 
-/** Parses a summary; null if the text is not one. */
+/** Parses a summary. Returns null if the text is not one. */
 export function parseLoadSummary(text: string): LoadSummary | null {
   let parsed: unknown;
   try {
@@ -88,14 +91,14 @@ export function parseLoadSummary(text: string): LoadSummary | null {
   return {
     metrics: entries
       .map(([name, metric]) => {
-        const values = numbersOf(isRecord(metric.values) ? metric.values : metric);
-        const type = typeof metric.type === 'string' ? metric.type : typeOf(values);
+        const values = numericFields(isRecord(metric.values) ? metric.values : metric);
+        const type = typeof metric.type === 'string' ? metric.type : inferType(values);
         const contains = type === 'trend' && TIME.test(name) ? 'time' : 'default';
         return { name, type, contains: typeof metric.contains === 'string' ? metric.contains : contains, values };
       })
       .sort(byName),
-    checks: checksOf(parsed.root_group),
-    thresholds: entries.flatMap(([name, metric]) => thresholdsOf(name, metric.thresholds)),
+    checks: readChecks(parsed.root_group),
+    thresholds: entries.flatMap(([name, metric]) => readThresholds(name, metric.thresholds)),
   };
 }
 

@@ -15,7 +15,7 @@ export interface Addressing {
   /** Variables for k6. */
   readonly environment: Readonly<Record<string, string>>;
   readonly changes: ScriptChanges;
-  /** What the user has set or written, and will not get. */
+  /** Warnings about addresses that the user has set or written, and that the run will not use. */
   readonly warnings: readonly string[];
 }
 
@@ -26,9 +26,10 @@ interface Destination {
 }
 
 /**
- * A variable that the manifest sets stays, and so do all of a load that goes through `load.via`. A script that was written for
- * Gameday, in `loadtests/` and with a `rate`, also keeps an address that the shell gives it or that leads to a node. Any other
- * script, and the shell beside it, may have been meant for another system.
+ * Decides which address variables to set, and which hosts to block. A variable that the manifest sets is never replaced, nor is
+ * any variable of a load with `load.via`. A script that was written for Gameday (it is in `loadtests/` and has a `rate`) also
+ * keeps an address that the shell gives it or that leads to a node. Any other script, and the shell's variables for it, may have
+ * been meant for another system, so its addresses are replaced.
  */
 export function addressing(
   script: string,
@@ -53,7 +54,7 @@ export function addressing(
   const foreignIn = (text: string) =>
     namedHosts(text, { ...shell, ...values[0], ...environment }).filter((host) => !allowed.includes(host));
   const blocked = isForGameday ? [] : foreignIn(source);
-  // That the script does not reach a default which was replaced needs no warning.
+  // A blocked host needs no warning if it is only the default of a variable that was replaced.
   const lost = foreignIn(variables.reduce((text, { fallback = '' }) => text.replace(fallback, ''), source));
   const direct = [...blocked, ...redirected];
   return {

@@ -1,4 +1,4 @@
-/** The load of a run: one k6 process, or several that follow each other. */
+/** Runs the load of a run as one k6 process, or as several segments that follow each other. */
 
 import { join } from 'node:path';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
@@ -20,7 +20,7 @@ import { measurePeak } from './peak_search.ts';
 import { SpeedMeter } from './speed_meter.ts';
 import { noteEarlierEntries, routeWorkload } from './workload_start.ts';
 
-/** How long after the start of the load k6's connections are searched for one to a node. */
+/** For this long after the start of the load, k6's sockets are searched for a connection to a node. */
 const CONNECTED_MS = 10_000;
 /** A setup() that takes longer than this is reported to the user. */
 const SETUP_NOTICE_MS = 3000;
@@ -55,9 +55,8 @@ export class LoadChain {
   }
 
   /**
-   * Sets the rate of a load with `of_peak`, and what a workload leaves open, and warns of addresses that change. Call before
-   * the first k6 process starts.
-   * @throws LOAD_FAILED
+   * Sets the rate of a load with `of_peak`, chooses the nodes to which a workload sends, and warns of addresses that are replaced.
+   * Call it before the first k6 process starts. Throws LOAD_FAILED.
    */
   async calibrate(): Promise<void> {
     const { loaded, emit } = this.#context.options;
@@ -73,7 +72,6 @@ export class LoadChain {
     const { options, journal, registry } = this.#context;
     const { ofPeak } = options.loaded.scenario.load;
     if (ofPeak === undefined) return;
-    await this.#context.watched?.();
     this.#meter = await SpeedMeter.start(join(journal.directory.path, RUN_FILES.logs), registry);
     await measurePeak(this.#context, ofPeak, this.#meter);
   }
@@ -113,7 +111,7 @@ export class LoadChain {
     if (nextMs >= SEGMENT_MS_MIN)
       this.#files.prepare(
         this.#segment!.number + 1,
-        plannedOperations(loadInput(this.#inputOf(nextMs))),
+        plannedOperations(loadInput(this.#nextInput(nextMs))),
         Math.min(PREPARE_DELAY_MS, durationMs / 4),
       );
     return leftMs - durationMs;
@@ -180,7 +178,7 @@ export class LoadChain {
     const durationMsMax = loadTimeMaxMs({ ...loaded.scenario.load, durationMs });
     const status = await k6.follow({ signal, durationMsMax, onPoll });
     const before = journal.record.load!;
-    // One segment that crossed a threshold is enough.
+    // The highest exit code stays, so that one segment with a crossed threshold fails the run.
     const exitCode = status.code === null ? before.exitCode : Math.max(status.code, before.exitCode ?? 0);
     const to = Date.now();
     const segmentEnds = [...(before.segmentEnds ?? []).slice(0, number), to];
@@ -200,8 +198,8 @@ export class LoadChain {
     if (connected.length > 0) journal.update({ load: { ...journal.record.load!, connectedNodes: connected } });
   }
 
-  /** The input of the next k6 process. */
-  #inputOf(durationMs: number): LoadEnvironmentOptions {
+  /** Returns the input of the next k6 process. */
+  #nextInput(durationMs: number): LoadEnvironmentOptions {
     const { options, journal, targets, prometheusUrl } = this.#context;
     const { loaded, seed, traceShare } = options;
     const segment = (this.#segment?.number ?? -1) + 1;
@@ -211,9 +209,9 @@ export class LoadChain {
   }
 
   async #start(durationMs: number): Promise<K6> {
-    const { journal, onSegment, watched } = this.#context;
+    const { journal, onSegment } = this.#context;
     const { path } = journal.directory;
-    const input = this.#inputOf(durationMs);
+    const input = this.#nextInput(durationMs);
     const { segment, scenario } = input;
     const operations = scenario.load.own === undefined ? plannedOperations(loadInput(input)) : 0;
     const prepared = await this.#files.take(segment, operations);
@@ -224,7 +222,6 @@ export class LoadChain {
         this.#segment = { number: segment, apiPort, durationMs, planned };
         onSegment();
       },
-      after: segment === 0 ? watched?.() : undefined,
       summaryFile: join(path, loadFiles(segment).summaryPath),
       logFile: join(path, loadFiles(segment).logPath),
       historyFile: join(path, historyFile(segment)),

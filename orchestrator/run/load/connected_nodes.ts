@@ -6,14 +6,14 @@ import { BlockList, isIPv6 } from 'node:net';
 import type { NodeRecord } from '../../model/record.ts';
 import { readSockets } from '../faults/connections.ts';
 
-/** @returns the indices of the nodes */
+/** Returns the indices of the nodes to which the process has an open connection. */
 export async function connectedNodes(pid: number, nodes: readonly NodeRecord[]): Promise<number[]> {
   const sockets = [...(await readSockets([pid])).values()].filter((socket) => socket.pid === pid && socket.isOpen);
   const connected: number[] = [];
   for (const { index, url, ports } of nodes) {
     const peers = sockets.filter(({ peerPort }) => Object.values(ports).includes(peerPort));
     if (peers.length === 0) continue;
-    const addresses = await addressesOf(new URL(url).hostname.replace(/^\[|\]$/g, ''));
+    const addresses = await resolveHost(new URL(url).hostname.replace(/^\[|\]$/g, ''));
     if (peers.some(({ peerHost }) => addresses.check(peerHost, isIPv6(peerHost) ? 'ipv6' : 'ipv4')))
       connected.push(index);
   }
@@ -21,7 +21,7 @@ export async function connectedNodes(pid: number, nodes: readonly NodeRecord[]):
 }
 
 /** Resolves a host into a BlockList, which matches an address in any notation. */
-async function addressesOf(host: string): Promise<BlockList> {
+async function resolveHost(host: string): Promise<BlockList> {
   const list = new BlockList();
   for (const { address, family } of await lookup(host, { all: true }).catch(() => []))
     list.addAddress(address, family === 6 ? 'ipv6' : 'ipv4');

@@ -13,8 +13,6 @@ export interface LoadContext {
   readonly front?: Front | undefined;
   /** Undefined if no Prometheus watches. */
   readonly prometheusUrl: string | undefined;
-  /** Resolves once Prometheus has scraped every node. No load may begin before. */
-  readonly watched?: (() => Promise<void>) | undefined;
   /** Called before each k6 process starts. */
   readonly onSegment: () => void;
   /** Called every second; throws when the run cannot go on. */

@@ -14,7 +14,7 @@ interface NextSegment {
   readonly segment: number;
   readonly operations: number;
   readonly variables: Promise<Variables>;
-  /** Aborted to skip the delay before the preparation. */
+  /** Aborting this skips the delay before the preparation. */
   readonly skipDelay: AbortController;
 }
 
@@ -45,7 +45,7 @@ export class LoadFiles {
    */
   async take(segment: number, operations: number): Promise<Variables> {
     this.#next?.skipDelay.abort();
-    if (segment > 1) await rm(this.#directoryOf(segment - 1), { recursive: true, force: true });
+    if (segment > 1) await rm(this.#segmentDirectory(segment - 1), { recursive: true, force: true });
     const variables = await this.#next?.variables;
     return this.#next?.segment === segment && this.#next.operations === operations
       ? variables
@@ -58,13 +58,13 @@ export class LoadFiles {
 
   async #make(segment: number, operations: number): Promise<Variables> {
     if (this.#manifest.prepareLoad === undefined) return undefined;
-    const directory = this.#directoryOf(segment);
+    const directory = this.#segmentDirectory(segment);
     await mkdir(directory, { recursive: true });
     // No two k6 processes of a run are given the same seed.
     return this.#manifest.prepareLoad({ ...this.#common, operations, directory, seed: this.#common.seed + segment });
   }
 
-  #directoryOf(segment: number): string {
+  #segmentDirectory(segment: number): string {
     return join(this.#common.directory, segment === 0 ? '' : `segment-${segment}`);
   }
 }

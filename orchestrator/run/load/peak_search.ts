@@ -22,7 +22,7 @@ const STEP_SECONDS = 8;
 /** The segment number of the first step. It is higher than that of any segment of the real load. */
 const FIRST_SEGMENT = 1_000_000;
 
-/** Writes the peak into the record, and the rate that follows from it into the record's scenario. @throws LOAD_FAILED */
+/** Writes the peak into the record, and the rate that follows from it into the record's scenario. Throws LOAD_FAILED. */
 export async function measurePeak(context: LoadContext, ofPeak: number, meter: SpeedMeter): Promise<void> {
   const { journal, options } = context;
   const { scenario } = journal.record;
@@ -33,7 +33,7 @@ export async function measurePeak(context: LoadContext, ofPeak: number, meter: S
     options.emit({ type: 'peak', text: `${Math.round(step.succeeded / step.seconds)}/s served of ${rate}/s` });
     return { ...step, speed: meter.recent(step.seconds) };
   };
-  // A warm-up step, because cold code is slow.
+  // The first step is only a warm-up, because cold code is slow.
   await runStep(context, load.ratePerSecond, segment++);
   const peak = await findPeak(load.ratePerSecond, offer);
   const highest = highestRate({ profile: load.profile, ratePerSecond: 1, durationSeconds: load.durationMs / 1000 });

@@ -22,7 +22,7 @@ export class SpeedMeter {
     return new SpeedMeter(await Child.start({ name: 'speed meter', environment, ...command, ...place }, registry));
   }
 
-  /** The mean speed over the last `seconds`, in units of work per second; undefined if nothing was measured. */
+  /** Returns the mean speed over the last `seconds`, in units of work per second, or undefined if nothing was measured. */
   recent(seconds: number): number | undefined {
     if (this.#child.status !== undefined) return undefined;
     const lines = this.#child.logTail(Math.round(seconds)).split('\n');

@@ -1,7 +1,7 @@
-/** The default for `--traces`: the share of a load's operations that are traced. */
+/** Computes the default for `--traces`: the share of a load's operations that are traced. */
 import type { LoadPlan } from '../../model/scenario.ts';
 
-/** Traces per second: enough to catch slow operations in the seconds before an alert fires, at negligible cost. */
+/** This many traces per second catch the slow operations before an alert fires, at negligible cost. */
 const PER_SECOND = 5;
 /** The limit for a whole run, which is about 60 MB of spans. */
 const PER_RUN = 20_000;

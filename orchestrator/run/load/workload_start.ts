@@ -1,4 +1,4 @@
-/** What a run finds out before a ready-made workload begins. */
+/** Asks the nodes for their roles and their entries before a ready-made workload begins. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { LEADER } from '../../model/bridge.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -8,7 +8,10 @@ import { noteEarlierKeys } from '../checkers/earlier_keys.ts';
 import { rolesAtBridge } from '../checkers/leader_reads.ts';
 import type { LoadContext } from './context.ts';
 
-/** A write has succeeded by now, but `role()` may say so later. A system without leaders spends this time in vain. */
+/**
+ * How long to wait for a leader. A write has already succeeded, but `role()` may lag. A system without leaders waits the whole
+ * time.
+ */
 const ELECTION_MS = 3000;
 const POLL_MS = 100;
 
@@ -23,7 +26,7 @@ export async function routeWorkload({ options, journal, targets }: LoadContext):
   journal.update({ scenario: { ...scenario, load: { ...scenario.load, sendTo } } });
 }
 
-/** @param url of any node at the bridge @throws LOAD_FAILED */
+/** Chooses between the leader and any node. `url` is that of any node at the bridge. Throws LOAD_FAILED. */
 export async function chooseSendTo(
   { sendTo }: Pick<LoadPlan, 'workload' | 'sendTo'>,
   url: string,
@@ -49,7 +52,10 @@ async function hasLeader(url: string, withinMs: number, signal: AbortSignal): Pr
   return true;
 }
 
-/** Notes what nodes that were started for this run hold before its workload. */
+/**
+ * Records the entries that newly started nodes hold before the workload, so that the checker does not take them for phantom
+ * writes.
+ */
 export async function noteEarlierEntries({ options, journal, targets }: LoadContext): Promise<void> {
   const { scenario, manifest } = options.loaded;
   if (scenario.load.workload === undefined || !scenario.load.history || manifest.elsewhere !== undefined) return;

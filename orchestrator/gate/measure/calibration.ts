@@ -1,30 +1,37 @@
 /** Sizes the gate's loads from the result of a closed load. */
-import type { GateLoad, ScenarioLoad } from '../model/gate.ts';
-import { mean } from '../model/statistics.ts';
-import { CLIENTS, clientsOf, pauses, secondsOf, throughputsOf } from './figures.ts';
+
+import { mean } from '../../model/statistics.ts';
+import type { GateLoad, ScenarioLoad } from '../record.ts';
+import { CLIENTS, clientsPerScenario, pauses, scenarioThroughputs, sortedLatencies } from './figures.ts';
 import type { LoadResult } from './load_result.ts';
 import type { ScenarioSamples } from './samples.ts';
 
 /** The time that each side works in each measured load. */
 export const SECONDS = 2;
-/** A turn holds several operations of each client. Its length is no divisor of a second, so that timers of nodes meet both sides. */
+/**
+ * A turn holds several operations of each client. Its length does not divide a second, so that a node's periodic work falls into
+ * the turns of both sides.
+ */
 export const TURN = { msMin: 230, msMax: 1900, operations: 6 };
-/** The fixed rate, as a share of the base's capacity. k6 makes a client for each operation of two seconds, so it has a limit. */
+/**
+ * The fixed rate is a share of the base's capacity. It has an upper limit, because k6 allocates a client for each operation of two
+ * seconds.
+ */
 const FIXED = { share: 0.25, perSecondMax: 150, pausingPerSecondMin: 5, pausingClientsMax: 200 };
 /** A scenario has think time if it is idle for more than this share of its time, and for this long. k6's own overhead is smaller. */
 const IDLE = { share: 0.1, ms: 5 };
-/** Higher limits for Gameday's library: it has more overhead, and its latencies are right with any think time. */
+/** Gameday's library gets higher limits: it has more overhead, and its latencies are right with any think time. */
 const IDLE_OF_LIBRARY = { share: 0.5, ms: 50 };
 /** In iterations of at least this length, think time is real and not an effect of a slow machine. */
 const SURELY_PAUSING_SECONDS = 0.1;
 
-/** The first load of a script, about which nothing is known yet: one operation for each client. */
+/** Nothing is known of a script before its first load, which therefore has one operation for each client. */
 export const FIRST_LOAD: GateLoad = { operations: CLIENTS, ratePerSecond: 0, turnMs: TURN.msMin };
 
 export function fittingLoad(result: LoadResult): GateLoad {
   const { summary, samples } = result;
-  const throughputs = throughputsOf(result);
-  const clients = clientsOf(throughputs.size);
+  const throughputs = scenarioThroughputs(result);
+  const clients = clientsPerScenario(throughputs.size);
   const scenarios: Record<string, ScenarioLoad> = {};
   let slowestMs = 0;
   for (const [name, throughput] of throughputs) {
@@ -68,11 +75,11 @@ function longestSeconds({ iterations }: ScenarioSamples): number {
 }
 
 /**
- * The fixed rate for a scenario with think time. Its capacity is unknown, but at least its throughput and at least that
- * of one busy client.
+ * Returns the fixed rate for a scenario with think time. Its capacity is unknown, but is at least its throughput, and at least
+ * that of one busy client.
  */
 function pausingRate(scenario: ScenarioSamples, throughput: number, scenarios: number): number {
-  const oneByOne = 1 / mean(secondsOf(scenario)) || 0;
+  const oneByOne = 1 / mean(sortedLatencies(scenario)) || 0;
   const rate = Math.max(FIXED.pausingPerSecondMin, FIXED.share * Math.max(throughput, oneByOne / scenarios));
   return Math.min(rate, FIXED.pausingClientsMax / scenarios / longestSeconds(scenario));
 }

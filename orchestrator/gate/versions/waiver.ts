@@ -1,15 +1,15 @@
 /** Finds the commit that announces a regression. Only a deliberate line counts, in a commit that certainly belongs to the change. */
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { entriesOf, git, tryGit } from './git.ts';
+import { git, splitOutput, tryGit } from './git.ts';
 import type { Repository } from './repository.ts';
 
 export const EXPECTED = 'perf-regression-expected';
 
-/** The keyword alone, or with a reason after a colon. */
+/** Matches the keyword alone, or with a reason after a colon. */
 const LINE = new RegExp(`^(?:${EXPECTED}|\\[${EXPECTED}\\])(?::\\s*(.*))?$`, 'i');
 const DENIAL = /^(?:(?:no|not|none|never|false|off|n\/a)\b|(?:0|n|-)$|<)/i;
-/** An empty line, the end of a sentence, or a trailer. After any other line the keyword may be part of a wrapped sentence. */
+/** Matches an empty line, the end of a sentence, or a trailer. After any other line the keyword may be part of a wrapped sentence. */
 const CLOSED_LINE = /^$|[.!]$|^[\w-]+: \S/;
 const REVERT = /^This reverts commit ([0-9a-f]{7,})/gm;
 
@@ -37,7 +37,7 @@ export function announces(message: string): boolean {
   });
 }
 
-/** @param base and @param head are commits. @param baseRef how the user named the base */
+/** `base` and `head` are commits, and `baseRef` is how the user named the base. */
 export async function findWaiver(repository: Repository, base: string, head: string, baseRef: string): Promise<Waiver> {
   const commits = await commitsOfChange(repository, base, head, baseRef);
   let warning: string | undefined;
@@ -54,8 +54,8 @@ export async function findWaiver(repository: Repository, base: string, head: str
 }
 
 /**
- * The change's commits, newest first. Leaves out commits of the main branch, even if the base is behind it, and cherry-
- * picks of the base's commits.
+ * Returns the change's commits, newest first. It leaves out commits of the main branch, even if the base is behind it, and
+ * cherry-picks of the base's commits.
  */
 async function commitsOfChange(repository: Repository, base: string, head: string, baseRef: string): Promise<Commit[]> {
   const upstream = (await repository.version(`${baseRef}@{upstream}`))?.commit;
@@ -64,7 +64,7 @@ async function commitsOfChange(repository: Repository, base: string, head: strin
     if (!(await isAncestor(repository, head, tip))) others.push(`^${tip}`);
   const format = ['-z', '--no-show-signature', '--topo-order', '--format=%H %P%n%B'];
   const range = ['--cherry-pick', '--right-only', `${base}...${head}`, ...others, '--'];
-  return entriesOf(await git(repository.root, ['log', ...format, ...range]), '\0').map((entry) => {
+  return splitOutput(await git(repository.root, ['log', ...format, ...range]), '\0').map((entry) => {
     const [ids = '', ...lines] = entry.split('\n');
     const [id = '', ...parents] = ids.trim().split(' ');
     return { id, parents, message: lines.join('\n') };
@@ -79,23 +79,23 @@ function withoutReverted(commits: readonly Commit[]): Commit[] {
     for (const [, start] of message.matchAll(REVERT)) {
       const undone = commits.find((commit) => commit.id.startsWith(start!));
       if (undone === undefined) continue;
-      const before = ancestryOf(undone.parents[0], commits);
-      for (const each of ancestryOf(undone.id, commits)) if (!before.has(each)) reverted.add(each);
+      const before = ancestors(undone.parents[0], commits);
+      for (const each of ancestors(undone.id, commits)) if (!before.has(each)) reverted.add(each);
     }
   }
   return commits.filter(({ id }) => !reverted.has(id));
 }
 
-/** @param commits with children before their parents */
-function ancestryOf(start: string | undefined, commits: readonly Commit[]): Set<string> {
+/** Returns a commit and its ancestors among `commits`, which must list children before their parents. */
+function ancestors(start: string | undefined, commits: readonly Commit[]): Set<string> {
   const ancestry = new Set(start === undefined ? [] : [start]);
   for (const { id, parents } of commits) if (ancestry.has(id)) for (const parent of parents) ancestry.add(parent);
   return ancestry;
 }
 
 /**
- * Whether a commit is certainly not hidden in the base's shallow history: it descends from every cut, or is merged onto
- * the base in this change.
+ * Whether a commit cannot be one of the base's commits that a shallow clone lacks. That holds if it descends from every commit at
+ * which the base's history is cut off, or if this change merges it onto the base.
  */
 async function isSurelyNew(
   repository: Repository,
@@ -106,7 +106,7 @@ async function isSurelyNew(
   if (commits.some(({ parents }) => parents[0] === base && parents[1] === id)) return true;
   const { root } = repository;
   const file = resolve(root, await git(root, ['rev-parse', '--git-path', 'shallow']));
-  for (const cut of entriesOf(existsSync(file) ? readFileSync(file, 'utf8') : '', '\n'))
+  for (const cut of splitOutput(existsSync(file) ? readFileSync(file, 'utf8') : '', '\n'))
     if ((await isAncestor(repository, cut, base)) && !(await isAncestor(repository, cut, id))) return false;
   return true;
 }

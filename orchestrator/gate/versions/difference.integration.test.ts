@@ -4,9 +4,9 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { testOnLinux } from '../../basics/testing/needs.ts';
+import { testOnLinux } from '../../../basics/testing/needs.ts';
 import { type Checkouts, whySameProgram } from './difference.ts';
-import { programOf } from './program.ts';
+import { identifyProgram } from './program.ts';
 import { servingChain } from './serving.ts';
 
 const SERVER = `const server = require('node:net').createServer().listen(0, '127.0.0.1', () => console.log(String(server.address().port)));`;
@@ -32,7 +32,7 @@ function write(path: string, text: string): void {
 function doubtOf(line: string, changed = ['server.cjs'], more: Partial<Checkouts> = {}) {
   const [command, ...words] = line.replaceAll('@', root).split(' ');
   const start = { command: command!, arguments: words, environment: {} };
-  const [base, head] = SIDES.map((side) => programOf(start, [], join(root, side), join(root, 'data')));
+  const [base, head] = SIDES.map((side) => identifyProgram(start, [], join(root, side), join(root, 'data')));
   const checkouts = { worktree: join(root, 'worktree'), folder: join(root, 'checkouts'), changed };
   return whySameProgram({ ...checkouts, borrowed: [], building: { from: 0, to: 0 }, ...more }, { base, head });
 }
@@ -82,7 +82,7 @@ testOnLinux('behind a wrapper, the program is the one that listens', async () =>
   const child = spawn(start.command, start.arguments, { cwd: home, detached: true });
   try {
     const chain = servingChain(Number(await once(child.stdout, 'data')), child.pid!);
-    const { path } = programOf({ ...start, environment: {} }, chain, home, join(root, 'data'));
+    const { path } = identifyProgram({ ...start, environment: {} }, chain, home, join(root, 'data'));
     expect(path).toBe(join(root, 'outside/server.cjs'));
   } finally {
     process.kill(-child.pid!, 'SIGKILL');

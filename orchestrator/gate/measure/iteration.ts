@@ -1,9 +1,9 @@
 /**
- * The time for which one iteration of a script waited for the nodes, from k6's samples of its requests. Think time of any form, the script's
- * own work and requests to other addresses are not in it.
+ * Computes from k6's samples how long one iteration of a script waited for the nodes. Think time of any form, the script's own
+ * work and requests to other addresses do not count.
  */
 
-/** Epoch ms. */
+/** An interval, in epoch milliseconds. */
 export interface Span {
   readonly from: number;
   readonly to: number;
@@ -43,9 +43,9 @@ export interface IterationTime {
 /** A WebSocket handler that runs for longer is assumed to sleep. */
 const HANDLER_BLOCKED_MS_MAX = 10;
 
-export function timeOf(iteration: Iteration, endedMs: number): IterationTime {
+export function timeIteration(iteration: Iteration, endedMs: number): IterationTime {
   const { begunMs, hasWaited, requests, sessions, operations, handlerBlockedMs } = iteration;
-  const waits = [...requests, ...sessions.flatMap(exchangesOf)];
+  const waits = [...requests, ...sessions.flatMap(pairMessages)];
   const latencyMs = (operations.length > 0 ? operations : waits).reduce((sum, { from, to }) => sum + to - from, 0);
   const wasBlocked = handlerBlockedMs > Math.max(HANDLER_BLOCKED_MS_MAX, latencyMs / 4);
   const wallMs = endedMs - begunMs;
@@ -58,8 +58,8 @@ export function timeOf(iteration: Iteration, endedMs: number): IterationTime {
   };
 }
 
-/** The times of the sent messages, without those after the last answer, such as the closing frame. */
-function requestTimesOf({ sent, received }: Session): number[] {
+/** Returns the times of the sent messages, without those after the last answer, such as the closing frame. */
+function requestTimes({ sent, received }: Session): number[] {
   return sent.filter((at) => at <= (received.at(-1) ?? 0));
 }
 
@@ -67,8 +67,8 @@ function requestTimesOf({ sent, received }: Session): number[] {
  * Pairs requests with answers from the end, since a greeting may come before the answers and a stream's last message
  * completes its answer.
  */
-function exchangesOf(session: Session): Span[] {
-  const questions = requestTimesOf(session);
+function pairMessages(session: Session): Span[] {
+  const questions = requestTimes(session);
   const count = Math.min(questions.length, session.received.length);
   const answers = session.received.slice(session.received.length - count);
   return answers.map((to, index) => ({ from: Math.min(to, questions.at(index - count)!), to }));
@@ -77,12 +77,12 @@ function exchangesOf(session: Session): Span[] {
 /** Whether each message got one answer, apart from a greeting. */
 function hasOneAnswerPerMessage(session: Session): boolean {
   if (!session.isWebSocket) return true;
-  const questions = requestTimesOf(session).length;
+  const questions = requestTimes(session).length;
   if (questions === 0 && session.sent.length > 0) return false;
   return [0, 1].includes(session.received.length - questions);
 }
 
-/** The time in which at least one of the spans lasts. */
+/** Returns the length of the union of the spans. */
 function coveredMs(spans: readonly Span[]): number {
   let covered = 0;
   let reached = 0;

@@ -1,9 +1,9 @@
-/** The two shapes of the gate's loads, as k6's executors. */
-import { loadScenario } from '../../loadtests/profiles.ts';
-import type { GateLoad, ScenarioLoad } from '../model/gate.ts';
-import type { LoadPlan } from '../model/scenario.ts';
+/** Describes the gate's two kinds of load, closed and at a fixed rate, as k6's executors. */
+import { loadScenario } from '../../../loadtests/profiles.ts';
+import type { LoadPlan } from '../../model/scenario.ts';
+import type { GateLoad, ScenarioLoad } from '../record.ts';
 import { SECONDS } from './calibration.ts';
-import { CLIENTS, clientsOf } from './figures.ts';
+import { CLIENTS, clientsPerScenario } from './figures.ts';
 
 /** A load that takes longer, apart from think time, is cut short and measured as far as it came. */
 const LOAD_SECONDS_MAX = 20;
@@ -23,7 +23,7 @@ export interface Shape {
   readonly secondsMax: number;
 }
 
-/** A closed load: each client waits for its answer. @param times multiplies the operations */
+/** Returns a closed load, in which each client waits for its answer. `times` multiplies the number of operations. */
 export function closed(load: GateLoad, times = 1): Shape {
   const sizeOf = ({ operations }: ScenarioLoad, concurrency: number) => ({
     profile: 'count',
@@ -31,20 +31,20 @@ export function closed(load: GateLoad, times = 1): Shape {
     durationMs: 0,
     closed: { count: times * operations, concurrency },
   });
-  const clients = clientsOf(Object.keys(load.scenarios ?? {}).length);
-  return shapeOf(load, sizeOf(load, CLIENTS), (scenario) => sizeOf(scenario, clients));
+  const clients = clientsPerScenario(Object.keys(load.scenarios ?? {}).length);
+  return makeShape(load, sizeOf(load, CLIENTS), (scenario) => sizeOf(scenario, clients));
 }
 
-/** A load at a fixed rate. Each side runs only the operations that fall into its turns, about half of them. */
+/** Returns a load at a fixed rate. Each side runs only the operations that fall into its turns, about half of them. */
 export function fixed(load: GateLoad): Shape {
   const pausing = Object.values(load.scenarios ?? {}).filter(({ pausingSeconds }) => pausingSeconds !== undefined);
   const wanted = pausing.map(({ ratePerSecond }) => (2 * PAUSING.operations) / ratePerSecond);
   const durationMs = 1000 * Math.min(PAUSING.secondsMax, Math.ceil(Math.max(2 * SECONDS, ...wanted)));
   const sizeOf = ({ ratePerSecond }: ScenarioLoad) => ({ profile: 'steady', ratePerSecond, durationMs });
-  return shapeOf(load, sizeOf(load), sizeOf);
+  return makeShape(load, sizeOf(load), sizeOf);
 }
 
-function shapeOf({ scenarios = {} }: GateLoad, size: Size, sizeOf: (scenario: ScenarioLoad) => Size): Shape {
+function makeShape({ scenarios = {} }: GateLoad, size: Size, sizeOf: (scenario: ScenarioLoad) => Size): Shape {
   const entries = Object.entries(scenarios);
   const pausingSeconds = Math.max(0, ...entries.map(([, each]) => each.pausingSeconds ?? 0));
   return {
@@ -55,8 +55,8 @@ function shapeOf({ scenarios = {} }: GateLoad, size: Size, sizeOf: (scenario: Sc
   };
 }
 
-/** k6 itself ends a load that is late, so the time of setup() and teardown() does not count. */
-export function executorOf(size: Size, { pausingSeconds, secondsMax }: Shape, deadlineSeconds: number) {
+/** Returns the executor of a load. It carries the time limit, so that the time of setup() and teardown() does not count. */
+export function toExecutor(size: Size, { pausingSeconds, secondsMax }: Shape, deadlineSeconds: number) {
   const durationSeconds = size.durationMs / 1000;
   const executor = loadScenario({
     profile: size.profile,

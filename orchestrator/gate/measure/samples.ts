@@ -1,9 +1,9 @@
 /** Reads the samples that k6 wrote with `--out json`: where the requests went, which failed, and how long each iteration waited for the nodes. */
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { type Iteration, type IterationTime, type Session, timeOf } from './iteration.ts';
+import { type Iteration, type IterationTime, type Session, timeIteration } from './iteration.ts';
 
-/** Most lines are of other metrics, and need not be parsed. */
+/** Matches the lines that are needed. Most lines are of other metrics, and need not be parsed. */
 const WANTED =
   /"metric":"(?:gate_(?:begun|exceptions|deafness)|(?:iteration|operation|http_req|grpc_req)_duration|http_req_(?:failed|blocked)|checks|ws_(?:connecting|msgs_\w+)|grpc_streams\w*)"/;
 /**
@@ -68,7 +68,7 @@ export class Samples {
     return samples;
   }
 
-  /** The samples of each virtual user have to come in their order. */
+  /** The samples of each virtual user must be added in their order. */
   add({ metric, data }: Sample): void {
     const { value, tags, metadata } = data;
     const user = metadata?.gate_user;
@@ -81,11 +81,11 @@ export class Samples {
     const open = this.#open.get(user);
     if (open === undefined) return;
     if (metric === 'iteration_duration') {
-      open.scenario.iterations.push(timeOf(open, atMs));
+      open.scenario.iterations.push(timeIteration(open, atMs));
       this.#open.delete(user);
     } else if (metric === 'checks') this.#check(tags?.check ?? '', value === 0);
     else if (metric === 'gate_exceptions') open.scenario.exceptions += 1;
-    else if (metric === 'gate_deafness') open.handlerBlockedMs += value;
+    else if (metric === 'gate_handler_blocked') open.handlerBlockedMs += value;
     else if (metric === 'operation_duration') open.operations.push({ from: atMs - value, to: atMs });
     else if (metric !== 'gate_begun') this.#addTraffic(open, { metric, data }, atMs);
   }
@@ -93,7 +93,7 @@ export class Samples {
   #addTraffic(open: Open, { metric, data }: Sample, atMs: number): void {
     const { scenario, requests, lastSessions } = open;
     const { url = '', status = '' } = data.tags ?? {};
-    const address = addressOf({ metric, data });
+    const address = sampleAddress({ metric, data });
     const isToNodes = address.split(' ').every((each) => this.#ports.has(Number(/:(\d+)$/.exec(each)?.[1])));
     const count = (hasFailed: boolean) => {
       add(isToNodes ? scenario.requests : scenario.others, hasFailed);
@@ -158,8 +158,11 @@ function add(tally: Tally, hasFailed: boolean): void {
   if (hasFailed) tally.failed += 1;
 }
 
-/** The host and port of a sample; several for a batch of named requests. If the tag `url` holds a name, that name. */
-function addressOf({ metric, data }: Sample): string {
+/**
+ * Returns the host and port of a sample, or several for a batch of named requests. If the tag `url` holds a name, it returns that
+ * name.
+ */
+function sampleAddress({ metric, data }: Sample): string {
   const ofTag = /^(?:\w+:\/\/\/?)?(?:[^/?#]*@)?([^/?#]*)/.exec(data.tags?.url ?? '')![1]!;
   const noted = metric.startsWith('http_') ? data.metadata?.gate_addresses : undefined;
   return noted === undefined || noted.split(' ').includes(ofTag) ? ofTag : noted;

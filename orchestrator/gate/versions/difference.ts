@@ -1,11 +1,11 @@
 /** Checks that each side ran its own version, and not a program that both share. */
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
-import type { Side } from '../model/gate.ts';
+import type { Side } from '../record.ts';
 import type { Program } from './program.ts';
 
 const ADVICE = 'build inside the checkout, and name its files by relative paths';
-/** Places that other programs write to. */
+/** Matches places to which other programs write. */
 const SYSTEM_PATHS = /^\/(?:dev|proc|sys|run|var\/log)(?:\/|$)|^(?:\/private)?(?:\/var)?\/tmp$/;
 
 /** The two versions on disk. All paths are real. */
@@ -24,14 +24,17 @@ export interface Checkouts {
   readonly building: { readonly from: number; readonly to: number };
 }
 
-/** @param programs the program of each started side's first node. @returns why both sides may have run the same code, with advice */
+/**
+ * Returns why both sides may have run the same code, with advice, or undefined if each ran its own.
+ * @param programs the program of the first node of each side that was started
+ */
 export function whySameProgram(checkouts: Checkouts, programs: Partial<Record<Side, Program>>): string | undefined {
   const { base, head } = programs;
   if (head === undefined) return undefined;
   const tree = join(checkouts.folder, 'head');
   // `go run` and Bazel build outside the checkout, but into a place of its own for each side.
   const isShared = !contains(tree, head.path) && (base === undefined || base.path === head.path);
-  const reached = [head.path, ...head.named, ...linksOf(tree)].filter((path) => !contains(checkouts.folder, path));
+  const reached = [head.path, ...head.named, ...linkTargets(tree)].filter((path) => !contains(checkouts.folder, path));
   const stray = reached.find((path) => holdsChange(checkouts, path));
   if (isShared && (stray !== undefined || !differsInSettings(checkouts, head)))
     return `both sides ran ${head.path}, which is outside their checkouts: ${ADVICE}`;
@@ -40,7 +43,7 @@ export function whySameProgram(checkouts: Checkouts, programs: Partial<Record<Si
   if (holdsChange(checkouts, base.path)) return `the base ran ${base.path} of your worktree: give a newer --base`;
   if (checkouts.borrowed.includes(base.path))
     return `the base has no ${basename(base.path)}, so it ran that of your worktree: give a newer --base`;
-  const ofBase = new Set([base.path, ...base.named, ...linksOf(join(checkouts.folder, 'base'))]);
+  const ofBase = new Set([base.path, ...base.named, ...linkTargets(join(checkouts.folder, 'base'))]);
   const output = reached.find((path) => ofBase.has(path) && wasBuilt(checkouts, path));
   return output && `both sides use ${output}, which their builds wrote outside the checkouts: ${ADVICE}`;
 }
@@ -55,19 +58,19 @@ function holdsChange({ worktree, changed = [] }: Checkouts, path: string): boole
   return changed.some((each) => contains(path, join(worktree, each)) || contains(join(worktree, each), path));
 }
 
-/** An installed server is compared fairly when nothing changed but the manifest, files that `start` gives it, and Markdown. */
+/** Whether nothing changed but the manifest, files that `start` names, and Markdown. Both sides may then share an installed server. */
 function differsInSettings({ folder, changed = [], manifest }: Checkouts, { named }: Program): boolean {
   const given = new Set([manifest, ...named.map((path) => relative(join(folder, 'head'), path))]);
   return changed.some((path) => given.has(path)) && changed.every((path) => given.has(path) || path.endsWith('.md'));
 }
 
-/** The targets of a checkout's symbolic links. The search does not descend into the packages of `node_modules`. */
-function linksOf(folder: string, isAmongPackages = false): string[] {
+/** Returns the targets of a checkout's symbolic links. The search does not descend into the packages of `node_modules`. */
+function linkTargets(folder: string, isAmongPackages = false): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
     if (entry.isSymbolicLink()) return existsSync(path) ? [realpathSync(path)] : [];
     if (!entry.isDirectory() || entry.name === '.git' || (isAmongPackages && !entry.name.startsWith('@'))) return [];
-    return linksOf(path, isAmongPackages || entry.name === 'node_modules');
+    return linkTargets(path, isAmongPackages || entry.name === 'node_modules');
   });
 }
 

@@ -1,32 +1,32 @@
-/** Short loads with the scenario's script. Both sides get the script of the worktree, with the same seeds. */
+/** Runs short loads with the scenario's script. Both sides get the script of the worktree, with the same seeds. */
 
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { plannedOperations } from '../../loadtests/profiles.ts';
-import { specifierOf } from '../../tools/k6/interface.ts';
-import type { ProcessCluster } from '../backends/processes/cluster.ts';
-import { toolPaths } from '../inputs/manifest/systems.ts';
-import type { LoadedScenario } from '../inputs/scenario/load.ts';
-import { scriptFile } from '../inputs/scenario/script_file.ts';
-import type { Side } from '../model/gate.ts';
-import { RUN_FILES } from '../model/record.ts';
-import { type LoadInput, loadInput } from '../programs/k6/environment.ts';
-import { readJsonLog } from '../programs/k6/log.ts';
-import { blockingOptions } from '../programs/k6/named_hosts.ts';
-import { type K6Result, runK6 } from '../programs/k6/run.ts';
-import { addressing } from '../run/load/addressing.ts';
+import { plannedOperations } from '../../../loadtests/profiles.ts';
+import { importSpecifier } from '../../../tools/k6/interface.ts';
+import { toolPaths } from '../../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import { scriptFile } from '../../inputs/scenario/script_file.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { type LoadInput, loadInput } from '../../programs/k6/environment.ts';
+import { readJsonLog } from '../../programs/k6/log.ts';
+import { blockingOptions } from '../../programs/k6/named_hosts.ts';
+import { type K6Result, runK6 } from '../../programs/k6/run.ts';
+import type { Cluster } from '../../run/cluster/types.ts';
+import { addressing } from '../../run/load/addressing.ts';
+import type { GateContext } from '../context.ts';
+import type { Side } from '../record.ts';
 import type { LoadResult } from './load_result.ts';
 import { Samples } from './samples.ts';
-import { executorOf, type Shape } from './shapes.ts';
+import { type Shape, toExecutor } from './shapes.ts';
 import { Summary } from './summary.ts';
-import type { Workplace } from './workplace.ts';
 
 /** `loadtests/gate.ts` writes this to the console, followed by what setup() returned. */
 const SETUP = 'gate_setup ';
 
 export interface LoadRequest {
   readonly side: Side;
-  readonly cluster: ProcessCluster;
+  readonly cluster: Cluster;
   /** The number of this load on its cluster, from 0. */
   readonly segment: number;
   /** `Order` in `loadtests/gate.ts` explains these three. */
@@ -39,20 +39,23 @@ type Files = Readonly<Record<'summary' | 'samples' | 'console' | 'log', string>>
 
 export class Loader {
   readonly #loaded: LoadedScenario;
-  readonly #place: Workplace;
+  readonly #context: GateContext;
   readonly #prepared = new Map<string, Readonly<Record<string, string>> | undefined>();
   /** The value that setup() returned, by cluster. It runs once for each cluster, as it would in a run. */
-  readonly #setups = new WeakMap<ProcessCluster, unknown>();
+  readonly #setups = new WeakMap<Cluster, unknown>();
 
-  constructor(loaded: LoadedScenario, place: Workplace) {
+  constructor(loaded: LoadedScenario, context: GateContext) {
     this.#loaded = loaded;
-    this.#place = place;
+    this.#context = context;
   }
 
-  /** Makes the files that the script needs, once: every cluster is new, so all can get the same. @param segment counts the loads of a cluster */
+  /**
+   * Makes the files that the script needs. Every cluster is new, so all can get the same files, and they are made only once.
+   * @param segment the number of the load on its cluster
+   */
   async prepare(shape: Shape, segment: number): Promise<Readonly<Record<string, string>> | undefined> {
     const { manifest, scenario } = this.#loaded;
-    const { scratch, tools, signal } = this.#place;
+    const { scratch, tools, signal } = this.#context;
     const operations = plannedOperations(this.#input(shape, segment, [])) + 1;
     const directory = join(scratch, 'load', `${manifest.name}-${segment}-${operations}`);
     if (!this.#prepared.has(directory)) {
@@ -63,18 +66,18 @@ export class Loader {
     return this.#prepared.get(directory);
   }
 
-  async run(shape: Shape, order: LoadRequest): Promise<LoadResult> {
-    const { cluster, isSampled } = order;
-    const files = this.#filesOf(order.side);
+  async run(shape: Shape, request: LoadRequest): Promise<LoadResult> {
+    const { cluster, isSampled } = request;
+    const files = this.#outputFiles(request.side);
     for (const file of Object.values(files)) rmSync(file, { force: true });
-    const outcome = await this.#runK6(shape, order, files);
+    const outcome = await this.#runK6(shape, request, files);
     if (outcome.failure === 'marked') throw new Error('the load script called the test failed');
     if (!this.#setups.has(cluster)) {
       const setup = readJsonLog(files.console).find(({ msg }) => msg.startsWith(SETUP));
       if (setup !== undefined) this.#setups.set(cluster, JSON.parse(setup.msg.slice(SETUP.length)));
     }
     const summary = new Summary(outcome.summary);
-    const ports = [...cluster.plan.nodes, ...(cluster.plan.backing ?? [])].flatMap((each) => Object.values(each.ports));
+    const ports = cluster.all.flatMap((node) => Object.values(node.place.ports));
     const isClosed = shape.size.closed !== undefined;
     return {
       summary,
@@ -86,9 +89,9 @@ export class Loader {
     };
   }
 
-  async #runK6(shape: Shape, order: LoadRequest, files: Files): Promise<K6Result> {
-    const { cluster, segment, isSampled } = order;
-    const { registry, tools, signal } = this.#place;
+  async #runK6(shape: Shape, request: LoadRequest, files: Files): Promise<K6Result> {
+    const { cluster, segment, isSampled } = request;
+    const { registry, tools, signal } = this.#context;
     const targets = cluster.nodes.map(({ url }) => url);
     const { manifest, scenario } = this.#loaded;
     const addressed = addressing(this.#script, manifest, scenario.load, { targets: targets.slice(0, 1) });
@@ -101,7 +104,7 @@ export class Loader {
     return runK6({
       binary: tools.get('k6')!.path,
       script: this.#script,
-      entry: this.#wrapper(shape, order, addressed.changes.blocked),
+      entry: this.#wrapper(shape, request, addressed.changes.blocked),
       workingDirectory: this.#loaded.home,
       environment,
       summaryFile: files.summary,
@@ -119,8 +122,8 @@ export class Loader {
     return scriptFile(this.#loaded.home, this.#loaded.scenario.load);
   }
 
-  #filesOf(side: Side): Files {
-    const { scratch, directory } = this.#place;
+  #outputFiles(side: Side): Files {
+    const { scratch, directory } = this.#context;
     return {
       summary: join(scratch, side, RUN_FILES.k6Summary),
       samples: join(scratch, side, 'samples.ndjson'),
@@ -129,15 +132,15 @@ export class Loader {
     };
   }
 
-  /** The script that k6 runs. */
+  /** Returns the source of the module that k6 runs in place of the script. */
   #wrapper(shape: Shape, { cluster, turns, isSampled, isLast }: LoadRequest, blocked?: readonly string[]): string {
     const deadlineSeconds = this.#loaded.scenario.load.deadlineMs / 1000;
     const executors = Object.entries(shape.sizes).map(([name, size]) => [
       name,
-      executorOf(size, shape, deadlineSeconds),
+      toExecutor(size, shape, deadlineSeconds),
     ]);
     const order = {
-      executor: executorOf(shape.size, shape, deadlineSeconds),
+      executor: toExecutor(shape.size, shape, deadlineSeconds),
       executors: Object.fromEntries(executors),
       turns,
       isSampled,
@@ -145,8 +148,8 @@ export class Loader {
       isLast,
     };
     return [
-      `import { inTurns } from ${specifierOf(join(this.#place.root, 'loadtests/gate.ts'))};`,
-      `import * as script from ${specifierOf(this.#script)};`,
+      `import { inTurns } from ${importSpecifier(join(this.#context.root, 'loadtests/gate.ts'))};`,
+      `import * as script from ${importSpecifier(this.#script)};`,
       `const load = inTurns(script, ${JSON.stringify(order)});`,
       `export const options = { ${['...load.options', ...blockingOptions(blocked)].join(', ')} };`,
       'export const setup = load.setup, teardown = load.teardown;',
@@ -162,6 +165,13 @@ export class Loader {
       faults: [],
       load: { ...given.load, closed: undefined, ...size, history: false },
     };
-    return loadInput({ runId: this.#place.directory.id, segment, seed: segment, targets, scenario, prometheusUrl: '' });
+    return loadInput({
+      runId: this.#context.directory.id,
+      segment,
+      seed: segment,
+      targets,
+      scenario,
+      prometheusUrl: '',
+    });
   }
 }

@@ -1,20 +1,20 @@
 /**
- * Checks a version out as a clone with its submodules would have it, so that a build can ask git for the commit, tags and status. Each
- * checkout is a repository of its own that borrows the objects of the user's, so no build can change that one.
+ * Checks a version out like a clone with submodules, so that a build can ask git for the commit, tags and status. Each checkout is
+ * a repository of its own that only borrows objects, so no build can change the user's repository.
  */
 
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { messageOf } from '../../basics/message_of.ts';
-import { withTimeLimit } from '../../basics/time_limit.ts';
-import { entriesOf, git, submodulesOf, tryGit, withIndex } from './git.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
+import { git, listSubmodules, splitOutput, tryGit, withIndex } from './git.ts';
 import type { Version } from './repository.ts';
 
 const FETCH_MS_MAX = 600_000;
 /** Turns off settings that apply to the user's own folder, and not to the checkout. */
 const NO_SPARSE_NO_FSMONITOR = ['-c', 'core.sparseCheckout=false', '-c', 'core.fsmonitor=false'];
 
-/** A submodule that is neither on this machine nor could be fetched. Its folder is empty. */
+/** A submodule that is not on this machine and could not be fetched. Its folder is empty. */
 export interface MissingSubmodule {
   readonly folder: string;
   readonly reason: string;
@@ -28,7 +28,7 @@ interface Source {
 
 type Files = Pick<Version, 'commit' | 'tree' | 'submodules'>;
 
-/** @param root of the user's repository */
+/** Checks a version of the repository at `root` out into `target`. Returns the submodules that are missing. */
 export async function checkOut(
   root: string,
   version: Version,
@@ -53,7 +53,7 @@ async function checkOutFrom(
   });
   await makeRepository(source, files, target);
   const missing: MissingSubmodule[] = [];
-  for (const [path, commit] of await submodulesOf(target, files.tree)) {
+  for (const [path, commit] of await listSubmodules(target, files.tree)) {
     const folder = join(target, path);
     // A repository that was added without `git submodule add` has no entry to register.
     await tryGit(target, ['submodule', 'init', '--', path]);
@@ -67,7 +67,7 @@ async function checkOutFrom(
   return missing;
 }
 
-/** Git options that use the source's repository with `target` as its work tree, since a removed submodule has no folder. */
+/** Returns git options that use the source's repository with `target` as its work tree, since a removed submodule has no folder. */
 function at({ gitDirectory }: Source, target: string): string[] {
   return [...NO_SPARSE_NO_FSMONITOR, `--git-dir=${gitDirectory}`, `--work-tree=${target}`];
 }
@@ -92,7 +92,7 @@ async function makeRepository(source: Source, { commit, tree }: Files, target: s
   // The address of a submodule may be relative to that of the origin.
   await git(target, ['config', 'remote.origin.url', source.folder]);
   const addresses = await ask('config', '-z', '--get-regexp', '^(remote|submodule)\\..*\\.url$').catch(() => '');
-  for (const entry of entriesOf(addresses, '\0')) await git(target, ['config', ...entry.split('\n')]);
+  for (const entry of splitOutput(addresses, '\0')) await git(target, ['config', ...entry.split('\n')]);
 
   // Uncommitted changes are staged on top of the user's commit.
   const head = commit ?? (await ask('rev-parse', '--verify', 'HEAD').catch(() => undefined));
@@ -110,7 +110,7 @@ async function findSubmodule(
   const folder = join(parent.folder, path);
   const inFolder = await tryGit(target, ['rev-parse', '--resolve-git-dir', join(folder, '.git')]);
   const common = resolve(target, await git(target, [...at(parent, target), 'rev-parse', '--git-common-dir']));
-  const name = await nameOf(path, target);
+  const name = await submoduleName(path, target);
   const kept = [parent.gitDirectory, common].map((directory) => join(directory, 'modules', name));
   for (const gitDirectory of inFolder === undefined ? kept : [inFolder, ...kept]) {
     const source = { gitDirectory, folder };
@@ -119,9 +119,9 @@ async function findSubmodule(
   return undefined;
 }
 
-async function nameOf(path: string, target: string): Promise<string> {
+async function submoduleName(path: string, target: string): Promise<string> {
   const paths = await tryGit(target, ['config', '-z', '--file', '.gitmodules', '--get-regexp', '\\.path$']);
-  const entry = entriesOf(paths, '\0').find((each) => each.endsWith(`.path\n${path}`));
+  const entry = splitOutput(paths, '\0').find((each) => each.endsWith(`.path\n${path}`));
   return entry?.slice('submodule.'.length, entry.indexOf('.path\n')) ?? path;
 }
 

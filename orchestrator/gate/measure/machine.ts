@@ -4,9 +4,9 @@ import { pbkdf2Sync } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Trial } from '../model/gate.ts';
-import { processStat } from '../programs/process/process_stat.ts';
-import { watchBusyShare } from '../run/machine/processors.ts';
+import { processStat } from '../../programs/process/process_stat.ts';
+import { watchBusyShare } from '../../run/machine/processors.ts';
+import type { Trial } from '../record.ts';
 
 const IDLE_MS = 250;
 /** The unit of the times in /proc/PID/stat, on every Linux. */
@@ -29,7 +29,7 @@ export async function controlFigures(): Promise<Trial> {
   return { others, control: times.sort((a, b) => a - b)[2] };
 }
 
-/** CPU time of these process groups: a node may be the child of a script. */
+/** Returns the CPU time of these process groups. Whole groups count, because a node may be the child of a script. */
 export function cpuSeconds(groups: readonly number[]): number {
   const used =
     process.platform === 'linux'

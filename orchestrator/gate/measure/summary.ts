@@ -1,13 +1,13 @@
 /** Reads k6's summary of a load. */
 import { readFileSync } from 'node:fs';
-import { type LoadSummary, parseLoadSummary } from '../programs/k6/summary.ts';
+import { type LoadSummary, parseLoadSummary } from '../../programs/k6/summary.ts';
 
-/** Metrics that say how much load there was. The gate sets that itself. */
+/** Matches the metrics that say how much load there was. The gate sets the load itself. */
 const SIZE_METRICS =
   /^(?:vus|vus_max|iterations|iteration_duration|dropped_iterations|data_sent|data_received)(?:\{|$)|^http_reqs$/;
 const MINIMUM_EXPRESSION = /^\s*\w+\s*(?:>|!=\s*0\s*$|={2,3}\s*[1-9])/;
 
-/** In seconds. */
+/** The statistics of a trend, in seconds. */
 export interface Times {
   readonly p50: number;
   readonly p95: number;
@@ -15,12 +15,15 @@ export interface Times {
 }
 
 /**
- * A threshold of the script. `answers` hold under any load. `times` are those on trends, which hold only below saturation. `amount` asks a
- * counter for a minimum, which depends on the size of the load. `size` is about the load itself.
+ * A threshold of the script, of one of four kinds:
+ * - `answers` is about correctness, and must hold under any load.
+ * - `times` is on a trend, and holds only below saturation.
+ * - `amount` asks a counter for a minimum, which depends on the size of the load.
+ * - `size` is about the load itself.
  */
 export interface Threshold {
   readonly kind: 'answers' | 'times' | 'amount' | 'size';
-  /** `errors: rate<0.01` */
+  /** The metric and the expression, such as `errors: rate<0.01`. */
   readonly text: string;
   readonly isCrossed: boolean;
   /** The metric's count if it is a counter, otherwise 0. */
@@ -42,7 +45,7 @@ export class Summary {
     return this.#values(metric)?.count ?? 0;
   }
 
-  /** Undefined without samples. */
+  /** Returns undefined for a metric without samples. */
   times(metric: string): Times | undefined {
     const { med = 0, 'p(95)': p95 = 0, avg = 0 } = this.#values(metric) ?? {};
     return avg > 0 ? { p50: med / 1000, p95: p95 / 1000, mean: avg / 1000 } : undefined;
@@ -74,14 +77,14 @@ export class Summary {
 
   get thresholds(): Threshold[] {
     return this.#summary.thresholds.map(({ metric, expression, ok }) => ({
-      kind: this.#kindOf(metric, expression),
+      kind: this.#classify(metric, expression),
       text: `${metric}: ${expression}`,
       isCrossed: !ok,
       count: this.count(metric),
     }));
   }
 
-  #kindOf(metric: string, expression: string): Threshold['kind'] {
+  #classify(metric: string, expression: string): Threshold['kind'] {
     if (SIZE_METRICS.test(metric)) return 'size';
     const type = this.#summary.metrics.find(({ name }) => name === metric)?.type;
     if (type === 'trend') return 'times';

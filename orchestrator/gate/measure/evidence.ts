@@ -1,7 +1,7 @@
 /** Checks that the whole script ran against the nodes, and that it found their answers right. */
-import type { Side } from '../model/gate.ts';
+import type { Side } from '../record.ts';
+import { percent } from '../regression/outcome.ts';
 import type { LoadResult } from './load_result.ts';
-import { percent } from './regression/outcome.ts';
 import type { ScenarioSamples, Tally } from './samples.ts';
 
 const FAILED_SHARE_MAX = 0.01;
@@ -10,7 +10,7 @@ const UNCLEAR_SHARE_MAX = 0.05;
 const FEWER = { share: 0.9, deviations: 4 };
 const TIMING_ADVICE = 'add the time of each operation to a Trend `operation_duration`';
 
-/** Why a load is unusable even as a warm-up; undefined if it is usable. */
+/** Returns why a load is unusable even as a warm-up, or undefined if it is usable. */
 export function whyUnusable({ summary, samples }: LoadResult): string | undefined {
   if (summary.iterations === 0) return 'no operation was answered';
   if (samples === undefined) return undefined;
@@ -19,12 +19,12 @@ export function whyUnusable({ summary, samples }: LoadResult): string | undefine
   const scenarios = [...samples.scenarios.values()];
   if (scenarios.some(({ requests }) => requests.all > 0)) return undefined;
   if (scenarios.some(({ others }) => others.all > 0))
-    return `no request reached the nodes; they went to ${addressesOf(scenarios)}: take the addresses from \`targets\` in GAMEDAY_LOAD`;
+    return `no request reached the nodes; they went to ${listOtherAddresses(scenarios)}: take the addresses from \`targets\` in GAMEDAY_LOAD`;
   if (scenarios.some(isTimed) || scenarios.some(({ exceptions }) => exceptions > 0)) return undefined;
   return `the script sent the nodes no request by HTTP, gRPC or WebSocket; for another protocol, ${TIMING_ADVICE}`;
 }
 
-/** Why the answers of a measured load were wrong. Errors may be quick, so they must not count as work. */
+/** Returns why the answers of a measured load were wrong, if they were. Errors may be quick, so they must not count as work. */
 export function wrongAnswers(result: LoadResult): string | undefined {
   const [share, detail] = failures(result).find(([each]) => each > FAILED_SHARE_MAX) ?? [];
   if (share !== undefined) return `${percent(share)} of the operations failed${detail ? ` (${detail})` : ''}`;
@@ -33,8 +33,8 @@ export function wrongAnswers(result: LoadResult): string | undefined {
 }
 
 /**
- * The shares that failed, each with a description. Scenarios and checks count separately, so that many good answers do
- * not hide a broken part.
+ * Returns the shares that failed, each with a description. Scenarios and checks count separately, so that many good answers do not
+ * hide a broken part.
  */
 function failures({ summary, samples, errors }: LoadResult): [number, string?][] {
   const shareOf = ({ all, failed }: Tally) => failed / Math.max(1, all);
@@ -53,7 +53,7 @@ function failures({ summary, samples, errors }: LoadResult): [number, string?][]
   return found;
 }
 
-/** Compares two loads with the same number of operations. @returns a message if the head gave clearly fewer answers */
+/** Compares two loads with the same number of operations. Returns a message if the head gave clearly fewer answers. */
 export function fewerAnswers(base: LoadResult, head: LoadResult): string | undefined {
   if (base.isCutShort || head.isCutShort) return undefined;
   for (const { kind, text, isCrossed, count } of head.summary.thresholds) {
@@ -70,8 +70,8 @@ export function fewerAnswers(base: LoadResult, head: LoadResult): string | undef
 }
 
 /**
- * Finds a check that only the base reached: a script may leave an iteration after a bad answer. Skipped if the head has
- * checks with other names, as when names contain values.
+ * Finds a check that only the base reached, since a script may leave an iteration after a bad answer. It finds nothing if the head
+ * has checks with other names, as when names contain values.
  */
 function skippedCheck(base: ReadonlyMap<string, Tally>, head: ReadonlyMap<string, Tally>): string | undefined {
   if ([...head.keys()].some((name) => !base.has(name))) return undefined;
@@ -79,7 +79,7 @@ function skippedCheck(base: ReadonlyMap<string, Tally>, head: ReadonlyMap<string
   return tally && `the script never came to the check "${name}", which it made ${tally.all} times with the base`;
 }
 
-/** Counts of random events scatter by their square root. */
+/** Whether a count is lower than chance explains. The standard deviation of a count of random events is its square root. */
 function isFewer(count: number, before: number): boolean {
   return count < FEWER.share * before && before - count > FEWER.deviations * Math.sqrt(before + count);
 }
@@ -125,7 +125,7 @@ export class Evidence {
 
   #addScenario(subject: string, scenario: ScenarioSamples): void {
     const { requests, others, iterations, answers } = scenario;
-    const elsewhere = `requests to ${addressesOf([scenario])}`;
+    const elsewhere = `requests to ${listOtherAddresses([scenario])}`;
     if (others.all > 2 * requests.all)
       this.doubt(
         `${subject} mostly sends ${elsewhere}, not to the nodes: take the addresses from \`targets\` in GAMEDAY_LOAD`,
@@ -151,7 +151,7 @@ function isTimed({ iterations }: ScenarioSamples): boolean {
   return iterations.some(({ latencyMs }) => latencyMs > 0);
 }
 
-function addressesOf(scenarios: readonly ScenarioSamples[]): string {
+function listOtherAddresses(scenarios: readonly ScenarioSamples[]): string {
   const addresses = new Set(scenarios.flatMap(({ otherAddresses }) => [...otherAddresses]));
   return [...addresses].sort().slice(0, 3).join(', ');
 }

@@ -11,16 +11,16 @@ export interface Invocation {
 }
 
 /**
- * The process that listens on the port, then its ancestors up to the one that Gameday started.
- * Empty on other systems, and when the listener is no descendant of that process, as with a container.
+ * Returns the process that listens on the port, then its ancestors up to the one that Gameday started. The list is empty outside
+ * Linux, and if the listener does not descend from that process, as with a container.
  */
 export function servingChain(port: number, nodePid: number): Invocation[] {
   if (process.platform !== 'linux') return [];
   const sockets = listeningSockets(port);
   for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
     try {
-      const chain = chainOf(Number(pid), nodePid);
-      if (chain.length > 0 && holdsAny(pid, sockets)) return chain.map(invocationOf);
+      const chain = ancestorsUpTo(Number(pid), nodePid);
+      if (chain.length > 0 && holdsAny(pid, sockets)) return chain.map(readInvocation);
     } catch {
       // The process has ended, or is another user's.
     }
@@ -28,7 +28,7 @@ export function servingChain(port: number, nodePid: number): Invocation[] {
   return [];
 }
 
-/** The sockets that listen on the port, named as the links in /proc/PID/fd name them. */
+/** Returns the sockets that listen on the port, named as the links in /proc/PID/fd name them. */
 function listeningSockets(port: number): string[] {
   const tables = readdirSync('/proc/net').filter((name) => /^tcp6?$/.test(name));
   const rows = tables.flatMap((name) => readFileSync(`/proc/net/${name}`, 'utf8').split('\n'));
@@ -38,7 +38,7 @@ function listeningSockets(port: number): string[] {
   });
 }
 
-function chainOf(pid: number, nodePid: number): number[] {
+function ancestorsUpTo(pid: number, nodePid: number): number[] {
   const chain = [pid];
   while (chain.at(-1) !== nodePid) {
     const parent = Number(/^PPid:\s*(\d+)/m.exec(readFileSync(`/proc/${chain.at(-1)}/status`, 'utf8'))?.[1]);
@@ -59,7 +59,7 @@ function holdsAny(pid: string, sockets: readonly string[]): boolean {
   });
 }
 
-function invocationOf(pid: number): Invocation {
+function readInvocation(pid: number): Invocation {
   const words = readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0');
   return {
     executable: readlinkSync(`/proc/${pid}/exe`),

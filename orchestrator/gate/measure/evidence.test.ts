@@ -1,9 +1,9 @@
 /** From k6's samples and summary to figures and evidence. `scripts.long.test.ts` does it with k6 itself. */
 import { expect, test } from '@jest/globals';
-import { parseLoadSummary } from '../programs/k6/summary.ts';
+import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { fittingLoad, isComparable } from './calibration.ts';
 import { Evidence, fewerAnswers, whyUnusable, wrongAnswers } from './evidence.ts';
-import { latenciesOf, throughputOf } from './figures.ts';
+import { latencyFigures, overallThroughput } from './figures.ts';
 import type { LoadResult } from './load_result.ts';
 import { Samples } from './samples.ts';
 import { Summary } from './summary.ts';
@@ -46,8 +46,8 @@ function loadOf(parts: Record<string, Part>, metrics: object = {}): LoadResult {
 
 const only = (events: Event[], wallMs?: number, metrics?: object) => loadOf({ default: { events, wallMs } }, metrics);
 const figuresOf = (result: LoadResult) => ({
-  throughput: throughputOf(result, fittingLoad(result)),
-  ...latenciesOf(result, fittingLoad(result)),
+  throughput: overallThroughput(result, fittingLoad(result)),
+  ...latencyFigures(result, fittingLoad(result)),
 });
 
 function doubtsOf(result: LoadResult, load: 'closed' | 'fixed' = 'closed'): string {
@@ -78,7 +78,7 @@ test('a WebSocket is timed from each message to its answer', () => {
 
 test.each<[string, Event[], string]>([
   ['messages that answer nothing', socket([2], [100, 200, 300]), 'one answer to each WebSocket message'],
-  ['a handler that sleeps', [...socket([2], [302]), [302, 'gate_deafness', 300]], 'sleeps while one is due'],
+  ['a handler that sleeps', [...socket([2], [302]), [302, 'gate_handler_blocked', 300]], 'sleeps while one is due'],
   ['no call that succeeds', call('5'), 'no good answer'],
   ['requests that mostly miss', [1, 2, 3].flatMap((at) => get(at, 1, 'shop:80')).concat(get(9, 1)), 'to shop:80'],
 ])('%s: no pass', (_, events, text) => {

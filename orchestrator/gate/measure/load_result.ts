@@ -4,10 +4,10 @@ import type { Summary } from './summary.ts';
 /** The output of one run of k6 against one side. */
 export interface LoadResult {
   readonly summary: Summary;
-  /** Absent unless the load was sampled. */
+  /** The samples are present only if the load was sampled. */
   readonly samples?: Samples;
-  /** Exceptions of iterations, also those of callbacks. */
+  /** The exceptions that iterations or their callbacks threw. */
   readonly errors: readonly { readonly scenario: string; readonly message: string }[];
-  /** Iterations were cut off, or never began. */
+  /** Whether some iterations were cut off, or never began. */
   readonly isCutShort: boolean;
 }

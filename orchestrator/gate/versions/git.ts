@@ -5,11 +5,11 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { tidyAway } from '../files/housekeeping.ts';
-import { GamedayError } from '../model/error.ts';
+import { tidyAway } from '../../files/housekeeping.ts';
+import { GamedayError } from '../../model/error.ts';
 
 /** Unsets the variables that git sets for its hooks: they would point a checkout's git to the wrong repository. */
-export const WITHOUT_HOOK = Object.fromEntries(
+export const WITHOUT_HOOK_VARIABLES = Object.fromEntries(
   ['DIR', 'WORK_TREE', 'COMMON_DIR', 'PREFIX', 'INDEX_FILE'].map((name) => [`GIT_${name}`, undefined]),
 );
 
@@ -19,9 +19,9 @@ export interface GitOptions {
   readonly signal?: AbortSignal;
 }
 
-/** @returns git's standard output. @throws GamedayError with git's message */
+/** Returns git's standard output. Throws GATE_FAILED with git's message. */
 export async function git(cwd: string, words: readonly string[], { index, signal }: GitOptions = {}): Promise<string> {
-  const env = { ...process.env, ...WITHOUT_HOOK, GIT_INDEX_FILE: index, GIT_TERMINAL_PROMPT: '0' };
+  const env = { ...process.env, ...WITHOUT_HOOK_VARIABLES, GIT_INDEX_FILE: index, GIT_TERMINAL_PROMPT: '0' };
   try {
     return (await promisify(execFile)('git', words, { cwd, env, signal, maxBuffer: 2 ** 28 })).stdout.trimEnd();
   } catch (error) {
@@ -35,8 +35,8 @@ export function tryGit(cwd: string, words: readonly string[]): Promise<string | 
   return git(cwd, words).catch(() => undefined);
 }
 
-/** The entries of an output: lines, or with `-z` those between zero bytes. */
-export function entriesOf(output: string | undefined, separator: '\n' | '\0'): string[] {
+/** Splits git's output into lines, or at the zero bytes of `-z`. */
+export function splitOutput(output: string | undefined, separator: '\n' | '\0'): string[] {
   return (output ?? '').split(separator).filter((entry) => entry !== '');
 }
 
@@ -49,9 +49,9 @@ export async function withIndex<T>(work: (index: string) => Promise<T>): Promise
   }
 }
 
-/** The commits of a tree's submodules, by their paths. */
-export async function submodulesOf(cwd: string, tree: string): Promise<Map<string, string>> {
-  const entries = entriesOf(await git(cwd, ['ls-tree', '-r', '-z', tree]), '\0');
+/** Returns the commits of a tree's submodules, by their paths. */
+export async function listSubmodules(cwd: string, tree: string): Promise<Map<string, string>> {
+  const entries = splitOutput(await git(cwd, ['ls-tree', '-r', '-z', tree]), '\0');
   const links = entries.map((entry) => /^160000 commit (\w+)\t(.*)$/s.exec(entry)).filter((link) => link !== null);
   return new Map(links.map(([, commit, path]) => [path!, commit!]));
 }

@@ -1,10 +1,10 @@
 /** Finds the file that is a node's program, and the other files that it refers to. All returned paths have their links resolved. */
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, resolve } from 'node:path';
-import type { NodeCommand } from '../../api/system.ts';
+import type { NodeCommand } from '../../../api/system.ts';
 import type { Invocation } from './serving.ts';
 
-/** Executables that run what their arguments name. */
+/** Matches interpreters and other executables that run what their arguments name. */
 const RUNNERS = new RegExp(
   `^(?:${[
     'node(?:js)?',
@@ -45,9 +45,9 @@ const RUNNERS = new RegExp(
     'stdbuf',
   ].join('|')})[\\d.]*$`,
 );
-/** Options of runners whose value is loaded beside the program. */
+/** Matches the options of a runner whose value is loaded in addition to the program. */
 const SIDE_OPTION = /^(?:-r|--require|--import|--loader|--env-file|--config)$/;
-/** Installed scripts that start the program of the folder in which they run. */
+/** Matches installed scripts that start the program of the folder in which they run. */
 const LAUNCHERS = /^(?:flask|django|gunicorn|uvicorn|hypercorn|puma|rackup|(?:npm|npx)-cli\.js|(?:yarn|pnpm)\.c?js)$/;
 /** A script in these folders is the program only if no other one follows it. */
 const INSTALLED = /\/(?:node_modules|site-packages|dist-packages|gems)\//;
@@ -61,9 +61,13 @@ export interface Program {
   readonly named: readonly string[];
 }
 
-/** @param chain the listening process and its ancestors, if they are known. @param home where `start` was run. @param data holds the nodes' data */
-export function programOf(start: NodeCommand, chain: readonly Invocation[], home: string, data: string): Program {
-  const started = { executable: executableOf(start, home), arguments: start.arguments, workingDirectory: home };
+/**
+ * @param chain the listening process and its ancestors, if they are known
+ * @param home the folder in which `start` was run
+ * @param data the folder with the nodes' data
+ */
+export function identifyProgram(start: NodeCommand, chain: readonly Invocation[], home: string, data: string): Program {
+  const started = { executable: findExecutable(start, home), arguments: start.arguments, workingDirectory: home };
   const all = [...chain, started];
   const serving = all[0]!;
   const scriptsOf = (each: Invocation) => (isRunner(each) ? codeIn(each).filter((path) => !path.startsWith(data)) : []);
@@ -92,29 +96,29 @@ function runsItself(invocation: Invocation): boolean {
   return !isRunner(invocation) || (module !== undefined && !LAUNCHERS.test(module));
 }
 
-function executableOf({ command, environment }: NodeCommand, home: string): string {
+function findExecutable({ command, environment }: NodeCommand, home: string): string {
   const folders = command.includes('/') ? [''] : (environment.PATH ?? process.env.PATH ?? '').split(delimiter);
   const found = folders.map((folder) => resolve(home, folder, command)).find(existsSync);
   return found === undefined ? command : realpathSync(found);
 }
 
-/** The files and folders among a runner's arguments that may be code, in their order. */
+/** Returns the files and folders among a runner's arguments that may be code, in their order. */
 function codeIn({ arguments: words, workingDirectory }: Invocation): string[] {
   return words
     .filter((word, index) => !word.startsWith('-') && !SIDE_OPTION.test(words[index - 1] ?? ''))
-    .flatMap((word) => [...pathsIn(word, workingDirectory), ...modulesOf(word, workingDirectory)])
+    .flatMap((word) => [...pathsIn(word, workingDirectory), ...moduleFiles(word, workingDirectory)])
     .filter((path) => !NO_CODE.test(path) && !RUNNERS.test(basename(path)) && !LAUNCHERS.test(basename(path)));
 }
 
-/** The files that `server`, `shop.server` or `shop.server:app` may stand for. */
-function modulesOf(word: string, folder: string): string[] {
+/** Returns the files that `server`, `shop.server` or `shop.server:app` may stand for. */
+function moduleFiles(word: string, folder: string): string[] {
   const name = /^[a-z_][\w.]*(?=:|$)/i.exec(word)?.[0].replaceAll('.', '/');
   if (name === undefined) return [];
   const files = ['', 'src'].flatMap((root) => ['', '.py', '.js'].map((end) => resolve(folder, root, name + end)));
   return existing(files);
 }
 
-/** The existing paths in an argument: the whole word, or parts as in `--config=a.json`, `a.jar:b.jar` or a shell command. */
+/** Returns the existing paths in an argument: the whole word, or parts as in `--config=a.json`, `a.jar:b.jar` or a shell command. */
 function pathsIn(word: string, folder: string): string[] {
   const parts = [word, word.replace(/^[\w.-]+=/, ''), ...word.split(/[\s=:;,'"]+/)];
   return existing(parts.filter((part) => /[^/]/.test(part)).map((part) => resolve(folder, part.replace(/\/\*$/, ''))));

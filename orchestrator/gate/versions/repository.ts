@@ -1,15 +1,15 @@
-/** The versions of the user's repository. The gate changes neither its files, nor its index, nor any branch. */
+/** Reads the versions of the user's repository. The gate changes neither its files, nor its index, nor any branch. */
 
 import { cpSync, existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { noteWritten } from '../files/housekeeping.ts';
-import { GamedayError } from '../model/error.ts';
-import { entriesOf, git, submodulesOf, tryGit, withIndex } from './git.ts';
+import { noteWritten } from '../../files/housekeeping.ts';
+import { GamedayError } from '../../model/error.ts';
+import { git, listSubmodules, splitOutput, tryGit, withIndex } from './git.ts';
 
 export interface Version {
   /** The name in messages and reports. */
   readonly name: string;
-  /** Absent with uncommitted changes. */
+  /** The commit is absent if there are uncommitted changes. */
   readonly commit?: string;
   readonly tree: string;
   /** The submodules that have uncommitted changes, by their paths. The tree knows only their commits. */
@@ -36,7 +36,7 @@ export class Repository {
     return new Repository(root!, prefix);
   }
 
-  /** Undefined when there is no such commit. */
+  /** Returns undefined if there is no such commit. */
   async version(ref: string): Promise<Version | undefined> {
     const commit = await tryGit(this.root, ['rev-parse', '--verify', '--end-of-options', `${ref}^{commit}`]);
     if (commit === undefined) return undefined;
@@ -48,7 +48,7 @@ export class Repository {
     };
   }
 
-  /** The files as they are now, also in submodules, with new ones and without ignored ones. */
+  /** Returns the files as they are now, also in submodules. New files are included, and ignored ones are not. */
   async worktree(): Promise<Version> {
     const real = resolve(this.root, await git(this.root, ['rev-parse', '--git-path', 'index']));
     noteWritten(resolve(this.root, await git(this.root, ['rev-parse', '--git-path', 'objects'])));
@@ -59,7 +59,7 @@ export class Repository {
       return git(this.root, ['write-tree'], { index });
     });
     const submodules: Record<string, Version> = {};
-    for (const path of (await submodulesOf(this.root, tree)).keys()) {
+    for (const path of (await listSubmodules(this.root, tree)).keys()) {
       if (!existsSync(join(this.root, path, '.git'))) continue;
       const version = await new Repository(join(this.root, path), '').worktree();
       if (version.commit === undefined) submodules[path] = version;
@@ -69,24 +69,24 @@ export class Repository {
     return { name: 'the worktree, with uncommitted changes', tree, submodules };
   }
 
-  /** The home's files that git does not ignore, relative to the home. */
-  async filesOfHome(): Promise<string[]> {
+  /** Returns the home's files that git does not ignore, relative to the home. */
+  async homeFiles(): Promise<string[]> {
     const words = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
-    return entriesOf(await git(join(this.root, this.prefix), words), '\0');
+    return splitOutput(await git(join(this.root, this.prefix), words), '\0');
   }
 
-  /** The merge base of two commits; undefined when none is known. */
+  /** Returns the merge base of two commits, or undefined if none is known. */
   commonCommit(one: string, other = 'HEAD'): Promise<string | undefined> {
     return tryGit(this.root, ['merge-base', '--end-of-options', one, other]);
   }
 
-  /** The changed files, relative to the root. A renamed file has both of its names, and a submodule is one path. */
+  /** Returns the changed files, relative to the root. A renamed file has both of its names, and a submodule is one path. */
   async changed(base: Version, head: Version): Promise<string[]> {
     const words = ['diff-tree', '-r', '-z', '--name-only', '--ignore-submodules=none', base.tree, head.tree];
-    return [...new Set([...entriesOf(await git(this.root, words), '\0'), ...Object.keys(head.submodules ?? {})])];
+    return [...new Set([...splitOutput(await git(this.root, words), '\0'), ...Object.keys(head.submodules ?? {})])];
   }
 
-  /** The commits at the tips of the main branch, here and at the origin. */
+  /** Returns the commits at the tips of the main branch, here and at the origin. */
   async mainTips(): Promise<string[]> {
     const tips = await Promise.all(MAIN_BRANCHES.map((ref) => this.version(ref)));
     return tips.flatMap((tip) => tip?.commit ?? []);

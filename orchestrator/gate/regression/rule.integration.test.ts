@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { obtain } from '../../tools/obtain.ts';
-import { runRegistry } from '../run/conductor.ts';
-import { root } from '../testing/cli.ts';
-import { suspects } from './regression/sequence.ts';
+import { obtain } from '../../../tools/obtain.ts';
+import { runRegistry } from '../../run/conductor.ts';
+import { root } from '../../testing/cli.ts';
 import { firingFigures } from './rule.ts';
+import { suspects } from './sequence.ts';
 
 const scratch = mkdtempSync(join(tmpdir(), 'gameday-rule-'));
 afterAll(() => rmSync(scratch, { recursive: true }));

@@ -1,28 +1,24 @@
-/** Each version is checked out into a folder of its own, and built there. Its own manifest says how to start its nodes. */
+/** Checks a version out into a folder of its own, builds it there, and loads its manifest, which says how to start its nodes. */
 
 import { addAbortListener } from 'node:events';
 import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { messageOf } from '../../basics/message_of.ts';
-import { Systems } from '../inputs/manifest/systems.ts';
-import { GamedayError } from '../model/error.ts';
-import type { Side } from '../model/gate.ts';
-import { RUN_FILES } from '../model/record.ts';
-import { Child } from '../programs/process/child.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { Systems } from '../../inputs/manifest/systems.ts';
+import { GamedayError } from '../../model/error.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import { Child } from '../../programs/process/child.ts';
+import type { GateContext } from '../context.ts';
+import type { Side } from '../record.ts';
 import { checkOut, type MissingSubmodule } from './checkout.ts';
-import { WITHOUT_HOOK } from './git.ts';
+import { WITHOUT_HOOK_VARIABLES } from './git.ts';
 import type { Repository, Version } from './repository.ts';
-import type { Workplace } from './workplace.ts';
 
 const LOCK = 'package-lock.json';
 
-export interface BuildOptions {
+interface Difference {
   readonly repository: Repository;
-  /** The systems of the worktree. */
-  readonly systems: Systems;
-  /** A shell command, run in the root of the checkout. */
-  readonly command?: string;
   /** The changed files, relative to the repository's root; absent with a stored base. */
   readonly changed?: readonly string[];
 }
@@ -34,18 +30,23 @@ export interface Build {
   readonly borrowed: readonly string[];
 }
 
-export async function build(side: Side, version: Version, options: BuildOptions, place: Workplace): Promise<Build> {
-  const { repository, systems } = options;
-  const tree = join(place.checkouts, side);
+export async function build(
+  side: Side,
+  version: Version,
+  { repository, changed }: Difference,
+  context: GateContext,
+): Promise<Build> {
+  const { systems, options } = context;
+  const tree = join(context.checkouts, side);
   const home = join(tree, repository.prefix);
   try {
-    const missing = await checkOut(repository.root, version, tree, place.signal);
-    const command = options.command ?? installation(tree, options);
-    place.say('build', `${side}: ${command ?? 'nothing to build'}`);
-    if (command !== undefined) await run(command, tree, side, place);
+    const missing = await checkOut(repository.root, version, tree, context.signal);
+    const command = options.build ?? installCommand(tree, repository, systems);
+    context.say('build', `${side}: ${command ?? 'nothing to build'}`);
+    if (command !== undefined) await run(command, tree, side, context);
     for (const submodule of missing) {
-      const warning = missingText(submodule, tree, options);
-      if (warning !== undefined) place.say('warning', `${side}: ${warning}`);
+      const warning = missingText(submodule, tree, changed);
+      if (warning !== undefined) context.say('warning', `${side}: ${warning}`);
     }
     if (systems.manifestFile === undefined) {
       const registry = await import(pathToFileURL(join(home, 'services/index.ts')).href);
@@ -54,8 +55,8 @@ export async function build(side: Side, version: Version, options: BuildOptions,
     const borrowed: string[] = [];
     const file = basename(systems.manifestFile);
     if (!existsSync(join(home, file))) {
-      place.say('build', `${side}: it has no ${file}, so it gets the missing files of the home from the worktree`);
-      for (const path of await repository.filesOfHome()) {
+      context.say('build', `${side}: it has no ${file}, so it gets the missing files of the home from the worktree`);
+      for (const path of await repository.homeFiles()) {
         if (!existsSync(join(systems.home, path))) continue;
         if (!existsSync(join(home, path))) borrowed.push(join(home, path));
         cpSync(join(systems.home, path), join(home, path), { recursive: true, force: false });
@@ -63,17 +64,17 @@ export async function build(side: Side, version: Version, options: BuildOptions,
     }
     return { systems: await Systems.file(file, home), borrowed };
   } catch (error) {
-    place.signal.throwIfAborted();
+    context.signal.throwIfAborted();
     const advice = side === 'base' ? '\nGive another --build command, or a stored run as --base.' : '';
     throw new GamedayError('GATE_FAILED', `the ${side}, ${version.name}, does not build: ${messageOf(error)}${advice}`);
   }
 }
 
-/** The warning about a missing submodule; undefined if the build fetched it. @throws if the submodule may differ between the versions */
+/** Returns the warning about a missing submodule, unless the build fetched it. Throws if the versions may differ in that submodule. */
 function missingText(
   { folder, reason }: MissingSubmodule,
   tree: string,
-  { changed }: BuildOptions,
+  changed: Difference['changed'],
 ): string | undefined {
   if (existsSync(folder) && readdirSync(folder).some((name) => name !== '.git')) return undefined;
   const path = relative(tree, folder);
@@ -82,8 +83,8 @@ function missingText(
   return text;
 }
 
-/** The command that installs the checkout's packages, if one is needed. May link the worktree's `node_modules` instead. */
-function installation(tree: string, { repository, systems }: BuildOptions): string | undefined {
+/** Returns the command that installs the checkout's packages, if one is needed. It may link the worktree's `node_modules` instead. */
+function installCommand(tree: string, repository: Repository, systems: Systems): string | undefined {
   if (!existsSync(join(tree, LOCK))) return undefined;
   // A user's node_modules may link to the worktree, so it is never shared.
   if (systems.manifestFile !== undefined) return 'npm ci';
@@ -97,7 +98,7 @@ async function run(
   command: string,
   workingDirectory: string,
   side: Side,
-  { directory, registry, signal }: Workplace,
+  { directory, registry, signal }: GateContext,
 ): Promise<void> {
   const logFile = join(directory.path, RUN_FILES.logs, `build-${side}.log`);
   const child = await Child.start(
@@ -105,7 +106,7 @@ async function run(
       name: `build of the ${side}`,
       command: 'sh',
       arguments: ['-c', command],
-      environment: WITHOUT_HOOK,
+      environment: WITHOUT_HOOK_VARIABLES,
       workingDirectory,
       logFile,
     },

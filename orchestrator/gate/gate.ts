@@ -1,0 +1,146 @@
+/** The steps of a gate: plan it, build both versions, compare each system, and store the result. */
+
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join, resolve } from 'node:path';
+import { messageOf } from '../../basics/message_of.ts';
+import { makeFolder } from '../files/data_directory.ts';
+import { tidy, tidyAway } from '../files/housekeeping.ts';
+import { systemTools } from '../inputs/manifest/systems.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { hasCode } from '../model/error.ts';
+import { RUN_FILES } from '../model/record.ts';
+import { sendSeries } from '../programs/prometheus/send.ts';
+import { runRegistry } from '../run/conductor.ts';
+import { type RunDirectory, runId } from '../run/directory.ts';
+import { compare, unmeasured } from './compare.ts';
+import type { GateContext, GateHost } from './context.ts';
+import { machineText } from './measure/machine.ts';
+import type { GateOptions } from './options.ts';
+import { announcePlan, type GatePlan, planGate } from './plan.ts';
+import { GATE_FILE, type GateRecord, type SystemResult } from './record.ts';
+import { addToHistory, type HistoryEntry, readHistory } from './regression/history.ts';
+import { isUndisturbed } from './regression/outcome.ts';
+import { toSeries } from './regression/series.ts';
+import { renderMarkdown } from './report.ts';
+import { findScenarios, loadScenario } from './scenarios.ts';
+import { GATES } from './stored.ts';
+import { build } from './versions/build.ts';
+import type { Version } from './versions/repository.ts';
+
+export interface GateResult {
+  readonly record: GateRecord;
+  /** This directory holds `gate.json`, `report.md` and the logs. */
+  readonly directory: RunDirectory;
+}
+
+/** Throws USAGE if the gate cannot be planned. A version that cannot be built or measured gives the result `error`. */
+export async function runGate(options: GateOptions, host: GateHost): Promise<GateResult> {
+  const files = await findScenarios(options, host);
+  const plan = await planGate([...files.keys()], options, host);
+  const scenarios = await Promise.all(plan.reached.map((name) => loadScenario(files.get(name)!, host)));
+  announcePlan(plan, scenarios, options, host);
+
+  const startedAt = new Date();
+  const id = runId('gate', startedAt, randomBytes(2).toString('hex'));
+  const directory = { id, path: join(host.directories.base, GATES, id) };
+  host.directories.data.make();
+  makeFolder(join(directory.path, RUN_FILES.logs));
+  const measured =
+    scenarios.length === 0
+      ? []
+      : await measure(plan, scenarios, await openContext(scenarios, directory, options, host));
+
+  const { base, head, expected, skipped } = plan;
+  const record: GateRecord = {
+    version: 1,
+    id,
+    startedAt: startedAt.getTime(),
+    machine: machineText(),
+    expected,
+    sides: { base: 'tree' in base ? withoutSubmodules(base) : { name: base.name }, head: withoutSubmodules(head) },
+    systems: [...skipped, ...measured],
+  };
+  await store({ record, directory }, plan, options, host);
+  return { record, directory };
+}
+
+/** Obtains the tools, and makes the temporary folders. */
+async function openContext(
+  scenarios: readonly LoadedScenario[],
+  directory: RunDirectory,
+  options: GateOptions,
+  host: GateHost,
+): Promise<GateContext> {
+  const ofSystems = new Set(scenarios.flatMap(({ manifest }) => systemTools(manifest)));
+  const tools = await host.obtainTools(['k6', 'prometheus', ...ofSystems]);
+  const scratch = join(directory.path, 'scratch');
+  const checkouts = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-gate-')));
+  host.watch(directory.path);
+  makeFolder(scratch);
+  // An exit handler removes the folders, because it runs even after a second Ctrl-C.
+  process.once('exit', () => tidyAway(scratch, checkouts));
+  return { ...host, options, directory, tools, scratch, checkouts, registry: runRegistry(directory) };
+}
+
+async function measure(
+  plan: GatePlan,
+  scenarios: readonly LoadedScenario[],
+  context: GateContext,
+): Promise<SystemResult[]> {
+  const { repository, base, head, changed } = plan;
+  const { manifestFile } = context.systems;
+  try {
+    const from = Date.now();
+    const baseBuild = 'tree' in base ? await build('base', base, plan, context) : undefined;
+    const headBuild = await build('head', head, plan, context);
+    const built = { base: baseBuild?.systems, head: headBuild.systems };
+    const checkouts = {
+      worktree: realpathSync(repository.root),
+      folder: context.checkouts,
+      changed,
+      manifest: manifestFile && join(repository.prefix, basename(manifestFile)),
+      borrowed: baseBuild?.borrowed ?? [],
+      building: { from, to: Date.now() },
+    };
+    const results: SystemResult[] = [];
+    for (const loaded of scenarios) {
+      const stored = 'tree' in base ? undefined : base.systems.get(loaded.scenario.system);
+      results.push(await compare({ loaded, built, checkouts, stored }, context));
+    }
+    return results;
+  } catch (error) {
+    if (!hasCode(error, 'USAGE', 'GATE_FAILED')) throw error;
+    return scenarios.map(({ scenario }) => unmeasured(scenario.system, 'error', error.message));
+  }
+}
+
+/** Writes the record and the report. A result of the main branch also goes to the history and to `--remote-write`. */
+async function store(
+  { record, directory }: GateResult,
+  { repository, head }: GatePlan,
+  options: GateOptions,
+  { workingDirectory, directories, say }: GateHost,
+): Promise<void> {
+  writeFileSync(join(directory.path, GATE_FILE), `${JSON.stringify(record, null, 2)}\n`);
+  const historyFile = resolve(workingDirectory, options.history ?? join(directories.data.own, GATES, 'history.ndjson'));
+  const isMain = await repository.isMain(head);
+  const warn = (what: string) => (error: unknown) => say('warning', `${what}: ${messageOf(error)}`);
+  // A commit that git does not know counts as part of the base: it was rewritten, or is beyond a shallow clone.
+  const isInBase = async (commit: string) =>
+    ((await repository.commonCommit(commit, record.sides.base.commit)) ?? commit) === commit;
+  if (isMain) await addToHistory(historyFile, record, isInBase).catch(warn('the history was not written'));
+  let history: HistoryEntry[] = [];
+  tidy(`read ${historyFile}`, () => {
+    history = readHistory(historyFile);
+  });
+  writeFileSync(join(directory.path, RUN_FILES.reportMarkdown), renderMarkdown(record, history));
+  if (!isMain || options.remoteWrite === undefined) return;
+  const series = record.systems.filter(isUndisturbed).flatMap((each) => toSeries(each, Date.now(), history));
+  await sendSeries(options.remoteWrite, series).catch(warn('the results were not sent'));
+}
+
+function withoutSubmodules({ submodules: _, ...version }: Version): Version {
+  return version;
+}

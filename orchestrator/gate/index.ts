@@ -1,0 +1,17 @@
+/** The regression gate: compares the performance of two versions of a system. */
+export { runGate } from './gate.ts';
+export type { GateOptions } from './options.ts';
+export {
+  FIGURES,
+  type Figure,
+  type GateRecord,
+  type Side,
+  type SystemResult,
+  type Trial,
+  type Trials,
+} from './record.ts';
+// The benchmarks apply the gate's statistics to measurements of their own.
+export { decideOutcome, judgedFigures } from './regression/outcome.ts';
+export { measureRounds, suspects } from './regression/sequence.ts';
+export { estimateFromLogRatios } from './regression/statistics.ts';
+export { resultTable, verdictText } from './report.ts';

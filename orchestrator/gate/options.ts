@@ -1,0 +1,23 @@
+import type { Endpoint } from '../programs/prometheus/endpoint.ts';
+
+/** What the user asks of a gate. Each field is a flag of `commands/gate/flags.ts`, and every step reads it as `context.options`. */
+export interface GateOptions {
+  /** A commit, or the id or folder of a stored gate or run. */
+  readonly base: string;
+  /** A commit, or `worktree`. */
+  readonly head: string;
+  /** The one system to measure, where there are several. */
+  readonly system?: string;
+  /** Whether to measure also the systems that no changed file affects. */
+  readonly all: boolean;
+  readonly scenario?: string;
+  /** A shell command that is run in the root of each checkout. */
+  readonly build?: string;
+  /** A fixed number of pairs for each round. */
+  readonly pairs?: number;
+  readonly perfRegressionExpected: boolean;
+  /** The file for the results of the main branch. */
+  readonly history?: string;
+  /** The Prometheus that receives the results of the main branch. */
+  readonly remoteWrite?: Endpoint | undefined;
+}

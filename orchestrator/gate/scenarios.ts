@@ -1,0 +1,52 @@
+/** Chooses the scenario from which the gate takes a system's load script and nodes. */
+import { IS_CLONE } from '../../basics/installation.ts';
+import { scenarioLoader } from '../inputs/project.ts';
+import type { LoadedScenario } from '../inputs/scenario/load.ts';
+import { GamedayError } from '../model/error.ts';
+import type { GateHost } from './context.ts';
+import type { GateOptions } from './options.ts';
+
+/** Returns each system's scenario file: that of `--scenario`, or else the one named `gate`, `smoke`, or the default. */
+export async function findScenarios(
+  options: GateOptions,
+  { systems, catalogue, workingDirectory }: GateHost,
+): Promise<Map<string, string>> {
+  if (systems.manifestFile === undefined && !IS_CLONE)
+    throw new GamedayError(
+      'USAGE',
+      'there is no system.ts here: run the gate in the folder of your manifest, or give --system',
+    );
+  if (options.scenario !== undefined) {
+    const entries = catalogue.find([options.scenario], workingDirectory);
+    if (entries.length > 1)
+      throw new GamedayError('USAGE', `--scenario ${options.scenario} names ${entries.length} scenarios: choose one`);
+    return new Map(entries.map(({ system, file }) => [system, file]));
+  }
+  const manifests = await systems.manifests();
+  const chosen = manifests.filter(({ name }) => manifests.length === 1 || name === (options.system ?? name));
+  return new Map(
+    chosen.map(({ name, defaultScenario }) => {
+      const own = catalogue.list().filter((entry) => entry.system === name);
+      const gate = own.find((entry) => entry.name === 'gate' || entry.name === `${name}/gate`);
+      const smoke = own.find((entry) => /(^|\/)smoke$/.test(entry.name));
+      return [name, (gate ?? smoke ?? catalogue.find([defaultScenario], systems.home)[0]!).file];
+    }),
+  );
+}
+
+/** Throws USAGE for a scenario that the gate cannot measure. */
+export async function loadScenario(file: string, { root, systems }: GateHost): Promise<LoadedScenario> {
+  const loaded = await scenarioLoader(root, systems).load(file, { ci: true, timeScale: 1 });
+  if (loaded.scenario.simulator !== undefined)
+    throw new GamedayError('USAGE', `${loaded.scenario.id} runs in the simulator, and the gate measures real nodes`);
+  if (loaded.manifest.connect !== undefined)
+    throw new GamedayError(
+      'USAGE',
+      `${loaded.manifest.name} has \`connect\`: the gate would measure the bridge, not the nodes`,
+    );
+  if (loaded.manifest.start !== undefined) return loaded;
+  throw new GamedayError(
+    'USAGE',
+    `the gate starts both versions itself, so the manifest of ${loaded.manifest.name} needs \`start\``,
+  );
+}
