@@ -1,6 +1,7 @@
 /** Stores the last drill of each alert in `.gameday/drills.json`, for `explain`. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { DataDirectory } from '../files/data_directory.ts';
 import { tidy } from '../files/housekeeping.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import type { DrillOutcome } from './outcome.ts';
@@ -13,12 +14,15 @@ interface LedgerDocument {
 export class DrillLedger {
   readonly #file: string;
 
-  /** @param base `.gameday`, absolute */
+  /** @param base the absolute path of `.gameday` */
   constructor(base: string) {
     this.#file = join(base, 'drills.json');
   }
 
-  /** Undefined if the alert was never drilled here. An unreadable file counts as empty, since drills can be run again. */
+  /**
+   * Returns undefined if the alert was never drilled here. An unreadable file counts as empty, since drills can be run
+   * again.
+   */
   last(alert: string): DrillOutcome | undefined {
     return this.#read().drills[alert];
   }
@@ -41,4 +45,9 @@ export class DrillLedger {
     }
     return { version: 1, drills: {} };
   }
+}
+
+/** Returns the last drill of an alert. It also looks in the folder in which earlier versions kept their data. */
+export function lastDrill({ own, earlier }: DataDirectory, alert: string): DrillOutcome | undefined {
+  return new DrillLedger(own).last(alert) ?? new DrillLedger(earlier).last(alert);
 }

@@ -2,8 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import pc from 'picocolors';
-import { drillTable } from '../commands/drill/table.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { writeRecord } from '../verdict/testing/game.ts';
@@ -67,7 +65,12 @@ const SILENT = { expect: 'silent', firing: [] } as const;
 
 describe('an alert is proven', () => {
   const cases: [string, Partial<CriterionResult>, Partial<CriterionResult> | null, object][] = [
-    ['red and green', {}, SILENT, { result: 'pass', detectMs: 6000, resolveMs: 4000, stays: false, healthy: 'pass' }],
+    [
+      'red and green',
+      {},
+      SILENT,
+      { result: 'pass', fault: 'pause followers', detectMs: 6000, resolveMs: 4000, stays: false, healthy: 'pass' },
+    ],
     ['red, without a healthy run', {}, null, { result: 'pass', healthy: null }],
     [
       'in stretched time',
@@ -113,25 +116,6 @@ describe('an alert is proven', () => {
       reason: 'the run failed: no port',
     });
   });
-});
-
-test('the table says what was done, how fast it was seen and how fast it was over', async () => {
-  const drill = await run([{}, { alert: 'Burn', stretch: 60 }, { alert: 'Lost', annotations: { stays: 'a count' } }]);
-  const healthy = await run([
-    { ...SILENT, alert: 'NoLeader' },
-    { ...SILENT, alert: 'Burn' },
-    { ...SILENT, alert: 'Lost', result: 'fail', reason: 'fired for 3 s' },
-  ]);
-  const outcomes = ['NoLeader', 'Burn', 'Lost'].map((alert) => drillOutcome(alert, 'kv/drills/outage', drill, healthy));
-  expect(drillTable(outcomes, pc.createColors(false)).split('\n')).toEqual([
-    'alert     fault            expected  fired after  resolved after             without fault  result',
-    'NoLeader  pause followers  firing    6 s          4 s                        silent         ✔ pass',
-    'Burn      pause followers  firing    6 min *      4 min *                    silent         ✔ pass',
-    'Lost      pause followers  firing    6 s          keeps firing, as intended  fail           ✘ fail',
-    '',
-    '  Lost: in the run without a fault: fired for 3 s',
-    '  * simulated time: the scenario judges the run as if it had lasted longer (`stretch`)',
-  ]);
 });
 
 describe('the ledger', () => {

@@ -7,18 +7,21 @@ import type { RunbookResult } from './runbook/result.ts';
 
 export interface DrillOutcome {
   readonly alert: string;
-  /** `kv/drills/no-majority` */
+  /** The name of the scenario, such as `kv/drills/no-majority`. */
   readonly scenario: string;
-  /** `pause followers`; empty when the scenario does not say. */
+  /** The cause of the alert, such as `pause followers`. */
   readonly fault: string;
   readonly result: Result;
   /** One sentence: what the rule saw, or why nothing can be concluded. */
   readonly reason: string;
-  /** From the injection to the first firing, by the clock of the samples; virtual when `stretch` is there. Null: never. */
+  /**
+   * The time from the injection to the first firing, or null if the alert never fired. With `stretch` it is simulated
+   * time.
+   */
   readonly detectMs: number | null;
-  /** From the heal to the last firing's end, not below 0; virtual when `stretch` is there. */
+  /** The time from the heal to the end of the last firing, at least 0. With `stretch` it is simulated time. */
   readonly resolveMs: number | null;
-  /** Still firing at the end of the run. */
+  /** Whether the alert was still firing at the end of the run. */
   readonly stays: boolean;
   /** Why the alert does not resolve by itself, from the rule's annotation `stays`. */
   readonly staysBecause?: string;
@@ -29,7 +32,7 @@ export interface DrillOutcome {
   readonly runbook?: RunbookResult;
   /** The alert's result in the healthy run; null when there was no such run. */
   readonly healthy: Result | null;
-  /** Epoch milliseconds at which the drill was begun. */
+  /** The start of the drill, in milliseconds since 1970. */
   readonly at: number;
   readonly runId: string;
 }
@@ -40,7 +43,7 @@ export function drillOutcome(alert: string, scenario: string, run: RunRecord, he
   const common = {
     alert,
     scenario,
-    fault: causeOf(criterion?.during, run.scenario),
+    fault: describeCause(criterion?.during, run.scenario),
     at: run.startedAt,
     runId: run.id,
     healthy: healthy === undefined ? null : healthResult(alert, healthy),
@@ -54,9 +57,9 @@ export function drillOutcome(alert: string, scenario: string, run: RunRecord, he
       resolveMs: null,
       stays: false,
     };
-  const times = timesOf(criterion, causeSpan(criterion.during, run));
+  const times = firingTimes(criterion, causeSpan(criterion.during, run));
   const { stays: because } = criterion.annotations;
-  const verdict = judged(criterion, times.stays && because === undefined, common.healthy, alert, healthy);
+  const verdict = judgeAlert(criterion, times.stays && because === undefined, common.healthy, alert, healthy);
   return {
     ...common,
     ...verdict,
@@ -67,12 +70,12 @@ export function drillOutcome(alert: string, scenario: string, run: RunRecord, he
 }
 
 /** Describes the cause of the alert: the fault, or without a fault the load. */
-export function causeOf(during: string | undefined, { faults, load }: Pick<Scenario, 'faults' | 'load'>): string {
+export function describeCause(during: string | undefined, { faults, load }: Pick<Scenario, 'faults' | 'load'>): string {
   const fault = faults.find(({ name }) => name === during);
   return fault === undefined ? `load ${load.workload ?? load.script}` : describeFault(fault);
 }
 
-/** The time of the cause: from the first injection to the last heal, or without a fault the whole load. */
+/** Returns the time span of the cause: from the first injection to the last heal, or without a fault the whole load. */
 function causeSpan(during: string | undefined, { faults, load }: RunRecord): Span {
   const injections = faults.filter(({ name }) => name === during);
   if (during === undefined && load !== null) return { from: load.from, to: load.to ?? Number.NEGATIVE_INFINITY };
@@ -82,7 +85,7 @@ function causeSpan(during: string | undefined, { faults, load }: RunRecord): Spa
   };
 }
 
-/** `pause followers`, `misbehave node:1 (stale-reads)` */
+/** Returns a text such as `pause followers` or `misbehave node:1 (stale-reads)`. */
 export function describeFault({
   kind,
   target,
@@ -92,7 +95,7 @@ export function describeFault({
   return `${kind} ${target}${more === '' ? '' : ` (${more})`}`;
 }
 
-function timesOf(
+function firingTimes(
   { firing, window, stretch = 1 }: CriterionResult,
   cause: Span,
 ): Pick<DrillOutcome, 'detectMs' | 'resolveMs' | 'stays'> {
@@ -108,7 +111,7 @@ function timesOf(
   };
 }
 
-function judged(
+function judgeAlert(
   criterion: CriterionResult,
   neverEnded: boolean,
   healthy: Result | null,

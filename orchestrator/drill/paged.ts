@@ -7,7 +7,7 @@ import type { DrillOutcome } from './outcome.ts';
 type Labels = RoutedAlert['labels'];
 type Finding = Pick<DrillOutcome, 'result' | 'reason'>;
 
-/** Labels that a run's Prometheus adds to every alert, and the name. */
+/** Messages leave out the alert's name, and the labels that a run's Prometheus adds to every alert. */
 const NOT_SHOWN = new Set(['alertname', 'run_id', 'dashboard_base', 'runbook_base']);
 
 /**
@@ -39,7 +39,10 @@ export function withPaging(
   return { ...outcome, paged, ...worst };
 }
 
-/** Fingerprints of the alerts that notified a receiver, and of the alerts that they inhibited, directly or transitively. */
+/**
+ * Returns the fingerprints of the alerts that notified a receiver, and of the alerts that they inhibited, directly or
+ * transitively.
+ */
 function deliveredFingerprints(alerts: readonly RoutedAlert[]): Set<string> {
   const delivered = new Set(alerts.filter(({ notified }) => notified.length > 0).map(({ fingerprint }) => fingerprint));
   // The loop also visits what is added to the set.

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { parseRules } from '../inputs/rules/rule_set.ts';
-import { expectedMs, healthyBeside, planDrills } from './plan.ts';
+import { expectedRunMs } from '../model/expected_time.ts';
+import { healthyBeside, planDrills } from './plan.ts';
 
 const RULES = `
 groups:
@@ -48,5 +49,5 @@ test('the healthy run stands beside the drill, and the time of all is known befo
     deadlineMs: 1,
     history: true,
   };
-  expect(expectedMs({ load, settleMs: 8000 })).toBe(50_000);
+  expect(expectedRunMs({ load, settleMs: 8000 })).toBe(50_000);
 });

@@ -6,15 +6,15 @@ import { isTestDrill } from '../model/drill.ts';
 import { GamedayError } from '../model/error.ts';
 
 export interface Drill {
-  /** As in the annotation: `kv/drills/no-majority`. */
+  /** The name in the annotation `drill`, such as `kv/drills/no-majority`. */
   readonly scenario: string;
   /** The chosen alerts that must fire in this scenario. */
   readonly alerts: readonly string[];
 }
 
 /**
- * In the order of the rules; `chosen` empty means all of them. Throws USAGE for a name that is no alert, with the nearest one,
- * and for an alert without a drill.
+ * Returns the drills in the order of the rules. If `chosen` is empty, all alerts are drilled. Throws USAGE for an alert
+ * that is unknown or has no drill.
  */
 export function planDrills(rules: Alerts, chosen: readonly string[]): Drill[] {
   for (const name of chosen) rulesNamed(name, rules);
@@ -35,7 +35,7 @@ export function planDrills(rules: Alerts, chosen: readonly string[]): Drill[] {
   return [...byScenario].map(([scenario, alerts]) => ({ scenario, alerts }));
 }
 
-/** The scenario beside a drill in which nothing happens and every alert must stay silent. */
+/** Names the scenario in the same folder as a drill in which nothing happens, and every alert must stay silent. */
 export function healthyBeside(drill: string): string {
   return `${posix.dirname(drill)}/healthy`;
 }

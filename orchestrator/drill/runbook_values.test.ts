@@ -4,17 +4,17 @@ import { expect, test } from '@jest/globals';
 import { PROJECT_ROOT, RUNBOOKS } from '../inputs/project.ts';
 import { runbookFor } from '../model/runbook_text.ts';
 import { valuesText } from './runbook/queries.ts';
-import { stepsOf } from './runbook/steps.ts';
-import { shownQueriesOf } from './runbook_values.ts';
+import { parseSteps } from './runbook/steps.ts';
+import { queriesInTable } from './runbook_values.ts';
 
 test.each(readdirSync(join(PROJECT_ROOT, RUNBOOKS)))('%s has queries, and what each showed in the drill', (file) => {
   const runbook = readFileSync(join(PROJECT_ROOT, RUNBOOKS, file), 'utf8');
   const system = /(\w+)\/drills\//.exec(runbook)?.[1];
-  const steps = stepsOf(runbookFor(runbook, system === undefined ? [] : [system]));
+  const steps = parseSteps(runbookFor(runbook, system === undefined ? [] : [system]));
   // The alerts of `gate` and `scale` are drilled by tests, so their queries have no mark.
   const queries = system === undefined ? steps.unmarked : steps.queries.map(({ text }) => text);
   expect(queries).not.toEqual([]);
-  expect(shownQueriesOf(runbook)).toEqual(queries);
+  expect(queriesInTable(runbook)).toEqual(queries);
 });
 
 test.each([

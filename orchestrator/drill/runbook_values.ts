@@ -16,12 +16,12 @@ import { withStoredSeries } from '../programs/prometheus/stored.ts';
 import { readRecord } from '../run/directory.ts';
 import { DrillLedger } from './ledger.ts';
 import { valuesText } from './runbook/queries.ts';
-import { stepsOf } from './runbook/steps.ts';
+import { parseSteps } from './runbook/steps.ts';
 
 const HEAD = '| Query | Before | While it fired |\n|---|---|---|';
 
-/** The queries in a runbook's table of values. */
-export function shownQueriesOf(runbook: string): string[] {
+/** Returns the queries in a runbook's table of values. */
+export function queriesInTable(runbook: string): string[] {
   return [...(runbook.split(HEAD)[1] ?? '').matchAll(/^\| `(.*)` \|/gm)].map(([, query]) =>
     query!.replaceAll('\\|', '|'),
   );
@@ -36,7 +36,7 @@ async function writeValues(alert: string, record: RunRecord, api: PromApi): Prom
   const fault = record.faults.find(({ name }) => name === (during ?? name));
   // A drill in stretched time is over before rules with long intervals have recorded it.
   const times = [fault?.injectedAt ?? record.load!.from, stretch === undefined ? firing[0]!.from : window.to];
-  const rows = stepsOf(runbookFor(runbook, [record.system])).queries.map(async ({ text: query }) => {
+  const rows = parseSteps(runbookFor(runbook, [record.system])).queries.map(async ({ text: query }) => {
     const values = await Promise.all(times.map(async (time) => valuesText(await api.query(query, Math.round(time)))));
     return `| ${[`\`${query}\``, ...values].map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
   });

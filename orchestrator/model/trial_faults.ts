@@ -1,7 +1,9 @@
-import { FAULT_KINDS } from './fault_kinds.ts';
+import { FAULT_KINDS, type FaultKind } from './fault_kinds.ts';
 
 /**
  * The kinds of fault that a trial can inject. `silence` strikes the monitoring, which a trial lacks, and `upgrade` needs
  * an earlier release.
  */
-export const TRIAL_FAULTS = FAULT_KINDS.filter((kind) => kind !== 'silence' && kind !== 'upgrade');
+export const TRIAL_FAULTS: readonly FaultKind[] = FAULT_KINDS.filter(
+  (kind) => kind !== 'silence' && kind !== 'upgrade',
+);

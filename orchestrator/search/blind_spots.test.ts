@@ -3,8 +3,8 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { blowsOf, type Design } from './design.ts';
-import { Offer } from './offer.ts';
+import { Capabilities } from './capabilities.ts';
+import { allFaults, type Design } from './design.ts';
 import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST } from './testing/fake_search.ts';
 
 const parent = mkdtempSync(join(tmpdir(), 'gameday-search-'));
@@ -13,7 +13,7 @@ afterAll(() => rmSync(parent, { recursive: true, force: true }));
 const DIED = { casualties: ['node 0 stopped by itself'], problem: 'node 0 stopped by itself' };
 const UNREAD = { judged: ['linearizability'], undecided: { durability: 'no node is ready' } };
 
-const has = (design: Design, kind: string) => blowsOf(design).some((blow) => blow.kind === kind);
+const has = (design: Design, kind: string) => allFaults(design).some((fault) => fault.kind === kind);
 
 test.each<[string, Behaviour, RegExp, FakeOptions?]>([
   [
@@ -28,14 +28,14 @@ test.each<[string, Behaviour, RegExp, FakeOptions?]>([
   ],
   [
     'a checker has a result only without faults',
-    ({ strands }) => strands.length > 0 && UNREAD,
+    ({ faults }) => faults.length > 0 && UNREAD,
     /^the checker durability never had a result under a fault: no node is ready$/,
   ],
   [
     'none of the named faults can be tried',
     () => false,
     /^none of the named faults can be tried/,
-    { wishes: { faults: ['partition'], nodes: 1 }, searchMs: 60_000 },
+    { restrictions: { faults: ['partition'], nodes: 1 }, searchMs: 60_000 },
   ],
 ])('a search is inconclusive if %s', async (_, behaviour, reason, options = {}) => {
   const { result } = await fakeSearch(parent, behaviour, options);
@@ -53,8 +53,8 @@ test('a finding stays the result if a later trial cannot run', async () => {
 
 test("packets are lost on the machine's own loopback only if that fault is named", () => {
   const links = { port: 'client' };
-  const losesPackets = (...given: ConstructorParameters<typeof Offer>) =>
-    new Offer(...given)
+  const losesPackets = (...given: ConstructorParameters<typeof Capabilities>) =>
+    new Capabilities(...given)
       .space()
       .choices({})
       .faults.some(({ kind }) => kind === 'packet_loss');

@@ -1,7 +1,7 @@
 /** Counts what the trials of a search have covered, and says whether that is enough for a result. */
 import { counted } from '../../basics/counted.ts';
 import type { TrialResult } from '../model/trial.ts';
-import { blowsOf, type Design } from './design.ts';
+import { allFaults, type Design } from './design.ts';
 
 type Counts = Record<string, number>;
 
@@ -13,7 +13,7 @@ export function isJudged({ problem, judged, objections, operations }: TrialResul
   return objections.length > 0 || (problem === undefined && judged.length > 0 && operations > 0);
 }
 
-/** Why a trial was not judged, in one line. Its `run.json` has the whole message. */
+/** Says in one line why a trial was not judged. Its `run.json` has the whole message. */
 export function whyUnjudged({ problem, undecided }: TrialResult): string {
   const whole = problem ?? Object.values(undecided)[0] ?? 'no checker had a result';
   return whole.split('\n').slice(0, 2).join(': ');
@@ -30,7 +30,7 @@ class BlindSpots {
     else this.#misses.set(name, { name, trials: (this.#misses.get(name)?.trials ?? 0) + 1, reason });
   }
 
-  /** With the reason of its last trial. */
+  /** Returns the first blind spot, with the reason of its last trial. */
   first() {
     return [...this.#misses.values()].find(({ name, trials }) => trials >= MISSES_MIN && !this.#seen.has(name));
   }
@@ -43,12 +43,12 @@ export class Coverage {
   operations = 0;
   /** The injections that took effect, by kind. */
   readonly faults: Counts = {};
-  /** Trials by workload or script. */
+  /** The number of trials by workload or script. */
   readonly loads: Counts = {};
-  /** Trials by `workload: kind`. */
+  /** The number of trials by `workload: kind`. */
   readonly operationKinds: Counts = {};
   readonly nodes: Counts = {};
-  /** Trials by `name=value`. */
+  /** The number of trials by `name=value`. */
   readonly parameters: Counts = {};
   /** The trials in which a checker had a result, by its name. */
   readonly checkers: Counts = {};
@@ -65,7 +65,7 @@ export class Coverage {
 
   add(design: Design, result: TrialResult): void {
     this.trials += 1;
-    this.#hasPlannedFaults ||= blowsOf(design).length > 0;
+    this.#hasPlannedFaults ||= allFaults(design).length > 0;
     for (const [checker, reason] of Object.entries(result.problem === undefined ? result.undecided : {}))
       this.undecided[checker] = { trials: (this.undecided[checker]?.trials ?? 0) + 1, reason };
     this.#noteBlindSpots(design, result);
@@ -73,15 +73,18 @@ export class Coverage {
     const { workload, script, mix = {} } = design.load;
     this.judgedTrials += 1;
     this.operations += result.operations;
-    for (const [kind, count] of Object.entries(result.faults)) if (count > 0) raise(this.faults, kind, count);
-    raise(this.loads, workload ?? script!);
-    for (const kind of Object.keys(mix)) raise(this.operationKinds, `${workload}: ${kind}`);
-    raise(this.nodes, String(design.nodes));
-    for (const [name, value] of Object.entries(design.parameters)) raise(this.parameters, `${name}=${value}`);
-    for (const checker of result.judged) raise(this.checkers, checker);
+    for (const [kind, count] of Object.entries(result.faults)) if (count > 0) increment(this.faults, kind, count);
+    increment(this.loads, workload ?? script!);
+    for (const kind of Object.keys(mix)) increment(this.operationKinds, `${workload}: ${kind}`);
+    increment(this.nodes, String(design.nodes));
+    for (const [name, value] of Object.entries(design.parameters)) increment(this.parameters, `${name}=${value}`);
+    for (const checker of result.judged) increment(this.checkers, checker);
   }
 
-  /** Why the lack of a finding proves nothing; undefined if it does. @param hasFaults whether there are faults to try */
+  /**
+   * Says why the lack of a finding proves nothing, or returns undefined if the search was thorough enough.
+   * @param hasFaults whether there are faults to try
+   */
   whyInconclusive(hasFaults: boolean): string | undefined {
     const { trials, judgedTrials } = this;
     if (judgedTrials === 0) return 'no trial could be judged';
@@ -95,7 +98,7 @@ export class Coverage {
 
   #noteBlindSpots(design: Design, result: TrialResult): void {
     const { workload, script } = design.load;
-    for (const name of new Set([workload ?? script!, ...blowsOf(design).map(({ kind }) => kind)]))
+    for (const name of new Set([workload ?? script!, ...allFaults(design).map(({ kind }) => kind)]))
       this.#loadsAndFaults.add(name, isJudged(result) ? undefined : whyUnjudged(result));
     if (result.problem !== undefined) return;
     const hasFaults = Object.values(result.faults).some((count) => count > 0);
@@ -115,6 +118,6 @@ export class Coverage {
   }
 }
 
-function raise(counts: Counts, key: string, by = 1): void {
+function increment(counts: Counts, key: string, by = 1): void {
   counts[key] = (counts[key] ?? 0) + by;
 }

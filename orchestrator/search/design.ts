@@ -1,4 +1,7 @@
-/** A trial as the search draws and shrinks it, and the scenario that it stands for. */
+/**
+ * A design describes a trial in the form in which the search draws and shrinks it. This file also writes it as a
+ * scenario.
+ */
 import { Document, isMap, isScalar, isSeq, Scalar } from 'yaml';
 import type { ParameterValues } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
@@ -6,19 +9,19 @@ import type { FaultKind } from '../model/fault_kinds.ts';
 
 export interface Design {
   readonly nodes: number;
-  /** Every parameter of the manifest. */
+  /** A value for every parameter of the manifest. */
   readonly parameters: ParameterValues;
   readonly load: Load;
   readonly durationMs: number;
-  readonly strands: readonly Strand[];
+  readonly faults: readonly RecurringFault[];
 }
 
-/** Has either `workload` or `script`. An absent field has its default. */
+/** A load has either `workload` or `script`. An absent field has its default. */
 export interface Load {
   readonly workload?: string;
   readonly script?: string;
   readonly clients?: number;
-  /** Operations a second. */
+  /** The operations per second. */
   readonly rate?: number;
   readonly keys?: number;
   readonly valueBytes?: number;
@@ -29,21 +32,21 @@ export interface Load {
   readonly via?: readonly string[];
 }
 
-export interface Blow {
+export interface Fault {
   readonly kind: FaultKind;
   readonly target: string;
   /** The fault's parameters, as a scenario writes them. */
   readonly settings: Readonly<Record<string, string | number>>;
-  /** 0 for `operate`, which has nothing to heal. */
+  /** It is 0 for `operate`, which has nothing to heal. */
   readonly lastsMs: number;
 }
 
 /** A fault that is repeated for as long as the load lasts, alone or with another that follows it in each round. */
-export interface Strand extends Blow {
+export interface RecurringFault extends Fault {
   readonly atMs: number;
-  /** The time without this strand's faults between two rounds. */
+  /** The pause between the last heal of one round and the start of the next. */
   readonly gapMs: number;
-  readonly sequel?: Blow & { readonly waitMs: number };
+  readonly followUp?: Fault & { readonly waitMs: number };
 }
 
 /** The load goes on for this long after the last heal, so that clients meet what the faults have left. */
@@ -51,30 +54,30 @@ export const TAIL_MS = 2000;
 /** The longest wait for nodes that are not back when the load ends. */
 const SETTLE = '20s';
 
-/** The time from the start of a round to its last heal. */
-export function spanOf({ lastsMs, sequel }: Strand): number {
-  return Math.max(lastsMs, sequel === undefined ? 0 : sequel.waitMs + sequel.lastsMs);
+/** Returns the time from the start of a round to its last heal. */
+export function roundLengthMs({ lastsMs, followUp }: RecurringFault): number {
+  return Math.max(lastsMs, followUp === undefined ? 0 : followUp.waitMs + followUp.lastsMs);
 }
 
-export function periodOf(strand: Strand): number {
-  return spanOf(strand) + strand.gapMs;
+export function periodMs(fault: RecurringFault): number {
+  return roundLengthMs(fault) + fault.gapMs;
 }
 
-/** The shortest load that has one round of each strand, in whole seconds. */
-export function shortestMs(strands: readonly Strand[]): number {
-  return wholeSeconds(Math.max(0, ...strands.map((strand) => strand.atMs + spanOf(strand))) + TAIL_MS);
+/** Returns the length of the shortest load that has one round of each fault, rounded up to seconds. */
+export function shortestMs(faults: readonly RecurringFault[]): number {
+  return wholeSeconds(Math.max(0, ...faults.map((fault) => fault.atMs + roundLengthMs(fault))) + TAIL_MS);
 }
 
 export function wholeSeconds(milliseconds: number): number {
   return Math.ceil(milliseconds / 1000) * 1000;
 }
 
-export function roundsOf(strand: Strand, durationMs: number): number {
-  return Math.max(1, Math.floor((durationMs - TAIL_MS - strand.atMs - spanOf(strand)) / periodOf(strand)) + 1);
+export function countRounds(fault: RecurringFault, durationMs: number): number {
+  return Math.max(1, Math.floor((durationMs - TAIL_MS - fault.atMs - roundLengthMs(fault)) / periodMs(fault)) + 1);
 }
 
-export function blowsOf({ strands }: Pick<Design, 'strands'>): Blow[] {
-  return strands.flatMap((strand) => (strand.sequel === undefined ? [strand] : [strand, strand.sequel]));
+export function allFaults({ faults }: Pick<Design, 'faults'>): Fault[] {
+  return faults.flatMap((fault) => (fault.followUp === undefined ? [fault] : [fault, fault.followUp]));
 }
 
 export interface Heading {
@@ -86,7 +89,7 @@ export interface Heading {
 }
 
 export function scenarioText(design: Design, { comment = [], ...heading }: Heading): string {
-  const { nodes, parameters, strands } = design;
+  const { nodes, parameters, faults } = design;
   const document = new Document({
     version: 2,
     ...heading,
@@ -95,10 +98,10 @@ export function scenarioText(design: Design, { comment = [], ...heading }: Headi
     judge: 'safety',
     load: loadSource(design),
     settle: SETTLE,
-    ...(strands.length > 0 && { faults: faultSources(design) }),
+    ...(faults.length > 0 && { faults: faultSources(design) }),
   });
-  const faults = document.get('faults');
-  const lines = [document.get('parameters'), document.get('load'), ...(isSeq(faults) ? faults.items : [])];
+  const faultList = document.get('faults');
+  const lines = [document.get('parameters'), document.get('load'), ...(isSeq(faultList) ? faultList.items : [])];
   for (const line of lines) if (isMap(line)) line.flow = true;
   for (const { key } of isMap(document.contents) ? document.contents.items : [])
     if (isScalar(key) && (key.value === 'load' || key.value === 'faults')) key.spaceBefore = true;
@@ -132,32 +135,32 @@ function loadSource({ load, durationMs }: Design): object {
   };
 }
 
-function faultSources({ strands, durationMs }: Design): object[] {
+function faultSources({ faults, durationMs }: Design): object[] {
   const taken = new Set<string>();
-  const named = ({ kind, target }: Blow) => {
+  const named = ({ kind, target }: Fault) => {
     const stem = `${kind}-${target}`.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-');
     let name = stem;
     while (taken.has(name)) name += '-too';
     taken.add(name);
     return name;
   };
-  const blow = ({ kind, target, settings, lastsMs }: Blow) => ({
+  const fields = ({ kind, target, settings, lastsMs }: Fault) => ({
     [kind]: target,
     ...settings,
     ...(lastsMs > 0 && { heal_after: timeText(lastsMs) }),
   });
-  return strands.flatMap((strand) => {
-    const { sequel } = strand;
-    const name = named(strand);
-    const count = roundsOf(strand, durationMs);
-    const rounds = count > 1 && { every: timeText(periodOf(strand)), count };
-    const first = { name, at: timeText(strand.atMs), ...rounds, ...blow(strand) };
-    if (sequel === undefined) return [first];
-    return [first, { name: named(sequel), after: name, wait: timeText(sequel.waitMs), ...blow(sequel) }];
+  return faults.flatMap((fault) => {
+    const { followUp } = fault;
+    const name = named(fault);
+    const count = countRounds(fault, durationMs);
+    const rounds = count > 1 && { every: timeText(periodMs(fault)), count };
+    const first = { name, at: timeText(fault.atMs), ...rounds, ...fields(fault) };
+    if (followUp === undefined) return [first];
+    return [first, { name: named(followUp), after: name, wait: timeText(followUp.waitMs), ...fields(followUp) }];
   });
 }
 
-/** Unlike `durationLiteral`, it does not round. */
+/** Formats a duration. Unlike `durationLiteral`, it does not round. */
 export function timeText(milliseconds: number): string {
   return milliseconds < 1000 ? `${milliseconds}ms` : `${milliseconds / 1000}s`;
 }
@@ -166,13 +169,13 @@ function sizeText(bytes: number): string | number {
   return bytes % 1000 === 0 ? `${bytes / 1000}KB` : bytes;
 }
 
-/** `kill leader`, or `disk_stall any, then kill same`. */
-export function strandName({ kind, target, sequel }: Strand): string {
-  return `${kind} ${target}${sequel === undefined ? '' : `, then ${sequel.kind} ${sequel.target}`}`;
+/** Returns a name such as `kill leader`, or `disk_stall any, then kill same`. */
+export function faultName({ kind, target, followUp }: RecurringFault): string {
+  return `${kind} ${target}${followUp === undefined ? '' : `, then ${followUp.kind} ${followUp.target}`}`;
 }
 
-/** `3 nodes, register, 8 clients, 12s; 5 × kill leader`. */
-export function designText({ nodes, load, durationMs, strands }: Design): string {
+/** Returns a summary such as `3 nodes, register, 8 clients, 12s; 5 × kill leader`. */
+export function designText({ nodes, load, durationMs, faults }: Design): string {
   const { workload, script, clients, rate, keys, mix } = load;
   const parts = [
     counted(nodes, 'node'),
@@ -182,6 +185,6 @@ export function designText({ nodes, load, durationMs, strands }: Design): string
     keys !== undefined && counted(keys, 'key'),
     timeText(durationMs),
   ];
-  const faults = strands.map((strand) => `${roundsOf(strand, durationMs)} × ${strandName(strand)}`);
-  return [parts.filter(Boolean).join(', '), ...(faults.length === 0 ? ['no fault'] : faults)].join('; ');
+  const repeated = faults.map((fault) => `${countRounds(fault, durationMs)} × ${faultName(fault)}`);
+  return [parts.filter(Boolean).join(', '), ...(repeated.length === 0 ? ['no fault'] : repeated)].join('; ');
 }

@@ -1,60 +1,63 @@
-/** Draws the faults of a trial: a few strands, each of one kind, which run side by side and so overlap. */
+/**
+ * Draws the faults of a trial: up to three recurring faults of different kinds, which run side by side and so overlap.
+ */
 import type { Prng } from '../../basics/prng.ts';
 import { FAULTS, type FaultKind } from '../model/fault_kinds.ts';
 import { whyNotDuring } from '../model/overlap.ts';
-import { type Cards, type Decks, roll } from './decks.ts';
-import type { Blow, Strand } from './design.ts';
+import type { Fault, RecurringFault } from './design.ts';
+import { pickWeighted, type Sampler, type Weights } from './sampler.ts';
 import type { Choices, FaultChoice } from './space.ts';
 
 /**
  * What a fault does to a node. It decides which targets and lengths are tried most.
- * - `crash`: the node starts again from its disk. That matters at once, and most when no other node has the data.
- * - `cut`: the node is alive and unheard. That matters when the others have replaced it.
- * - `hold`: its disk lags behind what it says. That matters when it crashes meanwhile.
- * - `nuisance`: all the rest.
+ * - `crash`: the node starts again from its disk. Even a brief crash matters, most of all if no other node has the
+ * data.
+ * - `cut`: the node runs, but the others cannot reach it. That matters once they have replaced it.
+ * - `lag`: its disk lags behind what it has acknowledged. That matters if it crashes meanwhile.
+ * - `other`: any other effect.
  */
-type Effect = 'crash' | 'cut' | 'hold' | 'nuisance';
+type Effect = 'crash' | 'cut' | 'lag' | 'other';
 
-const EFFECTS: Readonly<Partial<Record<FaultKind, readonly [Effect, cards: number]>>> = {
+const EFFECTS: Readonly<Partial<Record<FaultKind, readonly [Effect, weight: number]>>> = {
   kill: ['crash', 5],
   power_failure: ['crash', 4],
   restart: ['crash', 1],
   torn_write: ['crash', 1],
   partition: ['cut', 5],
   pause: ['cut', 2],
-  disk_stall: ['hold', 3],
-  slow_fsync: ['hold', 1],
-  lying_fsync: ['hold', 2],
+  disk_stall: ['lag', 3],
+  slow_fsync: ['lag', 1],
+  lying_fsync: ['lag', 2],
 };
 
 const TARGETS: Readonly<Record<Effect, Readonly<Record<string, number>>>> = {
   crash: { all: 6, leader: 2, any: 2, follower: 1, majority: 1, minority: 1 },
   cut: { leader: 7, any: 1, follower: 1, minority: 1, majority: 1, all: 1 },
-  hold: { leader: 2, all: 2, any: 1, follower: 1, majority: 1, minority: 1 },
-  nuisance: { leader: 2, all: 2, any: 1, follower: 1, majority: 1, minority: 1 },
+  lag: { leader: 2, all: 2, any: 1, follower: 1, majority: 1, minority: 1 },
+  other: { leader: 2, all: 2, any: 1, follower: 1, majority: 1, minority: 1 },
 };
 
 /** `long` outlasts a typical fail-over. */
-const LENGTHS_MS = { blink: [100, 200, 500], short: [1000, 2000, 3000], long: [6000, 10_000, 10_000, 15_000] } as const;
+const LENGTHS_MS = { brief: [100, 200, 500], short: [1000, 2000, 3000], long: [6000, 10_000, 10_000, 15_000] } as const;
 const LENGTHS: Readonly<Record<Effect, Readonly<Record<keyof typeof LENGTHS_MS, number>>>> = {
-  crash: { blink: 6, short: 2, long: 1 },
-  cut: { blink: 1, short: 2, long: 5 },
-  hold: { blink: 4, short: 2, long: 1 },
-  nuisance: { blink: 1, short: 4, long: 1 },
+  crash: { brief: 6, short: 2, long: 1 },
+  cut: { brief: 1, short: 2, long: 5 },
+  lag: { brief: 4, short: 2, long: 1 },
+  other: { brief: 1, short: 4, long: 1 },
 };
 
-/** Of six strands, how many have a second fault in each round. */
-const PAIRS: Readonly<Record<Effect, number>> = { crash: 1, cut: 2, hold: 5, nuisance: 2 };
+/** How many of six faults get a follow-up fault in each round. */
+const PAIRS: Readonly<Record<Effect, number>> = { crash: 1, cut: 2, lag: 5, other: 2 };
 
-/** The numbers of strands. The cards for none are added to them. */
-const STRANDS: Cards<number> = [
+/** The weights of the numbers of faults in a trial. `NO_FAULT_WEIGHT` has the weight of none. */
+const FAULT_COUNTS: Weights<number> = [
   [1, 4],
   [2, 5],
   [3, 2],
 ];
-/** No kind is dealt more often than this before all have had their turn. */
-const KIND_LEAD = 3;
-const CALM_CARDS = { usual: 1, racy: 6 };
+/** No kind is drawn more often than this before every kind has been drawn once. */
+const KIND_DRAWS_AHEAD_MAX = 3;
+const NO_FAULT_WEIGHT = { usual: 1, racy: 6 };
 const GAPS_MS = [700, 1000, 1500, 2500];
 
 const PROBABILITIES = ['5%', '20%', '50%'];
@@ -70,35 +73,35 @@ const SETTINGS: Readonly<
   corrupt_file: { file: ['**/*'] },
 };
 
-export interface Table {
+export interface DrawContext {
   readonly choices: Choices;
   /** The number of processes that faults can strike. */
   readonly processes: number;
-  readonly decks: Decks;
+  readonly sampler: Sampler;
   readonly random: Prng;
 }
 
 /** @param isRacy whether the load should often run without a fault */
-export function drawStrands(table: Table, isRacy: boolean): Strand[] {
-  const { decks, random } = table;
-  const usable = table.choices.faults.filter((fault) => targetsOf(fault, table).length > 0);
+export function drawFaults(context: DrawContext, isRacy: boolean): RecurringFault[] {
+  const { sampler, random } = context;
+  const usable = context.choices.faults.filter((choice) => possibleTargets(choice, context).length > 0);
   if (usable.length === 0) return [];
   const pace = isRacy ? 'racy' : 'usual';
-  const count = Math.min(decks.deal(`${pace} strands`, [[0, CALM_CARDS[pace]], ...STRANDS]), usable.length);
-  const strands: Strand[] = [];
-  while (strands.length < count) {
-    const left = usable.filter(({ kind }) => strands.every((strand) => strand.kind !== kind));
-    const first = drawBlow(dealKind('fault', left, decks), table);
-    // More strands strike less often each, so that clients still get answers.
+  const count = Math.min(sampler.draw(`${pace} faults`, [[0, NO_FAULT_WEIGHT[pace]], ...FAULT_COUNTS]), usable.length);
+  const faults: RecurringFault[] = [];
+  while (faults.length < count) {
+    const left = usable.filter(({ kind }) => faults.every((fault) => fault.kind !== kind));
+    const first = drawFault(drawKind('fault', left, sampler), context);
+    // With more faults each one strikes less often, so that clients still get answers.
     const gapMs = random.pick(GAPS_MS) + (count - 1) * 500;
-    strands.push({ ...withSequel(first, usable, table), atMs: random.integer(10, 25) * 100, gapMs });
+    faults.push({ ...withFollowUp(first, usable, context), atMs: random.integer(10, 25) * 100, gapMs });
   }
-  return strands;
+  return faults;
 }
 
 /** Whether a cluster of so many processes has the target of the fault. */
 export function fits(
-  { kind, target }: Pick<Blow, 'kind' | 'target'>,
+  { kind, target }: Pick<Fault, 'kind' | 'target'>,
   processes: number,
   { backing }: Choices,
 ): boolean {
@@ -111,22 +114,22 @@ export function fits(
 }
 
 function effectOf(kind: FaultKind): Effect {
-  return EFFECTS[kind]?.[0] ?? 'nuisance';
+  return EFFECTS[kind]?.[0] ?? 'other';
 }
 
-function dealKind(question: string, faults: readonly FaultChoice[], decks: Decks): FaultChoice {
-  const kind = decks.deal(
+function drawKind(question: string, faults: readonly FaultChoice[], sampler: Sampler): FaultChoice {
+  const kind = sampler.draw(
     question,
     faults.map((fault) => [fault.kind, EFFECTS[fault.kind]?.[1] ?? 1]),
-    KIND_LEAD,
+    KIND_DRAWS_AHEAD_MAX,
   );
   return faults.find((fault) => fault.kind === kind)!;
 }
 
-function targetsOf({ kind, takesServers }: FaultChoice, { choices, processes }: Table): Cards<string> {
+function possibleTargets({ kind, takesServers }: FaultChoice, { choices, processes }: DrawContext): Weights<string> {
   const { hasLeader, roles, backing } = choices;
   const isKnown = (target: string) => hasLeader || (target !== 'leader' && target !== 'follower');
-  const ofNodes: Cards<string> =
+  const ofNodes: Weights<string> =
     processes === 1 ? [['any', 4]] : Object.entries(TARGETS[effectOf(kind)]).filter(([target]) => isKnown(target));
   const others = [...roles, ...(takesServers && backing !== undefined ? [backing] : [])];
   return [...ofNodes, ...others.map((name) => [name, 2] as const)].filter(([target]) =>
@@ -134,49 +137,56 @@ function targetsOf({ kind, takesServers }: FaultChoice, { choices, processes }: 
   );
 }
 
-function drawBlow(fault: FaultChoice, table: Table): Blow {
-  const { decks, random } = table;
-  const { kind } = fault;
-  const target = decks.deal(`target of ${kind}`, targetsOf(fault, table));
+function drawFault(choice: FaultChoice, context: DrawContext): Fault {
+  const { sampler, random } = context;
+  const { kind } = choice;
+  const target = sampler.draw(`target of ${kind}`, possibleTargets(choice, context));
   const lengths = Object.entries(LENGTHS[effectOf(kind)]) as [keyof typeof LENGTHS_MS, number][];
-  const length = decks.deal(`length of ${kind} ${target}`, lengths);
+  const length = sampler.draw(`length of ${kind} ${target}`, lengths);
   const lastsMs = kind === 'operate' ? 0 : random.pick<number>(LENGTHS_MS[length]);
-  return { kind, target, settings: drawSettings(fault, random), lastsMs };
+  return { kind, target, settings: drawSettings(choice, random), lastsMs };
 }
 
-function drawSettings({ kind, variants }: FaultChoice, random: Prng): Blow['settings'] {
+function drawSettings({ kind, variants }: FaultChoice, random: Prng): Fault['settings'] {
   const values = {
     ...(FAULTS[kind].needs?.includes('probability') && { probability: PROBABILITIES }),
     ...(variants.length > 0 && { as: variants }),
     ...SETTINGS[kind],
   };
   const drawn = Object.entries(values).map(([name, each]) => [name, random.pick(each)] as const);
-  return Object.fromEntries(drawn.filter(([, value]) => value !== undefined)) as Blow['settings'];
+  return Object.fromEntries(drawn.filter(([, value]) => value !== undefined)) as Fault['settings'];
 }
 
-/** Mostly the second fault is a crash of the same nodes: while the first one lasts, or while they recover from it. */
-function withSequel(first: Blow, usable: readonly FaultChoice[], table: Table): Blow & Pick<Strand, 'sequel'> {
-  const { decks, random } = table;
+/**
+ * May add a follow-up fault. Mostly it is a crash of the same nodes, while the first fault lasts or while they recover
+ * from it.
+ */
+function withFollowUp(
+  first: Fault,
+  usable: readonly FaultChoice[],
+  context: DrawContext,
+): Fault & Pick<RecurringFault, 'followUp'> {
+  const { sampler, random } = context;
   const effect = effectOf(first.kind);
-  const isPair = decks.deal(`pair of ${effect}`, [
+  const isPair = sampler.draw(`pair of ${effect}`, [
     [true, PAIRS[effect]],
     [false, 6 - PAIRS[effect]],
   ]);
   if (!isPair) return first;
   const crashes = usable.filter(({ kind }) => kind === 'kill' || kind === 'power_failure');
-  const isOnSame = roll(random, [
-    [true, effect === 'hold' ? 9 : 2],
+  const isOnSame = pickWeighted(random, [
+    [true, effect === 'lag' ? 9 : 2],
     [false, 1],
   ]);
   if (crashes.length === 0 || !isOnSame) {
-    const second = drawBlow(dealKind('second fault', usable, decks), table);
+    const second = drawFault(drawKind('second fault', usable, sampler), context);
     const waitMs = Math.min(first.lastsMs, random.pick([100, 500, 2000]));
-    return { ...first, sequel: { ...second, lastsMs: Math.min(second.lastsMs, 3000), waitMs } };
+    return { ...first, followUp: { ...second, lastsMs: Math.min(second.lastsMs, 3000), waitMs } };
   }
-  const { kind } = dealKind(`crash after ${effect}`, crashes, decks);
-  const crash = { kind, target: 'same', settings: {}, lastsMs: random.pick<number>(LENGTHS_MS.blink) };
+  const { kind } = drawKind(`crash after ${effect}`, crashes, sampler);
+  const crash = { kind, target: 'same', settings: {}, lastsMs: random.pick<number>(LENGTHS_MS.brief) };
   if (FAULTS[first.kind].restartsNode || whyNotDuring(first.kind, kind, {}) !== undefined)
-    return { ...first, sequel: { ...crash, waitMs: first.lastsMs + random.pick([100, 300, 1000]) } };
+    return { ...first, followUp: { ...crash, waitMs: first.lastsMs + random.pick([100, 300, 1000]) } };
   // The first fault is still in force at the crash.
-  return { ...first, lastsMs: first.lastsMs + 100, sequel: { ...crash, waitMs: first.lastsMs } };
+  return { ...first, lastsMs: first.lastsMs + 100, followUp: { ...crash, waitMs: first.lastsMs } };
 }

@@ -1,11 +1,11 @@
 /** Draws the load of a trial. */
 import type { Prng } from '../../basics/prng.ts';
-import { type Cards, type Decks, evenly } from './decks.ts';
 import type { Load } from './design.ts';
+import { evenly, type Sampler, type Weights } from './sampler.ts';
 import type { Choices, WorkloadChoice } from './space.ts';
 
 /** Races need several clients. A few trials have one, whose history is a plain sequence. */
-const CLIENTS: Cards<number> = [
+const CLIENTS: Weights<number> = [
   [1, 1],
   [4, 1],
   [8, 3],
@@ -14,7 +14,7 @@ const CLIENTS: Cards<number> = [
   [64, 1],
 ];
 /** Few keys make clients collide, and many make the system's own work slow. Undefined is the workload's default. */
-const KEYS: Cards<number | undefined> = [
+const KEYS: Weights<number | undefined> = [
   [1, 1],
   [3, 1],
   [undefined, 2],
@@ -22,7 +22,7 @@ const KEYS: Cards<number | undefined> = [
   [1000, 3],
   [3000, 1],
 ];
-const VALUE_BYTES: Cards<number | undefined> = [
+const VALUE_BYTES: Weights<number | undefined> = [
   [undefined, 7],
   [1000, 1],
   [16_000, 1],
@@ -31,54 +31,58 @@ const VALUE_BYTES: Cards<number | undefined> = [
 /** The most bytes that a load writes each second, and with which it creates its keys. Nodes may have small disks. */
 const BYTES_PER_SECOND_MAX = 2_000_000;
 const SET_UP_BYTES_MAX = 8_000_000;
-/** The factors on the rate of a system's own scenarios. */
+/** The rate of a system's own scenario is multiplied by one of these. */
 const RATE_FACTORS = [0.5, 1, 2];
 const PLAIN_CLIENTS = 16;
 /** A client that waits for a node that is cut off adds nothing to the history. */
 const SHORT_DEADLINE = '2s';
 
-/** The load of a first trial, which has to work before anything is known about the connection. */
+/** Returns the load of the first trial, which has to work before anything is known about the connection. */
 export function plainLoad({ workloads: [workload], scripts: [script] }: Choices): Load {
   return workload === undefined ? withDeadline(script!) : { workload: workload.name, clients: PLAIN_CLIENTS };
 }
 
-export function drawLoad(choices: Choices, decks: Decks, random: Prng): Load {
-  if (choices.workloads.length === 0) return variedScript(decks.deal('script', evenly(choices.scripts)), decks, random);
-  const name = decks.deal('workload', evenly(choices.workloads.map((each) => each.name)));
+export function drawLoad(choices: Choices, sampler: Sampler, random: Prng): Load {
+  if (choices.workloads.length === 0)
+    return variedScript(sampler.draw('script', evenly(choices.scripts)), sampler, random);
+  const name = sampler.draw('workload', evenly(choices.workloads.map((each) => each.name)));
   const workload = choices.workloads.find((each) => each.name === name)!;
-  const keys = drawKeys(workload, decks);
+  const keys = drawKeys(workload, sampler);
   const sizes = VALUE_BYTES.filter(([bytes = 0]) => bytes * (keys ?? 1) <= SET_UP_BYTES_MAX);
-  const valueBytes = workload.hasValueSize ? decks.deal('value size', sizes) : undefined;
+  const valueBytes = workload.hasValueSize ? sampler.draw('value size', sizes) : undefined;
   const clients = CLIENTS.filter(([count]) => count >= workload.clientsMin);
-  const sendTo: Cards<Load['sendTo']> = [
+  const sendTo: Weights<Load['sendTo']> = [
     ['leader', 2],
     ['any', 1],
   ];
   return {
     workload: name,
-    clients: decks.deal(`clients of ${name}`, clients),
+    clients: sampler.draw(`clients of ${name}`, clients),
     rate: valueBytes && Math.floor(BYTES_PER_SECOND_MAX / valueBytes),
     keys,
     valueBytes,
-    mix: drawMix(workload, decks, random),
-    sendTo: choices.hasLeader ? decks.deal(`route of ${name}`, sendTo) : undefined,
+    mix: drawMix(workload, sampler, random),
+    sendTo: choices.hasLeader ? sampler.draw(`route of ${name}`, sendTo) : undefined,
     deadline: random.float() < 0.75 ? SHORT_DEADLINE : undefined,
   };
 }
 
-function drawKeys({ name, keysMax }: WorkloadChoice, decks: Decks): number | undefined {
+function drawKeys({ name, keysMax }: WorkloadChoice, sampler: Sampler): number | undefined {
   if (keysMax === 0) return undefined;
-  return decks.deal(
+  return sampler.draw(
     `keys of ${name}`,
     KEYS.filter(([keys = 0]) => keys <= keysMax),
   );
 }
 
-/** One kind has its turn and the greatest weight. Each other kind is on or off, as in swarm testing (Groce et al., ISSTA 2012). */
-function drawMix({ name, writes, reads, core }: WorkloadChoice, decks: Decks, random: Prng): Load['mix'] {
+/**
+ * One kind of operation is drawn, and gets the greatest weight. Each other kind is on or off, as in swarm testing
+ * (Groce et al., ISSTA 2012).
+ */
+function drawMix({ name, writes, reads, core }: WorkloadChoice, sampler: Sampler, random: Prng): Load['mix'] {
   const kinds = [...writes, ...reads];
   if (kinds.length < 2) return undefined;
-  const featured = decks.deal(`operation of ${name}`, evenly(kinds));
+  const featured = sampler.draw(`operation of ${name}`, evenly(kinds));
   const share = random.pick([0, 0.5, 0.5, 1]);
   const on = new Set([featured, ...kinds.filter((kind) => random.float() < share || kind === core)]);
   if (writes.length > 0 && !writes.some((kind) => on.has(kind))) on.add(random.pick(writes));
@@ -92,12 +96,12 @@ function withDeadline(load: Load): Load {
   return load.rate === undefined ? load : { ...load, deadline: load.deadline ?? SHORT_DEADLINE };
 }
 
-function variedScript(load: Load, decks: Decks, random: Prng): Load {
+function variedScript(load: Load, sampler: Sampler, random: Prng): Load {
   // Without a rate the script's own executors make the load.
   if (load.rate === undefined) return load;
   return {
     ...withDeadline(load),
-    rate: Math.ceil(load.rate * decks.deal(`rate of ${load.script}`, evenly(RATE_FACTORS))),
+    rate: Math.ceil(load.rate * sampler.draw(`rate of ${load.script}`, evenly(RATE_FACTORS))),
     // A counted load with too few clients would outlast its duration.
     clients: load.clients && load.clients * random.pick([1, 2]),
     readShare: random.pick([undefined, undefined, '10%', '80%']),

@@ -4,37 +4,13 @@ import { counted } from '../../basics/counted.ts';
 import { Prng } from '../../basics/prng.ts';
 import { GamedayError } from '../model/error.ts';
 import type { TrialResult } from '../model/trial.ts';
+import type { SearchContext } from './context.ts';
 import { Coverage, isJudged, whyUnjudged } from './coverage.ts';
 import { type Design, designText, scenarioText } from './design.ts';
-import type { SearchFolder } from './folder.ts';
 import { Generator } from './generator.ts';
-import type { Lab, Watcher } from './lab.ts';
-import type { Space } from './space.ts';
-
-export interface Setting {
-  readonly system: string;
-  readonly seed: number;
-  readonly offer: Offering;
-  readonly lab: Lab;
-  readonly folder: SearchFolder;
-  readonly watcher: Watcher;
-}
-
-/** A space that grows and narrows with what trials show. */
-export interface Offering {
-  space(): Space;
-  /** Whether any fault can be tried. */
-  hasFaults(): boolean;
-  /** Whether `--faults`, or else the manifest, names any. */
-  namesFaults(): boolean;
-  /** What cannot be tried, each with the reason. */
-  leftOut(): string[];
-  /** @returns true if the trial only showed that the connection does not offer its workload */
-  learn(design: Design, result: TrialResult): boolean;
-}
 
 /** A trial in which a checker objected. */
-export interface Hit {
+export interface FailedTrial {
   readonly design: Design;
   readonly result: TrialResult;
   readonly seed: number;
@@ -55,76 +31,76 @@ export interface Incident {
   readonly directory?: string;
 }
 
-/** A system that fails so many trials without a fault is not searched further. */
+/** The search gives up if this many trials without a fault cannot be judged. */
 const PLAIN_TRIALS_MAX = 3;
 const REFUSALS_IN_A_ROW_MAX = 50;
-/** Of each kind of incident. */
+/** For each kind of incident, this many trials keep their history and logs. */
 const FOLDERS_KEPT = 3;
 
 export class Exploration {
   readonly coverage = new Coverage();
-  /** Trials in which a node ended by itself, or did not come back. */
-  readonly casualties: Incident[] = [];
+  /** The trials in which a node ended by itself, or did not come back. */
+  readonly nodeLosses: Incident[] = [];
   readonly unjudged: Incident[] = [];
   /** The time until the end of the last trial. */
   elapsedMs = 0;
-  readonly #setting: Setting;
+  readonly #context: SearchContext;
 
-  constructor(setting: Setting) {
-    this.#setting = setting;
+  constructor(context: SearchContext) {
+    this.#context = context;
   }
 
   /**
    * No trial begins after `budgetMs`, and the last one runs to its end.
    * @throws USAGE if the system allows no trial
    */
-  async run(budgetMs: number): Promise<Hit | undefined> {
-    const { seed, offer, lab } = this.#setting;
+  async run(budgetMs: number): Promise<FailedTrial | undefined> {
+    const { seed, capabilities, runner } = this.#context;
     const { coverage } = this;
     const generator = new Generator(seed);
-    const startedAt = lab.now();
+    const startedAt = runner.now();
     let refusals = 0;
-    while (coverage.trials === 0 || lab.now() - startedAt < budgetMs) {
+    while (coverage.trials === 0 || runner.now() - startedAt < budgetMs) {
       const isPlain = coverage.judgedTrials === 0;
       if (isPlain && coverage.trials === PLAIN_TRIALS_MAX) break;
-      const design = isPlain ? generator.plain(offer.space()) : generator.next(offer.space());
+      const design = isPlain ? generator.plain(capabilities.space()) : generator.next(capabilities.space());
       const outcome = design === undefined ? { refused: 'the system offers no load' } : await this.#try(design);
-      this.elapsedMs = lab.now() - startedAt;
+      this.elapsedMs = runner.now() - startedAt;
       if (outcome !== undefined && 'result' in outcome) return { ...outcome, afterMs: this.elapsedMs };
       refusals = outcome === undefined ? 0 : refusals + 1;
       if (outcome !== undefined && (isPlain || refusals === REFUSALS_IN_A_ROW_MAX))
-        throw new GamedayError('USAGE', `no trial of ${this.#setting.system} can run: ${outcome.refused}`);
+        throw new GamedayError('USAGE', `no trial of ${this.#context.system} can run: ${outcome.refused}`);
     }
     return undefined;
   }
 
   async #try(design: Design) {
-    const { offer, lab, folder, watcher } = this.#setting;
+    const { capabilities, runner, folder, progress } = this.#context;
     const trial = this.coverage.trials + 1;
-    const seed = new Prng(this.#setting.seed).fork(`trial ${trial}`).nextUint32();
-    watcher.began(`trial ${trial}`, designText(design));
-    const result = await lab.trial(design, seed);
+    const seed = new Prng(this.#context.seed).fork(`trial ${trial}`).nextUint32();
+    progress.began(`trial ${trial}`, designText(design));
+    const result = await runner.trial(design, seed);
     if ('refused' in result) return result;
-    if (offer.learn(design, result)) {
-      watcher.ended('the connection does not offer this workload');
+    if (capabilities.learn(design, result)) {
+      progress.ended('the connection does not offer this workload');
       folder.discard(result);
       return undefined;
     }
     this.coverage.add(design, result);
-    watcher.ended(outcomeText(result), result.objections.length > 0 || !isJudged(result));
+    progress.ended(outcomeText(result), result.objections.length > 0 || !isJudged(result));
     if (result.objections.length > 0) return { design, result, seed, trial };
     const { casualties = [] } = result;
     const facts = { design, result, seed, trial };
-    if (casualties.length > 0) this.#note(this.casualties, casualties.join('; '), facts);
+    if (casualties.length > 0) this.#note(this.nodeLosses, casualties.join('; '), facts);
     else if (!isJudged(result)) this.#note(this.unjudged, whyUnjudged(result), facts);
     folder.discard(result);
     return undefined;
   }
 
-  #note(list: Incident[], said: string, { design, result, seed, trial }: Omit<Hit, 'afterMs'>): void {
-    const { system, folder } = this.#setting;
+  #note(list: Incident[], message: string, { design, result, seed, trial }: Omit<FailedTrial, 'afterMs'>): void {
+    const { system, folder } = this.#context;
     const name = `trial-${trial}`;
-    const text = said.replaceAll(result.directory, join(folder.path, name));
+    const text = message.replaceAll(result.directory, join(folder.path, name));
     const heading = { id: `${system}-${name}`, title: `Trial ${trial} of a search`, system };
     const comment = [`With --seed ${seed}: ${text}`];
     const scenario = folder.write(`${name}.yaml`, scenarioText(design, { ...heading, comment }));

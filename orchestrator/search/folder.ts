@@ -20,7 +20,7 @@ export class SearchFolder {
     this.path = path;
   }
 
-  /** Replaces the file at once, so that it is whole whenever the search ends. @returns its path */
+  /** Replaces the file atomically, so that it is complete whenever the search ends. Returns its path. */
   write(name: string, text: string): string {
     const file = join(this.path, name);
     makeFolder(this.path);
@@ -32,7 +32,7 @@ export class SearchFolder {
     return this.write(SCRATCH, text);
   }
 
-  /** Moves the history and the logs of a trial here. @returns their folder */
+  /** Moves the history and the logs of a trial here, and returns their folder. */
   keep(name: string, { directory }: Trial): string {
     const place = join(this.path, name);
     makeFolder(this.path);

@@ -4,44 +4,48 @@
  */
 import { Prng } from '../../basics/prng.ts';
 import type { Objection } from '../model/trial.ts';
+import type { SearchContext } from './context.ts';
 import { type Design, designText } from './design.ts';
-import { outcomeText, type Setting } from './exploration.ts';
-import type { Finding, Reproduction, Specimen } from './finding.ts';
+import { outcomeText } from './exploration.ts';
+import type { Counterexample, Finding, Reproduction } from './finding.ts';
 import { type Step, stepsFrom } from './steps.ts';
 
-/** The tries to repeat a finding as it is, and then with a longer load. */
+/** The finding is tried this many times as it is, and then as often with a longer load. */
 const REPEATS_EACH = 3;
 const LONGER_BY = 2;
 const LONGER = 'a longer load, so that it reproduces';
 const CONFIRMATIONS = 10;
-/** The share of the budget that shrinking may always use. It leaves the rest to the confirmations, as far as they need it. */
+/**
+ * Shrinking may always use this share of the budget. The rest is reserved for the confirmations, as far as they need
+ * it.
+ */
 const SHRINKING_SHARE = 0.6;
-/** A design that objects in at most one of its first so many confirmations has lost too much. */
-const PROBATION = 4;
+/** A design is given up if at most one of this many first confirmations reproduces the finding. */
+const EARLY_CHECK_TRIALS = 4;
 const REPORT_RUNS_MAX = 5;
 
-interface Measured extends Specimen {
+interface Measured extends Counterexample {
   readonly reproduction: Reproduction;
   readonly steps: readonly string[];
 }
 
 export class Reduction {
-  readonly #setting: Setting;
+  readonly #context: SearchContext;
   readonly #finding: Finding;
   readonly #seeds: Prng;
   readonly #budgetMs: number;
   readonly #startedAt: number;
-  /** The trials of the designs that were taken, by which a step gets its number of tries. */
+  /** The trials of the accepted designs. The lower their rate of objections, the more tries a step gets. */
   #seen = { objected: 0, trials: 0 };
-  /** The time of the last trial beyond its load. */
+  /** The time that the last trial took besides its load. */
   #overheadMs = 0;
 
-  constructor(finding: Finding, setting: Setting, budgetMs: number) {
-    this.#setting = setting;
+  constructor(finding: Finding, context: SearchContext, budgetMs: number) {
+    this.#context = context;
     this.#finding = finding;
-    this.#seeds = new Prng(setting.seed).fork('reduction');
+    this.#seeds = new Prng(context.seed).fork('reduction');
     this.#budgetMs = budgetMs;
-    this.#startedAt = setting.lab.now();
+    this.#startedAt = context.runner.now();
   }
 
   /** No trial begins after the budget. The runs for the report come after that. */
@@ -49,20 +53,23 @@ export class Reduction {
     const finding = this.#finding;
     finding.hasRepeated = await this.#repeat();
     if (!finding.hasRepeated) return;
-    const original = { ...finding.specimen, reproduction: finding.reproduction, steps: finding.steps };
+    const original = { ...finding.counterexample, reproduction: finding.reproduction, steps: finding.steps };
     await this.#shrink();
     await this.#confirmBest(original);
     await this.#report();
   }
 
   get #leftMs(): number {
-    return this.#startedAt + this.#budgetMs - this.#setting.lab.now();
+    return this.#startedAt + this.#budgetMs - this.#context.runner.now();
   }
 
-  /** Of several checkers that objected at first, the one that does so again is followed. The later tries are longer. */
+  /**
+   * Tries to reproduce the finding. If several checkers objected at first, the search follows the one that objects
+   * again.
+   */
   async #repeat(): Promise<boolean> {
     const finding = this.#finding;
-    const { design: found, result, seed } = finding.hit;
+    const { design: found, result, seed } = finding.firstTrial;
     const checkers = result.objections.map(({ checker }) => checker);
     const longer = { ...found, durationMs: LONGER_BY * found.durationMs };
     for (let trials = 1; trials <= 2 * REPEATS_EACH && (trials === 1 || this.#leftMs > 0); trials += 1) {
@@ -70,7 +77,7 @@ export class Reduction {
       const options = { checkers, seed: trials === 1 ? seed : undefined };
       const objection = await this.#try(`repeat ${trials}`, designText(design), design, options);
       if (!objection) {
-        finding.record(finding.specimen, { objected: 0, trials });
+        finding.record(finding.counterexample, { objected: 0, trials });
         continue;
       }
       this.#seen = { objected: 1, trials };
@@ -88,8 +95,8 @@ export class Reduction {
     const finding = this.#finding;
     const tried = new Set<string>();
     for (;;) {
-      const { design, objection } = finding.specimen;
-      const steps = stepsFrom(design, this.#setting.offer.space(), objection.firstAtMs);
+      const { design, objection } = finding.counterexample;
+      const steps = stepsFrom(design, this.#context.capabilities.space(), objection.firstAtMs);
       const step = steps.find(({ name }) => !tried.has(name));
       finding.isSmallest = step === undefined;
       if (step === undefined || !this.#mayShrink()) return;
@@ -102,11 +109,11 @@ export class Reduction {
   }
 
   #mayShrink(): boolean {
-    const confirmingMs = CONFIRMATIONS * (this.#finding.specimen.design.durationMs + this.#overheadMs);
+    const confirmingMs = CONFIRMATIONS * (this.#finding.counterexample.design.durationMs + this.#overheadMs);
     return this.#leftMs > Math.min(confirmingMs, (1 - SHRINKING_SHARE) * this.#budgetMs);
   }
 
-  /** The last objection if the step keeps the finding. */
+  /** Returns the last objection if the step keeps the finding. */
   async #tryStep({ name, design, isRisky }: Step): Promise<Objection | undefined> {
     const rate = this.#seen.objected / this.#seen.trials;
     const missesMax = rate > 0.75 ? 1 : rate > 0.4 ? 2 : 3;
@@ -128,13 +135,13 @@ export class Reduction {
   /** If the smallest design hardly reproduces, it gets a longer load, and after that the original is taken. */
   async #confirmBest(original: Measured): Promise<void> {
     const finding = this.#finding;
-    const { specimen, steps, reproduction } = finding;
-    const smallest = { ...specimen, steps, reproduction };
+    const { counterexample, steps, reproduction } = finding;
+    const smallest = { ...counterexample, steps, reproduction };
     if (await this.#confirm(smallest, true)) return;
-    const isShrunk = specimen.design !== original.design;
-    const durationMs = Math.max(original.design.durationMs, LONGER_BY * specimen.design.durationMs);
-    const design = { ...specimen.design, durationMs };
-    const longer = { ...specimen, design, steps: [...steps, LONGER], reproduction: { objected: 0, trials: 0 } };
+    const isShrunk = counterexample.design !== original.design;
+    const durationMs = Math.max(original.design.durationMs, LONGER_BY * counterexample.design.durationMs);
+    const design = { ...counterexample.design, durationMs };
+    const longer = { ...counterexample, design, steps: [...steps, LONGER], reproduction: { objected: 0, trials: 0 } };
     finding.isSmallest = false;
     if (!(await this.#confirm(longer, isShrunk))) await this.#confirm(original, false);
   }
@@ -153,35 +160,42 @@ export class Reduction {
       objected += shown ? 1 : 0;
       objection = shown ?? objection;
       finding.record({ design, objection }, { objected, trials });
-      const hasTime = this.#leftMs > PROBATION * (LONGER_BY * design.durationMs + this.#overheadMs);
-      if (mayGiveUp && trials === PROBATION && objected <= 1 && hasTime) return false;
+      const hasTime = this.#leftMs > EARLY_CHECK_TRIALS * (LONGER_BY * design.durationMs + this.#overheadMs);
+      if (mayGiveUp && trials === EARLY_CHECK_TRIALS && objected <= 1 && hasTime) return false;
     }
     return true;
   }
 
   async #report(): Promise<void> {
     const finding = this.#finding;
-    const { lab } = this.#setting;
+    const { runner } = this.#context;
     while (finding.report === undefined && finding.reportRuns < REPORT_RUNS_MAX) {
-      finding.report = await lab.report(finding.scenario, finding.specimen.objection.alert, this.#seeds.nextUint32());
+      finding.report = await runner.report(
+        finding.scenario,
+        finding.counterexample.objection.alert,
+        this.#seeds.nextUint32(),
+      );
       finding.reportRuns += 1;
     }
   }
 
-  /** The objection of the finding's checker; undefined if it has none, and null if the design was refused. */
+  /**
+   * Runs a trial. Returns the objection of the finding's checker, undefined if it has none, or null if the design was
+   * refused.
+   */
   async #try(
     label: string,
     text: string,
     design: Design,
-    { checkers = [this.#finding.specimen.objection.checker], seed = this.#seeds.nextUint32() }: TryOptions = {},
+    { checkers = [this.#finding.counterexample.objection.checker], seed = this.#seeds.nextUint32() }: TryOptions = {},
   ): Promise<Objection | undefined | null> {
-    const { lab, folder, watcher } = this.#setting;
-    watcher.began(label, text);
-    const result = await lab.trial(design, seed);
+    const { runner, folder, progress } = this.#context;
+    progress.began(label, text);
+    const result = await runner.trial(design, seed);
     if ('refused' in result) return null;
     folder.discard(result);
     this.#overheadMs = Math.max(0, result.seconds * 1000 - design.durationMs);
-    watcher.ended(outcomeText(result), result.objections.length > 0);
+    progress.ended(outcomeText(result), result.objections.length > 0);
     return result.objections.find(({ checker }) => checkers.includes(checker));
   }
 }

@@ -9,20 +9,21 @@ import { parseRate } from '../model/units.ts';
 import type { Load } from './design.ts';
 
 /**
- * One load for each script, that of its median rate; the script of the most scenarios comes first. Left out are drills,
- * whose scripts may be wrong on purpose, and loads that record no history or are meant to overload.
+ * Returns one load for each script, that with the median rate. The script of the most scenarios comes first. Drills are
+ * left out, because their scripts may be wrong on purpose, and so are loads that record no history or are meant to
+ * overload.
  */
 export function scriptLoads(catalogue: ScenarioCatalogue, home: string, system: string): Load[] {
   const loads = catalogue
     .list()
     .filter((entry) => entry.system === system && !isDrill(entry) && !entry.isSimulated)
-    .flatMap(({ file }) => loadOf(sourceIn(join(home, file))) ?? []);
+    .flatMap(({ file }) => toLoad(sourceIn(join(home, file))) ?? []);
   return [...groupBy(loads, ({ script }) => script).values()]
     .sort((a, b) => b.length - a.length)
     .map((same) => same.sort((a, b) => (a.rate ?? 0) - (b.rate ?? 0))[(same.length - 1) >> 1]!);
 }
 
-/** Empty for a file that cannot be read. `gameday check` reports that. */
+/** Returns an empty load for a file that cannot be read. `gameday check` reports such files. */
 function sourceIn(file: string): Partial<LoadSource> {
   try {
     return parseYamlText(readYamlText(file)).document?.toJS(ALL_ALIASES)?.load ?? {};
@@ -31,7 +32,7 @@ function sourceIn(file: string): Partial<LoadSource> {
   }
 }
 
-function loadOf(source: Partial<LoadSource>): Load | undefined {
+function toLoad(source: Partial<LoadSource>): Load | undefined {
   const { script, history, of_peak, profile, rate, count, duration, concurrency = 10, deadline, via } = source;
   if (typeof script !== 'string' || history === false || of_peak !== undefined) return undefined;
   const shared = { script, deadline, via };

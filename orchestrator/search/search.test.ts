@@ -3,10 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { createColors } from '../../basics/text_stream.ts';
-import { summaryText } from '../commands/search/summary.ts';
 import { interruption } from '../model/interruption.ts';
-import { blowsOf, type Design, roundsOf } from './design.ts';
+import { allFaults, countRounds, type Design } from './design.ts';
 import type { SearchResult } from './search.ts';
 import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST, METHODS } from './testing/fake_search.ts';
 
@@ -14,14 +12,9 @@ const parent = mkdtempSync(join(tmpdir(), 'gameday-search-'));
 afterAll(() => rmSync(parent, { recursive: true, force: true }));
 
 const run = (behaviour: Behaviour, options?: FakeOptions) => fakeSearch(parent, behaviour, options);
-const has = (design: Design, kind: string) => blowsOf(design).some((blow) => blow.kind === kind);
+const has = (design: Design, kind: string) => allFaults(design).some((fault) => fault.kind === kind);
 const lostByKill: Behaviour = (design) => has(design, 'kill') && { objections: [LOST] };
 const textOf = ({ finding }: SearchResult) => readFileSync(finding!.scenario, 'utf8');
-
-function said(result: SearchResult): string {
-  const words = { path: (path: string) => path, run: (file: string) => `run ${file}`, repeat: 'search' };
-  return summaryText(result, words, { width: Number.POSITIVE_INFINITY, colors: createColors(false) });
-}
 
 describe('without a finding', () => {
   test('says what it covered, and leaves no folder', async () => {
@@ -30,7 +23,7 @@ describe('without a finding', () => {
     expect(result.seconds).toBeGreaterThanOrEqual(600);
     expect(result.trialsPerMinute).toBeCloseTo((60 * result.trials) / result.seconds, 0);
     expect(Object.keys(result.covered.loads).sort()).toEqual(['register', 'set']);
-    expect(said(result)).toMatch(/left out +corrupt_file, operate: neither `search.faults` nor --faults names them/);
+    expect(result.notCovered.leftOut.join()).toContain('corrupt_file, operate: neither');
     expect(readdirSync(base)).toEqual(['runs']);
     expect(readdirSync(join(base, 'runs'))).toEqual([]);
   });
@@ -42,10 +35,10 @@ describe('without a finding', () => {
   });
 
   test('searches the load of a system without a fault, and says so', async () => {
-    const { result, designs } = await run(() => false, { wishes: { faults: [] }, searchMs: 60_000 });
-    expect(designs.flatMap(blowsOf)).toEqual([]);
+    const { result, designs } = await run(() => false, { restrictions: { faults: [] }, searchMs: 60_000 });
+    expect(designs.flatMap(allFaults)).toEqual([]);
     expect(result.exitCode).toBe(0);
-    expect(said(result)).toContain('none can be tried, so only the load was searched');
+    expect(result.notCovered.leftOut.join()).toContain('only the load was searched');
   });
 
   test('keeps the scenario of every trial that lost a node, and the logs of the first three', async () => {
@@ -54,7 +47,6 @@ describe('without a finding', () => {
     expect(result.casualties.length).toBeGreaterThan(3);
     expect(result.casualties.every(({ scenario }) => existsSync(scenario))).toBe(true);
     expect(result.casualties.filter(({ directory = '' }) => existsSync(join(directory, 'history')))).toHaveLength(3);
-    expect(said(result)).toMatch(/node lost +trial 5: node 1 exited with code 2 \(.*trial-5.yaml\)/);
   });
 
   test('gives up a number of nodes with which the system does not start', async () => {
@@ -88,7 +80,6 @@ describe('is inconclusive', () => {
   test.each(cases)('%s', async (_, behaviour, reason) => {
     const { result } = await run(behaviour, { searchMs: 200_000 });
     expect(result).toMatchObject({ exitCode: 3, result: 'inconclusive', reason: expect.stringMatching(reason) });
-    expect(said(result)).toContain('INCONCLUSIVE');
   });
 
   test('after three trials if none of them can be judged', async () => {
@@ -135,8 +126,8 @@ describe('a finding', () => {
   });
 
   test.each([1, 2, 3, 4, 5])('that needs luck keeps enough rounds, with seed %d', async (seed) => {
-    const chanceOf = ({ strands, durationMs }: Design) =>
-      1 - 0.7 ** strands.reduce((sum, each) => sum + (each.kind === 'kill' ? roundsOf(each, durationMs) : 0), 0);
+    const chanceOf = ({ faults, durationMs }: Design) =>
+      1 - 0.7 ** faults.reduce((sum, each) => sum + (each.kind === 'kill' ? countRounds(each, durationMs) : 0), 0);
     const { result, designs } = await run(
       (design, random) => random.float() < chanceOf(design) && { objections: [LOST] },
       {
@@ -167,10 +158,9 @@ describe('a finding', () => {
     expect(parse(textOf(result)).load.duration).toBe('12s');
   });
 
-  test('that does not repeat is kept, and said to be so', async () => {
+  test('that does not repeat is kept, with that remark in its scenario', async () => {
     const { result } = await run((_, __, number) => number === 3 && { objections: [LOST] });
     expect(result).toMatchObject({ exitCode: 1, finding: { hasRepeated: false, trial: 3, report: null } });
-    expect(said(result)).toContain('0 of 6: it did not repeat');
     expect(textOf(result)).toContain('It reproduces in 0 of 6 trials.');
     expect(existsSync(join(result.finding!.directory, 'history'))).toBe(true);
   });
@@ -185,7 +175,6 @@ describe('a finding', () => {
     const { result, elapsedMs } = await run(lostByKill, { shrinkMs: 90_000 });
     expect(elapsedMs / 1000 - result.seconds).toBeLessThan(90 + 25);
     expect(result.finding!.reproduces.trials).toBeGreaterThan(0);
-    expect(said(result)).toContain('more --shrink-minutes');
   });
 
   test('is run until a report shows it, five times at most', async () => {
@@ -194,7 +183,7 @@ describe('a finding', () => {
     expect(runs).toBe(3);
     const { result } = await run(lostByKill, { shows: () => ++runs < 0 });
     expect(runs).toBe(8);
-    expect(said(result)).toContain('no ordinary run has shown the finding');
+    expect(result.finding!.report).toBeNull();
   });
 
   test('stays when the search is interrupted', async () => {
@@ -211,6 +200,5 @@ describe('a finding', () => {
     expect(result).toMatchObject({ exitCode: 130, interrupted: 'SIGINT', result: 'finding' });
     expect(result.finding!.steps).not.toEqual([]);
     expect(textOf(result)).toContain('kill:');
-    expect(said(result)).toContain(result.finding!.scenario);
   });
 });

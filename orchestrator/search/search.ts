@@ -2,8 +2,10 @@
 import { errorRecord, errorText } from '../model/error.ts';
 import { EXIT, type ExitCode } from '../model/exit_code.ts';
 import { interruptedBy } from '../model/interruption.ts';
+import type { Capabilities } from './capabilities.ts';
+import type { SearchContext } from './context.ts';
 import type { Coverage } from './coverage.ts';
-import { Exploration, type Incident, type Offering, type Setting } from './exploration.ts';
+import { Exploration, type Incident } from './exploration.ts';
 import { Finding, type Reproduction } from './finding.ts';
 import { Reduction } from './reduction.ts';
 import type { Space } from './space.ts';
@@ -41,6 +43,7 @@ export interface SearchResult {
     readonly leftOut: readonly string[];
     readonly undecided: Coverage['undecided'];
   };
+  /** The trials in which a node ended by itself, or did not come back. */
   readonly casualties: readonly Incident[];
   readonly unjudged: readonly Incident[];
 }
@@ -67,32 +70,32 @@ export interface FindingResult {
  * An interruption ends the search with what it has, and so does an error after a finding.
  * @throws USAGE if the system allows no trial
  */
-export async function search(setting: Setting, budgets: Budgets, signal: AbortSignal): Promise<SearchResult> {
-  const exploration = new Exploration(setting);
+export async function search(context: SearchContext, budgets: Budgets, signal: AbortSignal): Promise<SearchResult> {
+  const exploration = new Exploration(context);
   let finding: Finding | undefined;
   try {
-    const hit = await exploration.run(budgets.searchMs);
-    finding = hit && new Finding(hit, setting);
-    if (finding !== undefined) setting.watcher.found(finding.scenario);
-    if (finding !== undefined && budgets.shrinkMs > 0) await new Reduction(finding, setting, budgets.shrinkMs).run();
+    const firstTrial = await exploration.run(budgets.searchMs);
+    finding = firstTrial && new Finding(firstTrial, context);
+    if (finding !== undefined) context.progress.found(finding.scenario);
+    if (finding !== undefined && budgets.shrinkMs > 0) await new Reduction(finding, context, budgets.shrinkMs).run();
   } catch (error) {
     if (!signal.aborted && finding === undefined) throw error;
-    if (!signal.aborted) setting.watcher.ended(`the search ends here: ${errorText(errorRecord(error))}`, true);
+    if (!signal.aborted) context.progress.ended(`the search ends here: ${errorText(errorRecord(error))}`, true);
   } finally {
-    setting.folder.close();
+    context.folder.close();
   }
-  return resultOf(setting, exploration, finding, signal);
+  return summarize(context, exploration, finding, signal);
 }
 
-function resultOf(
-  { system, seed, offer }: Setting,
-  { coverage, casualties, unjudged, elapsedMs }: Exploration,
+function summarize(
+  { system, seed, capabilities }: SearchContext,
+  { coverage, nodeLosses, unjudged, elapsedMs }: Exploration,
   finding: Finding | undefined,
   signal: AbortSignal,
 ): SearchResult {
-  const space = offer.space();
+  const space = capabilities.space();
   const interrupted = interruptedBy(signal);
-  const reason = finding ? undefined : whyInconclusive(offer, coverage);
+  const reason = finding ? undefined : whyInconclusive(capabilities, coverage);
   const ownCode = finding ? EXIT.fail : reason === undefined ? EXIT.pass : EXIT.inconclusive;
   const perMinute = (count: number) => (elapsedMs === 0 ? 0 : Math.round((600_000 * count) / elapsedMs) / 10);
   const { operations, faults, loads, operationKinds, nodes, parameters, checkers, undecided } = coverage;
@@ -103,35 +106,35 @@ function resultOf(
     interrupted,
     system,
     seed,
-    seconds: secondsOf(elapsedMs),
+    seconds: toSeconds(elapsedMs),
     trials: coverage.trials,
     judgedTrials: coverage.judgedTrials,
     trialsPerMinute: perMinute(coverage.trials),
     faultsPerMinute: perMinute(coverage.injections),
     finding: finding === undefined ? null : findingResult(finding),
     covered: { operations, faults, loads, operationKinds, nodes, parameters, checkers },
-    notCovered: { untried: untried(space, coverage), leftOut: offer.leftOut(), undecided },
-    casualties,
+    notCovered: { untried: untried(space, coverage), leftOut: capabilities.leftOut(), undecided },
+    casualties: nodeLosses,
     unjudged,
   };
 }
 
-function whyInconclusive(offer: Offering, coverage: Coverage): string | undefined {
-  const hasFaults = offer.hasFaults();
+function whyInconclusive(capabilities: Capabilities, coverage: Coverage): string | undefined {
+  const hasFaults = capabilities.hasFaults();
   const reason = coverage.whyInconclusive(hasFaults);
-  if (reason !== undefined || hasFaults || !offer.namesFaults()) return reason;
+  if (reason !== undefined || hasFaults || !capabilities.namesFaults()) return reason;
   return 'none of the named faults can be tried: name others with --faults, or `none` to search the load alone';
 }
 
 function findingResult(finding: Finding): FindingResult {
-  const { hit, specimen, hasRepeated = null, reproduction, steps, isSmallest, report = null } = finding;
-  const { checker, alert, text } = specimen.objection;
+  const { firstTrial, counterexample, hasRepeated = null, reproduction, steps, isSmallest, report = null } = finding;
+  const { checker, alert, text } = counterexample.objection;
   return {
     checker,
     alert,
     text,
-    trial: hit.trial,
-    secondsToFinding: secondsOf(hit.afterMs),
+    trial: firstTrial.trial,
+    secondsToFinding: toSeconds(firstTrial.afterMs),
     hasRepeated,
     reproduces: reproduction,
     steps,
@@ -164,6 +167,6 @@ function untried({ parameters, varied, choices }: Space, coverage: Coverage): st
   ];
 }
 
-function secondsOf(milliseconds: number): number {
+function toSeconds(milliseconds: number): number {
   return Math.round(milliseconds / 100) / 10;
 }

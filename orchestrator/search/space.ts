@@ -1,4 +1,4 @@
-/** What a search may try. `offer.ts` reads it from the manifest and the connection. */
+/** What a search may try. `capabilities.ts` reads it from the manifest and the connection. */
 import type { ParameterValues } from '../../api/system.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { Load } from './design.ts';
@@ -8,7 +8,9 @@ export interface Space {
   readonly sizes: readonly number[];
   /** The nodes in each process. Faults strike processes. */
   readonly hostNodes: number;
-  /** The manifest's defaults with the values of `--set`. A default that `varied` does not list gives way to the first value there. */
+  /**
+   * The manifest's defaults with the values of `--set`. If `varied` does not list a default, its first value is used.
+   */
   readonly parameters: ParameterValues;
   /** The values to try, by parameter. */
   readonly varied: Readonly<Record<string, readonly string[]>>;
@@ -36,11 +38,11 @@ export interface WorkloadChoice {
   readonly reads: readonly string[];
   /** The most keys that are worth trying; 0 if their number cannot be chosen. */
   readonly keysMax: number;
-  /** With fewer clients its checker has nothing to judge. */
+  /** With fewer clients than this, its checker has nothing to judge. */
   readonly clientsMin: number;
   /** A kind that is in every mix, because the others only add to it. */
   readonly core?: string;
-  /** Set if its bugs are races, which need many operations and no fault. */
+  /** It is set if the bugs that the workload finds are races, which need many operations and no fault. */
   readonly isRacy?: true;
   readonly hasValueSize: boolean;
 }

@@ -1,15 +1,15 @@
 /** The ways to make a trial smaller. Each try costs a whole trial, so the steps are few and large, and the greatest gains come first. */
 import { counted } from '../../basics/counted.ts';
 import {
-  blowsOf,
+  allFaults,
+  countRounds,
   type Design,
+  faultName,
   type Load,
-  periodOf,
-  roundsOf,
-  type Strand,
+  periodMs,
+  type RecurringFault,
+  roundLengthMs,
   shortestMs,
-  spanOf,
-  strandName,
   TAIL_MS,
   timeText,
   wholeSeconds,
@@ -21,7 +21,7 @@ export interface Step {
   /** Says what changes. Each name is tried once. */
   readonly name: string;
   readonly design: Design;
-  /** Set if it leaves the bug fewer chances to show, so that one lucky trial must not decide. */
+  /** It is set if the step leaves the bug fewer chances to show. One lucky trial must not decide then. */
   readonly isRisky?: true;
 }
 
@@ -51,57 +51,58 @@ function isAllowed(design: Design, space: Space): boolean {
   if (offered !== undefined && clients < offered.clientsMin) return false;
   if (offered !== undefined && keys !== undefined && offered.keysMax === 0) return false;
   if (offered !== undefined && mix !== undefined && !offered.writes.some((kind) => kind in mix)) return false;
-  return blowsOf(design).every(
-    (blow) =>
-      choices.faults.some(({ kind }) => kind === blow.kind) && fits(blow, design.nodes / space.hostNodes, choices),
+  return allFaults(design).every(
+    (each) =>
+      choices.faults.some(({ kind }) => kind === each.kind) && fits(each, design.nodes / space.hostNodes, choices),
   );
 }
 
 function* fewerFaults(design: Design, firstAtMs: number | undefined): Iterable<Step> {
-  const { strands } = design;
-  const having = (name: string, kept: readonly Strand[]) => ({ name, design: { ...design, strands: kept } });
-  if (strands.length > 0) yield having('no fault', []);
-  const distance = (strand: Strand) => (firstAtMs === undefined ? 0 : distanceMs(strand, design, firstAtMs));
-  const suspects = [...strands].sort((a, b) => distance(a) - distance(b));
-  if (strands.length > 1) for (const strand of suspects) yield having(`only ${strandName(strand)}`, [strand]);
-  if (strands.length > 2)
-    for (const strand of suspects.reverse())
+  const { faults } = design;
+  const having = (name: string, kept: readonly RecurringFault[]) => ({ name, design: { ...design, faults: kept } });
+  if (faults.length > 0) yield having('no fault', []);
+  const distance = (fault: RecurringFault) => (firstAtMs === undefined ? 0 : distanceMs(fault, design, firstAtMs));
+  const suspects = [...faults].sort((a, b) => distance(a) - distance(b));
+  if (faults.length > 1) for (const fault of suspects) yield having(`only ${faultName(fault)}`, [fault]);
+  if (faults.length > 2)
+    for (const fault of suspects.reverse())
       yield having(
-        `without ${strandName(strand)}`,
-        strands.filter((other) => other !== strand),
+        `without ${faultName(fault)}`,
+        faults.filter((other) => other !== fault),
       );
-  for (const strand of strands) {
-    const { sequel, ...first } = strand;
-    if (sequel === undefined) continue;
-    const { waitMs: _, ...second } = sequel;
+  for (const fault of faults) {
+    const { followUp, ...first } = fault;
+    if (followUp === undefined) continue;
+    const { waitMs: _, ...second } = followUp;
     const alone = { ...first, ...second, target: second.target === 'same' ? first.target : second.target };
     for (const half of [first, alone])
-      yield { name: `${strandName(half)} instead of ${strandName(strand)}`, design: replaced(design, strand, half) };
+      yield { name: `${faultName(half)} instead of ${faultName(fault)}`, design: replaced(design, fault, half) };
   }
 }
 
-/** The time between a moment and the nearest round of the strand. */
-function distanceMs(strand: Strand, { durationMs }: Design, momentMs: number): number {
-  const starts = startsOf(strand, durationMs);
-  return Math.min(...starts.map((start) => Math.max(0, start - momentMs, momentMs - start - spanOf(strand))));
+/** Returns the time between a moment and the nearest round of the fault. */
+function distanceMs(fault: RecurringFault, { durationMs }: Design, momentMs: number): number {
+  const starts = roundStarts(fault, durationMs);
+  return Math.min(...starts.map((start) => Math.max(0, start - momentMs, momentMs - start - roundLengthMs(fault))));
 }
 
-function startsOf(strand: Strand, durationMs: number): number[] {
-  return Array.from({ length: roundsOf(strand, durationMs) }, (_, round) => strand.atMs + round * periodOf(strand));
+function roundStarts(fault: RecurringFault, durationMs: number): number[] {
+  return Array.from({ length: countRounds(fault, durationMs) }, (_, round) => fault.atMs + round * periodMs(fault));
 }
 
-function replaced(design: Design, strand: Strand, other: Strand): Design {
-  return { ...design, strands: design.strands.map((each) => (each === strand ? other : each)) };
+function replaced(design: Design, fault: RecurringFault, other: RecurringFault): Design {
+  return { ...design, faults: design.faults.map((each) => (each === fault ? other : each)) };
 }
 
 function* shorter(design: Design, firstAtMs: number | undefined): Iterable<Step> {
-  const { strands, durationMs } = design;
-  const leastMs = Math.max(DURATION_MS_MIN, shortestMs(strands));
+  const { faults, durationMs } = design;
+  const leastMs = Math.max(DURATION_MS_MIN, shortestMs(faults));
   // A write is lost by the round that follows it, so that round stays.
-  const endOfRound = (strand: Strand, momentMs: number) =>
-    (startsOf(strand, durationMs).find((start) => start + spanOf(strand) >= momentMs) ?? 0) + spanOf(strand);
+  const endOfRound = (fault: RecurringFault, momentMs: number) =>
+    (roundStarts(fault, durationMs).find((start) => start + roundLengthMs(fault) >= momentMs) ?? 0) +
+    roundLengthMs(fault);
   const neededMs =
-    firstAtMs === undefined ? 0 : Math.max(firstAtMs, ...strands.map((each) => endOfRound(each, firstAtMs))) + TAIL_MS;
+    firstAtMs === undefined ? 0 : Math.max(firstAtMs, ...faults.map((each) => endOfRound(each, firstAtMs))) + TAIL_MS;
   const lengths = [neededMs, durationMs / 2].map((ms) => Math.max(leastMs, wholeSeconds(ms)));
   for (const ms of lengths.sort((a, b) => a - b))
     if (ms <= 0.8 * durationMs)
@@ -128,10 +129,10 @@ function* plainer(design: Design, space: Space): Iterable<Step> {
 
 function* fewerNodes(design: Design, { sizes, hostNodes }: Space): Iterable<Step> {
   for (const nodes of sizes.filter((size) => size < design.nodes).sort((a, b) => a - b)) {
-    // Whoever is struck in a cluster of one, it is that one.
+    // In a cluster of one process, every target means that process.
     const aimed = (target: string) => (nodes === hostNodes && /^(all|leader|majority)$/.test(target) ? 'any' : target);
-    const strands = design.strands.map((strand) => ({ ...strand, target: aimed(strand.target) }));
-    yield { name: counted(nodes, 'node'), design: { ...design, nodes, strands } };
+    const faults = design.faults.map((fault) => ({ ...fault, target: aimed(fault.target) }));
+    yield { name: counted(nodes, 'node'), design: { ...design, nodes, faults } };
   }
 }
 
@@ -148,20 +149,20 @@ function* fewerOperations(design: Design): Iterable<Step> {
 }
 
 function* milderFaults(design: Design): Iterable<Step> {
-  for (const strand of design.strands) {
-    const { kind, target, lastsMs, sequel } = strand;
+  for (const fault of design.faults) {
+    const { kind, target, lastsMs, followUp } = fault;
     if (/^(all|majority|minority)$/.test(target))
       yield {
         name: `${kind} of one node`,
-        design: replaced(design, strand, { ...strand, target: 'any' }),
+        design: replaced(design, fault, { ...fault, target: 'any' }),
         isRisky: true,
       };
     if (lastsMs < 2000) continue;
     const cutMs = Math.floor(lastsMs / 2000) * 1000;
-    const waitMs = Math.max(Math.min(sequel?.waitMs ?? 0, 100), (sequel?.waitMs ?? 0) - cutMs);
-    const milder = { ...strand, lastsMs: lastsMs - cutMs, sequel: sequel && { ...sequel, waitMs } };
-    const changed = replaced(design, strand, milder);
-    const durationMs = Math.max(shortestMs(changed.strands), design.durationMs - cutMs);
+    const waitMs = Math.max(Math.min(followUp?.waitMs ?? 0, 100), (followUp?.waitMs ?? 0) - cutMs);
+    const milder = { ...fault, lastsMs: lastsMs - cutMs, followUp: followUp && { ...followUp, waitMs } };
+    const changed = replaced(design, fault, milder);
+    const durationMs = Math.max(shortestMs(changed.faults), design.durationMs - cutMs);
     yield { name: `${kind} for ${timeText(milder.lastsMs)}`, design: { ...changed, durationMs }, isRisky: true };
   }
 }

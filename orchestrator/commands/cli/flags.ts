@@ -2,8 +2,6 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { ParameterValues } from '../../../api/system.ts';
-import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
-import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 
 export const HOST_NODES = 'Number of nodes in each process, for systems that can host several';
 export const SEED = 'Repeat the random choices of an earlier run';
@@ -39,8 +37,4 @@ export function inconclusiveOption(): Option {
     .default('fail');
 }
 
-/** The endpoint of `--remote-write`, with its credentials from the environment. */
-export function remoteWriteOf({ remoteWrite }: { readonly remoteWrite?: string }): Endpoint | undefined {
-  if (remoteWrite === undefined) return undefined;
-  return parseEndpoint(remoteWrite, '--remote-write', 'GAMEDAY_REMOTE_WRITE', process.env);
-}
+export { remoteWriteOf } from './remote_write.ts';

@@ -13,7 +13,7 @@ import {
 import { obtainPrograms, programFolders } from '../../../tools/programs/obtain.ts';
 import { createProgressRenderer } from '../../../tools/progress.ts';
 import { programsOf } from '../../inputs/manifest/programs.ts';
-import { isEnclosed } from '../../programs/namespaces/own.ts';
+import { isInNamespaces } from '../../programs/namespaces/own.ts';
 import { type Context, note } from './context.ts';
 
 /** Shows progress on stderr when a tool has to be downloaded or built. */
@@ -64,7 +64,7 @@ async function withProgress<T>(
 ): Promise<T> {
   const progress = createProgressRenderer(terminal.stderr);
   // In namespaces, the parent process has already obtained these tools and shown its progress.
-  const onProgress = (line: ToolProgress) => line.step === 'ready' || isEnclosed() || progress.onProgress(line);
+  const onProgress = (line: ToolProgress) => line.step === 'ready' || isInNamespaces() || progress.onProgress(line);
   try {
     return await work({ signal: signals.signal, onProgress });
   } finally {

@@ -5,11 +5,11 @@ import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { endLeftovers, type Leftover, removeJudgeCopies } from '../../programs/process/leftovers.ts';
 import { isLocked } from '../../run/directory.ts';
+import { removeAbandonedServerFolders } from '../../run/observe/server_folder.ts';
 import { clusterNamed } from '../cli/cluster_choice.ts';
 import { allClusters, basesSeen, clustersSeen, leftoversOf, leftoversSeen } from '../cli/clusters_seen.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';
 import { manifestHere } from '../cli/system_choice.ts';
-import { removeAbandonedWorkplaces } from '../observe/workplace.ts';
 import { cleanUpKilledRuns, thawKilledRuns } from './killed_runs.ts';
 
 /** The time between SIGTERM and SIGKILL. */
@@ -50,7 +50,7 @@ export async function downCommand(context: Context, word: string | undefined, fl
   for (const line of done) print(context, line);
   for (const line of failed) note(context, line);
   if (left.length > 0) throw new GamedayError('NODE_STUCK', stuckProcessesMessage(left));
-  if (flags.all) for (const base of basesSeen(context)) removeAbandonedWorkplaces(base);
+  if (flags.all) for (const base of basesSeen(context)) removeAbandonedServerFolders(base);
   if (flags.deleteData)
     for (const { name, clusters } of cluster ? [cluster] : allClusters(context)) clusters.deleteData(name);
   if (wanted.length > 0) print(context, `stopped ${counted(wanted.length, 'process', 'processes')}`);

@@ -1,17 +1,16 @@
 /** The table of drills for the terminal: alert, fault, expectation, time to detect and time to resolve. */
 
 import { groupBy } from '../../../basics/group_by.ts';
-import type { DrillOutcome } from '../../drill/outcome.ts';
-import { oneLine, stepSentence } from '../../drill/runbook/result.ts';
+import { type DrillOutcome, oneLine, stepSentence } from '../../drill/index.ts';
 import { formatDuration } from '../../model/duration.ts';
 import type { Result } from '../../model/verdict.ts';
-import { type Colors, columns } from '../cli/terminal.ts';
+import { type Colors, columns, resultPaints } from '../cli/terminal.ts';
 
 const HEAD = ['alert', 'fault', 'expected', 'fired after', 'resolved after', 'without fault'];
 const SYMBOL: Readonly<Record<Result, string>> = { pass: '✔', fail: '✘', inconclusive: '?' };
 
 export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): string {
-  const paints = { pass: colors.green, fail: colors.red, inconclusive: colors.yellow };
+  const paints = resultPaints(colors);
   const isPaged = outcomes.some(({ paged }) => paged !== undefined);
   const hasRunbooks = outcomes.some(({ runbook }) => runbook !== undefined && runbook.steps.length > 0);
   const head = [...HEAD, ...(isPaged ? ['notified'] : []), ...(hasRunbooks ? ['runbook'] : []), 'result'];
@@ -40,8 +39,16 @@ export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): s
   return [table, ...(notes.length > 0 ? ['', ...notes] : [])].join('\n');
 }
 
-/** How many steps of the runbook showed what it says: `3 of 4 true, 2 not run`. */
-export function runbookText({ runbook }: DrillOutcome): string {
+/** Describes an outcome in one line, for `explain`. */
+export function drillText(drill: DrillOutcome): string {
+  const when = new Date(drill.at).toISOString().slice(0, 16).replace('T', ' ');
+  if (drill.detectMs === null) return `${when} UTC, ${drill.fault}: did not fire (${drill.reason})`;
+  const runbook = drill.runbook === undefined ? '' : `, runbook: ${runbookText(drill)}`;
+  return `${when} UTC, ${drill.fault}: ${drill.result}, fired after ${withStretch(drill.detectMs, drill)}, resolved: ${resolved(drill)}${runbook}`;
+}
+
+/** Says how many steps of the runbook showed what it says: `3 of 4 true, 2 not run`. */
+function runbookText({ runbook }: DrillOutcome): string {
   if (runbook === undefined) return 'none';
   const tried = runbook.steps.filter(({ result }) => result !== 'not run');
   const passed = tried.filter(({ result }) => result === 'pass');
@@ -53,7 +60,7 @@ export function runbookText({ runbook }: DrillOutcome): string {
   return parts.join(', ') || 'no commands';
 }
 
-/** The outcome's reason, and the other steps of its runbook that did not pass. */
+/** Returns the outcome's reason, and the other steps of its runbook that did not pass. */
 function reasonLines({ alert, reason, runbook }: DrillOutcome): string[] {
   const bad = runbook?.steps.filter(({ result }) => result === 'fail' || result === 'inconclusive') ?? [];
   const reasons = new Set([reason, ...bad.map((step) => `${runbook!.file}: ${stepSentence(step)}`)]);
@@ -74,12 +81,12 @@ function notified({ paged }: DrillOutcome): string {
   return paged.heldBackBy.length > 0 ? `held back by ${paged.heldBackBy.join(', ')}` : 'nobody';
 }
 
-export function resolved({ detectMs, resolveMs, staysBecause, ...outcome }: DrillOutcome): string {
+function resolved({ detectMs, resolveMs, staysBecause, ...outcome }: DrillOutcome): string {
   if (detectMs === null) return '–';
   if (staysBecause !== undefined) return 'keeps firing, as intended';
   return resolveMs === null ? 'still firing at the end' : withStretch(resolveMs, outcome);
 }
 
-export function withStretch(ms: number, { stretch }: Pick<DrillOutcome, 'stretch'>): string {
+function withStretch(ms: number, { stretch }: Pick<DrillOutcome, 'stretch'>): string {
   return `${formatDuration(ms)}${stretch === undefined ? '' : ' *'}`;
 }

@@ -3,24 +3,23 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { DrillLedger } from '../../drill/ledger.ts';
-import type { DrillOutcome } from '../../drill/outcome.ts';
+import { lastDrill } from '../../drill/index.ts';
 import { readAlerts, rulesNamed } from '../../inputs/alerts.ts';
 import { RUNBOOKS } from '../../inputs/project.ts';
 import { readRules } from '../../inputs/rules/catalogue.ts';
 import type { AlertingRule } from '../../inputs/rules/rule_set.ts';
 import { expandTemplate } from '../../inputs/rules/text.ts';
+import { withLinkTargets } from '../../inputs/runbook_links.ts';
 import { isTestDrill } from '../../model/drill.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { withLinkTargets } from '../../model/runbook_links.ts';
 import { runbookFor } from '../../model/runbook_text.ts';
 import { assignments, usedIn } from '../../model/runbook_variables.ts';
 import { COMMAND_RULES } from '../../run/prometheus/command_rules.ts';
 import { currentState } from '../../run/prometheus/current_state.ts';
 import { type Context, commandFor, pathWord, print, printJson } from '../cli/context.ts';
 import { type ChosenSystem, contextOf, type SystemFlags } from '../cli/system_choice.ts';
-import { resolved, runbookText, withStretch } from '../drill/table.ts';
+import { drillText } from '../drill/table.ts';
 import { type ClusterState, clusterState, runningSystems, stateText } from './clusters.ts';
 
 export async function explainCommand(
@@ -41,8 +40,7 @@ export async function explainCommand(
   const file = runbooks.find((path) => existsSync(path));
   const systems = (await context.systems.manifests()).map(({ name }) => name);
   const runbook = file === undefined ? null : readRunbook(file, systems);
-  const { own, earlier } = context.directories.data;
-  const lastDrill = new DrillLedger(own).last(alert) ?? new DrillLedger(earlier).last(alert);
+  const drilled = lastDrill(context.directories.data, alert);
   const clusters = await Promise.all(running.map((system) => clusterState(system, alert)));
   const inRun = await currentState(context.directories, alert, rule.expression.text);
   const states = [...(inRun === undefined ? [] : [inRun]), ...clusters.map(stateText)];
@@ -57,11 +55,11 @@ export async function explainCommand(
     }));
     const more = documents.length > 1 ? { rules: documents } : {};
     const now = states.join('; ') || null;
-    printJson(context, { ...documents[0], ...more, runbook, lastDrill: lastDrill ?? null, now, clusters });
+    printJson(context, { ...documents[0], ...more, runbook, lastDrill: drilled ?? null, now, clusters });
   } else {
     const { bold } = context.terminal.outColors;
-    const last = lastDrill
-      ? drillText(lastDrill)
+    const last = drilled
+      ? drillText(drilled)
       : !isTestDrill(rule.annotations.drill ?? '')
         ? `never run here: run \`${commandFor(context, `drill ${alert}`, '')}\``
         : "a test in Gameday's repository";
@@ -94,7 +92,7 @@ export async function explainCommand(
   return EXIT.pass;
 }
 
-/** The systems whose own or shared rules have the alert. */
+/** Returns the systems whose own or shared rules have the alert. */
 async function withAlert(systems: readonly ChosenSystem[], alert: string): Promise<ChosenSystem[]> {
   const found: ChosenSystem[] = [];
   for (const system of systems) {
@@ -127,14 +125,7 @@ function indented({ expression }: AlertingRule): string {
     .join('\n');
 }
 
-function drillText(drill: DrillOutcome): string {
-  const when = new Date(drill.at).toISOString().slice(0, 16).replace('T', ' ');
-  if (drill.detectMs === null) return `${when} UTC, ${drill.fault}: did not fire (${drill.reason})`;
-  const runbook = drill.runbook === undefined ? '' : `, runbook: ${runbookText(drill)}`;
-  return `${when} UTC, ${drill.fault}: ${drill.result}, fired after ${withStretch(drill.detectMs, drill)}, resolved: ${resolved(drill)}${runbook}`;
-}
-
-/** The systems' own folders of runbooks, then the shared folder. */
+/** Returns the systems' own folders of runbooks, then the shared folder. */
 async function runbookFolders({ root, systems }: Context): Promise<string[]> {
   const own = (await systems.manifests()).map(({ files }) => join(systems.home, files.runbooks ?? RUNBOOKS));
   return [...own, join(root, RUNBOOKS)];

@@ -2,36 +2,41 @@
 
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
-import { locateAhead } from '../../../tools/obtain.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { isCi } from '../../../tools/surroundings.ts';
 import type { BackendChoice, BackendFlagValues } from '../../backends/choice.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import type { CatalogueEntry } from '../../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { setWords } from '../../model/parameters.ts';
 import { formatProblem } from '../../model/problems.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { flagWords } from '../../model/repetition.ts';
-import { isEnclosed } from '../../programs/namespaces/own.ts';
+import { isInNamespaces } from '../../programs/namespaces/own.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
 import type { StoredRun } from '../../run/backend.ts';
 import type { PlannedRun } from '../../run/conductor.ts';
 import { conduct } from '../../run/conductor.ts';
 import type { RunEvent } from '../../run/events.ts';
 import { traceShare } from '../../run/load/trace_share.ts';
+import { ParentLink, scenarioOfChild } from '../../run/namespaces/child.ts';
+import { conductEach } from '../../run/namespaces/each_run.ts';
+import { RunObserver } from '../../run/observe/run_observer.ts';
 import type { RunOptions } from '../../run/options.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
-import { remoteWriteOf, type SetFlags } from '../cli/flags.ts';
+import type { SetFlags } from '../cli/flags.ts';
+import { remoteWriteOf } from '../cli/remote_write.ts';
 import { withScriptScenarios } from '../cli/script_scenarios.ts';
 import { manifestHere, type SystemFlags } from '../cli/system_choice.ts';
 import { widthOf } from '../cli/terminal.ts';
-import type { RunObserver } from '../observe/run_observer.ts';
-import { conductEach } from './enclosure/each_run.ts';
-import { enclosedScenario, WayOut } from './enclosure/inside.ts';
+import { withRun } from '../runs/stored_run.ts';
+import { viewerHost } from '../runs/viewer_host.ts';
 import { type EndedRun, nextSteps, resultText, withFigures } from './ending.ts';
+import { createLauncher } from './launcher.ts';
 import { RunProgress } from './progress.ts';
 import { repeatOf } from './repeat.ts';
 import { suiteTable } from './suite_table.ts';
@@ -42,7 +47,7 @@ export interface RunFlags extends SystemFlags, SetFlags, BackendFlagValues {
   readonly hostNodes?: number;
   readonly seed?: number;
   readonly timeScale: number;
-  /** Share of the operations that are traced. */
+  /** The share of the operations that are traced. */
   readonly traces?: number;
   readonly remoteWrite?: string;
   readonly observe?: boolean;
@@ -64,27 +69,25 @@ async function defaultScenarios({ systems }: Context): Promise<string[]> {
 
 /** Without `words`, runs the default scenario of the chosen system. */
 export async function runCommand(called: Context, named: readonly string[], given: RunFlags): Promise<ExitCode> {
-  // Asking the tools for their versions goes on while the scenarios are checked.
-  const located = locateAhead(['k6', 'prometheus']);
   const { context: command, words, flags } = await withScriptScenarios(called, named, given);
   if (words.length === 0 && flags.system === undefined && manifestHere(command) === undefined)
     throw new GamedayError('USAGE', `name a scenario: \`${programName(command)} list\` shows them`);
   const { context, choice } = await chooseBackend(command, flags, { scenarios: words });
   const remoteWrite = remoteWriteOf(flags);
-  const wanted = words.length > 0 ? words : await defaultScenarioOf(context, flags.system);
+  const wanted = words.length > 0 ? words : await chosenDefaultScenario(context, flags.system);
   const entries = context.catalogue
     .find(wanted, context.workingDirectory)
-    .filter(({ file }) => file === (enclosedScenario() ?? file));
+    .filter(({ file }) => file === (scenarioOfChild() ?? file));
   // All are checked before the first is run: a mistake in the last one should not show after an hour.
   const scenarios = await loadAll(context, choice, entries, flags);
   const plans: PlannedRun[] = [];
-  for (const loaded of scenarios) plans.push(await choice.plan(loaded, argumentsOf(flags)));
-  if (!isEnclosed()) warnOfLeftovers(context);
-  await using observer = flags.observe && !isEnclosed() ? await startObserver(context, plans) : undefined;
-  const results = await conductEach(context, plans, { remoteWrite, observer }, async (plan) => {
+  for (const loaded of scenarios) plans.push(await choice.plan(loaded, recordedArguments(flags)));
+  if (!isInNamespaces()) warnOfLeftovers(context);
+  await using observer =
+    flags.observe && !isInNamespaces() ? await RunObserver.start(viewerHost(context), plans) : undefined;
+  const results = await conductEach(createLauncher(context), plans, { remoteWrite, observer }, async (plan) => {
     const result = await runOne(context, plan, {
       observer,
-      located,
       seed: flags.seed,
       keep: flags.keep,
       remoteWrite,
@@ -94,12 +97,30 @@ export async function runCommand(called: Context, named: readonly string[], give
   });
   if (typeof results === 'number') return results;
   const exitCode = conclude(context, results, flags);
-  await observer?.stay(results, flags);
+  if (observer !== undefined) await keepObserving(context, observer, results, flags);
   return exitCode;
 }
 
-async function startObserver(context: Context, plans: readonly PlannedRun[]): Promise<RunObserver> {
-  return (await import('../observe/run_observer.ts')).RunObserver.start(context, plans);
+/** Keeps showing one of the runs until Ctrl-C. Returns at once if no person is there to press it. */
+async function keepObserving(
+  context: Context,
+  observer: RunObserver,
+  results: readonly StoredRun[],
+  { json }: RunFlags,
+): Promise<void> {
+  const shown = observer.runToShow(results);
+  if (shown === undefined || context.signals.signal.aborted) return;
+  if (json || !context.terminal.stdout.isTTY || isCi(process.env)) {
+    note(context, `to see the finished run in Grafana: \`gameday open ${shown.record.id}\``);
+    return;
+  }
+  note(context, `\nshowing ${shown.record.id}`);
+  try {
+    await withRun(context, shown.directory.path, (input) => observer.serve(input).then(() => EXIT.pass));
+  } catch (error) {
+    // The exit code is the verdict's, whatever happens after it.
+    if (!context.signals.signal.aborted) note(context, `could not show the run: ${messageOf(error)}`);
+  }
 }
 
 async function loadAll(
@@ -116,7 +137,7 @@ async function loadAll(
   for (const entry of entries) {
     const loaded = await loader.load(entry.file, options);
     // The warnings are about the scenario's schedule, which only a run with a load follows.
-    const warnings = options.withoutLoad || isEnclosed() ? [] : loaded.warnings;
+    const warnings = options.withoutLoad || isInNamespaces() ? [] : loaded.warnings;
     for (const warning of warnings) note(context, formatProblem(warning));
     const refusal = await choice.refusal(loaded, context.systems, needs);
     if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
@@ -125,8 +146,8 @@ async function loadAll(
   return scenarios;
 }
 
-/** The general flags that change what is run. */
-function argumentsOf({ ci, nodes, hostNodes, timeScale, traces, set }: RunFlags): string[] {
+/** Returns the general flags that change what is run, for `run.json`. */
+function recordedArguments({ ci, nodes, hostNodes, timeScale, traces, set }: RunFlags): string[] {
   const values = { nodes, 'host-nodes': hostNodes, 'time-scale': timeScale === 1 ? undefined : timeScale, traces };
   return [...(ci ? ['--ci'] : []), ...flagWords(values), ...setWords(set)];
 }
@@ -139,7 +160,7 @@ export function conclude(
 ): ExitCode {
   const codes = results.map(({ record }) => exitCodeOfRun(record, flags.inconclusive === 'warn'));
   const exitCode = worstExitCode(codes);
-  const { stream, ...page } = pageOf(context, flags);
+  const { stream, ...page } = outputPage(context, flags);
   if (results.length > 1) stream.write(`\n${suiteTable(context, results, page)}\n`);
   if (flags.json)
     printJson(context, { exitCode, runs: results.map((result, index) => summary(result, codes[index]!)) });
@@ -147,14 +168,14 @@ export function conclude(
 }
 
 /** `word` selects one of Gameday's own systems. With a user's manifest there is only one system. */
-async function defaultScenarioOf({ systems }: Context, word: string | undefined): Promise<string[]> {
+async function chosenDefaultScenario({ systems }: Context, word: string | undefined): Promise<string[]> {
   const name = systems.names().find((known) => known === word) ?? systems.names()[0]!;
   return [(await systems.manifest(name)).defaultScenario];
 }
 
 interface OneRunOptions
   extends Pick<RunFlags, 'seed' | 'keep'>,
-    Pick<RunOptions, 'remoteWrite' | 'routes' | 'traceShare' | 'killedRun' | 'located'> {
+    Pick<RunOptions, 'remoteWrite' | 'routes' | 'traceShare' | 'killedRun'> {
   readonly observer?: RunObserver;
 }
 
@@ -165,11 +186,9 @@ export async function runOne(
   { observer, ...options }: OneRunOptions,
 ): Promise<StoredRun> {
   const progress = new RunProgress(context.terminal);
-  using wayOut = WayOut.open(progress.show);
-  // The nodes need not wait for this code. A live run loads it while it waits for its first scrapes.
-  const stages = () => import('../../run/stages.ts');
+  using parent = ParentLink.open(progress.show);
   const emit = (event: RunEvent) => {
-    wayOut?.tell(event);
+    parent?.forward(event);
     if (event.type === 'created') context.signals.watch(event.directory);
     progress.show(event);
     const link = observer?.follow(event);
@@ -182,13 +201,12 @@ export async function runOne(
     systems: context.systems,
     ...plan,
     ...options,
-    remoteWrite: (await wayOut?.reach(options.remoteWrite)) ?? options.remoteWrite,
+    remoteWrite: (await parent?.reach(options.remoteWrite)) ?? options.remoteWrite,
     seed,
     repeat: plan.backend.features.includes('load') ? repeatOf(context, plan, seed) : undefined,
     signal: context.signals.signal,
     emit,
-    judge: async (input) => (await stages()).judgeStage(input),
-    report: async (input) => (await stages()).reportStage({ ...input, program: programName(context) }),
+    program: programName(context),
   });
   progress.end();
   return result;
@@ -197,13 +215,13 @@ export async function runOne(
 /** Prints the end of a run, and returns the run with its figures. */
 export async function showResult(context: Context, run: StoredRun, flags: Pick<RunFlags, 'json'>): Promise<EndedRun> {
   const ended = await withFigures(run);
-  const { stream, ...page } = pageOf(context, flags);
+  const { stream, ...page } = outputPage(context, flags);
   stream.write(`\n${resultText(context, ended, page)}\n\n${nextSteps(context, ended)}\n`);
   return ended;
 }
 
-/** With `--json` the text for people goes to stderr, so that the log of a CI job has it. */
-function pageOf({ terminal }: Context, { json }: Pick<RunFlags, 'json'>) {
+/** Chooses the stream for the text that people read. With `--json` it is stderr, so that the log of a CI job has it. */
+export function outputPage({ terminal }: Context, { json }: Pick<RunFlags, 'json'>) {
   const stream = json ? terminal.stderr : terminal.stdout;
   return { stream, width: widthOf(stream), colors: json ? terminal.errColors : terminal.outColors };
 }

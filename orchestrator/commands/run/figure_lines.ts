@@ -1,7 +1,7 @@
 /** What the clients saw, for the end of a run: throughput, latency and availability. */
 import { counted } from '../../../basics/counted.ts';
+import { formatSeconds, formatValue } from '../../model/format.ts';
 import type { Figures } from '../../report/figures.ts';
-import { formatSeconds, formatValue } from '../../report/format.ts';
 
 export type Row = readonly [label: string, text: string];
 

@@ -1,7 +1,7 @@
 /** The end of several runs: one line each, then why each one did not pass. Failures come last, where a log ends. */
 import { counted } from '../../../basics/counted.ts';
+import { formatValue } from '../../model/format.ts';
 import { repeatCommand } from '../../model/repetition.ts';
-import { formatValue } from '../../report/format.ts';
 import { OUTCOMES, type Outcome, outcomeOf, sentenceOf } from '../../report/input.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
 import { columns, resultPaints } from '../cli/terminal.ts';

@@ -1,8 +1,9 @@
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { serveRun } from '../../run/observe/finished_run.ts';
+import { Viewer } from '../../run/observe/viewer.ts';
 import type { Context } from '../cli/context.ts';
-import { serveRun } from '../observe/finished_run.ts';
-import { Viewer } from '../observe/viewer.ts';
 import { withRun } from './stored_run.ts';
+import { viewerHost } from './viewer_host.ts';
 
 export async function openCommand(
   context: Context,
@@ -10,8 +11,9 @@ export async function openCommand(
   flags: { readonly port?: number },
 ): Promise<ExitCode> {
   return withRun(context, word, async (input) => {
-    await using viewer = await Viewer.start(context, 'open');
-    await serveRun(context, input, viewer, flags.port);
+    const host = viewerHost(context);
+    await using viewer = await Viewer.start(host, 'open');
+    await serveRun(host, input, viewer, flags.port);
     return EXIT.pass;
   });
 }

@@ -6,11 +6,11 @@ import { Systems } from '../../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
 import { TRIAL_FAULTS } from '../../model/trial_faults.ts';
+import { Capabilities } from '../../search/capabilities.ts';
 import { scenarioText } from '../../search/design.ts';
 import { Generator } from '../../search/generator.ts';
-import { Offer } from '../../search/offer.ts';
 import { scriptLoads } from '../../search/script_loads.ts';
-import { learntOffer, METHODS } from '../../search/testing/fake_search.ts';
+import { learntCapabilities, METHODS } from '../../search/testing/fake_search.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gameday-search-'));
@@ -61,12 +61,12 @@ describe('a search is refused', () => {
 });
 
 describe('what the generator draws passes the checks of scenarios', () => {
-  async function check(systems: Systems, system: string, offer: Offer, count: number): Promise<void> {
+  async function check(systems: Systems, system: string, capabilities: Capabilities, count: number): Promise<void> {
     const loader = scenarioLoader(root, systems);
     const generator = new Generator(1);
     const file = join(folder, 'drawn.yaml');
     for (let drawn = 0; drawn < count; drawn += 1) {
-      writeFileSync(file, scenarioText(generator.next(offer.space())!, { id: 'drawn', title: 'Drawn', system }));
+      writeFileSync(file, scenarioText(generator.next(capabilities.space())!, { id: 'drawn', title: 'Drawn', system }));
       expect((await loader.load(file, { ci: false, timeScale: 1 })).warnings).toEqual([]);
     }
   }
@@ -76,7 +76,7 @@ describe('what the generator draws passes the checks of scenarios', () => {
     const scripts = scriptLoads(new ScenarioCatalogue(root), root, system);
     expect(scripts[0]!.script).toMatch(/storm|steady|transactions/);
     expect(scripts.map(({ script }) => script).join()).not.toMatch(/careless/);
-    await check(systems, system, new Offer(await systems.manifest(system), {}, scripts), 20);
+    await check(systems, system, new Capabilities(await systems.manifest(system), {}, scripts), 20);
   });
 
   test('for a system with every method, under every fault', async () => {
@@ -84,6 +84,6 @@ describe('what the generator draws passes the checks of scenarios', () => {
       search: { faults: ${JSON.stringify(TRIAL_FAULTS)} }`;
     const systems = await Systems.file(manifestWith('rich', fields), folder);
     const methods = { ...METHODS, calls: [...METHODS.calls, 'transaction', 'append', 'readLog', 'take'] };
-    await check(systems, 'rich', learntOffer(await systems.manifest('rich'), {}, methods), 80);
+    await check(systems, 'rich', learntCapabilities(await systems.manifest('rich'), {}, methods), 80);
   });
 });

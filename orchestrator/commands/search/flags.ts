@@ -9,7 +9,7 @@ import { JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 import type { SearchFlags } from './command.ts';
 
-/** A week. */
+/** The longest search lasts a week. */
 const MINUTES_MAX = 10_080;
 
 export function declareSearch(command: Command, cli: Cli): void {
@@ -25,9 +25,11 @@ export function declareSearch(command: Command, cli: Cli): void {
       10,
     )
     .option('--faults <kinds>', 'Kinds of fault to try, such as kill,partition, or none', (text) =>
-      text === 'none' ? [] : namesOf(text, TRIAL_FAULTS),
+      text === 'none' ? [] : parseNames(text, TRIAL_FAULTS),
     )
-    .option('--workloads <names>', `Workloads to try, of ${workloads.join(', ')}`, (text) => namesOf(text, workloads))
+    .option('--workloads <names>', `Workloads to try, of ${workloads.join(', ')}`, (text) =>
+      parseNames(text, workloads),
+    )
     .option('--seed <number>', 'Draw the trials of an earlier search again', integerFrom(0))
     .option('--json', JSON_ONLY, false)
     .addHelpText(
@@ -58,7 +60,7 @@ function minutes(mayBeZero: boolean): (text: string) => number {
   };
 }
 
-function namesOf(text: string, known: readonly string[]): readonly string[] {
+function parseNames(text: string, known: readonly string[]): readonly string[] {
   const names = commaSeparated(text);
   const wrong = names.find((name) => !known.includes(name));
   if (wrong === undefined) return names;

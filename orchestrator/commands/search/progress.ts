@@ -2,26 +2,30 @@
 
 import { printableLine } from '../../../basics/printable.ts';
 import { CLEAR_LINE } from '../../../basics/text_stream.ts';
-import type { Watcher } from '../../search/lab.ts';
-import { type Context, pathWord } from '../cli/context.ts';
+import { type Context, note, pathWord } from '../cli/context.ts';
 import { shorten, widthOf } from '../cli/terminal.ts';
 
 const LABEL_WIDTH = 11;
 const LIVE_MS = 1000;
 
-export class SearchProgress implements Watcher, Disposable {
-  readonly #context: Pick<Context, 'terminal' | 'workingDirectory'>;
-  readonly #startedAt = performance.now();
+export class SearchProgress {
+  readonly #context: Context;
+  #startedAt = 0;
   #current = { label: '', text: '' };
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(context: Pick<Context, 'terminal' | 'workingDirectory'>) {
+  constructor(context: Context) {
     this.#context = context;
+  }
+
+  started(text: string): void {
+    this.#startedAt = performance.now();
+    this.#say('search', text);
   }
 
   began(label: string, text: string): void {
     const { stderr } = this.#context.terminal;
-    this.#clear();
+    this.clear();
     this.#current = { label, text };
     if (!stderr.isTTY) return;
     const show = () => stderr.write(CLEAR_LINE + shorten(this.#line(label, text), widthOf(stderr) - 1));
@@ -29,29 +33,30 @@ export class SearchProgress implements Watcher, Disposable {
     show();
   }
 
-  ended(outcome: string, isGrave = false): void {
+  ended(outcome: string, isBad = false): void {
     const { stderr, errColors } = this.#context.terminal;
     const { label, text } = this.#current;
-    const paint = isGrave ? errColors.red : errColors.dim;
+    const paint = isBad ? errColors.red : errColors.dim;
     const first = this.#line(label, text);
-    this.#clear();
+    this.clear();
     stderr.write(`${first}\n${' '.repeat(this.#line('', '').length)}${paint(printableLine(outcome))}\n`);
   }
 
   found(scenario: string): void {
-    this.say('found', `the scenario is ${pathWord(this.#context, scenario)}`);
+    this.#say('found', `the scenario is ${pathWord(this.#context, scenario)}`);
   }
 
-  say(label: string, text: string): void {
-    this.#clear();
+  note(text: string): void {
+    note(this.#context, text);
+  }
+
+  #say(label: string, text: string): void {
+    this.clear();
     this.#context.terminal.stderr.write(`${this.#line(label, text)}\n`);
   }
 
-  [Symbol.dispose](): void {
-    this.#clear();
-  }
-
-  #clear(): void {
+  /** Removes the live line. */
+  clear(): void {
     if (this.#timer === undefined) return;
     clearInterval(this.#timer);
     this.#timer = undefined;

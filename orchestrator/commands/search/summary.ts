@@ -1,10 +1,9 @@
-/** The end of a search in the terminal. */
+/** Formats the result of a search for the terminal. */
 import { counted, grouped } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { wrap } from '../../../basics/wrap.ts';
 import { durationLiteral } from '../../model/units.ts';
-import type { Incident } from '../../search/exploration.ts';
-import type { FindingResult, SearchResult } from '../../search/search.ts';
+import type { FindingResult, Incident, SearchResult } from '../../search/index.ts';
 import type { Page } from '../run/ending.ts';
 import { SYMBOL } from '../run/verdict_table.ts';
 
@@ -14,9 +13,9 @@ const INCIDENTS_SHOWN = 5;
 type Row = readonly [label: string, text: string | false | undefined];
 
 export interface Words {
-  /** A path as the user can type it. */
+  /** Returns a path as the user can type it. */
   path(path: string): string;
-  /** The command that runs a scenario file. */
+  /** Returns the command that runs a scenario file. */
   run(file: string): string;
   /** The command that repeats the search. */
   readonly repeat: string;

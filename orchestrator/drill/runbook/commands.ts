@@ -14,13 +14,13 @@ import type { Command } from './steps.ts';
 export interface CommandsOptions extends Pick<ShellOptions, 'variables' | 'registry' | 'signal'> {
   /** The file that gets the commands with their output. */
   readonly transcript: string;
-  /** Says why the cause of the alert is over; undefined while it lasts. */
+  /** Says why the alert's cause is over, or returns undefined while it lasts. */
   readonly whyTooLate: () => string | undefined;
   readonly timeoutMs?: number;
 }
 
 const COMMAND_MS = 15_000;
-/** Matches the complaints of bash that a pipeline or `||` keeps out of the exit code. */
+/** Matches errors of bash that do not reach the exit code because of a pipeline or `||`. */
 const NOT_RUN = /^bash: .*: (command not found|unbound variable)$/m;
 const QUOTED_MAX = { lines: 4, characters: 300 };
 
@@ -38,14 +38,17 @@ export async function runCommands(commands: readonly Command[], options: Command
     const used = usedIn(commands.map(({ text }) => text).join('\n'), options.variables);
     appendFileSync(options.transcript, [...assignments(used), ''].join('\n'));
     const results: StepResult[] = [];
-    for (const command of commands) results.push({ text: command.text, ...(await tried(command, shell)) });
+    for (const command of commands) results.push({ text: command.text, ...(await tryCommand(command, shell)) });
     return results;
   } finally {
     tidyAway(scratch);
   }
 }
 
-async function tried(command: Command, options: CommandsOptions & ShellOptions): Promise<Omit<StepResult, 'text'>> {
+async function tryCommand(
+  command: Command,
+  options: CommandsOptions & ShellOptions,
+): Promise<Omit<StepResult, 'text'>> {
   const { variables, signal, transcript } = options;
   const used = usedIn([command.text, ...command.shows].join('\n'), variables);
   const unknown = Object.keys(used).find((name) => used[name] === undefined);
@@ -56,14 +59,14 @@ async function tried(command: Command, options: CommandsOptions & ShellOptions):
   );
   appendFileSync(transcript, `\n$ ${command.text}\n${ended.output}${ended.failure ? `(${ended.failure})\n` : ''}`);
   if (signal.aborted) return { result: 'not run', reason: 'the drill was interrupted' };
-  const mistake = mistakeOf(command, ended, variables);
+  const mistake = findMismatch(command, ended, variables);
   if (mistake === undefined) return { result: 'pass' };
   const tooLate = options.whyTooLate();
   if (tooLate === undefined) return { result: 'fail', reason: mistake };
   return { result: 'inconclusive', reason: `${mistake}. But ${tooLate}` };
 }
 
-function mistakeOf({ shows }: Command, { output, failure }: ShellResult, variables: Variables): string | undefined {
+function findMismatch({ shows }: Command, { output, failure }: ShellResult, variables: Variables): string | undefined {
   if (failure !== undefined) return `${failure}, and printed ${quoted(output)}`;
   const [complaint] = NOT_RUN.exec(output) ?? [];
   if (complaint !== undefined) return `ran only in part: ${quoted(complaint)}`;

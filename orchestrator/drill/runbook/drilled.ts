@@ -9,14 +9,14 @@ import { runbookFor } from '../../model/runbook_text.ts';
 import { runbookVariables } from '../../model/runbook_variables.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
+import { openRunSeries } from '../../programs/prometheus/stored.ts';
 import type { RunContext, StoredRun } from '../../run/backend.ts';
 import type { PlannedRun } from '../../run/conductor.ts';
 import type { RunEvent } from '../../run/events.ts';
-import { openSeries } from '../../run/stages.ts';
 import { FiringWatch, knownNodes } from './firing.ts';
 import { checkQuery } from './queries.ts';
 import type { RunbookResult, StepResult } from './result.ts';
-import { type Steps, stepsOf } from './steps.ts';
+import { parseSteps, type Steps } from './steps.ts';
 
 interface Runbook extends Steps {
   readonly alert: string;
@@ -37,13 +37,13 @@ export class DrilledRunbooks {
     this.#runbooks = alerts.flatMap((alert) => {
       const file = join(manifest.files.runbooks ?? RUNBOOKS, `${alert}.md`);
       if (!existsSync(join(home, file))) return [];
-      const steps = stepsOf(runbookFor(readFileSync(join(home, file), 'utf8'), [manifest.name]));
+      const steps = parseSteps(runbookFor(readFileSync(join(home, file), 'utf8'), [manifest.name]));
       const stays = rules.get(alert)?.some(({ annotations }) => annotations.stays !== undefined) ?? false;
       return { alert, file, stays, ...steps };
     });
   }
 
-  /** The plan, with a source that also runs the commands. */
+  /** Returns the plan with a source that also runs the commands. */
   plan(): PlannedRun {
     return { ...this.#plan, source: { tools: this.#plan.source.tools, gather: (run) => this.#gather(run) } };
   }
@@ -73,7 +73,7 @@ export class DrilledRunbooks {
     return { text, result: 'not run', reason: `commands do not reach the nodes on ${this.#plan.backend.name}` };
   }
 
-  /** The results by alert. Call it when the run is over. */
+  /** Returns the results by alert. Call it when the run is over. */
   async results(stored: StoredRun): Promise<Map<string, RunbookResult>> {
     const queries = await this.#queryResults(stored);
     const results = this.#runbooks.map((runbook): [string, RunbookResult] => {
@@ -100,7 +100,7 @@ export class DrilledRunbooks {
     if (due.length === 0) return results;
     const { tools, registry, options } = this.#run!;
     try {
-      const series = await openSeries({ directory: stored.directory, tools, registry, signal: options.signal });
+      const series = await openRunSeries({ directory: stored.directory, tools, registry, signal: options.signal });
       try {
         for (const runbook of due) results.set(runbook.alert, await this.#checkQueries(runbook, stored, series.api));
       } finally {

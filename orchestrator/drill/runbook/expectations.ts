@@ -5,13 +5,13 @@ import type { VectorElement } from '../../programs/prometheus/api.ts';
 const ANY = '...';
 
 /**
- * The expected lines that the output lacks. Each needs a line of its own. The order does not matter, since the roles of
- * nodes change from run to run, and neither does the amount of white space.
+ * Returns the expected lines that the output lacks. Each must match a different line. The order does not matter, since
+ * the roles of nodes change from run to run, and neither does the amount of white space.
  */
 export function missingLines(expected: readonly string[], output: string): string[] {
   const lines = output.split('\n').map(squeezed);
   const patterns = expected.map(squeezed);
-  /** For a line of the output, the pattern that has taken it. */
+  /** The pattern that each line of the output is matched with. */
   const takenBy = new Map<number, string>();
   // Bipartite matching: a pattern gives up its line if it finds another one.
   const findsLine = (pattern: string, tried: Set<number>): boolean =>
@@ -55,7 +55,7 @@ const COMPARISONS = {
 /** One part of the comment `# the drill shows {kind="pre"} > 0 and only {kind="real"} 0`. */
 export interface ValueExpectation {
   readonly text: string;
-  /** With `only`, every series with the labels must have such a value; without it, one. */
+  /** With `only`, every series with the labels must have such a value. Without it, one series is enough. */
   readonly isOnly: boolean;
   readonly labels: Readonly<Record<string, string>>;
   readonly comparison: keyof typeof COMPARISONS;
@@ -64,7 +64,7 @@ export interface ValueExpectation {
 
 const EXPECTATION = /^(only )?(?:\{((?:\w+="[^"]*",? ?)+)\} )?(?:([<>]=?) )?(-?\d+(?:\.\d+)?)$/;
 
-/** Undefined if the text is not understood. */
+/** Returns undefined if the text is not understood. */
 export function parseExpectations(comment: string): ValueExpectation[] | undefined {
   const expectations: ValueExpectation[] = [];
   for (const text of squeezed(comment).split(' and ')) {

@@ -35,7 +35,7 @@ export class FiringWatch {
     this.#alerts = alerts;
   }
 
-  /** Takes each event of the run. */
+  /** Call it with each event of the run. */
   note(event: RunEvent): void {
     if (event.type === 'prometheus') this.#polling ??= this.#poll(event.url);
     if (event.type === 'phase' && event.phase === 'stopping') this.#isOver = true;
@@ -70,7 +70,10 @@ export class FiringWatch {
     return criteria.find((each) => each.alert === alert && each.expect === 'firing');
   }
 
-  /** Whether the rules can see the alert's fault, or the load. Earlier, it may fire because the nodes are starting. */
+  /**
+   * Whether the rules can see the alert's fault, or the load. Before that, the alert may fire because the nodes are
+   * starting.
+   */
   #hasCause(alert: string): boolean {
     const { faults, load } = this.#run.journal.record;
     const during = this.#criterion(alert)?.during;
@@ -125,7 +128,7 @@ export class FiringWatch {
   }
 }
 
-/** The nodes of a run, as far as its record knows them. */
+/** Returns the nodes of a run, as far as its record knows them. */
 export function knownNodes({ nodes }: RunRecord, runDirectory: string): KnownCluster['nodes'] {
   return nodes.map((node) => ({ ...node, log: node.log && join(runDirectory, node.log) }));
 }

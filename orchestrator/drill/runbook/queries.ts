@@ -1,9 +1,9 @@
 /** Judges the queries of a runbook by the series that the drill stored. */
 import { hasCode } from '../../model/error.ts';
+import { formatValue } from '../../model/format.ts';
 import { expanded, type Variables } from '../../model/runbook_variables.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import type { MatrixSeries, PromApi, VectorElement } from '../../programs/prometheus/api.ts';
-import { formatValue } from '../../report/format.ts';
 import { meets } from './expectations.ts';
 import type { StepResult } from './result.ts';
 import type { Query } from './steps.ts';
@@ -49,18 +49,18 @@ function bySecond(series: readonly MatrixSeries[]): Values[] {
   return [...results].sort(([a], [b]) => a - b).map(([, values]) => values);
 }
 
-/** The largest values, each with the labels that tell it from the others. */
+/** Formats the largest values and the smallest, each with the labels that distinguish it from the others. */
 export function valuesText(elements: Readonly<Values>): string {
   const found = elements.filter(({ value }) => !Number.isNaN(value)).sort((a, b) => b.value - a.value);
   const shown = found.map(({ value }) => formatValue(value, 'none'));
   if (found.length === 0) return 'no result';
   if (found.length > 1 && new Set(shown).size === 1) return `${shown[0]} (all ${found.length})`;
-  const isTelling = ([name, value]: [string, string]) =>
+  const isDistinctive = ([name, value]: [string, string]) =>
     !['__name__', 'instance', 'job', 'run_id', 'segment'].includes(name) &&
     (found.length === 1 || found.some(({ labels }) => labels[name] !== value));
   const texts = found.map(({ labels }, place) => {
     const which = Object.entries(labels)
-      .filter(isTelling)
+      .filter(isDistinctive)
       .map((label) => label.join(' '))
       .join(', ');
     return which === '' ? shown[place] : `${shown[place]} (${which})`;

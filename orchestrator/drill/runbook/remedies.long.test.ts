@@ -7,13 +7,13 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { RUNBOOKS } from '../../inputs/project.ts';
 import { Playground, portForUp, root } from '../../testing/cli.ts';
-import { stepsOf } from './steps.ts';
+import { parseSteps } from './steps.ts';
 
 const playground = new Playground();
 afterAll(() => playground.remove(), 120_000);
 
 const TIMEOUT_MS = 900_000;
-const unmarkedOf = (alert: string) => stepsOf(readFileSync(join(root, RUNBOOKS, `${alert}.md`), 'utf8')).unmarked;
+const unmarkedOf = (alert: string) => parseSteps(readFileSync(join(root, RUNBOOKS, `${alert}.md`), 'utf8')).unmarked;
 const all = readdirSync(join(root, RUNBOOKS)).flatMap((file) => unmarkedOf(file.replace(/\.md$/, '')));
 
 function paste(line: string, variables: Record<string, string> = {}): string {
@@ -102,7 +102,9 @@ test(
     expect(post('kv/put', { key: 'YQ==' })).toContain('database space exceeded');
 
     const runbook = readFileSync(join(root, 'examples/etcd/runbooks/EtcdBackendQuotaLow.md'), 'utf8');
-    paste(['set -e', `NODE_URLS=(${urls.join(' ')})`, ...stepsOf(runbook).unmarked].join('\n'), { NODE_URL: urls[0]! });
+    paste(['set -e', `NODE_URLS=(${urls.join(' ')})`, ...parseSteps(runbook).unmarked].join('\n'), {
+      NODE_URL: urls[0]!,
+    });
     expect(post('kv/range', { key: 'YQ==', revision: 2 })).toContain('has been compacted');
     expect(JSON.parse(post('kv/put', { key: 'YQ==' }))).toHaveProperty('header');
   },

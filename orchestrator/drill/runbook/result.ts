@@ -1,16 +1,16 @@
-/** What became of the steps of a runbook, and what that means for its drill. */
+/** The results of a runbook's steps, and their effect on the drill. */
 import type { Result } from '../../model/verdict.ts';
 
 export interface StepResult {
   /** The command or the query. */
   readonly text: string;
   readonly result: Result | 'not run';
-  /** Absent for a pass. */
+  /** A step that passed has no reason. */
   readonly reason?: string;
 }
 
 export interface RunbookResult {
-  /** Relative to the system's home. */
+  /** The runbook's path, relative to the system's home. */
   readonly file: string;
   readonly steps: readonly StepResult[];
 }

@@ -12,7 +12,7 @@ import type { ProcessRegistry } from '../../programs/process/registry.ts';
 export interface ShellOptions {
   readonly variables: Variables;
   readonly workingDirectory: string;
-  /** Holds the output while the command runs. */
+  /** The file that holds the output while the command runs. */
   readonly outputFile: string;
   readonly timeoutMs: number;
   readonly registry: ProcessRegistry;
@@ -29,7 +29,7 @@ export interface ShellResult {
 const OUTPUT_BYTES_MAX = 2 ** 20;
 /** Keeps a command that never stops writing from filling the disk. `ulimit` counts blocks of 1,024 bytes. */
 const FILE_BLOCKS_MAX = 64 * 1024;
-/** Variables of the user's shell that may hold the address of a production node. */
+/** These variables of the user's shell are removed, because they may hold the address of a production node. */
 const INHERITED = ['NODE', 'NODE_URL', 'NODE_PID', 'NODE_LOG', 'NODE_DATA'];
 
 /**

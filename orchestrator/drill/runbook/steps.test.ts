@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
-import { stepsOf } from './steps.ts';
+import { parseSteps } from './steps.ts';
 
 const fenced = (info: string, ...lines: string[]) => [`\`\`\`${info}`, ...lines, '```', ''].join('\n');
 
 test('a marked block has commands, each with the lines that it shows', () => {
   const block = fenced('console drill', '$ curl x |', '    jq .', 'a', '', 'b ...', '$ ls \\', '  -l', '$ true');
   const inList = `1. Ask:\n\n${block.replaceAll(/^/gm, '   ')}`;
-  expect(stepsOf(inList).commands).toEqual([
+  expect(parseSteps(inList).commands).toEqual([
     { text: 'curl x |\n    jq .', shows: ['a', 'b ...'] },
     { text: 'ls \\\n  -l', shows: [] },
     { text: 'true', shows: [] },
@@ -21,7 +21,7 @@ test.each([
   fenced('console not in a drill', '$ kubectl delete pod kv-0'),
   fenced("console title='no drill does this'", '$ kubectl delete pod kv-0'),
 ])('a block without the mark is only listed: %j', (block) => {
-  expect(stepsOf(block)).toEqual({ commands: [], queries: [], mistakes: [], unmarked: ['kubectl delete pod kv-0'] });
+  expect(parseSteps(block)).toEqual({ commands: [], queries: [], mistakes: [], unmarked: ['kubectl delete pod kv-0'] });
 });
 
 test.each([
@@ -30,11 +30,11 @@ test.each([
   fenced('console drill', '$ reboot').replaceAll(/^/gm, '    '),
   fenced('text title="a drill here"', '$ reboot'),
 ])('a mark in a comment, an example or a title does not count: %j', (markdown) => {
-  expect(stepsOf(markdown)).toMatchObject({ commands: [], mistakes: [] });
+  expect(parseSteps(markdown)).toMatchObject({ commands: [], mistakes: [] });
 });
 
 test('a query loses its comment', () => {
-  const { queries } = stepsOf(
+  const { queries } = parseSteps(
     fenced('promql drill', '# both', 'up  # the drill shows only {node="1"} >= 0.5 and 0', 'a > 1'),
   );
   expect(queries).toMatchObject([
@@ -58,7 +58,7 @@ test.each([
   [`\`\`\`console drill\n$ ls\n\nThen:\n\n${fenced('console', '$ reboot')}`, 'closing fence'],
   ['```console drill\n$ ls\n\nThen:\n\n    $ reboot\n', 'closing fence'],
 ])('%j is a mistake, and is not run', (block, reason) => {
-  expect(stepsOf(block)).toMatchObject({
+  expect(parseSteps(block)).toMatchObject({
     commands: [],
     queries: [],
     mistakes: [{ reason: expect.stringContaining(reason) }],

@@ -13,7 +13,7 @@ export interface Command {
 
 export interface Query {
   readonly text: string;
-  /** Empty if any result will do. */
+  /** The list is empty if any result will do. */
   readonly shows: readonly ValueExpectation[];
 }
 
@@ -31,15 +31,15 @@ const SHELLS = new Set(['bash', 'sh', 'shell', 'zsh']);
 const SESSIONS = new Set(['console', 'shell-session']);
 const PROMPT = '$ ';
 const SHOWS = /\s+# the drill shows (.*)$/;
-/** Matches a comment that is meant as an expectation. Mistyped, it would check nothing. */
+/** Matches a comment that is meant as an expectation. If it were mistyped and ignored, it would check nothing. */
 const LIKE_SHOWS = /#\s*(the\s+)?drill\s+show/i;
 /** Matches an attribute of a block, such as `title="Ask the node"` or `{1,3}`. */
 const ATTRIBUTE = /\S+=("[^"]*"|'[^']*'|\S*)|"[^"]*"|\{[^}]*\}/g;
 const FENCE = /^\s*(```|~~~)/m;
 
-export function stepsOf(markdown: string): Steps {
+export function parseSteps(markdown: string): Steps {
   const steps: Steps = { commands: [], queries: [], unmarked: [], mistakes: [] };
-  for (const { lang = '', text, raw } of codeBlocksOf(markdown)) {
+  for (const { lang = '', text, raw } of codeBlocks(markdown)) {
     const [language = '', mark] = lang.replaceAll(ATTRIBUTE, '').trim().split(/\s+/);
     // Without its closing fence, a block takes in what follows it, which may be meant for production.
     const isOpen = FENCE.test(text) || !FENCE.test(raw.trimEnd().split('\n').at(-1)!);
@@ -52,7 +52,7 @@ export function stepsOf(markdown: string): Steps {
   return steps;
 }
 
-function codeBlocksOf(markdown: string): Tokens.Code[] {
+function codeBlocks(markdown: string): Tokens.Code[] {
   const blocks: Tokens.Code[] = [];
   marked.walkTokens(marked.lexer(markdown), (token) => {
     if (token.type === 'code') blocks.push(token as Tokens.Code);
@@ -62,13 +62,13 @@ function codeBlocksOf(markdown: string): Tokens.Code[] {
 
 function unmarkedIn(language: string, block: string): string[] {
   if (SESSIONS.has(language))
-    return linesOf(block).flatMap((line) => (line.startsWith(PROMPT) ? line.slice(PROMPT.length) : []));
+    return logicalLines(block).flatMap((line) => (line.startsWith(PROMPT) ? line.slice(PROMPT.length) : []));
   const isCode = SHELLS.has(language) || language === 'promql';
-  return isCode ? linesOf(block).filter((line) => !line.startsWith('#')) : [];
+  return isCode ? logicalLines(block).filter((line) => !line.startsWith('#')) : [];
 }
 
-/** The lines that are not empty. A command that ends with `\` or `|` includes the next line. */
-function linesOf(block: string): string[] {
+/** Returns the lines that are not empty. A command that ends with `\` or `|` includes the next line. */
+function logicalLines(block: string): string[] {
   const lines: string[] = [];
   for (const line of block.split('\n')) {
     const last = lines.at(-1) ?? '';
@@ -81,7 +81,7 @@ function linesOf(block: string): string[] {
 
 function addCommands(steps: Steps, block: string): void {
   let shows: string[] | undefined;
-  for (const line of linesOf(block)) {
+  for (const line of logicalLines(block)) {
     if (line.startsWith(PROMPT)) {
       shows = [];
       steps.commands.push({ text: line.slice(PROMPT.length), shows });
@@ -91,7 +91,7 @@ function addCommands(steps: Steps, block: string): void {
 }
 
 function addQueries(steps: Steps, block: string): void {
-  for (const line of linesOf(block)) {
+  for (const line of logicalLines(block)) {
     if (line.startsWith('#') && !LIKE_SHOWS.test(line)) continue;
     const comment = SHOWS.exec(line)?.[1];
     const withoutComment = LIKE_SHOWS.test(line) ? undefined : [];

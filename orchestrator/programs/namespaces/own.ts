@@ -43,7 +43,7 @@ export function isInOwn(kind: Namespace): boolean {
 }
 
 /** Whether `inOwn` has started this process, or one of its ancestors. */
-export function isEnclosed(): boolean {
+export function isInNamespaces(): boolean {
   return process.env[LEFT_VARIABLE] !== undefined;
 }
 

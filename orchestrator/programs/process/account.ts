@@ -1,7 +1,7 @@
 /** Runs a command under another account, or without the capabilities that Gameday has in namespaces of its own. */
 import { spawnSync } from 'node:child_process';
 import { GamedayError } from '../../model/error.ts';
-import { isEnclosed } from '../namespaces/own.ts';
+import { isInNamespaces } from '../namespaces/own.ts';
 import { findProgram } from './mark.ts';
 
 export interface Account {
@@ -44,7 +44,7 @@ export function asAccount({ uid, gid }: Account, words: readonly string[]): stri
 
 /** In its user namespace Gameday has all capabilities, and a command would inherit them. */
 export function withoutCapabilities(words: readonly string[]): readonly string[] {
-  const hasAll = isEnclosed() && process.getuid?.() !== 0;
+  const hasAll = isInNamespaces() && process.getuid?.() !== 0;
   return hasAll ? [setpriv() ?? 'setpriv', ...NO_CAPABILITIES, '--', ...words] : words;
 }
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import type { Segment } from '../../model/segment.ts';
-import { isEnclosed } from '../../programs/namespaces/own.ts';
+import { isInNamespaces } from '../../programs/namespaces/own.ts';
 
 const FILE = 'resume.json';
 
@@ -28,7 +28,9 @@ export interface ResumeState {
 export function writeResumeState(runDirectory: string, state: ResumeState): void {
   const file = join(runDirectory, FILE);
   // The plan has the cluster's secret, and the token of the nodes' fault endpoints.
-  writeFileSync(`${file}.new`, JSON.stringify({ ...state, isEnclosed: isEnclosed() || undefined }), { mode: 0o600 });
+  writeFileSync(`${file}.new`, JSON.stringify({ ...state, isEnclosed: isInNamespaces() || undefined }), {
+    mode: 0o600,
+  });
   renameSync(`${file}.new`, file);
 }
 

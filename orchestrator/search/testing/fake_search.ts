@@ -7,10 +7,10 @@ import { completeManifest } from '../../inputs/manifest/complete.ts';
 import { withConnection } from '../../inputs/manifest/connected.ts';
 import type { ConnectionMethods } from '../../model/bridge.ts';
 import type { Objection, TrialResult } from '../../model/trial.ts';
-import { blowsOf, type Design } from '../design.ts';
+import { Capabilities, type Restrictions } from '../capabilities.ts';
+import type { TrialRunner } from '../context.ts';
+import { allFaults, type Design } from '../design.ts';
 import { SearchFolder } from '../folder.ts';
-import type { Lab } from '../lab.ts';
-import { Offer, type Wishes } from '../offer.ts';
 import { type Budgets, search } from '../search.ts';
 
 const OVERHEAD_MS = 5000;
@@ -38,13 +38,17 @@ export function fakeManifest(fields: Partial<System> = {}): SystemManifest {
   return withConnection(completeManifest(system, import.meta.dirname), import.meta.filename);
 }
 
-/** An offer that has seen its first trial. */
-export function learntOffer(manifest = fakeManifest(), wishes: Wishes = {}, methods = METHODS): Offer {
-  const offer = new Offer(manifest, wishes, []);
-  const { sizes, parameters } = offer.space();
-  const design = { nodes: sizes[0]!, parameters, load: { workload: 'set' }, durationMs: 1000, strands: [] };
-  offer.learn(design, { ...cleanResult(design, ''), methods });
-  return offer;
+/** Returns the capabilities as they are after the first trial. */
+export function learntCapabilities(
+  manifest = fakeManifest(),
+  restrictions: Restrictions = {},
+  methods = METHODS,
+): Capabilities {
+  const capabilities = new Capabilities(manifest, restrictions, []);
+  const { sizes, parameters } = capabilities.space();
+  const design = { nodes: sizes[0]!, parameters, load: { workload: 'set' }, durationMs: 1000, faults: [] };
+  capabilities.learn(design, { ...cleanResult(design, ''), methods });
+  return capabilities;
 }
 
 function cleanResult(design: Design, directory: string): TrialResult {
@@ -53,7 +57,7 @@ function cleanResult(design: Design, directory: string): TrialResult {
     judged: ['durability'],
     undecided: {},
     operations: 1000,
-    faults: Object.fromEntries(blowsOf(design).map(({ kind }) => [kind, 2])),
+    faults: Object.fromEntries(allFaults(design).map(({ kind }) => [kind, 2])),
     methods: METHODS,
     hasLeader: true,
     seconds: (design.durationMs + OVERHEAD_MS) / 1000,
@@ -64,7 +68,7 @@ function cleanResult(design: Design, directory: string): TrialResult {
 export interface FakeOptions extends Partial<Budgets> {
   readonly seed?: number;
   readonly manifest?: SystemManifest;
-  readonly wishes?: Wishes;
+  readonly restrictions?: Restrictions;
   readonly signal?: AbortSignal;
   /** Whether an ordinary run shows the finding. */
   readonly shows?: () => boolean;
@@ -79,7 +83,7 @@ export async function fakeSearch(parent: string, behaviour: Behaviour, options: 
   const base = mkdtempSync(join(parent, 'search-'));
   const designs: Design[] = [];
   let now = 0;
-  const lab: Lab = {
+  const runner: TrialRunner = {
     now: () => now,
     async trial(design, trialSeed) {
       const changes = behaviour(design, new Prng(trialSeed), designs.push(design));
@@ -92,14 +96,14 @@ export async function fakeSearch(parent: string, behaviour: Behaviour, options: 
     },
     report: async () => ((options.shows?.() ?? true) ? join(base, 'report.html') : undefined),
   };
-  const setting = {
+  const context = {
     system: 'fake',
     seed,
-    lab,
-    offer: new Offer(options.manifest ?? fakeManifest(), options.wishes ?? {}, []),
+    runner,
+    capabilities: new Capabilities(options.manifest ?? fakeManifest(), options.restrictions ?? {}, []),
     folder: new SearchFolder(join(base, 'search')),
-    watcher: { began() {}, ended() {}, found() {} },
+    progress: { began() {}, ended() {}, found() {} },
   };
-  const result = await search(setting, { searchMs, shrinkMs }, signal);
+  const result = await search(context, { searchMs, shrinkMs }, signal);
   return { result, designs, base, elapsedMs: now };
 }

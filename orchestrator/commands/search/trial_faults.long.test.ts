@@ -3,11 +3,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import { until } from '../../../../basics/until.ts';
-import { describeWithDisks } from '../../../programs/disk/testing/needs.ts';
-import { readRegistry } from '../../../programs/process/registry.ts';
-import { Playground } from '../../../testing/cli.ts';
-import { describeWithNamespaces } from '../../../testing/namespaces.ts';
+import { until } from '../../../basics/until.ts';
+import { describeWithDisks } from '../../programs/disk/testing/needs.ts';
+import { readRegistry } from '../../programs/process/registry.ts';
+import { Playground } from '../../testing/cli.ts';
+import { describeWithNamespaces } from '../../testing/namespaces.ts';
 import { resultsOf, startTrials, trialHome } from './testing/trial_home.ts';
 
 jest.setTimeout(300_000);

@@ -1,13 +1,13 @@
 /** Passes the samples of a run in a network namespace on to the receiver of `--remote-write`. */
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { messageOf } from '../../../../basics/message_of.ts';
-import { authorization, type Endpoint } from '../../../programs/prometheus/endpoint.ts';
+import { messageOf } from '../../../basics/message_of.ts';
+import { authorization, type Endpoint } from '../../programs/prometheus/endpoint.ts';
 
 const REQUEST_HEADERS = /^(content-type|content-encoding|user-agent|retry-attempt|x-prometheus-.*)$/;
 const RESPONSE_HEADERS = /^(retry-after|x-prometheus-.*)$/;
 
-/** A server that does not listen: it takes connections by its event `connection`. */
+/** Returns a server that does not listen. The caller passes it sockets by emitting `connection`. */
 export function createForwarder(receiver: Endpoint): Server {
   return createServer(async (request, response) => {
     const gone = new AbortController();

@@ -1,6 +1,6 @@
 import { afterAll, expect } from '@jest/globals';
-import { testOnLinux } from '../../../../basics/testing/needs.ts';
-import { Playground } from '../../../testing/cli.ts';
+import { testOnLinux } from '../../../basics/testing/needs.ts';
+import { Playground } from '../../testing/cli.ts';
 import { resultsOf, startTrials, trialHome } from './testing/trial_home.ts';
 
 const playground = new Playground();

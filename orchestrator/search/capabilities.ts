@@ -1,4 +1,4 @@
-/** What a system offers to a search: read from its manifest and the flags, and learnt from its trials. */
+/** What a search can try on a system. It is read from the manifest and the flags, and learnt from the trials. */
 
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
@@ -15,14 +15,16 @@ import { TRIAL_FAULTS } from '../model/trial_faults.ts';
 import { isJudged, whyUnjudged } from './coverage.ts';
 import type { Design, Load } from './design.ts';
 import { fits } from './draw_faults.ts';
-import type { Offering } from './exploration.ts';
 import type { Choices, FaultChoice, Space, WorkloadChoice } from './space.ts';
 
 /** A correct system may lose data under these, so they are tried only where they are named. */
 const ONLY_IF_NAMED: readonly FaultKind[] = ['corrupt_file', 'flipped_bit', 'lying_fsync', 'misbehave', 'operate'];
 const OTHER_SIZES = [1, 3, 5];
 const CLUSTER_NODES_MIN = 3;
-/** A key of a log or a queue is a whole stream. Transactions that do not meet each other prove nothing. */
+/**
+ * A key of a log or a queue is a whole stream, so a few are enough. Transactions need few keys and several clients, or
+ * they never conflict.
+ */
 const LIMITS: Readonly<Record<string, Partial<WorkloadChoice>>> = {
   log: { keysMax: 3 },
   queue: { keysMax: 3 },
@@ -30,7 +32,7 @@ const LIMITS: Readonly<Record<string, Partial<WorkloadChoice>>> = {
 };
 
 /** The flags that narrow a search. */
-export interface Wishes {
+export interface Restrictions {
   readonly set?: ParameterValues;
   readonly nodes?: number;
   readonly faults?: readonly FaultKind[];
@@ -43,27 +45,30 @@ export interface Unavailable {
   readonly reason: string;
 }
 
-export class Offer implements Offering {
+export class Capabilities {
   readonly #manifest: SystemManifest;
-  readonly #wishes: Wishes;
+  readonly #restrictions: Restrictions;
   readonly #scripts: readonly Load[];
   readonly #varied: Space['varied'];
   readonly #parameters: ParameterValues;
   #unavailable: readonly Unavailable[] = [];
-  /** By the parameters of the trial that showed them. The first entry stands for parameters that no trial has had. */
+  /**
+   * The connection's methods, by the parameters of the trial that showed them. The first entry also stands for
+   * parameters that no trial has had.
+   */
   readonly #methods = new Map<string, ConnectionMethods>();
   #hasLeader: boolean;
-  /** By a number of nodes: true once a trial was judged, or else the reason why the first one was not. */
+  /** For each number of nodes: true once a trial was judged, or else the reason why the first one was not. */
   readonly #sizes = new Map<number, true | string>();
 
   /** @throws USAGE if the system cannot be searched, or not as the flags ask */
-  constructor(manifest: SystemManifest, wishes: Wishes, scripts: readonly Load[]) {
+  constructor(manifest: SystemManifest, restrictions: Restrictions, scripts: readonly Load[]) {
     this.#manifest = manifest;
-    this.#wishes = wishes;
+    this.#restrictions = restrictions;
     this.#scripts = manifest.connect === undefined ? scripts : [];
-    const given = parameterValues(manifest, wishes.set) ?? {};
+    const given = parameterValues(manifest, restrictions.set) ?? {};
     const varied = Object.entries(searchSpaceOf(manifest, given).parameters ?? {}).filter(
-      ([name, values]) => wishes.set?.[name] === undefined && values.length > 0,
+      ([name, values]) => restrictions.set?.[name] === undefined && values.length > 0,
     );
     const usual = varied.map(([name, values]) => [name, values.includes(given[name]!) ? given[name] : values[0]]);
     this.#varied = Object.fromEntries(varied);
@@ -75,11 +80,12 @@ export class Offer implements Offering {
 
   /** @throws FAULT_UNAVAILABLE if `--faults` names one of them */
   exclude(unavailable: readonly Unavailable[]): void {
-    const named = unavailable.find(({ kind }) => this.#wishes.faults?.includes(kind));
+    const named = unavailable.find(({ kind }) => this.#restrictions.faults?.includes(kind));
     if (named !== undefined) throw new GamedayError('FAULT_UNAVAILABLE', `--faults ${named.kind}: ${named.reason}`);
     this.#unavailable = unavailable;
   }
 
+  /** Returns what may be tried now. It grows and narrows with what the trials show. */
   space(): Space {
     const { nodes, hosting } = this.#manifest;
     // The manifest of one server, or of a pair, may start further nodes that know nothing of the others.
@@ -87,7 +93,8 @@ export class Offer implements Offering {
     const others = hosting === undefined ? OTHER_SIZES.filter((size) => size >= nodes.min && size <= most) : [];
     const working = others.filter((size) => typeof this.#sizes.get(size) !== 'string');
     return {
-      sizes: this.#wishes.nodes === undefined ? [...new Set([nodes.default, ...working])] : [this.#wishes.nodes],
+      sizes:
+        this.#restrictions.nodes === undefined ? [...new Set([nodes.default, ...working])] : [this.#restrictions.nodes],
       hostNodes: hosting?.default ?? 1,
       parameters: this.#parameters,
       varied: this.#varied,
@@ -95,24 +102,30 @@ export class Offer implements Offering {
     };
   }
 
+  /** Whether any fault can be tried. */
   hasFaults(): boolean {
     const { sizes, hostNodes } = this.space();
     const choices = this.#choices(this.#parameters);
     return choices.faults.some(({ kind }) => fits({ kind, target: 'any' }, Math.max(...sizes) / hostNodes, choices));
   }
 
+  /** Whether `--faults`, or else the manifest, names any fault. */
   namesFaults(): boolean {
     return (this.#namedFaults(this.#parameters) ?? []).length > 0;
   }
 
-  /** @throws USAGE if the connection offers none of the workloads */
+  /**
+   * Notes what a trial has shown about the system.
+   * @returns true if the trial only showed that the connection does not offer its workload
+   * @throws USAGE if the connection offers none of the workloads
+   */
   learn({ nodes, parameters, load }: Design, result: TrialResult): boolean {
     const { methods, hasLeader = false } = result;
-    const isNews = methods !== undefined && !this.#methods.has(JSON.stringify(parameters));
-    if (isNews) this.#methods.set(JSON.stringify(parameters), methods);
+    const isFirstWithMethods = methods !== undefined && !this.#methods.has(JSON.stringify(parameters));
+    if (isFirstWithMethods) this.#methods.set(JSON.stringify(parameters), methods);
     this.#hasLeader ||= hasLeader;
     const offered = this.#workloads(parameters);
-    if (isNews && !offered.some(({ name }) => name === load.workload)) {
+    if (isFirstWithMethods && !offered.some(({ name }) => name === load.workload)) {
       if (this.#workloads(this.#parameters).length > 0) return true;
       throw new GamedayError(
         'USAGE',
@@ -124,6 +137,7 @@ export class Offer implements Offering {
     return false;
   }
 
+  /** Lists what cannot be tried, each with the reason. */
   leftOut(): string[] {
     const wanted = this.#wantedFaults(this.#parameters);
     const unwanted = TRIAL_FAULTS.filter((kind) => !wanted.includes(kind) && this.#isSupported(kind));
@@ -140,7 +154,10 @@ export class Offer implements Offering {
           reason,
         ),
       ),
-      ofKinds(unwanted, this.#wishes.faults ? 'not in --faults' : 'neither `search.faults` nor --faults names them'),
+      ofKinds(
+        unwanted,
+        this.#restrictions.faults ? 'not in --faults' : 'neither `search.faults` nor --faults names them',
+      ),
       ofKinds(unsupported, 'the manifest does not support them'),
       this.#lacks(),
       [...this.#sizes].flatMap(([size, why]) => (sizes.includes(size) ? [] : `${counted(size, 'node')}: ${why}`)),
@@ -154,13 +171,13 @@ export class Offer implements Offering {
       return `a search starts a new cluster for each trial, and the nodes of ${name} run elsewhere: give its manifest \`start\` or \`compose\`, or write a scenario for \`gameday run\``;
     if (checkers === undefined)
       return `${name} has no checker, so nothing could object: give its manifest \`connect\` or \`checkers\``;
-    if (connect === undefined && this.#wishes.workloads !== undefined)
+    if (connect === undefined && this.#restrictions.workloads !== undefined)
       return `--workloads needs \`connect\` in the manifest, and ${name} has none: its scenarios' scripts are the load`;
     if (connect === undefined && this.#scripts.length === 0)
       return `${name} has no load to search with: give its manifest \`connect\`, or write a scenario whose script records a history`;
     if (connect !== undefined && this.#workloads(this.#parameters).length === 0)
       return `no workload can run: ${this.#lacks().join('; ') || '`search.workloads` is empty'}`;
-    const unsupported = this.#wishes.faults?.find((kind) => !this.#isSupported(kind));
+    const unsupported = this.#restrictions.faults?.find((kind) => !this.#isSupported(kind));
     return (
       unsupported && `--faults: "${unsupported}" needs ${missingFor(unsupported, manifest)} in the manifest of ${name}`
     );
@@ -183,7 +200,7 @@ export class Offer implements Offering {
   }
 
   #namedFaults(parameters: ParameterValues): readonly string[] | undefined {
-    return this.#wishes.faults ?? searchSpaceOf(this.#manifest, parameters).faults;
+    return this.#restrictions.faults ?? searchSpaceOf(this.#manifest, parameters).faults;
   }
 
   #wantedFaults(parameters: ParameterValues): FaultKind[] {
@@ -198,25 +215,28 @@ export class Offer implements Offering {
     const manifest = this.#manifest;
     if (!this.#isSupported(kind) || this.#unavailable.some((each) => each.kind === kind)) return undefined;
     const { valuesOfAs, needs, takesServers = false } = FAULTS[kind];
-    const operations = [...Object.keys(manifest.operations ?? {}), ...(this.#methodsOf(parameters)?.operations ?? [])];
+    const operations = [
+      ...Object.keys(manifest.operations ?? {}),
+      ...(this.#knownMethods(parameters)?.operations ?? []),
+    ];
     const variants = kind === 'operate' ? operations : (valuesOfAs?.(manifest) ?? []);
     if (needs?.includes('as') && variants.length === 0) return undefined;
     return { kind, variants, takesServers: takesServers && familyOf(kind, manifest) !== 'node' };
   }
 
-  #methodsOf(parameters: ParameterValues): ConnectionMethods | undefined {
+  #knownMethods(parameters: ParameterValues): ConnectionMethods | undefined {
     return this.#methods.get(JSON.stringify(parameters)) ?? [...this.#methods.values()][0];
   }
 
   #wantedWorkloads(parameters: ParameterValues): Workload[] {
     if (this.#manifest.connect === undefined) return [];
-    const named = this.#wishes.workloads ?? searchSpaceOf(this.#manifest, parameters).workloads;
+    const named = this.#restrictions.workloads ?? searchSpaceOf(this.#manifest, parameters).workloads;
     return WORKLOADS.filter(({ name }) => named?.includes(name) ?? true);
   }
 
-  /** What the manifest or the connection lacks for the workload. */
-  #lackOf(workload: Workload, parameters: ParameterValues): string | undefined {
-    const calls = this.#methodsOf(parameters)?.calls;
+  /** Says what the manifest or the connection lacks for the workload. */
+  #whatIsMissing(workload: Workload, parameters: ParameterValues): string | undefined {
+    const calls = this.#knownMethods(parameters)?.calls;
     if (calls !== undefined && !isOffered(workload, calls)) {
       const used = Object.values(workload.kinds).flatMap(({ method, weight }) => (weight > 0 ? method : []));
       const missing = new Set([...workload.needs, ...used].filter((method) => !calls.includes(method)));
@@ -229,17 +249,18 @@ export class Offer implements Offering {
 
   #lacks(): string[] {
     return this.#wantedWorkloads(this.#parameters).flatMap((workload) => {
-      const lack = this.#lackOf(workload, this.#parameters);
+      const lack = this.#whatIsMissing(workload, this.#parameters);
       return lack === undefined ? [] : `workload ${workload.name}: ${lack}`;
     });
   }
 
   #workloads(parameters: ParameterValues): WorkloadChoice[] {
-    const calls = this.#methodsOf(parameters)?.calls ?? [];
-    // A manifest makes a claim for a workload that it offers, and `set` needs the least of all the others.
+    const calls = this.#knownMethods(parameters)?.calls ?? [];
+    // Workloads with a claim come first, since the manifest would not make it otherwise. Next is `set`, which needs
+    // the fewest methods.
     const rank = ({ claims, model }: Workload) => (claims !== undefined ? 0 : model === 'set' ? 1 : 2);
     return this.#wantedWorkloads(parameters)
-      .filter((workload) => this.#lackOf(workload, parameters) === undefined)
+      .filter((workload) => this.#whatIsMissing(workload, parameters) === undefined)
       .sort((a, b) => rank(a) - rank(b))
       .map((workload) => workloadChoice(workload, calls));
   }

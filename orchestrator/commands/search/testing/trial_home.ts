@@ -1,8 +1,8 @@
 /** Runs trials of the system `lines`, by `trials.ts`. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { TrialResult } from '../../../../model/trial.ts';
-import { Gameday, type Playground, root } from '../../../../testing/cli.ts';
+import type { TrialResult } from '../../../model/trial.ts';
+import { Gameday, type Playground, root } from '../../../testing/cli.ts';
 
 /** With `fragile`, a node that has data refuses to start. */
 const MANIFEST = `import { existsSync } from 'node:fs';

@@ -1,36 +1,53 @@
-/** A read-only Prometheus address and a Grafana, for as long as a command runs. They show one run at a time. */
+/**
+ * Keeps a read-only Prometheus endpoint and a Grafana running for as long as a command runs. They show one run at a
+ * time.
+ */
 
+import type { ObtainedTool } from '../../../tools/obtain.ts';
+import type { DataDirectory } from '../../files/data_directory.ts';
 import { type GrafanaSetup, startGrafana } from '../../programs/grafana/start.ts';
 import { Child } from '../../programs/process/child.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import { PrometheusGateway } from '../../programs/prometheus/gateway.ts';
 import { openStoredSeries, type StoredSeries } from '../../programs/prometheus/stored.ts';
-import type { StageInput } from '../../run/options.ts';
-import { type Context, note } from '../cli/context.ts';
-import { obtainOptionalTools } from '../cli/obtain_tools.ts';
-import { Workplace } from './workplace.ts';
+import type { StageInput } from '../options.ts';
+import { ServerFolder } from './server_folder.ts';
 
 const RUN_DASHBOARDS = ['overview', 'faults', 'soak'] as const;
 
+/** What the command provides to a viewer. */
+export interface ViewerHost {
+  /** The root of Gameday's own files. */
+  readonly root: string;
+  readonly data: DataDirectory;
+  readonly signal: AbortSignal;
+  /** Prints a line of the result. */
+  print(text: string): void;
+  /** Prints progress or a warning. */
+  note(text: string): void;
+  /** Resolves with undefined if Grafana cannot be obtained, after printing the reason. */
+  obtainGrafana(): Promise<ObtainedTool | undefined>;
+}
+
 export class Viewer implements AsyncDisposable {
   readonly prometheusUrl: string;
-  readonly #context: Context;
-  readonly #workplace: Workplace;
+  readonly #host: ViewerHost;
+  readonly #folder: ServerFolder;
   readonly #gateway: PrometheusGateway;
   #series: StoredSeries | undefined;
   #grafanaUrl: Promise<string | undefined> | undefined;
 
-  private constructor(context: Context, workplace: Workplace, gateway: PrometheusGateway, prometheusUrl: string) {
-    this.#context = context;
-    this.#workplace = workplace;
+  private constructor(host: ViewerHost, folder: ServerFolder, gateway: PrometheusGateway, prometheusUrl: string) {
+    this.#host = host;
+    this.#folder = folder;
     this.#gateway = gateway;
     this.prometheusUrl = prometheusUrl;
   }
 
-  static async start(context: Context, command: 'open' | 'observe'): Promise<Viewer> {
-    const workplace = new Workplace(context.directories.data, command);
+  static async start(host: ViewerHost, command: 'open' | 'observe'): Promise<Viewer> {
+    const folder = new ServerFolder(host.data, command);
     const gateway = new PrometheusGateway();
-    return new Viewer(context, workplace, gateway, await gateway.start());
+    return new Viewer(host, folder, gateway, await gateway.start());
   }
 
   /** Shows the Prometheus of a run in progress; undefined once it has stopped. */
@@ -40,7 +57,7 @@ export class Viewer implements AsyncDisposable {
 
   /** Shows a copy of the series that a run has stored. Throws like `openStoredSeries`. */
   async showStored({ directory, tools, signal }: StageInput): Promise<void> {
-    const { registry } = this.#workplace;
+    const { registry } = this.#folder;
     this.#series = await openStoredSeries({
       binary: tools.get('prometheus')!.path,
       runDirectory: directory.path,
@@ -53,7 +70,10 @@ export class Viewer implements AsyncDisposable {
     this.#gateway.upstream = this.#series;
   }
 
-  /** The URL of Grafana, which the first call obtains and starts. Undefined if it cannot be had: a note has then said why. */
+  /**
+   * Returns the URL of Grafana, which the first call obtains and starts. If that fails, it prints the reason and
+   * returns undefined.
+   */
   grafana(shown: Pick<GrafanaSetup, 'ownDashboards' | 'scrapeIntervalMs'>): Promise<string | undefined> {
     this.#grafanaUrl ??= this.#startGrafana(shown);
     return this.#grafanaUrl;
@@ -69,21 +89,21 @@ export class Viewer implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     this.#gateway.stop();
-    await this.#workplace.remove();
+    await this.#folder.remove();
   }
 
   async #startGrafana(shown: Pick<GrafanaSetup, 'ownDashboards' | 'scrapeIntervalMs'>): Promise<string | undefined> {
-    const context = this.#context;
-    const tool = (await obtainOptionalTools(context, ['grafana'])).get('grafana');
+    const host = this.#host;
+    const tool = await host.obtainGrafana();
     if (tool === undefined) return undefined;
     const reserved = await reservePorts(1);
     await reserved.release();
-    const { path, registry } = this.#workplace;
+    const { path, registry } = this.#folder;
     const grafana = await startGrafana(
-      { root: context.root, note: (text) => note(context, text) },
+      host,
       tool,
       { ...shown, sharedDashboards: RUN_DASHBOARDS, port: reserved.ports[0]!, prometheusUrl: this.prometheusUrl },
-      { directory: path, spawn: (child) => Child.start(child, registry), signal: context.signals.signal },
+      { directory: path, spawn: (child) => Child.start(child, registry), signal: host.signal },
     );
     return grafana?.url;
   }

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import type { Command } from 'commander';
 import { marked } from 'marked';
-import type { Cli } from '../../commands/cli/cli.ts';
-import { createTerminal } from '../../commands/cli/terminal.ts';
-import { createProgram } from '../../commands/program.ts';
+import { parseSteps } from '../../drill/runbook/steps.ts';
 import { PROJECT_ROOT as root } from '../../inputs/project.ts';
-import { stepsOf } from './steps.ts';
+import type { Cli } from '../cli/cli.ts';
+import { createTerminal } from '../cli/terminal.ts';
+import { createProgram } from '../program.ts';
 
 /** Programs that a drill cannot run: they change something, need root or a terminal, or are missing on most machines. */
 const NOT_DRILLED =
@@ -46,12 +46,12 @@ function unknownWords(line: string): string[] {
 
 describe.each(files)('%s', (file) => {
   const runbook = readFileSync(join(root, file), 'utf8');
-  const steps = stepsOf(runbook);
+  const steps = parseSteps(runbook);
   const inline = inlineCodeOf(runbook);
 
   test('its drill runs all that it can', () => {
     expect(steps.mistakes).toEqual([]);
-    const diagnosis = stepsOf(runbook.replace(/^## Mitigation\n.*?(?=^## )/ms, ''));
+    const diagnosis = parseSteps(runbook.replace(/^## Mitigation\n.*?(?=^## )/ms, ''));
     const commands = [...diagnosis.unmarked, ...inline].filter((text) => DRILLED.test(text));
     expect(commands).toEqual([]);
     expect(inline.filter((text) => NOT_DRILLED.test(text) && !text.startsWith('gameday') && text !== 'nats')).toEqual(

@@ -1,6 +1,6 @@
 /**
- * The folder of the programs that `open` and `run --observe` keep running. It is in the data directory, so that `down --all`
- * finds them after a SIGKILL, wherever the run itself lies.
+ * The folder of the servers that `open` and `run --observe` keep running. It lies in the data directory, so that `down
+ * --all` finds them after a SIGKILL, wherever the run itself lies.
  */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,18 +12,18 @@ import { RUN_FILES } from '../../model/record.ts';
 import { isRunning } from '../../programs/process/identity.ts';
 import { ProcessTree } from '../../programs/process/process_tree.ts';
 import { type ProcessRegistry, readRegistry } from '../../programs/process/registry.ts';
-import { runRegistry } from '../../run/conductor.ts';
+import { runRegistry } from '../conductor.ts';
 
 /** `gameday watch` keeps its Prometheus there, too. */
 const FOLDER = 'watch';
 /** The time between SIGTERM and SIGKILL. The programs have nothing to save, and an interrupted run has little time left. */
 const GRACE_MS = 200;
 
-export class Workplace {
+export class ServerFolder {
   readonly path: string;
   readonly registry: ProcessRegistry;
 
-  /** @param command the start of the folder's name, by which `down --all` calls it */
+  /** @param command the prefix of the folder's name, which `down --all` prints */
   constructor(data: DataDirectory, command: string) {
     this.path = mkdtempSync(join(folderIn(data), `${command}-`));
     this.registry = runRegistry({ id: basename(this.path), path: this.path });
@@ -44,7 +44,7 @@ export class Workplace {
   };
 }
 
-/** A run can be opened from a working directory that is read-only. */
+/** Falls back to the temporary directory, so that a run can be opened from a read-only working directory. */
 function folderIn(data: DataDirectory): string {
   try {
     data.make();
@@ -56,7 +56,7 @@ function folderIn(data: DataDirectory): string {
 }
 
 /** Deletes the folders of commands that were killed. Their programs must have been ended. */
-export function removeAbandonedWorkplaces(base: string): void {
+export function removeAbandonedServerFolders(base: string): void {
   for (const file of globSync(`${FOLDER}/*/${RUN_FILES.processes}`, { cwd: base, absolute: true })) {
     const owner = readRegistry(file)?.orchestrator;
     if (owner !== undefined && !isRunning(owner)) tidyAway(dirname(file));

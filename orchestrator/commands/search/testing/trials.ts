@@ -7,16 +7,17 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Command } from 'commander';
-import { scenarioLoader } from '../../../../inputs/project.ts';
-import { EXIT, type ExitCode } from '../../../../model/exit_code.ts';
-import { readRecord } from '../../../../run/directory.ts';
-import { runTrial } from '../../../../run/trial/trial.ts';
-import { chooseBackend } from '../../../cli/backend_choice.ts';
-import { type Context, print } from '../../../cli/context.ts';
-import { type SetFlags, setOption, withSystem } from '../../../cli/flags.ts';
-import type { SystemFlags } from '../../../cli/system_choice.ts';
-import { runCommandLine } from '../../../command_line.ts';
-import { encloseTrials } from '../whole_command.ts';
+import { scenarioLoader } from '../../../inputs/project.ts';
+import { EXIT, type ExitCode } from '../../../model/exit_code.ts';
+import { readRecord } from '../../../run/directory.ts';
+import { enterTrialNamespaces } from '../../../run/namespaces/trials.ts';
+import { runTrial } from '../../../run/trial/trial.ts';
+import { chooseBackend } from '../../cli/backend_choice.ts';
+import { type Context, print } from '../../cli/context.ts';
+import { type SetFlags, setOption, withSystem } from '../../cli/flags.ts';
+import type { SystemFlags } from '../../cli/system_choice.ts';
+import { runCommandLine } from '../../command_line.ts';
+import { createLauncher } from '../../run/launcher.ts';
 
 interface Flags extends SystemFlags, SetFlags {
   readonly times: number;
@@ -29,9 +30,11 @@ async function trials(called: Context, files: readonly string[], flags: Flags): 
   const loader = scenarioLoader(root, context.systems);
   const options = choice.scenarioOptions({ ci: false, timeScale: 1, set: flags.set });
   const scenarios = await Promise.all(files.map((file) => loader.load(resolve(file), options)));
-  const enclosure = await encloseTrials(context, choice, scenarios[0]!);
-  if ('exitCode' in enclosure) return enclosure.exitCode;
-  print(context, JSON.stringify(enclosure));
+  const entered = await enterTrialNamespaces(createLauncher(context), scenarios[0]!, (loaded) =>
+    choice.plan(loaded, []),
+  );
+  if ('exitCode' in entered) return entered.exitCode;
+  print(context, JSON.stringify(entered));
   for (let seed = 1; seed <= flags.times; seed += 1) {
     for (const loaded of scenarios) {
       const plan = await choice.plan(loaded, []);

@@ -1,0 +1,42 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { createColors } from '../../../basics/text_stream.ts';
+import { interruption } from '../../model/interruption.ts';
+import { type Behaviour, type FakeOptions, fakeSearch, LOST } from '../../search/testing/fake_search.ts';
+import { summaryText } from './summary.ts';
+
+const parent = mkdtempSync(join(tmpdir(), 'gameday-search-'));
+afterAll(() => rmSync(parent, { recursive: true, force: true }));
+
+async function summaryAfter(behaviour: Behaviour, options?: FakeOptions): Promise<string> {
+  const { result } = await fakeSearch(parent, behaviour, options);
+  const words = { path: (path: string) => path, run: (file: string) => `run ${file}`, repeat: 'search' };
+  return summaryText(result, words, { width: Number.POSITIVE_INFINITY, colors: createColors(false) });
+}
+
+const DIED = { casualties: ['node 1 exited with code 2'], problem: 'node 1 exited with code 2' };
+const losesUnderFaults: Behaviour = ({ faults }) => faults.length > 0 && { objections: [LOST] };
+
+test.each<[RegExp, Behaviour, FakeOptions]>([
+  [/left out +corrupt_file, operate: neither `search.faults` nor --faults names them/, () => false, {}],
+  [/none can be tried, so only the load was searched/, () => false, { restrictions: { faults: [] } }],
+  [/node lost +trial 5: node 1 exited with code 2 \(.*trial-5.yaml\)/, (_, __, number) => number === 5 && DIED, {}],
+  [/INCONCLUSIVE {2}fake: no trial could be judged/, () => ({ problem: 'no start', judged: [] }), {}],
+  [/0 of 6: it did not repeat/, (_, __, number) => number === 3 && { objections: [LOST] }, {}],
+  [/more --shrink-minutes/, losesUnderFaults, { shrinkMs: 40_000 }],
+  [/no ordinary run has shown the finding/, losesUnderFaults, { shows: () => false }],
+])('the summary says %s', async (text, behaviour, options) => {
+  expect(await summaryAfter(behaviour, options)).toMatch(text);
+});
+
+test('the summary of an interrupted search names its finding', async () => {
+  const controller = new AbortController();
+  const behaviour: Behaviour = (_, __, number) => {
+    if (number > 1) controller.abort(interruption('SIGINT'));
+    return { objections: [LOST] };
+  };
+  const summary = await summaryAfter(behaviour, { signal: controller.signal });
+  expect(summary).toMatch(/interrupted by SIGINT.*scenario +\S+finding\.yaml/s);
+});

@@ -1,0 +1,187 @@
+/** Finds the drills of alerts, and runs them. */
+import { type Alerts, readAlerts } from '../inputs/alerts.ts';
+import { readRules } from '../inputs/rules/catalogue.ts';
+import { GamedayError } from '../model/error.ts';
+import type { ExitCode } from '../model/exit_code.ts';
+import { expectedRunMs } from '../model/expected_time.ts';
+import type { RunRecord } from '../model/record.ts';
+import { type Routes, readRoutes } from '../programs/alertmanager/routes.ts';
+import type { PlannedRun } from '../run/conductor.ts';
+import { conductEach } from '../run/namespaces/each_run.ts';
+import { COMMAND_RULES } from '../run/prometheus/command_rules.ts';
+import { DrillHomes, type HomeScenario } from './homes.ts';
+import type { DrillHost } from './host.ts';
+import { DrillLedger } from './ledger.ts';
+import { type DrillOutcome, describeCause, describeFault, drillOutcome } from './outcome.ts';
+import { withPaging } from './paged.ts';
+import { healthyBeside, planDrills } from './plan.ts';
+import { DrilledRunbooks } from './runbook/drilled.ts';
+import { type RunbookResult, withRunbook } from './runbook/result.ts';
+
+export interface DrillChoice {
+  /** The names of the alerts. If it is empty, all alerts are chosen whose drills are in the home. */
+  readonly alerts: readonly string[];
+  /** Narrows all alerts to those that are drilled on this system. */
+  readonly system?: string;
+  /** Whether all alerts include those that are drilled on `lines`. */
+  readonly withLines: boolean;
+}
+
+export interface DrillOptions {
+  /** Whether a run without a fault must show that the alerts are silent. */
+  readonly healthy: boolean;
+  /** Whether the marked commands and queries of the runbooks are run. */
+  readonly runbook: boolean;
+  /** The path of an Alertmanager configuration through which the alerts are sent. */
+  readonly routesFile?: string;
+  /** Is called before the first run, when all scenarios have been checked. */
+  onPlan(runs: readonly ExpectedRun[]): void;
+}
+
+export interface ExpectedRun {
+  readonly scenario: string;
+  readonly expectedMs: number;
+  /** What happens in the run, and which alerts must fire. */
+  readonly description: string;
+}
+
+export interface DrillResults {
+  readonly outcomes: readonly DrillOutcome[];
+  readonly runs: readonly RunRecord[];
+}
+
+/** A scenario, and the chosen alerts that must fire in it. A healthy run has none. */
+interface Drill extends HomeScenario {
+  readonly alerts: readonly string[];
+}
+
+interface FinishedRun {
+  readonly name: string;
+  readonly record: RunRecord;
+  /** The results of the runbooks, by alert. */
+  readonly runbooks: ReadonlyMap<string, RunbookResult>;
+}
+
+export class Drills {
+  readonly #host: DrillHost;
+  readonly #homes: DrillHomes;
+  readonly #alerts: Alerts;
+  readonly #drills: readonly Drill[];
+
+  private constructor(host: DrillHost, homes: DrillHomes, alerts: Alerts, drills: readonly Drill[]) {
+    this.#host = host;
+    this.#homes = homes;
+    this.#alerts = alerts;
+    this.#drills = drills;
+  }
+
+  /** Reads and checks the scenarios of the chosen alerts. Throws USAGE for an alert that is unknown or has no drill. */
+  static async find(host: DrillHost, choice: DrillChoice): Promise<Drills> {
+    const homes = new DrillHomes(host);
+    const alerts = await drillableAlerts(host, homes, choice);
+    const drills: Drill[] = [];
+    // The scenarios are read in turn, so that mistakes are reported in the order of the rules.
+    for (const planned of planDrills(alerts, choice.alerts))
+      drills.push({ ...(await homes.load(planned.scenario)), alerts: planned.alerts });
+    const { system } = choice;
+    const chosen = drills.filter(({ loaded }) => system === undefined || loaded.scenario.system === system);
+    return new Drills(host, homes, alerts, chosen);
+  }
+
+  /** Lists each alert with its scenario, and the fault that makes it fire. */
+  list(): Pick<DrillOutcome, 'alert' | 'scenario' | 'fault'>[] {
+    return this.#drills.flatMap(({ name, alerts, loaded: { scenario } }) =>
+      alerts.map((alert) => {
+        const during = scenario.criteria.find((each) => each.alert === alert)?.during;
+        return { alert, scenario: name, fault: describeCause(during, scenario) };
+      }),
+    );
+  }
+
+  /**
+   * Runs the healthy scenarios and then the drills, and stores the outcomes for `explain`.
+   * @returns the results, or an exit code with which the command must end without further output: see `conductEach`
+   */
+  async run(options: DrillOptions): Promise<DrillResults | ExitCode> {
+    const host = this.#host;
+    const all = [...(options.healthy ? await this.#healthyRuns() : []), ...this.#drills];
+    const routes = options.routesFile === undefined ? undefined : readRoutes(options.routesFile);
+    const plans = await this.#plan(all);
+    options.onPlan(all.map(expectedRun));
+    const finished = await conductEach(host.launcher, plans, { tools: routes && ['alertmanager'] }, (plan) =>
+      this.#runOne(all[plans.indexOf(plan)]!, plan, options, routes),
+    );
+    if (typeof finished === 'number') return finished;
+    const byName = new Map(finished.map((run) => [run.name, run]));
+    const outcomes = this.#drills.flatMap((drill) => judgeDrill(drill, byName));
+    new DrillLedger(host.directories.data.own).record(outcomes);
+    return { outcomes, runs: [...byName.values()].map(({ record }) => record) };
+  }
+
+  #healthyRuns(): Promise<Drill[]> {
+    const names = [...new Set(this.#drills.map(({ name }) => healthyBeside(name)))];
+    return Promise.all(names.map(async (name) => ({ ...(await this.#homes.load(name)), alerts: [] })));
+  }
+
+  async #plan(drills: readonly Drill[]): Promise<PlannedRun[]> {
+    for (const { home, loaded } of drills) {
+      const refusal = await this.#host.refusal(loaded, home.systems);
+      if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
+    }
+    const plans: PlannedRun[] = [];
+    for (const { loaded } of drills) plans.push(await this.#host.plan(loaded));
+    return plans;
+  }
+
+  async #runOne(
+    { name, home, alerts }: Drill,
+    plan: PlannedRun,
+    { runbook }: DrillOptions,
+    routes: Routes | undefined,
+  ): Promise<FinishedRun> {
+    const runbooks = new DrilledRunbooks(plan, runbook ? alerts : [], this.#alerts);
+    const stored = await this.#host.run(runbooks.plan(), home, routes);
+    const { record } = stored;
+    // All other runs would end the same way.
+    if (record.error?.code === 'ROUTES_INVALID') throw new GamedayError('USAGE', record.error.message);
+    return { name, record, runbooks: await runbooks.results(stored) };
+  }
+}
+
+/** Returns all alerts if some were named, and otherwise those whose drills are in this home. A shared alert may be drilled elsewhere. */
+async function drillableAlerts(host: DrillHost, homes: DrillHomes, choice: DrillChoice): Promise<Alerts> {
+  const alerts = await readAlerts(host);
+  for (const name of choice.alerts.filter((each) => !alerts.has(each))) await refuseAlertOfCommand(host.root, name);
+  if (choice.alerts.length > 0) return alerts;
+  const here = homes.names(choice);
+  return new Map([...alerts].filter(([, rules]) => rules.some(({ annotations }) => here.has(annotations.drill ?? ''))));
+}
+
+/** Throws USAGE for an alert of `gate` or `scale`. */
+async function refuseAlertOfCommand(root: string, name: string): Promise<void> {
+  for (const [command, file] of Object.entries(COMMAND_RULES)) {
+    if (!(await readRules(root, [file])).alerts.has(name)) continue;
+    throw new GamedayError(
+      'USAGE',
+      `${name} judges the figures of \`gameday ${command}\`, so no scenario can make it fire: \`gameday explain ${name}\` shows its rule and runbook`,
+    );
+  }
+}
+
+function expectedRun({ name, alerts, loaded: { scenario } }: Drill): ExpectedRun {
+  const cause = scenario.faults.map(describeFault).join(', ') || describeCause(undefined, scenario);
+  const description = alerts.length === 0 ? 'no fault: every alert must stay silent' : `${cause}: ${alerts.join(', ')}`;
+  return { scenario: name, expectedMs: expectedRunMs(scenario), description };
+}
+
+/** Returns the outcome of each alert of the drill, or none if an interruption came before its run. */
+function judgeDrill({ name, alerts }: Drill, finished: ReadonlyMap<string, FinishedRun>): DrillOutcome[] {
+  const run = finished.get(name);
+  if (run === undefined) return [];
+  const { record, runbooks } = run;
+  const healthy = finished.get(healthyBeside(name))?.record;
+  return alerts.map((alert) => {
+    const outcome = drillOutcome(alert, name, record, healthy);
+    return withRunbook(withPaging(outcome, record.paging, record.verdict?.criteria ?? []), runbooks.get(alert));
+  });
+}

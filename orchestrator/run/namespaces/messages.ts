@@ -1,0 +1,23 @@
+/**
+ * The messages between parent and child. They can carry a socket, which stays in the namespace in which it was made.
+ */
+import type { ReadingAnswer, ReadingRequest } from '../../programs/k6/reading.ts';
+import type { RunEvent } from '../events.ts';
+
+/** This variable names the file of the one scenario that the child is to run. */
+export const SCENARIO_VARIABLE = 'GAMEDAY_ENCLOSED_SCENARIO';
+
+export type ToParent =
+  | ReadingRequest
+  /** This is the last message. */
+  | { readonly type: 'result'; readonly result: unknown }
+  | { readonly type: 'event'; readonly event: RunEvent }
+  /** It carries a connection for the receiver of `--remote-write`. */
+  | { readonly type: 'remoteWrite' };
+
+export type ToChild =
+  | ReadingAnswer
+  /** The child shows this event among those of the run. */
+  | { readonly type: 'event'; readonly event: RunEvent }
+  /** It carries a connection for this port on the child's loopback. */
+  | { readonly type: 'connection'; readonly port: number };

@@ -1,0 +1,84 @@
+/** Prepares the search of a system, and runs it. */
+import { randomBytes, randomInt } from 'node:crypto';
+import { join } from 'node:path';
+import type { ParameterValues, SystemManifest } from '../../api/system.ts';
+import { checkPromises } from '../inputs/manifest/claims.ts';
+import { forWorkloads } from '../inputs/manifest/connected.ts';
+import { GamedayError } from '../model/error.ts';
+import type { ExitCode } from '../model/exit_code.ts';
+import { describeValues, parameterValues } from '../model/parameters.ts';
+import { isInNamespaces } from '../programs/namespaces/own.ts';
+import { runId } from '../run/directory.ts';
+import { enterTrialNamespaces } from '../run/namespaces/trials.ts';
+import { Capabilities, type Restrictions } from './capabilities.ts';
+import { SEARCHES, SearchFolder } from './folder.ts';
+import { Generator } from './generator.ts';
+import { scriptLoads } from './script_loads.ts';
+import { type SearchResult, search } from './search.ts';
+import type { Space } from './space.ts';
+import { LiveTrialRunner, type SearchHost } from './trial_runner.ts';
+
+export interface SearchOptions extends Restrictions {
+  /** No trial begins after this time. */
+  readonly minutes: number;
+  /** The further time in which a finding is repeated and shrunk. */
+  readonly shrinkMinutes: number;
+  readonly seed?: number;
+}
+
+/**
+ * Runs random trials until a safety checker objects, and shrinks the finding.
+ * @returns the result, or only an exit code if a child process in namespaces has made the search and printed its result
+ * @throws USAGE if the system allows no trial
+ */
+export async function searchSystem(
+  host: SearchHost,
+  system: string,
+  options: SearchOptions,
+): Promise<SearchResult | ExitCode> {
+  const { systems, directories, launcher, progress } = host;
+  const manifest = forWorkloads(await systems.manifest(system));
+  await checkPromises(manifest, parameterValues(manifest, options.set));
+  const capabilities = new Capabilities(manifest, options, scriptLoads(host.catalogue, systems.home, system));
+  const seed = options.seed ?? randomInt(2 ** 32);
+  directories.data.make();
+  const id = runId(system, new Date(), randomBytes(2).toString('hex'));
+  const folder = new SearchFolder(join(directories.base, SEARCHES, id));
+  const runner = new LiveTrialRunner(host, folder, system);
+  const plain = await runner.load(new Generator(seed).plain(capabilities.space())).finally(() => folder.close());
+  if ('refused' in plain) throw new GamedayError('USAGE', plain.refused);
+
+  // Nothing can be downloaded during the trials, which may have a network of their own.
+  if (!isInNamespaces())
+    for (const parameters of parametersByPrograms(manifest, capabilities.space()))
+      await launcher.obtainPrograms(manifest, parameters);
+  const entered = await enterTrialNamespaces(launcher, plain, (loaded) => host.plan(loaded));
+  if ('exitCode' in entered) return entered.exitCode;
+  capabilities.exclude(entered.unavailable);
+
+  progress.started(openingText(system, capabilities, options, seed));
+  const budgets = { searchMs: options.minutes * 60_000, shrinkMs: options.shrinkMinutes * 60_000 };
+  return search({ system, seed, capabilities, runner, folder, progress }, budgets, host.signals.signal);
+}
+
+/** Returns one set of parameters for each list of programs that the trials may need. */
+function parametersByPrograms({ programs }: SystemManifest, space: Space): ParameterValues[] {
+  if (programs === undefined) return [];
+  let all = [space.parameters];
+  for (const [name, values] of Object.entries(space.varied)) {
+    const changed = all.flatMap((parameters) => values.map((value) => ({ ...parameters, [name]: value })));
+    all = [...new Map([...all, ...changed].map((parameters) => [String(programs(parameters)), parameters])).values()];
+  }
+  return all;
+}
+
+function openingText(
+  system: string,
+  capabilities: Capabilities,
+  { set, minutes }: SearchOptions,
+  seed: number,
+): string {
+  const given = describeValues(set);
+  const loadOnly = capabilities.hasFaults() ? '' : '; no fault can be tried, so only the load varies';
+  return `${system}${given && ` with ${given}`} for ${minutes} min, seed ${seed}${loadOnly}`;
+}
