@@ -34,7 +34,7 @@ export type Hook = Exclude<keyof Elsewhere, 'targets' | 'backing' | 'up' | 'down
 export type FaultFamily = 'process' | 'link' | 'network' | 'node' | 'disk' | 'operator' | 'gameday';
 
 /** The ways in which `corrupt_file` damages a file. The first is the default. */
-export const FILE_DAMAGES = ['flip-bit', 'truncate'] as const;
+const FILE_DAMAGES = ['flip-bit', 'truncate'] as const;
 export type FileDamage = (typeof FILE_DAMAGES)[number];
 
 export interface FaultSpec {

@@ -19,7 +19,7 @@ export function describeExample(example: Example): string {
  *       T1 comes before T2: T1 read list x as [], without the 2 that T2 appended.
  *       …
  */
-export function describeAnomaly({ title, sentences, cycle }: TitledAnomaly): string {
+function describeAnomaly({ title, sentences, cycle }: TitledAnomaly): string {
   const transactions = cycle?.links.map(({ name, steps }) => `    ${name}: ${steps.join('; ')}`) ?? [];
   return [`${title}:`, ...transactions, ...sentences.map((sentence) => `  ${sentence}`)].join('\n');
 }

@@ -5,6 +5,7 @@ import type { RunRecord } from '../model/record.ts';
 import type { Objective } from '../model/scenario.ts';
 import type { CriterionResult, Result } from '../model/verdict.ts';
 import { OUTCOMES, type ReportInput } from './input.ts';
+import { formatObjective } from './objectives.ts';
 import { tileText, tileValue } from './page/tiles.ts';
 import type { PanelData } from './panels.ts';
 import type { Reference, ReferenceRow } from './reference.ts';
@@ -98,9 +99,7 @@ function worst(criteria: readonly CriterionResult[]): Result | null {
 
 function targetOf(objective: Objective | undefined): string {
   if (objective === undefined) return NONE;
-  const unit = { seconds: 's', ratio: 'percentunit', per_second: 'ops' }[objective.unit];
-  const bound = objective.unit === 'seconds' ? '<' : '≥';
-  return `${bound} ${formatValue(objective.value, unit)}`;
+  return `${objective.unit === 'seconds' ? '<' : '≥'} ${formatObjective(objective)}`;
 }
 
 function formatRatio(ratio: number): string {

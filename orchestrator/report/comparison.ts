@@ -4,13 +4,14 @@ import { formatOffset, formatSeconds, formatValue } from '../model/format.ts';
 import { describeNodes } from '../model/hosting.ts';
 import { recoveryStart } from '../model/permanent_faults.ts';
 import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../model/record.ts';
-import type { Objective } from '../model/scenario.ts';
 import type { Result } from '../model/verdict.ts';
-import { expectationOf, type ReportInput, sortedCriteria } from './input.ts';
+import { expectationText } from './criteria_table.ts';
+import { type ReportInput, sortedCriteria } from './input.ts';
 import { formatLoad, loadName } from './load_sentence.ts';
+import { formatObjective } from './objectives.ts';
 import { objectiveOf, type TileValue, tileText, tileValue } from './page/tiles.ts';
 import { hasData, type PanelData } from './panels.ts';
-import { setupFacts } from './setup_facts.ts';
+import { environmentFacts, setupFacts } from './setup_facts.ts';
 
 /** One text for each run; `–` where a run has none. */
 export interface ComparedText {
@@ -71,7 +72,7 @@ function setupOf(a: RunRecord, b: RunRecord): ComparedText[] {
 }
 
 function factsOf(record: RunRecord): (readonly [string, string])[] {
-  const { scenario, runtime } = record;
+  const { scenario } = record;
   const planned = scenario.faults.map(
     (fault) =>
       [
@@ -100,11 +101,7 @@ function factsOf(record: RunRecord): (readonly [string, string])[] {
     ...objectives,
     ...faultObjectives,
     ...planned,
-    ['Seed', String(record.seed)],
-    ['Gameday', record.gamedayVersion],
-    ['Node.js', runtime.node],
-    ...Object.entries(record.tools),
-    ['Machine', `${runtime.platform}, ${runtime.cpus} CPUs, ${formatValue(runtime.memoryBytes, 'bytes')} memory`],
+    ...environmentFacts(record),
   ];
 }
 
@@ -112,7 +109,7 @@ const BADNESS: Readonly<Record<Result, number>> = { pass: 0, inconclusive: 1, fa
 
 function criteriaOf(a: RunRecord, b: RunRecord): ComparedCriterion[] {
   const byExpectation = (record: RunRecord) =>
-    new Map(sortedCriteria(record).map((it) => [`${it.alert} ${expectationOf(it)}`, it]));
+    new Map(sortedCriteria(record).map((it) => [`${it.alert} ${expectationText(it)}`, it]));
   const ofA = byExpectation(a);
   const ofB = byExpectation(b);
   const rows = [...new Set([...ofA.keys(), ...ofB.keys()])].map((key): ComparedCriterion => {
@@ -123,7 +120,7 @@ function criteriaOf(a: RunRecord, b: RunRecord): ComparedCriterion[] {
     const reason = one?.result === other?.result || worse?.result === 'pass' ? null : (worse?.reason ?? null);
     return {
       alert: (one ?? other)!.alert,
-      expected: expectationOf((one ?? other)!),
+      expected: expectationText((one ?? other)!),
       a: one?.result ?? null,
       b: other?.result ?? null,
       worse: reason === null ? null : isWorse ? 'A' : 'B',
@@ -160,10 +157,6 @@ function tileFigures(a: ReportInput, b: ReportInput): ComparedFigure[] {
 function objectiveText(tile: PanelData | undefined, record: RunRecord): string {
   const objective = tile && objectiveOf(tile, record);
   return objective === undefined ? '' : ` (objective ${formatObjective(objective)})`;
-}
-
-function formatObjective({ unit, value }: Objective): string {
-  return formatValue(value, { seconds: 's', ratio: 'percentunit', per_second: 'ops' }[unit]);
 }
 
 type Value = Pick<TileValue, 'value' | 'state'> | undefined;

@@ -5,20 +5,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '../../basics/message_of.ts';
 import { type Condition, conditionsOf } from '../inputs/rules/conditions.ts';
 import { type Expression, forRangeQuery, readExpression } from '../inputs/rules/expression.ts';
-import {
-  dependencies,
-  parseRules,
-  type RecordingRule,
-  type RuleSet,
-  readRuleSources,
-} from '../inputs/rules/rule_set.ts';
+import { dependencies, type RecordingRule, type RuleSet } from '../inputs/rules/rule_set.ts';
 import { paceOf, shortened, variantOf } from '../inputs/rules/stretch/shorten.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { SCRAPE_MS } from '../model/scrape_times.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { type MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { keyOf, piecesOf } from '../programs/prometheus/pieces.ts';
-import { readConfiguration } from '../verdict/configuration.ts';
+import { readConfiguredRules } from '../verdict/configuration.ts';
 import { judgedExpression, materialise } from '../verdict/materialise.ts';
 import { shownWindowOf } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
@@ -57,16 +51,12 @@ export async function collectCriterionCharts(
   const criteria = record.verdict?.criteria.filter(({ result, expr }) => result !== 'pass' && expr !== '') ?? [];
   const charts = new Map<CriterionResult, CriterionCharts>();
   if (criteria.length === 0) return charts;
-  const queries = new RuleQueries(api, record, await storedRules(runDirectory).catch(() => undefined));
+  const configFile = join(runDirectory, RUN_FILES.prometheus, 'prometheus.yml');
+  const stored = await readConfiguredRules(configFile).catch(() => undefined);
+  const queries = new RuleQueries(api, record, stored?.rules);
   for (const criterion of criteria)
     charts.set(criterion, await queries.chartsOf(criterion).catch((error) => ({ because: messageOf(error) })));
   return charts;
-}
-
-async function storedRules(runDirectory: string): Promise<RuleSet> {
-  const configuration = await readConfiguration(join(runDirectory, RUN_FILES.prometheus, 'prometheus.yml'));
-  const sources = await readRuleSources(configuration.ruleFiles, { isStored: true });
-  return parseRules(sources, configuration.evaluationIntervalMs, { tolerant: true });
 }
 
 /** The times of a chart, and the interval at which its rule was evaluated. */

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 
 /** Kinds of panel that the report draws. */
-export const DRAWN_KINDS = ['timeseries', 'stat', 'heatmap'] as const;
+const DRAWN_KINDS = ['timeseries', 'stat', 'heatmap'] as const;
 export type PanelKind = (typeof DRAWN_KINDS)[number];
 
 export interface Target {

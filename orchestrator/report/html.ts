@@ -2,7 +2,7 @@
 
 import { formatInstant } from '../model/format.ts';
 import { baselineOf } from './baseline.ts';
-import { bannerOf, type ReportInput } from './input.ts';
+import { OUTCOMES, outcomeOf, type ReportInput } from './input.ts';
 import { html, type Markup } from './markup.ts';
 import type { PageAssets } from './page/assets.ts';
 import { renderBaseline } from './page/baseline.ts';
@@ -12,7 +12,7 @@ import { cluesTitle, renderClues } from './page/clues.ts';
 import { renderCriteria } from './page/criteria.ts';
 import { renderEnvironment } from './page/environment.ts';
 import { renderEvidence } from './page/evidence.ts';
-import { renderFrame, TOOLS } from './page/frame.ts';
+import { renderFrame, renderNavigation } from './page/frame.ts';
 import { renderHeader, renderVerdictTiles } from './page/header.ts';
 import type { PageInput } from './page/input.ts';
 import { renderLoad } from './page/load.ts';
@@ -38,7 +38,7 @@ function navigation(input: ReportInput): Markup {
     ['load', 'Load'],
     ['environment', 'Environment'],
   ] as const;
-  return html`<nav aria-label="Sections"><ul>${sections.map(([id, title]) => html`<li><a href="#${id}">${title}</a></li>`)}</ul>${TOOLS}</nav>`;
+  return renderNavigation(sections);
 }
 
 export function renderHtml(whole: PageInput, assets: PageAssets): string {
@@ -47,7 +47,7 @@ export function renderHtml(whole: PageInput, assets: PageAssets): string {
   const input = { ...whole, panels };
   // These tiles are shown at the top of the page, and left out of their dashboard.
   const tiles = tilesOf(panels, record);
-  const { word, symbol } = bannerOf(input);
+  const { word, symbol } = OUTCOMES[outcomeOf(record)];
   return renderFrame(
     `${symbol} ${word} · ${record.scenario.id} · ${formatInstant(record.startedAt)}`,
     html`<a class="skip" href="#criteria">Skip to the criteria</a>

@@ -5,7 +5,6 @@ import { expandTemplate, labelsText } from '../inputs/rules/text.ts';
 import { formatOffset, formatSeconds } from '../model/format.ts';
 import { compareReasons, type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
 import { loadedMs, type RunRecord } from '../model/record.ts';
-import type { Criterion } from '../model/scenario.ts';
 import {
   type AlertLeftOut,
   blindSpotsOf,
@@ -60,11 +59,6 @@ export const OUTCOMES: Readonly<
   inconclusive: { word: 'INCONCLUSIVE', symbol: '?', emoji: '⚠️' },
   none: { word: 'NO VERDICT', symbol: '–', emoji: '⏹️' },
 };
-
-/** The word and the symbol at the top of the page. */
-export function bannerOf({ record }: ReportInput): { readonly word: string; readonly symbol: string } {
-  return OUTCOMES[outcomeOf(record)];
-}
 
 /** Describes the progress of a run, such as `Load: 0:25 of 1:00`. */
 export function progressOf(record: RunRecord, now: number): string {
@@ -187,17 +181,6 @@ export function firingSpansOf({ record, panels }: ReportInput): readonly (Span &
   const names = new Set(judged.map(({ alert }) => alert));
   const others = (panels?.firing ?? []).filter(({ alert }) => !names.has(alert));
   return [...judged, ...others];
-}
-
-/** Describes a criterion's expectation, such as `firing during leader-kill within 10 s`. */
-export function expectationOf(criterion: Criterion & { readonly stretched?: unknown }): string {
-  const during = criterion.during === undefined ? '' : ` during ${criterion.during}`;
-  const within = criterion.withinMs === undefined ? '' : ` within ${formatSeconds(criterion.withinMs / 1000)}`;
-  // A chosen factor differs from run to run, and this text names a test case. The reason has the factor.
-  const isChosen = criterion.stretch === 'auto' || criterion.stretched !== undefined;
-  const stretch =
-    criterion.stretch === undefined ? '' : isChosen ? ', time stretched' : `, time × ${criterion.stretch}`;
-  return `${criterion.expect}${during}${within}${criterion.outside === undefined ? '' : ` outside ${criterion.outside}`}${stretch}`;
 }
 
 /** Start of the load: scenario files count their faults from it, and so does every `+m:ss` of a report. */

@@ -2,9 +2,11 @@
  * `junit.xml`: a test case for each criterion, and one for each other reason for which the run has not passed, in the shape of `junit-10.xsd` of
  * Jenkins' xUnit plugin. There are failures exactly when the run failed, and no errors either when it passed.
  */
+
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
-import { endOf, expectationOf, reasonsOfRun, sentenceOf } from './input.ts';
+import { expectationText } from './criteria_table.ts';
+import { endOf, reasonsOfRun, sentenceOf } from './input.ts';
 import { type Content, html, type Markup, trusted } from './markup.ts';
 
 interface Case {
@@ -17,7 +19,7 @@ interface Case {
 
 function caseOf(criterion: CriterionResult, { result }: Verdict): Case {
   return {
-    name: `${criterion.alert} ${expectationOf(criterion)}`,
+    name: `${criterion.alert} ${expectationText(criterion)}`,
     seconds: (criterion.window.to - criterion.window.from) / 1000,
     // A failed criterion takes the run's result, which is inconclusive if the run was interrupted.
     outcome: criterion.result === 'fail' ? result : criterion.result,

@@ -13,9 +13,9 @@ import { describeExample } from './anomaly.ts';
 import { asCode, asCodeBlock, asWritten } from './as_written.ts';
 import { baselineOf, cellsOf } from './baseline.ts';
 import { checkerExamples, checkerRows } from './checkers.ts';
+import { CRITERIA_COLUMNS } from './criteria_table.ts';
 import {
   endOf,
-  expectationOf,
   furtherReasonsOf,
   headlineOf,
   leftOutOf,
@@ -36,18 +36,22 @@ import { nodesText } from './page/clues.ts';
 import { tileName, tilesOf, tileText } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
 import { setupWords } from './setup_facts.ts';
-import { activeFaultsText, slowTitle, traceTitle, waterfallLines } from './waterfall.ts';
+import { describeSlowTraces } from './waterfall.ts';
 
-function table(criteria: readonly CriterionResult[]): string[] {
-  const rows = criteria.map((criterion) => {
-    const { emoji } = OUTCOMES[criterion.result];
-    return `| ${emoji} ${criterion.result} | ${asWritten(criterion.alert)} | ${asWritten(expectationOf(criterion))} | ${asWritten(criterion.reason)} |`;
-  });
-  return rows.length === 0 ? [] : ['', '| Result | Alert | Expected | What happened |', '|---|---|---|---|', ...rows];
+/** Returns the lines of a table, with an empty one before it. There are none for a table without rows. */
+function table(columns: readonly string[], rows: readonly (readonly string[])[]): string[] {
+  const lines = [columns, columns.map(() => '---'), ...rows.map((cells) => cells.map(asWritten))];
+  return rows.length === 0 ? [] : ['', ...lines.map((cells) => `| ${cells.join(' | ')} |`)];
+}
+
+function criteriaTable(criteria: readonly CriterionResult[]): string[] {
+  const titles = CRITERIA_COLUMNS.map(({ title }) => title);
+  const rows = criteria.map((criterion) => CRITERIA_COLUMNS.map(({ text }) => text(criterion)));
+  return table(titles, rows);
 }
 
 function notMet({ record }: ReportInput): string[] {
-  return table(sortedCriteria(record).filter(({ result }) => result !== 'pass'));
+  return criteriaTable(sortedCriteria(record).filter(({ result }) => result !== 'pass'));
 }
 
 /** The criteria that were met or not judged, folded away so that failures stand out. */
@@ -56,7 +60,7 @@ function others({ record }: ReportInput): string[] {
   const folded = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : ['', `<details><summary>${title}</summary>`, ...lines, '', '</details>'];
   return [
-    ...folded(`${counted(criteria.length, 'criterion', 'criteria')} met`, table(criteria)),
+    ...folded(`${counted(criteria.length, 'criterion', 'criteria')} met`, criteriaTable(criteria)),
     ...leftOutOf(record).flatMap(({ title, alerts }) =>
       folded(title, ['', ...alerts.map(({ alert, reason }) => `- ${asWritten(alert)}: ${asWritten(reason)}`)]),
     ),
@@ -142,35 +146,24 @@ function clues({ record, attempts = [], logs = [] }: ReportInput): string[] {
 const CODE_WIDTH = 100;
 
 function traces({ record }: ReportInput): string[] {
-  return (record.verdict?.slowTraces ?? []).flatMap((slow) => [
+  return describeSlowTraces(record, CODE_WIDTH).flatMap(({ title, faults: active, waterfalls }) => [
     '',
-    `**${asWritten(slowTitle(slow))}.** ${asWritten(activeFaultsText(slow))}`,
-    ...slow.traces.flatMap((trace) => [
-      '',
-      ...[traceTitle(trace, originOf(record)), ...waterfallLines(trace, CODE_WIDTH)].flatMap(asCodeBlock),
-    ]),
+    `**${asWritten(title)}.** ${asWritten(active)}`,
+    ...waterfalls.flatMap(({ heading, lines }) => ['', ...[heading, ...lines].flatMap(asCodeBlock)]),
   ]);
 }
 
-const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
-
 function throughput({ performance }: ReportInput): string[] {
   if (!performance) return [];
-  const rows = performance.periods.map((period) => performanceRow(period).map(asWritten));
-  return [
-    '',
-    `**Throughput and latency.** ${performance.sentence}`,
-    '',
-    ...[PERFORMANCE_COLUMNS, PERFORMANCE_COLUMNS.map(() => '---'), ...rows].map(line),
-  ];
+  const rows = performance.periods.map(performanceRow);
+  return ['', `**Throughput and latency.** ${performance.sentence}`, ...table(PERFORMANCE_COLUMNS, rows)];
 }
 
 function baseline(input: ReportInput): string[] {
   const found = baselineOf(input);
   if (found === null) return [];
-  const { title, lead, columns } = found;
-  const rows = found.rows.map((row) => cellsOf(row).map(asWritten));
-  return ['', `**${title}.** ${asWritten(lead)}`, '', ...[columns, columns.map(() => '---'), ...rows].map(line)];
+  const { title, lead, columns, rows } = found;
+  return ['', `**${title}.** ${asWritten(lead)}`, ...table(columns, rows.map(cellsOf))];
 }
 
 export function renderMarkdown(input: ReportInput): string {

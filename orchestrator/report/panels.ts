@@ -1,6 +1,7 @@
 /** Turns the dashboards' queries into plain series for one run's window, by range queries on the run's stored data. */
 
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
+import { messageOf } from '../../basics/message_of.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';
@@ -169,7 +170,7 @@ async function collectPanel(
       try {
         return await seriesOf(target, queries[index] ?? '', api, window, points);
       } catch (error) {
-        errors.push(error instanceof Error ? error.message : String(error));
+        errors.push(messageOf(error));
         return [];
       }
     }),

@@ -1,4 +1,5 @@
 /** The parameters and programs of a run, as rows for the report and for the comparison of two runs. */
+import { formatValue } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
 
 const SOURCES = { 'conda-forge': 'from conda-forge', go: 'from its Go module', path: 'from the PATH' };
@@ -17,5 +18,17 @@ export function setupWords({ scenario, programs = [] }: RunRecord): string[] {
   return [
     ...programs.flatMap(({ name, version }) => (version === undefined ? [] : [`${name} ${version}`])),
     ...Object.entries(scenario.parameters ?? {}).map(([name, value]) => `${name}=${value}`),
+  ];
+}
+
+/** Returns the seed, the versions and the machine of a run. */
+export function environmentFacts(record: RunRecord): (readonly [string, string])[] {
+  const { runtime } = record;
+  return [
+    ['Seed', String(record.seed)],
+    ['Gameday', record.gamedayVersion],
+    ['Node.js', runtime.node],
+    ...Object.entries(record.tools),
+    ['Machine', `${runtime.platform}, ${runtime.cpus} CPUs, ${formatValue(runtime.memoryBytes, 'bytes')} memory`],
   ];
 }

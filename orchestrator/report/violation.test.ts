@@ -4,7 +4,7 @@ import { FINAL_READER } from '../model/record.ts';
 import { renderHtml } from './html.ts';
 import { renderMarkdown } from './markdown.ts';
 import { loadAssets } from './page/assets.ts';
-import { drawViolation } from './page/violation.ts';
+import { renderViolation } from './page/violation.ts';
 import { syntheticRecord } from './testdata/synthetic.ts';
 import { describeViolation } from './violation.ts';
 
@@ -31,7 +31,7 @@ describe('describeViolation', () => {
   test("names the orchestrator's own reads", () => {
     const final = window.map((operation) => ({ ...operation, process: FINAL_READER }));
     expect(describeViolation({ ...violation, window: final })).toMatch(/✘ final +2 /);
-    expect(drawViolation({ ...violation, window: final })).toContain('>final reader</text>');
+    expect(renderViolation({ ...violation, window: final }).text).toContain('>final reader</text>');
   });
 
   test('says what a compare-and-set expected, and draws a refusal as an observation', () => {
@@ -43,7 +43,7 @@ describe('describeViolation', () => {
     expect(describeViolation(swaps)).toMatch(
       /set "b" if absent .*\n.* set "b" if "a", refused .*\n.*✘.* set "b" if "a" /,
     );
-    expect(drawViolation(swaps).match(/<rect class="\w+/g)).toEqual(
+    expect(renderViolation(swaps).text.match(/<rect class="\w+/g)).toEqual(
       ['write', 'observation', 'impossible'].map((kind) => `<rect class="${kind}`),
     );
   });
@@ -54,9 +54,9 @@ describe('describeViolation', () => {
   });
 });
 
-describe('drawViolation', () => {
+describe('the drawing', () => {
   test('has a lane a process, a bar an operation, and one impossible bar', () => {
-    const svg = drawViolation(violation);
+    const svg = renderViolation(violation).text;
     expect(svg.match(/class="process"/g)).toHaveLength(2);
     expect(svg.match(/<rect class="(\w+)/g)).toEqual([
       '<rect class="write',
@@ -69,7 +69,7 @@ describe('drawViolation', () => {
   });
 
   test('keeps every bar and the order of the moments inside', () => {
-    const svg = drawViolation(violation);
+    const svg = renderViolation(violation).text;
     const bars = [...svg.matchAll(/<rect [^>]*? x="(\d+)" [^>]*?width="(\d+)"/g)].map(([, x, width]) => ({
       x: Number(x),
       end: Number(x) + Number(width),

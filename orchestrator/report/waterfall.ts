@@ -1,12 +1,26 @@
 /** Slow traces in words and as text, for the terminal and for Markdown. The page draws the same rows. */
 
 import { formatOffset, formatSeconds } from '../model/format.ts';
+import type { RunRecord } from '../model/record.ts';
 import type { SlowTraces, Waterfall } from '../model/traces.ts';
+import { originOf } from './input.ts';
 import { slowSpanOf } from './slow_span.ts';
 
 const BAR = { min: 10, max: 40 };
 const NAME_MAX = 32;
 const SLOW_MARK = '◀ slow';
+
+/** Returns the slowest traces of a run as text that is at most `width` columns wide, for the terminal and for Markdown. */
+export function describeSlowTraces(record: RunRecord, width: number) {
+  return (record.verdict?.slowTraces ?? []).map((slow) => ({
+    title: slowTitle(slow),
+    faults: activeFaultsText(slow),
+    waterfalls: slow.traces.map((trace) => ({
+      heading: traceTitle(trace, originOf(record)),
+      lines: waterfallLines(trace, width),
+    })),
+  }));
+}
 
 export function slowTitle({ alerts }: SlowTraces): string {
   return `Slowest traces of ${alerts.join(', ')}`;

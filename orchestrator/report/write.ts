@@ -1,12 +1,11 @@
 /** Writes all reports of a run into its directory, from whatever is there: a run that was cut short has reports too. */
 
-import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { withoutSecrets } from '../model/secret.ts';
-import { mergeLoadSummaries, parseLoadSummary } from '../programs/k6/summary.ts';
+import { readLoadSummary } from '../verdict/k6_output.ts';
 import { collectFailedAttempts } from './attempts.ts';
 import { withShortValues } from './checkers.ts';
 import type { Comparison } from './comparison.ts';
@@ -127,12 +126,6 @@ async function runbooksOf({ runbooks: folders, record }: ReportOptions): Promise
 /** Collects the input of a report. Never rejects: whatever cannot be read is left out, and named in `problems`. */
 export async function collectInput(options: ReportOptions, problems: string[] = []): Promise<ReportInput> {
   const { record, runDirectory, program } = options;
-  const { summaryPath = RUN_FILES.k6Summary, earlierSummaryPaths = [] } = record.load ?? {};
-  const summaries = await Promise.all(
-    [...earlierSummaryPaths, summaryPath].map(async (file) =>
-      parseLoadSummary(await readFile(path.join(runDirectory, file), 'utf8').catch(() => '')),
-    ),
-  );
   const { figures, performance, attempts } = await collectPerformance(
     record,
     runDirectory,
@@ -153,7 +146,7 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
         : await collectFailedAttempts(options.prometheus!, panels.window).catch(() => []),
     figures,
     performance,
-    load: mergeLoadSummaries(summaries.filter((summary) => summary !== null)),
+    load: await readLoadSummary(runDirectory).catch(() => null),
     reference: await referenceOf(options.reference, problems),
     runbooks: await runbooksOf(options),
   };

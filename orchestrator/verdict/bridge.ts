@@ -13,7 +13,7 @@ const ON_LATENCY = /(^|\bk6_)(operation|http_req|iteration)_(duration|waiting)/;
 const ON_SERVICE = /(^|\bk6_|\brun:)(operations|attempts|dropped_iterations|http_req|checks)|\bgameday_recover/;
 
 /** Why the bridge, and not the system, may have caused what an expression or a metric of k6 shows. */
-export function bridgeCause({ bridge }: RunRecord, expression: string): string | undefined {
+function bridgeCause({ bridge }: RunRecord, expression: string): string | undefined {
   if (ON_LATENCY.test(expression)) return bridge?.bottleneck ?? bridge?.delay;
   return ON_SERVICE.test(expression) ? bridge?.bottleneck : undefined;
 }

@@ -3,6 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
+import { parseRules, type RuleSet, readRuleSources } from '../inputs/rules/rule_set.ts';
 import { parsePrometheusDuration } from '../model/duration.ts';
 import { GamedayError } from '../model/error.ts';
 
@@ -45,4 +46,11 @@ export async function readConfiguration(file: string): Promise<RunConfiguration>
     queryOffsetMs: duration(global.rule_query_offset, 0),
     ruleFiles: rule_files.map((path) => resolve(dirname(file), path)),
   };
+}
+
+/** Reads the rules that a `prometheus.yml` names. A rule that cannot be parsed does not keep the others from loading. */
+export async function readConfiguredRules(file: string): Promise<{ rules: RuleSet; queryOffsetMs: number }> {
+  const { ruleFiles, evaluationIntervalMs, queryOffsetMs } = await readConfiguration(file);
+  const sources = ruleFiles.length === 0 ? [] : await readRuleSources(ruleFiles, { isStored: true });
+  return { rules: parseRules(sources, evaluationIntervalMs, { tolerant: true }), queryOffsetMs };
 }

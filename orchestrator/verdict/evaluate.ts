@@ -4,14 +4,14 @@
  */
 
 import { formatDuration } from '../model/duration.ts';
-import { type Criterion, isExcused } from '../model/scenario.ts';
-import { noticeMs } from '../model/scrape_times.ts';
+import type { Criterion } from '../model/scenario.ts';
 import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
 import { describeFirings, type Firing } from './firing_text.ts';
 import { Firings } from './firings.ts';
-import type { FaultWindow, NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';
+import type { NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';
 import { commonStall, gapCause, machineReason } from './machine.ts';
 import { permanenceNote, seenBy } from './permanent_faults.ts';
+import { Scope } from './scope.ts';
 import { activeFaults, at, describeMissing } from './sentence.ts';
 import { cutTo, intersect, lengthOf, longest, subtract, union } from './spans.ts';
 
@@ -121,8 +121,7 @@ class Judgement {
   readonly data: RuleData;
   readonly #run: RunFacts;
   readonly #firings: Firings;
-  /** How long a firing may outlast its cause: range, `for`, `keep_firing_for` and two evaluations. */
-  readonly #shadowMs: number;
+  readonly #scope: Scope;
 
   constructor(criterion: Criterion, rule: RuleFacts, data: RuleData, run: RunFacts) {
     this.#criterion = criterion;
@@ -130,7 +129,7 @@ class Judgement {
     this.data = data;
     this.#run = run;
     this.#firings = new Firings(data.life.firing, rule.intervalMs);
-    this.#shadowMs = this.#reactionMs + rule.keepFiringForMs;
+    this.#scope = new Scope(criterion, rule, run);
   }
 
   /** Combines the judgements of all rules of one alert. */
@@ -153,18 +152,9 @@ class Judgement {
     return this.#disagreement() ?? this.#firedWithUnmatched();
   }
 
-  get #reactionMs(): number {
-    return this.#rule.spanMs + this.#rule.forMs + this.#noticeMs;
-  }
-
-  get #noticeMs(): number {
-    return noticeMs(this.#rule.intervalMs, this.#run.scrapeIntervalMs);
-  }
-
   #silent(): Conclusion {
-    const scope = this.#unpaused(this.#scope());
-    // An alert with the annotation `stays` reports permanent damage, so it counts during pauses too.
-    const fired = this.#firings.in(this.#rule.annotations.stays === undefined ? scope : this.#scope());
+    const scope = this.#scope.unpaused(this.#scope.silence());
+    const fired = this.#firings.in(this.#scope.forbidden());
     const own = fired.find((each) => this.#machineReason(each) === null);
     if (fired.length > 0) return this.#blamed(own ?? fired[0]!, fired);
     const tested = this.data.tested?.(scope) ?? scope;
@@ -205,8 +195,8 @@ class Judgement {
       }
       return null;
     };
-    const targets = all[0]!.#targets();
-    const unseen = first((one) => one.#unreliable() ?? one.#faultNotInjected() ?? one.#firedElsewhere(targets));
+    const targets = all[0]!.#scope.targets();
+    const unseen = first((one) => one.#unreliable() ?? one.#faultNotInjected() ?? one.#firedElsewhere());
     if (unseen !== null) return unseen;
     let fired: Judgement | undefined;
     for (const target of targets) {
@@ -219,14 +209,8 @@ class Judgement {
     return first((each) => each.#unprovenElsewhere(targets)) ?? one.#withRule(one.#firedAsExpected(targets))!;
   }
 
-  #targets(): readonly Span[] {
-    return this.#criterion.during === undefined ? [this.#run.window] : this.#namedFaults();
-  }
-
-  #firedElsewhere(targets: readonly Span[]): Conclusion | null {
-    if (this.#criterion.during === undefined) return null;
-    const shown = targets.map((fault) => this.#allowedSpan(fault));
-    const elsewhere = this.#firings.in(this.#unpaused(subtract([this.#run.window], shown)));
+  #firedElsewhere(): Conclusion | null {
+    const elsewhere = this.#firings.in(this.#scope.forbidden());
     const expectation = `must fire only during the fault "${this.#criterion.during}", but `;
     return elsewhere[0] === undefined ? null : this.#blamed(elsewhere[0], elsewhere, expectation);
   }
@@ -239,15 +223,17 @@ class Judgement {
     if (this.#criterion.during === undefined) return null;
     // The last evaluation before a fault is slightly earlier than the fault, so a gap may seem to start early.
     const early = 2 * this.#rule.intervalMs;
-    const shown = targets.map((fault) => this.#allowedSpan(fault)).map(({ from, to }) => ({ from: from - early, to }));
+    const shown = targets
+      .map((fault) => this.#scope.allowed(fault))
+      .map(({ from, to }) => ({ from: from - early, to }));
     const elsewhere = subtract([this.#run.window], shown);
     return this.#doubt(elsewhere) ?? this.#monitoringGap(elsewhere) ?? this.#pendingAtEnd([this.#run.window]);
   }
 
   /** Explains why the alert did not fire in the target window in time; null if it did. */
   #unfired(target: Span): Conclusion | null {
-    const allowed = this.#allowedSpan(target);
-    const fired = this.#firings.in(this.#unpaused([allowed]))[0] ?? null;
+    const allowed = this.#scope.allowed(target);
+    const fired = this.#firings.in(this.#scope.unpaused([allowed]))[0] ?? null;
     const deadline = this.#criterion.withinMs;
     if (fired !== null && (deadline === undefined || fired.from <= target.from + deadline)) return null;
     if (fired !== null && deadline !== undefined) {
@@ -276,48 +262,6 @@ class Judgement {
     return { result: 'fail', reason: `must fire${this.#scopeText()} but stayed silent: ${close}` };
   }
 
-  /** The time ranges that the criterion applies to. */
-  #scope(): Span[] {
-    const { during, outside } = this.#criterion;
-    if (during !== undefined)
-      return intersect(
-        [this.#run.window],
-        this.#namedFaults().map((fault) => this.#shadow(fault)),
-      );
-    if (outside !== undefined)
-      return subtract(
-        [this.#run.window],
-        this.#run.faults.filter((fault) => isExcused(outside, fault)).map((fault) => this.#shadow(fault)),
-      );
-    return [this.#run.window];
-  }
-
-  #unpaused(spans: readonly Span[]): readonly Span[] {
-    const { expect, outside } = this.#criterion;
-    // An alert that no fault excuses is judged until the orchestrator was killed.
-    const isStrict = expect === 'silent' && outside === undefined;
-    const pauses = this.#run.pauses?.map(({ from, killedAt, to }) => ({ from: isStrict ? killedAt : from, to }));
-    return pauses === undefined ? spans : subtract(spans, pauses);
-  }
-
-  #namedFaults(): FaultWindow[] {
-    return this.#run.faults.filter((fault) => fault.name === this.#criterion.during);
-  }
-
-  /**
-   * The time range in which a fault may make the rule fire. For a rule with the annotation `stays` it lasts to the end
-   * of the window, since such a rule reports permanent damage or is decided only after the load.
-   */
-  #allowedSpan(span: Span): Span {
-    return this.#rule.annotations.stays === undefined
-      ? this.#shadow(span)
-      : { from: span.from, to: this.#run.window.to };
-  }
-
-  #shadow(span: Span): Span {
-    return { from: span.from, to: Math.min(span.to + this.#shadowMs, this.#run.window.to) };
-  }
-
   #scopeText(): string {
     const { during, outside } = this.#criterion;
     if (during !== undefined) return ` during the fault "${during}"`;
@@ -331,7 +275,7 @@ class Judgement {
   }
 
   #firedAsExpected([target]: readonly Span[]): Conclusion {
-    const all = target === undefined ? [] : this.#firings.in([this.#allowedSpan(target)]);
+    const all = target === undefined ? [] : this.#firings.in([this.#scope.allowed(target)]);
     if (all[0] === undefined || target === undefined) return { result: 'pass', reason: 'fired as expected' };
     const { reason, subjects } = this.#describe(all[0], all);
     const after = `fired ${formatDuration(all[0].from - target.from)} after the injection, for`;
@@ -364,7 +308,7 @@ class Judgement {
 
   #faultNotInjected(): Conclusion | null {
     const { during } = this.#criterion;
-    return during !== undefined && this.#namedFaults().length === 0
+    return during !== undefined && this.#scope.namedFaults.length === 0
       ? inconclusive(`the fault "${during}" was never injected`)
       : null;
   }
@@ -380,17 +324,17 @@ class Judgement {
   }
 
   #tooShort(scope: readonly Span[]): Conclusion | null {
-    const judged = this.#criterion.during === undefined ? scope : this.#namedFaults();
+    const judged = this.#criterion.during === undefined ? scope : this.#scope.namedFaults;
     const length = lengthOf(longest(judged));
-    if (length >= this.#reactionMs) return null;
+    if (length >= this.#scope.reactionMs) return null;
     return couldNotFire(
-      `could not have fired${this.#scopeText()}: it needs ${formatDuration(this.#reactionMs)} (range ${formatDuration(this.#rule.spanMs)}, \`for\` ${formatDuration(this.#rule.forMs)}, two evaluations) and had ${formatDuration(length)}`,
+      `could not have fired${this.#scopeText()}: it needs ${formatDuration(this.#scope.reactionMs)} (range ${formatDuration(this.#rule.spanMs)}, \`for\` ${formatDuration(this.#rule.forMs)}, two evaluations) and had ${formatDuration(length)}`,
     );
   }
 
   /** Objects if the fault ended before the rule's condition could hold for long enough. */
   #faultTooShort(target: Span): Conclusion | null {
-    const need = this.#rule.forMs + this.#noticeMs;
+    const need = this.#rule.forMs + this.#scope.noticeMs;
     const had = lengthOf(target) + (this.#criterion.during === undefined ? 0 : this.#rule.spanMs);
     return had >= need
       ? null
@@ -400,7 +344,7 @@ class Judgement {
   }
 
   #undecidable(scope: readonly Span[]): Conclusion | null {
-    const need = this.#rule.forMs + this.#noticeMs;
+    const need = this.#rule.forMs + this.#scope.noticeMs;
     const best = Math.min(
       Number.POSITIVE_INFINITY,
       ...this.data.evidence.map((spans) => lengthOf(longest(intersect(spans, scope)))),
@@ -417,10 +361,10 @@ class Judgement {
   #inputGap(scope: readonly Span[]): Conclusion | null {
     const watched = subtract(
       intersect(scope, [this.#run.loading]),
-      this.#run.faults.map((fault) => this.#shadow(fault)),
+      this.#run.faults.map((fault) => this.#scope.shadow(fault)),
     );
     const gap = longest(this.data.evidence.flatMap((spans) => subtract(watched, union(spans))));
-    if (lengthOf(gap) <= this.#reactionMs + BLINDNESS_MS_MAX) return null;
+    if (lengthOf(gap) <= this.#scope.reactionMs + BLINDNESS_MS_MAX) return null;
     return inconclusive(
       `its expression had no value from ${at(gap.from, this.#run.loading)} to ${at(gap.to, this.#run.loading)}: a firing in these ${formatDuration(lengthOf(gap))} would have been hidden`,
     );
@@ -437,7 +381,7 @@ class Judgement {
 
   /** Objects if evaluations or scrapes were missed in the spans. */
   #monitoringGap(spans: readonly Span[] = [this.#run.window]): Conclusion | null {
-    const scope = this.#unpaused(spans);
+    const scope = this.#scope.unpaused(spans);
     const [missed] = intersect(this.data.missedEvaluations, scope);
     if (missed !== undefined) {
       const advice = 'it was stopped, or this machine was too busy; see logs/prometheus.log';
@@ -474,10 +418,10 @@ class Judgement {
    */
   #pendingUnderLoad(scope: readonly Span[]): Conclusion | null {
     const { loading, faults } = this.#run;
-    const end = loading.to - this.#noticeMs;
+    const end = loading.to - this.#scope.noticeMs;
     const holds = (span: Span, time: number) => span.from <= time && time < span.to;
     const pending = this.data.life.pending.find(
-      (interval) => holds(interval, end) && !faults.some((fault) => holds(this.#shadow(fault), interval.from)),
+      (interval) => holds(interval, end) && !faults.some((fault) => holds(this.#scope.shadow(fault), interval.from)),
     );
     if (pending === undefined || !scope.some((piece) => holds(piece, end))) return null;
     return inconclusive(

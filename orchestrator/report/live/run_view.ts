@@ -6,10 +6,10 @@ import { describeNodes } from '../../model/hosting.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { PromApi } from '../../programs/prometheus/api.ts';
+import { judgeFiring, reportsLastingDamage } from '../../verdict/expectation.ts';
 import { formatLoad } from '../load_sentence.ts';
 import { type ReportedRun, reportOptions } from '../run_options.ts';
 import { AlertWatch, ANSWER_MS, type Firing, type FiringStep } from './alert_watch.ts';
-import { expectationOf, timingOf } from './expectation.ts';
 import { LivePage } from './server.ts';
 import { watchedRules } from './subject.ts';
 import { trafficOfLoad } from './traffic.ts';
@@ -103,12 +103,11 @@ export class LiveView {
       offsetMs,
       intervalMs,
       from: loadStartedAt,
-      expectation: (alert, at, labels) =>
-        expectationOf(journal.record, alert, timingOf(alert, rules, journal.record.scrapeIntervalMs), at, labels),
+      expectation: (alert, at, labels) => judgeFiring(journal.record, rules, { alert, at, labels }),
       onStep: (step, firing) => {
         this.#page.publish();
         // An alert about lasting damage does not count as resolved when its series end.
-        if (step === 'resolved' && timingOf(firing.alert, rules).stays) return;
+        if (step === 'resolved' && reportsLastingDamage(firing.alert, rules)) return;
         emit({ type: 'alert', step, firing, loadStartedAt });
       },
     });

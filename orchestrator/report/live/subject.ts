@@ -1,8 +1,8 @@
 /** What a live page shows: a run, or a standing cluster. */
-import { parseRules, type RuleSet, readRuleSources } from '../../inputs/rules/rule_set.ts';
+import type { RuleSet } from '../../inputs/rules/rule_set.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
-import { readConfiguration } from '../../verdict/configuration.ts';
+import { readConfiguredRules } from '../../verdict/configuration.ts';
 import type { AlertWatch, AlertWatchOptions } from './alert_watch.ts';
 import type { Traffic } from './traffic.ts';
 
@@ -38,9 +38,7 @@ export interface Monitoring {
 export async function watchedRules(
   configFile: string,
 ): Promise<Pick<AlertWatchOptions, 'offsetMs' | 'intervalMs'> & { readonly rules: RuleSet }> {
-  const { ruleFiles, evaluationIntervalMs, queryOffsetMs } = await readConfiguration(configFile);
-  const sources = ruleFiles.length === 0 ? [] : await readRuleSources(ruleFiles, { isStored: true });
-  const rules = parseRules(sources, evaluationIntervalMs, { tolerant: true });
-  const intervalMs = (alert: string) => rules.alerts.get(alert)?.[0]?.group.intervalMs ?? evaluationIntervalMs;
+  const { rules, queryOffsetMs } = await readConfiguredRules(configFile);
+  const intervalMs = (alert: string) => rules.alerts.get(alert)?.[0]?.group.intervalMs ?? rules.evaluationIntervalMs;
   return { rules, intervalMs, offsetMs: queryOffsetMs };
 }

@@ -8,7 +8,7 @@ import { type Content, html } from '../markup.ts';
 import { hasData, type PanelData, type Panels, withoutEmptyPanels } from '../panels.ts';
 import type { PageAssets } from './assets.ts';
 import { renderDashboards, renderData } from './charts.ts';
-import { renderFrame, TOOLS } from './frame.ts';
+import { renderFrame, renderNavigation } from './frame.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge, renderTable } from './table.ts';
 
@@ -27,7 +27,7 @@ export function renderComparison(comparison: Comparison, assets: PageAssets): st
       ['', 'Verdict', 'Scenario', 'Started', 'Run'],
       [run('A', a), run('B', b)],
     )}</header>
-<nav aria-label="Sections"><ul>${sections.map(([id, title]) => html`<li><a href="#${id}">${title}</a></li>`)}</ul>${TOOLS}</nav>
+${renderNavigation(sections)}
 <main>
 <section id="criteria"><h2>Criteria</h2>${renderTable(
       ['Alert', 'Expected', 'A', 'B', 'Why they differ'],

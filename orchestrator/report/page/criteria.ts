@@ -4,21 +4,13 @@ import { counted } from '../../../basics/counted.ts';
 import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inputs/rules/text.ts';
 import { formatSeconds } from '../../model/format.ts';
 import type { CriterionResult, Interval } from '../../model/verdict.ts';
-import {
-  descriptionOf,
-  expectationOf,
-  leftOutOf,
-  originOf,
-  type ReportInput,
-  sortedCriteria,
-  spanText,
-  summaryOf,
-} from '../input.ts';
+import { CRITERIA_COLUMNS, expectationText } from '../criteria_table.ts';
+import { descriptionOf, leftOutOf, originOf, type ReportInput, sortedCriteria, spanText, summaryOf } from '../input.ts';
 import { type Content, html, type Markup } from '../markup.ts';
+import { objectivesText } from '../objectives.ts';
 import { renderRunbook } from '../runbooks.ts';
 import { renderCriterionCharts } from './criterion_charts.ts';
 import type { PageInput } from './input.ts';
-import { objectivesText } from './objectives.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge } from './table.ts';
 
@@ -71,25 +63,35 @@ function whatHappened(criterion: CriterionResult, input: ReportInput): Markup {
   }${details(criterion, input)}`;
 }
 
-/** A criterion that was not met, with the chart of its rule beside it. */
+/** The cells that have more than their column's text, by the title of the column. */
+const RICH_CELLS: Readonly<Record<string, (criterion: CriterionResult, input: ReportInput) => Markup>> = {
+  Result: ({ result }) => html`<td>${renderBadge(result)}</td>`,
+  Alert: (criterion) => html`<th scope="row">${criterion.alert}<p class="summary">${summaryOf(criterion)}</p></th>`,
+  'What happened': (criterion, input) => html`<td>${whatHappened(criterion, input)}</td>`,
+};
+
+/** Renders a criterion that was not met, with the chart of its rule beside it. Its heading has the plain columns. */
 function card(criterion: CriterionResult, input: PageInput): Markup {
+  const facts = CRITERIA_COLUMNS.filter(({ title }) => !(title in RICH_CELLS)).map(
+    ({ title, text }) => `${title.toLowerCase()}: ${text(criterion)}`,
+  );
   return html`<article class="criterion" data-outcome="${criterion.result}"><div>
-<h3>${renderBadge(criterion.result)} ${criterion.alert} <span class="summary">expected: ${expectationOf(criterion)}</span></h3>
+<h3>${renderBadge(criterion.result)} ${criterion.alert} <span class="summary">${facts.join(' · ')}</span></h3>
 <p class="summary">${summaryOf(criterion)}</p>${whatHappened(criterion, input)}</div>
 ${renderCriterionCharts(input, criterion)}</article>`;
 }
 
 function row(criterion: CriterionResult, input: ReportInput): Markup {
-  return html`<tr data-outcome="${criterion.result}">
-<td>${renderBadge(criterion.result)}</td>
-<th scope="row">${criterion.alert}<p class="summary">${summaryOf(criterion)}</p></th>
-<td data-label="Expected">${expectationOf(criterion)}</td>
-<td>${whatHappened(criterion, input)}</td>
-</tr>`;
+  const cells = CRITERIA_COLUMNS.map(
+    ({ title, text }) =>
+      RICH_CELLS[title]?.(criterion, input) ?? html`<td data-label="${title}">${text(criterion)}</td>`,
+  );
+  return html`<tr data-outcome="${criterion.result}">${cells}</tr>`;
 }
 
 function table(criteria: readonly CriterionResult[], input: ReportInput): Markup {
-  return html`<table class="criteria stacked"><thead><tr><th scope="col">Result</th><th scope="col">Alert</th><th scope="col">Expected</th><th scope="col">What happened</th></tr></thead>
+  const head = CRITERIA_COLUMNS.map(({ title }) => html`<th scope="col">${title}</th>`);
+  return html`<table class="criteria stacked"><thead><tr>${head}</tr></thead>
 <tbody>${criteria.map((criterion) => row(criterion, input))}</tbody></table>`;
 }
 
@@ -117,7 +119,9 @@ export function renderCriteria(input: PageInput): Markup {
   const wanted = objectivesText(scenario);
   const objectives = wanted !== '' && html`<p class="note">Objectives: ${wanted}</p>`;
   if ((verdict?.criteria ?? []).length === 0) {
-    const asked = scenario.criteria.map((criterion) => html`<li>${criterion.alert}: ${expectationOf(criterion)}</li>`);
+    const asked = scenario.criteria.map(
+      (criterion) => html`<li>${criterion.alert}: ${expectationText(criterion)}</li>`,
+    );
     return html`<section id="criteria"><h2>Criteria</h2><details class="left"><summary class="met-count">${counted(asked.length, 'criterion', 'criteria')}, not judged</summary><ul>${asked}</ul></details>${objectives}</section>`;
   }
   return html`<section id="criteria"><h2>Criteria</h2><p class="lead">Each criterion says whether an alert must fire or stay silent. Times are relative to the start of the ${input.record.observed === undefined ? 'load' : 'judged time'}.</p>

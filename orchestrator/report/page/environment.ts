@@ -1,11 +1,11 @@
 /** The last section of the report: the run's environment, and the commands to type next. */
 
-import { formatInstant, formatValue } from '../../model/format.ts';
+import { formatInstant } from '../../model/format.ts';
 import type { NodeRecord, RemoteWriteRecord } from '../../model/record.ts';
 import { backendFactsOf, backendOf, repeatCommand } from '../../model/repetition.ts';
 import { type ReportInput, startedFromText } from '../input.ts';
 import { html, type Markup } from '../markup.ts';
-import { setupFacts } from '../setup_facts.ts';
+import { environmentFacts, setupFacts } from '../setup_facts.ts';
 import { renderSentence } from './sentence.ts';
 
 function copyText({ url, sent, missing, reason }: RemoteWriteRecord): string {
@@ -17,17 +17,12 @@ function nodeFact({ index, url, pid, log }: NodeRecord): readonly [string, strin
 }
 
 export function renderEnvironment({ record, program = 'gameday' }: ReportInput): Markup {
-  const { runtime } = record;
   const again = repeatCommand(record, program);
   const facts: (readonly [string, string])[] = [
     ['Run', record.id],
     ['Scenario file', record.scenarioPath],
     ...setupFacts(record),
-    ['Seed', String(record.seed)],
-    ['Gameday', record.gamedayVersion],
-    ['Node.js', runtime.node],
-    ...Object.entries(record.tools),
-    ['Machine', `${runtime.platform}, ${runtime.cpus} CPUs, ${formatValue(runtime.memoryBytes, 'bytes')} memory`],
+    ...environmentFacts(record),
     ...(record.startedFrom === undefined ? [] : [['Nodes', startedFromText(record) || ''] as const]),
     ['Backend', backendOf(record)],
     ...(backendFactsOf(record) ?? record.nodes.map(nodeFact)),

@@ -15,6 +15,10 @@ function contentSecurityPolicy(assets: PageAssets): string {
 /** The zoom and theme buttons at the end of the navigation. The script finds them by id. */
 export const TOOLS = html`<div class="tools"><button type="button" id="reset" hidden>Reset zoom</button><button type="button" id="theme" aria-pressed="false" aria-label="Dark theme">◐ Theme</button></div>`;
 
+export function renderNavigation(sections: readonly (readonly [id: string, title: string])[]): Markup {
+  return html`<nav aria-label="Sections"><ul>${sections.map(([id, title]) => html`<li><a href="#${id}">${title}</a></li>`)}</ul>${TOOLS}</nav>`;
+}
+
 /** Renders a whole page. With `isLive`, it may poll its own server. */
 export function renderFrame(title: string, body: Markup, assets: PageAssets, isLive = false): string {
   return html`<!doctype html>

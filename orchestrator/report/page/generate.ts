@@ -24,7 +24,7 @@ function sourcesOf(module: URL, seen = new Set<string>()): string[] {
  * One script of several modules: types go, imports between the modules go, exports become plain declarations. It holds because
  * the modules share no top-level name and import nothing else at run time; a test parses the result.
  */
-export function joinModules(sources: readonly string[]): string {
+function joinModules(sources: readonly string[]): string {
   // Jest has a `node:module` of its own, which cannot strip types.
   const { stripTypeScriptTypes } = process.getBuiltinModule('node:module');
   const bodies = sources.map((source) =>

@@ -9,10 +9,10 @@ import type { RunRecord } from '../../model/record.ts';
 import { repeatCommand } from '../../model/repetition.ts';
 import type { Objective } from '../../model/scenario.ts';
 import {
-  bannerOf,
   endOf,
   furtherReasonsOf,
   headlineOf,
+  OUTCOMES,
   outcomeOf,
   pausesText,
   type ReportInput,
@@ -23,9 +23,9 @@ import {
 } from '../input.ts';
 import { formatLoad } from '../load_sentence.ts';
 import { html, type Markup } from '../markup.ts';
+import { formatObjective } from '../objectives.ts';
 import type { PanelData } from '../panels.ts';
 import { setupWords } from '../setup_facts.ts';
-import { objectiveValueText } from './objectives.ts';
 import { renderSentence } from './sentence.ts';
 import { isLatencyUnderFault, objectiveOf, type TileValue, tileName, tileText, tileValue } from './tiles.ts';
 
@@ -42,7 +42,7 @@ function list(reasons: readonly string[]): Markup | false {
 export function renderHeader(input: ReportInput): Markup {
   const { record } = input;
   const outcome = outcomeOf(record);
-  const { word, symbol } = bannerOf(input);
+  const { word, symbol } = OUTCOMES[outcome];
   const unasked = unaskedAlertsOf(input);
   const headline = headlineOf(record);
   const further = furtherReasonsOf(record).map(({ text }) => text);
@@ -82,7 +82,7 @@ function renderVerdictTile(panel: PanelData, record: RunRecord): Markup {
   const text = tileText(panel, record);
   const name = tileName(panel, record);
   if (objective !== undefined && isWorse(value, objective))
-    return tile({ panel, text, name }, 'bad', `worse than ${objectiveValueText(objective).replaceAll(' ', '\u00a0')}`);
+    return tile({ panel, text, name }, 'bad', `worse than ${formatObjective(objective).replaceAll(' ', '\u00a0')}`);
   return tile({ panel, text, name }, state === 'good' && outcomeOf(record) === 'none' ? 'plain' : state);
 }
 

@@ -15,11 +15,6 @@ const BAR_WIDTH_MIN = 4;
 const CHARACTER_WIDTH = 6.8;
 const TICK_LABEL_WIDTH = 60;
 
-/** An SVG element as text. Its colours are the classes of `style.css`, so that it is light and dark like the page. */
-export function drawViolation(violation: Violation): string {
-  return drawing(violation).text;
-}
-
 /** The drawing with its sentence. */
 export function renderViolation(violation: Violation): Markup {
   const { key, reason } = violation;

@@ -1,18 +1,17 @@
 /** The objectives of a scenario in words. */
 
-import { formatValue } from '../../model/format.ts';
-import type { Objective, Scenario } from '../../model/scenario.ts';
+import { formatValue } from '../model/format.ts';
+import type { Objective, Scenario } from '../model/scenario.ts';
 
 const UNITS = { seconds: 's', ratio: 'percentunit', per_second: 'ops' } as const;
 
-export function objectiveValueText({ value, unit }: Objective): string {
+export function formatObjective({ value, unit }: Objective): string {
   return formatValue(value, UNITS[unit]);
 }
 
 function listText(objectives: Readonly<Record<string, Objective | null>>): string {
   const texts = Object.entries(objectives).map(
-    ([name, objective]) =>
-      `${name.replaceAll('_', ' ')} ${objective === null ? 'none' : objectiveValueText(objective)}`,
+    ([name, objective]) => `${name.replaceAll('_', ' ')} ${objective === null ? 'none' : formatObjective(objective)}`,
   );
   return texts.join(' · ');
 }

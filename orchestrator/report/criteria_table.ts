@@ -1,0 +1,31 @@
+/** The columns of the table of criteria in `report.html` and `report.md`. A new column needs only an entry here. */
+
+import { formatSeconds } from '../model/format.ts';
+import type { Criterion } from '../model/scenario.ts';
+import type { CriterionResult } from '../model/verdict.ts';
+import { OUTCOMES } from './input.ts';
+
+export interface CriteriaColumn {
+  readonly title: string;
+  /** Returns the cell as plain text. `page/criteria.ts` draws some columns with more than that. */
+  readonly text: (criterion: CriterionResult) => string;
+}
+
+export const CRITERIA_COLUMNS: readonly CriteriaColumn[] = [
+  { title: 'Result', text: ({ result }) => `${OUTCOMES[result].emoji} ${result}` },
+  { title: 'Alert', text: ({ alert }) => alert },
+  { title: 'Expected', text: expectationText },
+  { title: 'What happened', text: ({ reason }) => reason },
+];
+
+/** Describes what a criterion expects, such as `firing during leader-kill within 10 s`. */
+export function expectationText(criterion: Criterion & { readonly stretched?: unknown }): string {
+  const during = criterion.during === undefined ? '' : ` during ${criterion.during}`;
+  const within = criterion.withinMs === undefined ? '' : ` within ${formatSeconds(criterion.withinMs / 1000)}`;
+  const outside = criterion.outside === undefined ? '' : ` outside ${criterion.outside}`;
+  // This text also names a JUnit test case, so it leaves out a factor that differs from run to run.
+  const isChosen = criterion.stretch === 'auto' || criterion.stretched !== undefined;
+  const stretch =
+    criterion.stretch === undefined ? '' : isChosen ? ', time stretched' : `, time × ${criterion.stretch}`;
+  return `${criterion.expect}${during}${within}${outside}${stretch}`;
+}

@@ -1,0 +1,85 @@
+/** Says, while a run is under way, whether its scenario lets an alert fire. It asks the judge's own `Scope`. Pure. */
+import { whyUnjudged } from '../inputs/rules/catalogue.ts';
+import { judgedSpan, type RuleSet } from '../inputs/rules/rule_set.ts';
+import { planStretch } from '../inputs/rules/stretch/plan.ts';
+import { plannedSchedule } from '../inputs/scenario/check_criteria_stretch.ts';
+import { isAutomatic, isOwnRule } from '../model/other_alerts.ts';
+import type { RunRecord } from '../model/record.ts';
+import type { Criterion } from '../model/scenario.ts';
+import { SCRAPE_MS } from '../model/scrape_times.ts';
+import { faultWindows } from './facts.ts';
+import { losingFault, windowsFor } from './permanent_faults.ts';
+import { ruleFacts } from './rule_queries.ts';
+import { Scope } from './scope.ts';
+
+export interface Expectation {
+  readonly kind: 'forbidden' | 'expected' | 'allowed' | 'not judged';
+  /** The scenario's reason, such as `it must fire during leader-dies`. */
+  readonly because: string;
+}
+
+/** One evaluation at which an alert was firing. */
+interface FiringSample {
+  readonly alert: string;
+  readonly at: number;
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+const BY_SEVERITY: readonly Expectation['kind'][] = ['forbidden', 'expected', 'allowed', 'not judged'];
+
+/** Returns what the scenario says of the firing. Of several criteria for the alert, the strictest counts. */
+export function judgeFiring(record: RunRecord, rules: RuleSet, sample: FiringSample): Expectation {
+  const { criteria, notJudged = [] } = record.scenario;
+  const found = criteria
+    .filter(({ alert }) => alert === sample.alert)
+    .map((criterion) => byCriterion(criterion, record, rules, sample));
+  found.sort((one, other) => BY_SEVERITY.indexOf(one.kind) - BY_SEVERITY.indexOf(other.kind));
+  const leftOut = (name: string) => notJudged.find(({ alert }) => alert === name)?.reason;
+  return (
+    found[0] ?? { kind: 'not judged', because: leftOut(sample.alert) ?? leftOut('others') ?? 'it has no criterion' }
+  );
+}
+
+/** Whether a rule of the alert has the annotation `stays`. */
+export function reportsLastingDamage(alert: string, rules: RuleSet): boolean {
+  return rules.alerts.get(alert)?.some(({ annotations }) => annotations.stays !== undefined) ?? false;
+}
+
+function byCriterion(criterion: Criterion, record: RunRecord, rules: RuleSet, sample: FiringSample): Expectation {
+  const { alert, at, labels } = sample;
+  const { expect, during, outside } = criterion;
+  const { pauses, scrapeIntervalMs = SCRAPE_MS } = record;
+  const stays = reportsLastingDamage(alert, rules);
+  const faults = windowsFor(criterion, stays, faultWindows(record, at)).filter(({ from }) => from <= at);
+  const run = { window: { from: at, to: at + 1 }, faults, pauses, scrapeIntervalMs };
+  // Of several rules with one name the slowest counts, so that a firing is never called forbidden too early.
+  const [scope] = (rules.alerts.get(alert) ?? [])
+    .map((rule) => new Scope(criterion, ruleFacts(rule, judgedSpan(rule, rules)), run))
+    .sort((one, other) => other.shadowMs - one.shadowMs);
+  if (scope === undefined) return { kind: 'not judged', because: 'it has no rule' };
+  if (scope.judged([run.window]).length === 0) return { kind: 'not judged', because: 'the run was paused' };
+  if (isStretchedLater(criterion, record, rules))
+    return { kind: 'not judged', because: 'the run is too short for its rule, so `stretch: auto` decides at the end' };
+  const lost = losingFault(criterion, stays, faults, labels);
+  if (lost === undefined && scope.forbidden().length > 0) {
+    if (expect === 'firing') return { kind: 'forbidden', because: `it may fire only during ${during}` };
+    const when = during === undefined ? outside && ` outside ${outside}` : ` during ${during}`;
+    return { kind: 'forbidden', because: `it must stay silent${when ?? ''}` };
+  }
+  if (expect === 'firing')
+    return { kind: 'expected', because: `it must fire ${during === undefined ? 'in this run' : `during ${during}`}` };
+  const excuse = lost ?? scope.excusingFaults.findLast((fault) => scope.shadow(fault).to > at);
+  return { kind: 'allowed', because: `it may fire ${excuse ? `during ${excuse.name}` : `outside ${during}`}` };
+}
+
+/** Whether `stretch: auto` will judge other rules than the written ones, which are those that fire during the run. */
+function isStretchedLater(criterion: Criterion, { scenario, scrapeIntervalMs }: RunRecord, rules: RuleSet): boolean {
+  const named = rules.alerts.get(criterion.alert) ?? [];
+  return (
+    isAutomatic(criterion, named.some(isOwnRule)) &&
+    named
+      .filter((rule) => whyUnjudged(rule, rules) === null)
+      .map((rule) => planStretch(rule, rules, criterion, plannedSchedule(scenario, scrapeIntervalMs ?? SCRAPE_MS)))
+      .some(({ kind }) => kind === 'stretched' || kind === 'refused')
+  );
+}
