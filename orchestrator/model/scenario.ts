@@ -156,6 +156,9 @@ export interface Objective {
   readonly value: number;
 }
 
+/** Matches the name of a latency objective, such as `write_p99`. */
+export const LATENCY_OBJECTIVE = /^(write|read)_p(\d{2,3})$/;
+
 /** The metric that a rule compares with: `write_p99` in seconds → `gameday_objective_write_p99_seconds`. */
 export function objectiveMetricName(name: string, objective: Objective): string {
   return `gameday_objective_${name}_${objective.unit}`;

@@ -1,9 +1,9 @@
 /** `report.html`: one file that needs nothing else, neither network nor server. */
 
+import { html, type Markup } from '../../basics/markup.ts';
 import { formatInstant } from '../model/format.ts';
 import { baselineOf } from './baseline.ts';
 import { OUTCOMES, outcomeOf, type ReportInput } from './input.ts';
-import { html, type Markup } from './markup.ts';
 import type { PageAssets } from './page/assets.ts';
 import { renderBaseline } from './page/baseline.ts';
 import { renderDashboards, renderData } from './page/charts.ts';

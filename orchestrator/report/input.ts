@@ -5,6 +5,7 @@ import { expandTemplate, labelsText } from '../inputs/rules/text.ts';
 import { formatOffset, formatSeconds } from '../model/format.ts';
 import { compareReasons, type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
 import { loadedMs, type RunRecord } from '../model/record.ts';
+import { union } from '../model/spans.ts';
 import {
   type AlertLeftOut,
   blindSpotsOf,
@@ -14,7 +15,6 @@ import {
   type Span,
 } from '../model/verdict.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
-import { union } from '../verdict/spans.ts';
 import type { FailedAttempts } from './attempts.ts';
 import type { Figures } from './figures.ts';
 import type { Panels } from './panels.ts';

@@ -3,11 +3,11 @@
  * Jenkins' xUnit plugin. There are failures exactly when the run failed, and no errors either when it passed.
  */
 
+import { type Content, html, type Markup, trusted } from '../../basics/markup.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import { expectationText } from './criteria_table.ts';
 import { endOf, reasonsOfRun, sentenceOf } from './input.ts';
-import { type Content, html, type Markup, trusted } from './markup.ts';
 
 interface Case {
   readonly name: string;

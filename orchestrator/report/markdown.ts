@@ -40,8 +40,9 @@ import { describeSlowTraces } from './waterfall.ts';
 
 /** Returns the lines of a table, with an empty one before it. There are none for a table without rows. */
 function table(columns: readonly string[], rows: readonly (readonly string[])[]): string[] {
-  const lines = [columns, columns.map(() => '---'), ...rows.map((cells) => cells.map(asWritten))];
-  return rows.length === 0 ? [] : ['', ...lines.map((cells) => `| ${cells.join(' | ')} |`)];
+  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+  const body = rows.map((cells) => line(cells.map(asWritten)));
+  return rows.length === 0 ? [] : ['', line(columns), `|${'---|'.repeat(columns.length)}`, ...body];
 }
 
 function criteriaTable(criteria: readonly CriterionResult[]): string[] {

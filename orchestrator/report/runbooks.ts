@@ -4,13 +4,13 @@ import { readFileSync, statSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Lexer, Marked, type Tokens } from 'marked';
+import { escapeMarkup, type Markup, trusted } from '../../basics/markup.ts';
 import { printable, withoutColors } from '../../basics/printable.ts';
 import { isPage } from '../inputs/pages.ts';
 import { PROJECT_ROOT } from '../inputs/project.ts';
 import { decoded, isRelative, type RelativeLink, withLinkTargets } from '../inputs/runbook_links.ts';
 import type { RunRecord } from '../model/record.ts';
 import { runbookFor } from '../model/runbook_text.ts';
-import { escapeMarkup, type Markup, trusted } from './markup.ts';
 
 /** The start of a link that holds its page. */
 const EMBEDDED = 'data:text/markdown;base64,';

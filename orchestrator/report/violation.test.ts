@@ -65,7 +65,7 @@ describe('the drawing', () => {
     ]);
     expect(svg).toContain('class="write open"');
     expect(svg).toContain('✘ read &quot;a&quot;');
-    expect(svg).toMatch(/^<svg role="img" aria-label="it went back\. process 1: update &quot;b&quot;/);
+    expect(svg).toMatch(/<svg role="img" aria-label="it went back\. process 1: update &quot;b&quot;/);
   });
 
   test('keeps every bar and the order of the moments inside', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
+import { spansOfSamples } from '../model/spans.ts';
 import { type Comparison, disagreement } from './agreement.ts';
-import { spansOfSamples } from './spans.ts';
 
 const STEP_MS = 1000;
 

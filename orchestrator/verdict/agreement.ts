@@ -1,9 +1,9 @@
 /** Compares the `ALERTS` series of the run's Prometheus with the judge's own values, evaluation by evaluation. */
 
+import { intersect, spansOfSamples, subtract, union } from '../model/spans.ts';
 import type { Grid, Interval, Span } from '../model/verdict.ts';
 import { keyOf } from '../programs/prometheus/pieces.ts';
 import { type AlertTimes, type AlertValues, alertLabels, lifeOf } from './alert_state.ts';
-import { intersect, spansOfSamples, subtract, union } from './spans.ts';
 
 export interface Disagreement {
   /** The side that saw the alert firing while the other did not. */

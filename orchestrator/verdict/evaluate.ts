@@ -5,6 +5,7 @@
 
 import { formatDuration } from '../model/duration.ts';
 import type { Criterion } from '../model/scenario.ts';
+import { cutTo, intersect, lengthOf, longest, subtract, union } from '../model/spans.ts';
 import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
 import { describeFirings, type Firing } from './firing_text.ts';
 import { Firings } from './firings.ts';
@@ -13,7 +14,6 @@ import { commonStall, gapCause, machineReason } from './machine.ts';
 import { permanenceNote, seenBy } from './permanent_faults.ts';
 import { Scope } from './scope.ts';
 import { activeFaults, at, describeMissing } from './sentence.ts';
-import { cutTo, intersect, lengthOf, longest, subtract, union } from './spans.ts';
 
 /**
  * How long a rule's inputs may be absent, on top of its reaction time. k6 needs a few seconds to deliver its first

@@ -12,10 +12,10 @@ import {
   ruleUnit,
 } from '../inputs/rules/text.ts';
 import { formatDuration } from '../model/duration.ts';
+import { lengthOf, union } from '../model/spans.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { RuleFacts, RunFacts } from './inputs.ts';
 import { at, underFault } from './sentence.ts';
-import { lengthOf, union } from './spans.ts';
 
 type QuotedRule = Pick<RuleFacts, 'expr' | 'lowIsBad' | 'annotations'>;
 type Circumstances = Pick<RunFacts, 'faults' | 'loading' | 'objectives' | 'objectivesAt'>;

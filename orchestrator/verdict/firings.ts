@@ -1,7 +1,8 @@
 /** The firings of a rule, as the parts of them that a criterion looks at. Pure. */
+
+import { Overlaps } from '../model/span_overlaps.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { Firing } from './firing_text.ts';
-import { Overlaps } from './overlaps.ts';
 
 export class Firings {
   readonly #intervals: readonly Interval[];

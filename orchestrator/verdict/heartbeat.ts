@@ -5,10 +5,10 @@
 
 import { type FileRule, readRuleFile, rulesYaml } from '../inputs/rules/file.ts';
 import { groupKey } from '../inputs/rules/rule_set.ts';
+import { union } from '../model/spans.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { samplesInPieces } from '../programs/prometheus/pieces.ts';
-import { union } from './spans.ts';
 
 const HEARTBEAT = 'gameday:rule_group_evaluation:timestamp';
 

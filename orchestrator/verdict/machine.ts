@@ -5,10 +5,10 @@
 
 import { isDuration } from '../inputs/rules/text.ts';
 import { formatDuration } from '../model/duration.ts';
+import { firstWhere } from '../model/span_overlaps.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import type { FaultWindow, MachineSeries, Point, RuleFacts } from './inputs.ts';
-import { firstWhere } from './overlaps.ts';
 
 /** If processes wait for a processor for this share of the time, the slowest 1 % of the responses had to wait. */
 const WAITING_MAX = 0.1;

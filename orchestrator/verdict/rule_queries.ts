@@ -15,6 +15,7 @@ import {
   recordingLag,
 } from '../inputs/rules/rule_set.ts';
 import { GamedayError } from '../model/error.ts';
+import { spansOfSamples, subtract } from '../model/spans.ts';
 import type { Grid, Interval, Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { type Comparison, disagreement } from './agreement.ts';
@@ -33,7 +34,6 @@ import { type Heartbeats, missedEvaluations } from './heartbeat.ts';
 import type { RuleData, RuleFacts } from './inputs.ts';
 import { judgedExpression, materialise, refuseOverLimit } from './materialise.ts';
 import { Presence } from './presence.ts';
-import { spansOfSamples, subtract } from './spans.ts';
 
 /** The rules and evaluation times of the Prometheus that monitored the run live. */
 export interface LiveRun {

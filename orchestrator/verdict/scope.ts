@@ -4,9 +4,9 @@
  */
 import { type Criterion, isExcused } from '../model/scenario.ts';
 import { noticeMs } from '../model/scrape_times.ts';
+import { intersect, subtract } from '../model/spans.ts';
 import type { Span } from '../model/verdict.ts';
 import type { FaultWindow, RuleFacts, RunFacts } from './inputs.ts';
-import { intersect, subtract } from './spans.ts';
 
 type RunTimes = Pick<RunFacts, 'window' | 'faults' | 'pauses' | 'scrapeIntervalMs'>;
 

@@ -3,11 +3,11 @@
 import { groupBy } from '../../basics/group_by.ts';
 import { instanceOf } from '../model/node_address.ts';
 import type { NodeRecord } from '../model/record.ts';
+import { union } from '../model/spans.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { samplesInPieces } from '../programs/prometheus/pieces.ts';
 import type { Point } from './inputs.ts';
-import { union } from './spans.ts';
 
 /** The most scrape intervals between two samples. Ranges span at least four, so they bridge a lost scrape. */
 export const INTERVALS_MAX = 3;

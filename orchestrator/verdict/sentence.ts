@@ -2,10 +2,10 @@
 
 import { listText } from '../../basics/list_text.ts';
 import { formatDuration } from '../model/duration.ts';
+import { Overlaps } from '../model/span_overlaps.ts';
+import { intersect, lengthOf } from '../model/spans.ts';
 import type { Span } from '../model/verdict.ts';
 import type { FaultWindow, RunFacts } from './inputs.ts';
-import { Overlaps } from './overlaps.ts';
-import { intersect, lengthOf } from './spans.ts';
 
 /** Formats a time relative to the start of the load: `+31 s`. */
 export function at(time: number, loading: Span): string {

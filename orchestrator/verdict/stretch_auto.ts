@@ -12,6 +12,7 @@ import { type Pace, paceOf, type Reading, rewritten, shortened, variantOf } from
 import { formatDuration } from '../model/duration.ts';
 import type { Criterion } from '../model/scenario.ts';
 import { noticeMs } from '../model/scrape_times.ts';
+import { intersect, lengthOf } from '../model/spans.ts';
 import { durationLiteral } from '../model/units.ts';
 import type { CriterionResult, Span, StretchedRule } from '../model/verdict.ts';
 import { errorSelector, mismatches, selectsErrors, withSelectors } from './error_series.ts';
@@ -19,7 +20,6 @@ import { judgeAlert, type QueriedRule } from './evaluate.ts';
 import type { RuleData, RuleFacts } from './inputs.ts';
 import { judgedExpression } from './materialise.ts';
 import { RuleReader, tolerated } from './rule_reader.ts';
-import { intersect, lengthOf } from './spans.ts';
 import { beginOf, weigh } from './stretch_doubts.ts';
 
 type Stretched = Extract<StretchPlan, { kind: 'stretched' }>;

@@ -5,11 +5,11 @@
  */
 import { groupBy } from '../../basics/group_by.ts';
 import type { Traits } from '../inputs/rules/stretch/traits.ts';
+import { lengthOf } from '../model/spans.ts';
 import type { Interval, Span } from '../model/verdict.ts';
 import type { AlertLife } from './alert_state.ts';
 import type { Doubt, RuleData, RunFacts } from './inputs.ts';
 import { at } from './sentence.ts';
-import { lengthOf } from './spans.ts';
 
 export interface Readings {
   readonly traits: Traits;

@@ -5,6 +5,8 @@
 
 import { objectiveSpans } from '../model/fault_objectives.ts';
 import type { RunRecord } from '../model/record.ts';
+import { LATENCY_OBJECTIVE } from '../model/scenario.ts';
+import { union } from '../model/spans.ts';
 import { ADDRESS_TAG, OUTSIDE_LOAD } from '../model/traffic.ts';
 import type { Span } from '../model/verdict.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
@@ -12,7 +14,6 @@ import type { PromApi } from '../programs/prometheus/api.ts';
 import { faultWindows } from './facts.ts';
 import { type Cumulative, K6Counter } from './k6_counter.ts';
 import { usesLibrary } from './k6_output.ts';
-import { union } from './spans.ts';
 import { failureSelectors } from './thresholds.ts';
 
 export type Protocol = 'HTTP' | 'gRPC' | 'WebSocket';
@@ -67,9 +68,6 @@ export interface Traffic {
 }
 
 type Labels = Readonly<Record<string, string>>;
-
-/** Matches the name of a latency objective, such as `write_p99`. */
-export const LATENCY_OBJECTIVE = /^(write|read)_p(\d{2,3})$/;
 
 /** The margin around a fault. k6 pushes once a second, so requests close to a fault cannot be told from those in it. */
 const MARGIN_MS = { before: 1000, after: 2000 };

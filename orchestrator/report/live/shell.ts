@@ -1,6 +1,6 @@
 /** The HTML of the live page, which its script fills and keeps up to date, and the page of a runbook. */
 import { readFile } from 'node:fs/promises';
-import { html } from '../markup.ts';
+import { html } from '../../../basics/markup.ts';
 import { loadAssets, type PageAssets } from '../page/assets.ts';
 import { renderFrame, TOOLS } from '../page/frame.ts';
 import { renderRunbook } from '../runbooks.ts';

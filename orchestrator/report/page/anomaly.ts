@@ -1,8 +1,8 @@
 /** An anomaly of transactions in words. A cycle is also drawn: a card for each transaction, an arrow for each dependency. */
 import { counted } from '../../../basics/counted.ts';
+import { html, type Markup } from '../../../basics/markup.ts';
 import type { AnomalyExample, CycleLink, DependencyKind, TitledAnomaly } from '../../../checkers/types/transactions.ts';
 import { processName } from '../../model/record.ts';
-import { html, type Markup } from '../markup.ts';
 
 /** Of the monospace font in `style.css`. */
 const CHARACTER_WIDTH = 7.3;

@@ -1,7 +1,8 @@
 /** The section that shows the figures of this run next to published ones. */
+
+import { html, type Markup } from '../../../basics/markup.ts';
 import { baselineOf, cellsOf } from '../baseline.ts';
 import type { ReportInput } from '../input.ts';
-import { html, type Markup } from '../markup.ts';
 import { renderTable } from './table.ts';
 
 /** Renders nothing if there are no figures to compare with. */

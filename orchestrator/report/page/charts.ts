@@ -1,9 +1,9 @@
 /** The dashboards' panels: their frames here, their series as data for the page's script. */
 
 import { counted } from '../../../basics/counted.ts';
+import { html, json, type Markup } from '../../../basics/markup.ts';
 import { injectionName } from '../../model/record.ts';
 import { endOf, firingSpansOf, originOf } from '../input.ts';
-import { html, json, type Markup } from '../markup.ts';
 import { type DashboardData, hasData, type PanelData, type Panels } from '../panels.ts';
 import { criterionChartData } from './criterion_charts.ts';
 import type { ChartData, PageData } from './data.ts';

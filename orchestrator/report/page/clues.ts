@@ -1,7 +1,8 @@
 /** The first clues to a failure: the last log lines of the affected nodes, and the failed requests. */
+
+import { html, type Markup } from '../../../basics/markup.ts';
 import { type FailedAttempts, OUTCOME_TEXTS } from '../attempts.ts';
 import { type NodeLog, originOf, type ReportInput, spanText } from '../input.ts';
-import { html, type Markup } from '../markup.ts';
 import { renderTable } from './table.ts';
 
 /** Renders nothing if there are neither log lines nor failed requests. */

@@ -1,10 +1,10 @@
 /** The page of `report A --against B`: tables of what differs, and the charts of both runs over each other. */
 
+import { type Content, html } from '../../../basics/markup.ts';
 import { formatInstant } from '../../model/format.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { ComparedFigure, Comparison } from '../comparison.ts';
 import { outcomeOf, type ReportInput } from '../input.ts';
-import { type Content, html } from '../markup.ts';
 import { hasData, type PanelData, type Panels, withoutEmptyPanels } from '../panels.ts';
 import type { PageAssets } from './assets.ts';
 import { renderDashboards, renderData } from './charts.ts';

@@ -1,12 +1,12 @@
 /** The criteria that the verdict is made of: what was asked of each alert, what it did, its chart and its runbook. */
 
 import { counted } from '../../../basics/counted.ts';
+import { type Content, html, type Markup } from '../../../basics/markup.ts';
 import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inputs/rules/text.ts';
 import { formatSeconds } from '../../model/format.ts';
 import type { CriterionResult, Interval } from '../../model/verdict.ts';
 import { CRITERIA_COLUMNS, expectationText } from '../criteria_table.ts';
 import { descriptionOf, leftOutOf, originOf, type ReportInput, sortedCriteria, spanText, summaryOf } from '../input.ts';
-import { type Content, html, type Markup } from '../markup.ts';
 import { objectivesText } from '../objectives.ts';
 import { renderRunbook } from '../runbooks.ts';
 import { renderCriterionCharts } from './criterion_charts.ts';

@@ -1,6 +1,6 @@
 /** The frame that all pages share. A page is one file that needs neither network nor server. */
 import { createHash } from 'node:crypto';
-import { html, type Markup, trusted } from '../markup.ts';
+import { html, type Markup, trusted } from '../../../basics/markup.ts';
 import type { PageAssets } from './assets.ts';
 
 function source(text: string): string {

@@ -1,6 +1,7 @@
 /** The top of the page: the verdict, its reason, and the main figures. */
 
 import { counted } from '../../../basics/counted.ts';
+import { html, type Markup } from '../../../basics/markup.ts';
 import { errorText } from '../../model/error.ts';
 import { existingText } from '../../model/existing_text.ts';
 import { formatInstant, formatSeconds } from '../../model/format.ts';
@@ -22,7 +23,6 @@ import {
   unaskedAlertsOf,
 } from '../input.ts';
 import { formatLoad } from '../load_sentence.ts';
-import { html, type Markup } from '../markup.ts';
 import { formatObjective } from '../objectives.ts';
 import type { PanelData } from '../panels.ts';
 import { setupWords } from '../setup_facts.ts';

@@ -1,10 +1,10 @@
 /** The section with k6's own summary. */
 
+import { html, type Markup } from '../../../basics/markup.ts';
 import { formatSeconds, formatValue } from '../../model/format.ts';
 import type { LoadMetric } from '../../programs/k6/summary.ts';
 import type { ReportInput } from '../input.ts';
 import { loadName } from '../load_sentence.ts';
-import { html, type Markup } from '../markup.ts';
 
 /** The statistics of a trend, in the order of the table's columns. */
 const TREND_COLUMNS = ['min', 'avg', 'med', 'p(90)', 'p(95)', 'p(99)', 'p(99.9)', 'max', 'count'] as const;

@@ -1,5 +1,5 @@
+import { html, type Markup } from '../../../basics/markup.ts';
 import type { ReportInput } from '../input.ts';
-import { html, type Markup } from '../markup.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from '../performance.ts';
 import { renderTable } from './table.ts';
 

@@ -1,6 +1,7 @@
 /** Tables and badges that the page's sections share. */
+
+import { type Content, html, type Markup } from '../../../basics/markup.ts';
 import { OUTCOMES, type Outcome } from '../input.ts';
-import { type Content, html, type Markup } from '../markup.ts';
 
 /** Renders a table whose first column names the rows. On a narrow screen each row becomes a block of labelled cells. */
 export function renderTable(

@@ -1,10 +1,10 @@
 /** The time axis that the timeline and the chart of operations share. */
 
+import { html, type Markup } from '../../../basics/markup.ts';
 import { formatClock, formatOffset } from '../../model/format.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
 import { originOf, shownWindowOf } from '../input.ts';
-import { html, type Markup } from '../markup.ts';
 
 /** Steps between two ticks that read well on a clock, in seconds. */
 const TICK_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 21_600];

@@ -2,14 +2,14 @@
 
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
+import { type Content, html, type Markup } from '../../../basics/markup.ts';
 import type { Moment } from '../../../checkers/types/findings.ts';
 import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
 import { recoveryStart } from '../../model/permanent_faults.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
+import { union } from '../../model/spans.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
-import { union } from '../../verdict/spans.ts';
 import { endOf, originOf, type ReportInput, shownWindowOf, sortedCriteria, tookText } from '../input.ts';
-import { type Content, html, type Markup } from '../markup.ts';
 import type { FiringInterval } from '../panels.ts';
 import type { PageInput } from './input.ts';
 import { renderOperations } from './operations.ts';

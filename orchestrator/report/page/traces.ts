@@ -1,9 +1,9 @@
 /** The slowest traces behind failed criteria, as waterfalls. */
 
+import { html, type Markup } from '../../../basics/markup.ts';
 import { formatSeconds } from '../../model/format.ts';
 import type { Waterfall } from '../../model/traces.ts';
 import { originOf, type ReportInput } from '../input.ts';
-import { html, type Markup } from '../markup.ts';
 import { activeFaultsText, rowsOf, slowSpanText, slowTitle, traceTitle } from '../waterfall.ts';
 
 /** The narrowest bar in percent of the width, so that the shortest span is visible. */

@@ -1,8 +1,9 @@
 /** A violation of linearizability drawn: a lane for each process, a bar for each operation, the impossible one in red. */
+
+import { html, type Markup } from '../../../basics/markup.ts';
 import type { Operation, Violation } from '../../../checkers/types/findings.ts';
 import { formatSeconds } from '../../model/format.ts';
 import { processName } from '../../model/record.ts';
-import { html, type Markup } from '../markup.ts';
 import { beforeText, momentsOf, operationLabel } from '../violation.ts';
 
 /** The widest drawing in pixels. A drawing is only as wide as its labels need, so short ones fit on a phone. */

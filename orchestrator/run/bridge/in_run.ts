@@ -8,8 +8,8 @@ import { type ConnectionMethods, LEADER, LEADER_METRIC } from '../../model/bridg
 import { GamedayError } from '../../model/error.ts';
 import { suggestion } from '../../model/problems.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
+import { LATENCY_OBJECTIVE } from '../../model/scenario.ts';
 import { isLeaderAtBridge, methodsAtBridge } from '../../programs/bridge_api.ts';
-import { LATENCY_OBJECTIVE } from '../../verdict/traffic.ts';
 import type { Cluster } from '../cluster/types.ts';
 import type { Journal } from '../journal.ts';
 import { bottleneckOf, delayOf, isOnlyFull } from './bottleneck.ts';

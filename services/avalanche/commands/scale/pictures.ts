@@ -1,11 +1,11 @@
 /** The pictures of the report. */
 
+import type { Markup } from '../../../../basics/markup.ts';
 import { describeNodes } from '../../../../orchestrator/model/hosting.ts';
 import { shareOf } from '../../../../orchestrator/model/process_share.ts';
 import { injectionName } from '../../../../orchestrator/model/record.ts';
 import { mean } from '../../../../orchestrator/model/statistics.ts';
 import { formatSeconds, formatValue } from '../../../../orchestrator/report/format.ts';
-import type { Markup } from '../../../../orchestrator/report/markup.ts';
 import { CONFIRMED_HOSTILE_SHARE_MAX, HOSTILE_SHARE_MAX, pollParameters, toleratedBy } from '../../core/parameters.ts';
 import type { Fit, Point } from './findings.ts';
 import { type Axis, axisUpTo, COLOURS, Plot } from './plot.ts';

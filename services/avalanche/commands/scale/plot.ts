@@ -1,5 +1,5 @@
 /** A chart as an SVG file that needs no style sheet and no script, so that it can go into a talk. */
-import { type Content, html, type Markup } from '../../../../orchestrator/report/markup.ts';
+import { type Content, html, type Markup } from '../../../../basics/markup.ts';
 import type { Point } from './findings.ts';
 
 export const COLOURS = {

@@ -1,11 +1,11 @@
 /** Writes the report as HTML and as Markdown, and its pictures as files. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { html, type Markup } from '../../../../basics/markup.ts';
 import { RUN_FILES } from '../../../../orchestrator/model/record.ts';
 import type { Result } from '../../../../orchestrator/model/verdict.ts';
 import { asWritten } from '../../../../orchestrator/report/as_written.ts';
 import { OUTCOMES } from '../../../../orchestrator/report/input.ts';
-import { html, type Markup } from '../../../../orchestrator/report/markup.ts';
 import { loadAssets } from '../../../../orchestrator/report/page/assets.ts';
 import { renderFrame } from '../../../../orchestrator/report/page/frame.ts';
 import { renderTable } from '../../../../orchestrator/report/page/table.ts';

@@ -1,5 +1,5 @@
 /** Finds the spans that overlap another one without looking at all of them. A soak has thousands of faults and firings. */
-import type { Span } from '../model/verdict.ts';
+import type { Span } from './verdict.ts';
 
 export class Overlaps {
   readonly #spans: readonly Span[];

@@ -1,6 +1,7 @@
 /** Set operations on time ranges. A set is a sorted list of disjoint spans [from, to). */
-import type { Span } from '../model/verdict.ts';
-import { Overlaps } from './overlaps.ts';
+
+import { Overlaps } from './span_overlaps.ts';
+import type { Span } from './verdict.ts';
 
 export function lengthOf(span: Span): number {
   return Math.max(0, span.to - span.from);

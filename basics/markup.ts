@@ -1,5 +1,5 @@
 /** HTML as a template literal that escapes whatever is put into it: label values, log lines and titles are not trusted. */
-import { printable, withoutColors } from '../../basics/printable.ts';
+import { printable, withoutColors } from './printable.ts';
 
 /** Text that is HTML already. Only {@link html} and {@link trusted} make it. */
 export class Markup {

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { parseRules } from '../inputs/rules/rule_set.ts';
-import type { Span } from '../model/verdict.ts';
-import { missedEvaluations, withHeartbeats } from './heartbeat.ts';
-import { gaps } from './scrapes.ts';
+import { missedEvaluations, withHeartbeats } from '../verdict/heartbeat.ts';
+import { gaps } from '../verdict/scrapes.ts';
 import { intersect, longest, spansOfSamples, subtract, union } from './spans.ts';
+import type { Span } from './verdict.ts';
 
 const spans = (...pairs: [number, number][]): Span[] => pairs.map(([from, to]) => ({ from, to }));
 
