@@ -5,7 +5,7 @@ import type { Cli } from '../../orchestrator/commands/cli/cli.ts';
 import { createTerminal } from '../../orchestrator/commands/cli/terminal.ts';
 import { createProgram } from '../../orchestrator/commands/program.ts';
 import { EXIT } from '../../orchestrator/model/exit_code.ts';
-import { code, page, plain, table } from './markdown.ts';
+import { code, list, page, plain, table } from './markdown.ts';
 
 const EXIT_MEANINGS: Readonly<Record<keyof typeof EXIT, string>> = {
   pass: 'The run passed, or the command did its work.',
@@ -18,24 +18,34 @@ const EXIT_MEANINGS: Readonly<Record<keyof typeof EXIT, string>> = {
   SIGTERM: 'Interrupted by SIGTERM.',
 };
 
+/** An argument or a flag of a command. */
+interface Input {
+  /** `run` or `--nodes`. */
+  readonly name: string;
+  /** Its syntax and meaning, as Markdown. */
+  readonly text: string;
+}
+
 export async function commandsPage(): Promise<string> {
   const program = await programForHelp();
-  const overview = subcommands(program).map((command) => [
-    `[${code(command.name())}](#${fullName(command).replaceAll(' ', '-')})`,
-    plain(command.description()),
-  ]);
+  const commands = runnableCommands(program);
+  const shared = sharedInputs(commands.flatMap(inputs));
+  const links = commands.map((command) => `[${code(shortName(command))}](#${fullName(command).replaceAll(' ', '-')})`);
   const exitCodes = Object.entries(EXIT).map(([name, number]) => [
     String(number),
     EXIT_MEANINGS[name as keyof typeof EXIT],
   ]);
   return page('Commands', 'orchestrator/commands/', [
-    'In a clone or a project, write `npx gameday`. See also the [environment variables](environment.md).',
-    table(['Command', 'What it does'], overview),
-    '## Flags of every command',
-    flagTable(program),
+    'In a clone or a project, write `npx gameday`. `gameday COMMAND --help` also shows examples. See also the [environment variables](environment.md).',
+    links.join(', '),
     '## Exit codes',
     table(['Code', 'Meaning'], exitCodes),
-    ...subcommands(program).flatMap((command) => section(command, 2)),
+    '## Flags of every command',
+    list(inputs(program).map(({ text }) => text)),
+    '## Shared arguments and flags',
+    'Each command below names those that it takes.',
+    list([...shared.values()]),
+    ...commands.flatMap((command) => section(command, shared)),
   ]);
 }
 
@@ -47,50 +57,59 @@ function programForHelp(): Promise<Command> {
   return createProgram(cli as Cli);
 }
 
-function subcommands(command: Command): Command[] {
-  return command
+/** Returns the commands that do something. A group such as `fault` is replaced by its subcommands. */
+function runnableCommands(command: Command): Command[] {
+  const subcommands = command
     .createHelp()
     .visibleCommands(command)
     .filter((each) => each.name() !== 'help');
+  return subcommands.length === 0 ? [command] : subcommands.flatMap(runnableCommands);
 }
 
 function fullName(command: Command): string {
   return command.parent === null ? command.name() : `${fullName(command.parent)} ${command.name()}`;
 }
 
-function section(command: Command, level: number): string[] {
-  const help = command.createHelp();
-  const argumentRows = help
-    .visibleArguments(command)
-    .map((argument) => [code(argument.name()), plain(help.argumentDescription(argument))]);
-  return [
-    `${'#'.repeat(level)} ${fullName(command)}`,
-    `${plain(command.description())}.`,
-    code(help.commandUsage(command)),
-    table(['Argument', 'Meaning'], argumentRows),
-    flagTable(command),
-    examples(command),
-    ...subcommands(command).flatMap((each) => section(each, level + 1)),
-  ];
+function shortName(command: Command): string {
+  return fullName(command).replace(/^gameday /, '');
 }
 
-/** Flags that every command has are listed once, with the program. */
-function flagTable(command: Command): string {
+/** Returns the arguments and flags of a command. Only the program lists the flags that every command has. */
+function inputs(command: Command): Input[] {
   const help = command.createHelp();
-  const rows = help
+  const positional = help.visibleArguments(command).map((argument) => {
+    const name = `${argument.name()}${argument.variadic ? '...' : ''}`;
+    const syntax = argument.required ? `<${name}>` : `[${name}]`;
+    return { name: syntax, text: `${code(syntax)}: ${plain(help.argumentDescription(argument))}` };
+  });
+  const flags = help
     .visibleOptions(command)
     .filter(({ long }) => command.parent === null || (long !== '--help' && long !== '--verbose'))
-    .map((option) => [
-      code(option.flags),
-      plain(help.optionDescription(option)) + (option.mandatory ? ' (required)' : ''),
-    ]);
-  return table(['Flag', 'Meaning'], rows);
+    .map((option) => ({
+      name: option.long!,
+      text: `${code(option.flags)}: ${plain(help.optionDescription(option))}${option.mandatory ? ' (required)' : ''}`,
+    }));
+  return [...positional, ...flags];
 }
 
-/** Commander gives the text below the options only by writing the whole help. */
-function examples(command: Command): string {
-  let text = '';
-  command.configureOutput({ writeOut: (part) => (text += part) }).outputHelp();
-  const lines = /^Examples:\n((?: {2}.*\n)+)/m.exec(text)?.[1];
-  return lines === undefined ? '' : `\`\`\`sh\n${lines.replace(/^ {2}/gm, '')}\`\`\``;
+/** Returns, for each name, the text that most commands have for it, if at least two do. */
+function sharedInputs(all: readonly Input[]): Map<string, string> {
+  const uses = (text: string | undefined) => all.filter((input) => input.text === text).length;
+  const shared = new Map<string, string>();
+  for (const { name, text } of all) if (uses(text) > Math.max(1, uses(shared.get(name)))) shared.set(name, text);
+  return shared;
+}
+
+function section(command: Command, shared: ReadonlyMap<string, string>): string[] {
+  const isShared = ({ name, text }: Input) => shared.get(name) === text;
+  const own = inputs(command).filter((input) => !isShared(input));
+  const names = inputs(command)
+    .filter(isShared)
+    .map(({ name }) => code(name));
+  return [
+    `## ${fullName(command)}`,
+    `${plain(command.description())}.`,
+    list(own.map(({ text }) => text)),
+    names.length === 0 ? '' : `[Shared](#shared-arguments-and-flags): ${names.join(', ')}`,
+  ];
 }

@@ -13,6 +13,11 @@ export function table(header: readonly string[], rows: readonly (readonly string
   return [line(header), `|${'---|'.repeat(header.length)}`, ...rows.map(line)].join('\n');
 }
 
+/** A list with bullets, or '' if it has no items. */
+export function list(items: readonly string[]): string {
+  return items.map((item) => `- ${item}`).join('\n');
+}
+
 export function code(text: string): string {
   return `\`${text}\``;
 }
