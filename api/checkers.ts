@@ -5,7 +5,7 @@ export const ENTRY_MODELS = ['register', 'counter', 'replicated', 'ledger', 'set
 export type EntryModel = (typeof ENTRY_MODELS)[number];
 export type Model = EntryModel | 'list-append' | 'log' | 'queue';
 
-/** How the checkers look at a system once the load is over (`checkers`). */
+/** Tells the checkers how to read a system after the load. This is the manifest's `checkers`. */
 export interface SystemCheckers {
   /**
    * What clients operate on. `register`: entries by id, each of which holds one value, and whose reads are linearizable. `replicated`: the same where
@@ -14,11 +14,11 @@ export interface SystemCheckers {
    * The other models belong to the ready-made workloads of the same names.
    */
   readonly model: Model;
-  /** Every entry, by reads at this node that show all that was acknowledged before. Rejects when they cannot all be had. */
+  /** Yields every entry from this node, including all writes that were acknowledged before. Rejects if it cannot read them all. */
   readAll(nodeUrl: string, signal: AbortSignal): AsyncIterable<{ readonly key: string; readonly value: string }>;
   /**
-   * The hash of the whole state of this node, and the index of the last entry of the log in it; both of one moment. Absent: whether
-   * the nodes' states diverge is not judged.
+   * Returns the hash of this node's whole state, and the index of the last log entry applied to it, both from the same moment.
+   * Without this method, Gameday does not judge whether the nodes' states diverge.
    */
   state?(nodeUrl: string, signal: AbortSignal): Promise<ReportedState>;
 }
@@ -32,21 +32,21 @@ export interface ReportedState {
    * rarely at the same applied index, and are compared here.
    */
   readonly checkpoint?: { readonly index: number; readonly hash: string };
-  /** The node's position in the cluster when absent. */
+  /** The default is the node's position in the cluster. */
   readonly nodeId?: number;
-  /** Such as `candidate`. When absent, `SystemManifest.roles.leader` tells leader from follower. */
+  /** The node's role, such as `candidate`. If it is absent, `SystemManifest.roles.leader` tells leader from follower. */
   readonly role?: string;
   /** The number of stored entries. */
   readonly entries?: number;
 }
 
-/** Returns a sentence for each thing that is wrong: `[]` if nothing is. One that throws, or takes over 60 s, has no result. */
+/** Returns a sentence for each violation, or `[]` if there is none. A checker that throws, or takes over 60 s, has no result. */
 export type OwnChecker = (input: OwnCheckerInput) => readonly string[] | Promise<readonly string[]>;
 
 export interface OwnCheckerInput {
-  /** What the clients did, ordered by start. Definite failures are not recorded. */
+  /** The clients' operations, ordered by start. Definite failures are not recorded. */
   readonly operations: readonly RecordedOperation[];
-  /** What Gameday read after the load. */
+  /** The reads that Gameday made after the load. */
   readonly finalReads: readonly RecordedOperation[];
   /** The values by key after the load. If the deciding nodes differ, the checker is called for each of them. */
   readonly entries: ReadonlyMap<string, string>;
@@ -68,17 +68,17 @@ export interface RecordedOperation {
     | 'append'
     | 'take';
   readonly key: string | null;
-  /** What was read or written. */
+  /** The value that was read or written. */
   readonly value: string | null;
-  /** Only of a `compare_and_set`. */
+  /** Only a `compare_and_set` has this field. */
   readonly expected?: string | null;
-  /** Only of a `transaction`. */
+  /** Only a `transaction` has this field. */
   readonly steps?: readonly (
     | readonly [kind: 'append', key: string, value: string]
     | readonly [kind: 'read', key: string, list: readonly string[] | null]
   )[];
   readonly start: number;
-  /** Null if the outcome is unknown. */
+  /** This is null if the outcome is unknown. */
   readonly end: number | null;
   /** `absent`: it found no entry. `refused`: it certainly changed nothing. `unknown`: it may have taken effect, or may yet. */
   readonly outcome: 'ok' | 'absent' | 'refused' | 'unknown';

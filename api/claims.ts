@@ -1,7 +1,7 @@
 /** What a manifest says its system promises, and what `gameday search` may try against that. */
 
 /**
- * From the weakest to the strongest, as Adya defines them (1999). `repeatable-read` differs from `serializable` only
+ * Adya's levels (1999), from the weakest to the strongest. `repeatable-read` differs from `serializable` only
  * for reads by predicate. What PostgreSQL calls REPEATABLE READ is `snapshot-isolation`.
  */
 export const ISOLATION_LEVELS = [
@@ -26,7 +26,7 @@ export interface Claims {
   readonly convergesWithinSeconds?: number | 'never';
 }
 
-/** The limits of `gameday search`. Each list is, when absent, all that the system offers. */
+/** The limits of `gameday search`. An absent list stands for all that the system offers. */
 export interface SearchSpace {
   /** Ready-made workloads by name. */
   readonly workloads?: readonly string[];

@@ -1,4 +1,4 @@
-/** What a manifest's `connect` returns: a client of one node, written with any npm driver. */
+/** A manifest's `connect` returns a client of one node, written with any npm driver. */
 
 /** Everything that a node stores: values by key, or rows. */
 export type StoredEntries =
@@ -24,7 +24,7 @@ export type LogMessages = Iterable<string> | AsyncIterable<string>;
 export interface Connection {
   /** Stores the value under the key. Resolves only when the system has acknowledged the write. */
   write?(key: string, value: string): Promise<unknown>;
-  /** The value under the key; null or undefined if there is none. The workload `register` needs it. */
+  /** Returns the value under the key, or null or undefined if there is none. The workload `register` needs it. */
   read?(key: string): Promise<string | null | undefined>;
   readAll?(): StoredEntries | Promise<StoredEntries>;
   /** Stores the value only if the key holds `expected`. Resolves with whether it did. */
@@ -37,15 +37,15 @@ export interface Connection {
   transaction?(steps: readonly TransactionStep[]): Promise<TransactionAnswers | 'aborted'>;
   /** Adds a message to the end of a log or a queue. Resolves when the system has acknowledged it. */
   append?(name: string, message: string): Promise<unknown>;
-  /** The whole log, from this node's own copy if the system allows that. */
+  /** Returns the whole log, from this node's own copy if the system allows that. */
   readLog?(name: string): LogMessages | Promise<LogMessages>;
   /** Removes the next message from a queue and returns it; null or undefined if the queue is empty. */
   take?(name: string): Promise<string | null | undefined>;
-  /** How far the node has applied its log, and a hash of its own copy at that index. */
+  /** Returns how far the node has applied its log, and a hash of its own copy at that index. */
   state?(): Promise<{ readonly appliedIndex: number; readonly hash: string }>;
-  /** The node's role: `leader` if it takes writes that others copy, otherwise any other word. A node that answers is ready. */
+  /** Returns the node's role: `leader` if it takes writes that others copy, otherwise any other word. A node that answers is ready. */
   role?(): Promise<string>;
-  /** What the fault `operate` can run on the node, by name, such as `promote`. */
+  /** The operations that the fault `operate` can run on the node, by name, such as `promote`. */
   readonly operations?: Readonly<Record<string, () => Promise<unknown>>>;
   close?(): unknown;
 }

@@ -3,7 +3,7 @@
 /** The variable with the nodes' URLs, separated by spaces. */
 export const NODES_VARIABLE = 'GAMEDAY_NODES';
 
-/** Base URLs of the running cluster's nodes, in their order. @throws if the variable is unset or empty */
+/** Returns the base URLs of the running cluster's nodes, in order. Throws if the variable is unset or empty. */
 export function nodeUrls(): readonly string[] {
   const urls = process.env[NODES_VARIABLE]?.split(' ').filter((url) => url !== '') ?? [];
   if (urls.length > 0) return urls;

@@ -8,7 +8,7 @@ export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }
 
-/** For hot paths, where building the message of `assert` at every call would cost more than the work. */
+/** Throws an AssertionError. Hot paths use this, because `assert` would build its message at every call. */
 export function fail(message: string): never {
   throw new AssertionError(message);
 }

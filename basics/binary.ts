@@ -1,6 +1,6 @@
 import { assert, fail } from './assert.ts';
 
-/** Bytes that do not follow the format: too short, a size out of bounds, an unknown tag. Never a bug of the reader. */
+/** The input does not follow the format: it is too short, or has an impossible size or an unknown tag. */
 export class MalformedError extends Error {
   override name = 'MalformedError';
   readonly code = 'MALFORMED';
@@ -8,7 +8,7 @@ export class MalformedError extends Error {
 
 const textDecoder = new TextDecoder('utf-8', { fatal: true });
 
-/** Most texts are short and ASCII: up to this length a loop costs less than a call into the runtime. Less than 128. */
+/** A loop copies ASCII texts up to this length faster than the runtime does. The length must fit a varint of one byte. */
 const SHORT_TEXT = 24;
 
 /** Writes the compact binary formats of the log and of the peers' messages into one growing buffer. */
@@ -35,19 +35,19 @@ export class BinaryWriter {
     this.#buffer[this.#length++] = value;
   }
 
-  /** Big-endian. */
+  /** Writes four bytes, big-endian. */
   u32(value: number): void {
     this.reserve(4);
     this.#length = this.#buffer.writeUInt32BE(value, this.#length);
   }
 
-  /** Big-endian, up to 2^53 − 1. */
+  /** Writes eight bytes, big-endian. The value must be below 2^53. */
   u64(value: number): void {
     this.u32(Math.floor(value / 0x1_0000_0000));
     this.u32(value >>> 0);
   }
 
-  /** LEB128: seven bits a byte, lowest first; up to 2^53 − 1. */
+  /** Writes LEB128: seven bits in each byte, lowest first. The value must be below 2^53. */
   varint(value: number): void {
     if (!Number.isSafeInteger(value) || value < 0) fail(`varint: ${value} is not an integer in 0…2^53 − 1`);
     this.reserve(8);
@@ -59,7 +59,7 @@ export class BinaryWriter {
     this.#buffer[this.#length++] = rest;
   }
 
-  /** A length and the bytes. */
+  /** Writes the length, and then the bytes. */
   bytes(value: Uint8Array): void {
     this.varint(value.length);
     this.reserve(value.length);
@@ -67,7 +67,7 @@ export class BinaryWriter {
     this.#length += value.length;
   }
 
-  /** The bytes that an even number of hexadecimal digits stands for, without their length. */
+  /** Writes the bytes that an even number of hexadecimal digits stands for, without their length. */
   hex(digits: string): void {
     const length = digits.length / 2;
     this.reserve(length);
@@ -84,7 +84,7 @@ export class BinaryWriter {
     this.#length += this.#buffer.write(value, this.#length, length, 'utf8');
   }
 
-  /** @returns false when there is more than ASCII in it, and nothing was written */
+  /** Returns false, and writes nothing, if the text is not ASCII. */
   #shortAscii(value: string): boolean {
     this.reserve(1 + value.length);
     const buffer = this.#buffer;
@@ -103,18 +103,18 @@ export class BinaryWriter {
     this.u8(value ? 1 : 0);
   }
 
-  /** Overwrites four bytes written before; for lengths and checksums that are known last. */
+  /** Overwrites four earlier bytes with a length or checksum that was not yet known. */
   patchU32(at: number, value: number): void {
     assert(at + 4 <= this.#length, 'patchU32: beyond the end');
     this.#buffer.writeUInt32BE(value, at);
   }
 
-  /** A view of what was written, valid until the next write. */
+  /** Returns a view of what was written, which is valid until the next write. */
   view(from = 0): Buffer {
     return this.#buffer.subarray(from, this.#length);
   }
 
-  /** Makes room for so many more bytes. Before many writes, that saves growing in steps. */
+  /** Makes room for `more` bytes, so that the buffer need not grow in steps. */
   reserve(more: number): void {
     const needed = this.#length + more;
     if (needed <= this.#buffer.length) return;
@@ -175,19 +175,19 @@ export class BinaryReader {
     throw new MalformedError('a number is greater than 2^53 − 1');
   }
 
-  /** How many items follow; each takes at least `itemBytesMin`, so a count that cannot be true is refused before memory is taken. */
+  /** Reads the number of items that follow. Throws if that many, of at least `itemBytesMin` each, cannot fit in the rest. */
   count(itemBytesMin: number): number {
     const count = this.varint();
     if (count * itemBytesMin > this.left) throw new MalformedError(`${count} items cannot fit in ${this.left} bytes`);
     return count;
   }
 
-  /** A copy, so that a small value does not keep a large buffer alive. */
+  /** Returns a copy, so that a small value does not keep a large buffer alive. */
   bytes(): Uint8Array {
     return new Uint8Array(this.view());
   }
 
-  /** The bytes where they are: for what makes up most of the buffer, or is not kept. */
+  /** Returns the bytes without copying. Use it for a value that fills most of the buffer or is not kept. */
   view(): Uint8Array {
     const length = this.varint();
     this.#need(length);
@@ -196,7 +196,7 @@ export class BinaryReader {
     return this.#buffer.subarray(start, this.#at);
   }
 
-  /** So many bytes as lower-case hexadecimal digits. */
+  /** Reads this many bytes as lower-case hexadecimal digits. */
   hex(bytes: number): string {
     this.#need(bytes);
     const start = this.#at;

@@ -1,10 +1,10 @@
-/** A number with its noun: `1 node`, `2,000 nodes`, `3 processes`. */
+/** Formats a number with its noun: `1 node`, `2,000 nodes`, `3 processes`. */
 export function counted(count: number, noun: string, plural = `${noun}s`): string {
   return `${grouped(count)} ${count === 1 ? noun : plural}`;
 }
 
-/** A count with its digits in groups: `2,000`. */
+/** Formats a count with separators for thousands: `2,000`. */
 export function grouped(count: number): string {
-  // The first call of `toLocaleString` loads the locale's data, which a short command notices.
+  // The first call of `toLocaleString` loads the locale's data, which noticeably slows a short command.
   return Number.isInteger(count) && Math.abs(count) < 1000 ? String(count) : count.toLocaleString('en');
 }

@@ -1,6 +1,6 @@
 import { statfs } from 'node:fs/promises';
 
-/** Bytes that are free for this user on the disk of `path`. */
+/** Returns the bytes that are free for this user on the disk of `path`. */
 export async function freeBytes(
   path: string,
   ask: (path: string) => Promise<{ bavail: number; bsize: number; frsize?: number }> = statfs,

@@ -1,4 +1,4 @@
-/** The items by what `keyOf` says of each, in their order: `Map.groupBy`, which Node 20 does not have. */
+/** Groups items by key and keeps their order, like `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {

@@ -1,4 +1,4 @@
-/** A 64-bit hash as two unsigned 32-bit halves: exact integer arithmetic without the cost of BigInt. */
+/** A 64-bit hash as two unsigned 32-bit halves, which are faster than a BigInt. */
 export interface Hash64 {
   readonly hi: number;
   readonly lo: number;
@@ -7,7 +7,7 @@ export interface Hash64 {
 const encoder = new TextEncoder();
 
 /**
- * The first 64 bits of MurmurHash3_x86_128 (Appleby, public domain): fast, well mixed, and NOT cryptographic, so never a defence
+ * Returns the first 64 bits of MurmurHash3_x86_128 (Appleby, public domain). It is not cryptographic, so it does not protect
  * against someone who chooses the input.
  * @param input bytes, or a string hashed as UTF-8
  * @param seed unsigned 32-bit integer
@@ -21,13 +21,13 @@ export function hash64(input: Uint8Array | string, seed = 0): Hash64 {
   return finish(lanes, bytes.length);
 }
 
-/** 16 lower-case hexadecimal digits. */
+/** Returns 16 lower-case hexadecimal digits. */
 export function hashToHex(hash: Hash64): string {
   return hash.hi.toString(16).padStart(8, '0') + hash.lo.toString(16).padStart(8, '0');
 }
 
 /**
- * A sum of hashes modulo 2^64. It does not depend on the order in which hashes came, and one that leaves is subtracted again, so
+ * A sum of hashes modulo 2^64. It does not depend on their order, and a hash can be subtracted again, so
  * the hash of a large set is kept up to date in constant time.
  */
 export class HashSum {
@@ -51,7 +51,7 @@ export class HashSum {
     return { hi: this.#hi, lo: this.#lo };
   }
 
-  /** 16 lower-case hexadecimal digits; all zeros for the empty set. */
+  /** Returns 16 lower-case hexadecimal digits, which are all zeros for the empty set. */
   toString(): string {
     return hashToHex(this.value());
   }
@@ -59,26 +59,26 @@ export class HashSum {
 
 /**
  * A 64-bit hash over a sequence of 32-bit words, one at a time: two lanes of MurmurHash3_x86_128, without bytes or allocations.
- * Not cryptographic.
+ * It is not cryptographic.
  */
 export class StreamHash {
   #h1 = 0x243f6a88;
   #h2 = 0x13198a2e | 0;
   #count = 0;
 
-  /** @param word an integer; of its bits the lowest 32 count */
+  /** Adds the lowest 32 bits of an integer. */
   add(word: number): void {
     this.#h1 = (Math.imul(rotl(this.#h1 ^ scramble1(word), 19) + this.#h2, 5) + 0x561ccd1b) | 0;
     this.#h2 = (Math.imul(rotl(this.#h2 ^ scramble2(word), 17) + this.#h1, 5) + 0x0bcaa747) | 0;
     this.#count += 1;
   }
 
-  /** The hash of all words added so far. */
+  /** Returns the hash of all words added so far. */
   value(): Hash64 {
     return finish([this.#h1, this.#h2, 0, 0], this.#count);
   }
 
-  /** 16 lower-case hexadecimal digits. */
+  /** Returns 16 lower-case hexadecimal digits. */
   toString(): string {
     return hashToHex(this.value());
   }
@@ -129,7 +129,7 @@ function mixBlocks(lanes: Lanes, bytes: Uint8Array, end: number): void {
   lanes[3] = h4;
 }
 
-/** Up to 15 bytes that fill no block, as four little-endian words padded with zeros (a zero word leaves its lane as it is). */
+/** Mixes in the last 15 bytes or fewer, as four little-endian words padded with zeros. A zero word does not change its lane. */
 function mixTail(lanes: Lanes, bytes: Uint8Array, start: number): void {
   lanes[0] ^= scramble1(partialWord(bytes, start));
   lanes[1] ^= scramble2(partialWord(bytes, start + 4));
@@ -157,7 +157,7 @@ function finish(lanes: Lanes, length: number): Hash64 {
   return { hi: h1 >>> 0, lo: (h2 + h1) >>> 0 };
 }
 
-/** fmix32: every input bit reaches every output bit. */
+/** MurmurHash's fmix32, in which every input bit affects every output bit. */
 function avalanche(h: number): number {
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);

@@ -1,4 +1,4 @@
-/** Whether Gameday runs from its sources in a clone, or compiled from the npm package. */
+/** Tells whether Gameday runs from its sources in a clone, or compiled from the npm package. */
 import { dirname, extname } from 'node:path';
 
 /** The folder with `services/`, `orchestrator/` and the rest: a clone, or `dist/` of the package. */

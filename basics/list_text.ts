@@ -1,4 +1,4 @@
-/** Names as a sentence has them: `a`, `a and b`, `a, b and c`. */
+/** Joins names as in a sentence: `a`, `a and b`, `a, b and c`. */
 export function listText(names: readonly string[]): string {
   return [names.slice(0, -1).join(', '), ...names.slice(-1)].filter(Boolean).join(' and ');
 }

@@ -1,7 +1,7 @@
 import { totalmem } from 'node:os';
 
-/** Bytes that this process may use: the limit of its container, or the machine's memory. */
+/** Returns the bytes that this process may use: the limit of its container, or the machine's memory. */
 export function memoryLimitBytes(): number {
-  // Without a limit it is 0, or the largest number.
+  // Without a limit, `constrainedMemory` returns 0 or the largest number.
   return Math.min(process.constrainedMemory() || totalmem(), totalmem());
 }

@@ -1,4 +1,4 @@
-/** Who listens on a port: for the message that says that it is taken. */
+/** Finds the process that listens on a port, so that an error message can name it. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
@@ -7,15 +7,15 @@ export interface PortOwner {
   readonly command: string;
 }
 
-/** Undefined when it cannot be found out: another user's process, or no `lsof`. */
+/** Returns undefined if the process belongs to another user, or if `lsof` is needed and missing. */
 export function portOwner(port: number): PortOwner | undefined {
-  const pid = process.platform === 'linux' ? holderLinux(port) : holderPosix(port);
-  return pid === undefined ? undefined : { pid, command: commandOf(pid) };
+  const pid = process.platform === 'linux' ? findListenerInProc(port) : findListenerWithLsof(port);
+  return pid === undefined ? undefined : { pid, command: readCommandLine(pid) };
 }
 
 const LISTEN = '0A';
 
-function holderLinux(port: number): number | undefined {
+function findListenerInProc(port: number): number | undefined {
   const inodes = new Set(['/proc/net/tcp', '/proc/net/tcp6'].flatMap((table) => listeningInodes(table, port)));
   if (inodes.size === 0) return undefined;
   const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
@@ -42,12 +42,12 @@ function openSockets(pid: number): string[] {
   }
 }
 
-function holderPosix(port: number): number | undefined {
+function findListenerWithLsof(port: number): number | undefined {
   const pid = Number(output('lsof', ['-nP', `-iTCP:${port}`, '-sTCP:LISTEN', '-t']).split('\n')[0]);
   return pid > 0 ? pid : undefined;
 }
 
-function commandOf(pid: number): string {
+function readCommandLine(pid: number): string {
   const line =
     process.platform === 'linux'
       ? readText(`/proc/${pid}/cmdline`).replaceAll('\0', ' ')

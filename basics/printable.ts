@@ -1,6 +1,6 @@
 /** Makes text from files, nodes and other programs safe to show: it cannot command a terminal or reorder a line. */
 
-/** Control characters but tab and newline, and the characters that embed, override or isolate a direction of writing. */
+/** Matches control characters other than tab and newline, and the characters that embed, override or isolate a direction of writing. */
 const CONTROL = /[^\P{Cc}\t\n]|[\u202a-\u202e\u2066-\u2069]/gu;
 
 /** The sequences with which programs decorate a log: colours, erasing to the end of the line, and `tput sgr0`. */
@@ -10,7 +10,7 @@ const DECORATION = /\u001b\[[\d;:]*[mK]|\u001b\(B/g;
 /** The commands that GitHub Actions takes from a job's output. Other text, such as k6's `::setup::login`, is none. */
 const COMMAND =
   '(?:error|warning|notice|debug|(?:end)?group|echo|stop-commands|save-state|(?:add|remove|set|internal)-[a-z-]+)';
-/** The sign that begins `::error::` at the start of a line, and the bracket of the older `##[error]` anywhere in it. */
+/** Matches the colon that begins `::error::` at the start of a line, and the bracket of the older `##[error]` anywhere in it. */
 const COMMAND_SIGN = new RegExp(`:(?=:${COMMAND}[ :])(?<=^\\s*:)|(?<=##)\\[(?=${COMMAND}[ \\]])`, 'gim');
 
 /**

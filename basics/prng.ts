@@ -5,7 +5,7 @@ const TWO_32 = 0x1_0000_0000;
 
 /**
  * A seeded generator of pseudo-random numbers: sfc32 (Doty-Humphrey, PractRand), 128 bits of state, period at least 2^32.
- * The same seed gives the same numbers on every machine. Not for secrets.
+ * The same seed gives the same numbers on every machine. Do not use it for secrets.
  */
 export class Prng {
   readonly seed: number;
@@ -25,7 +25,7 @@ export class Prng {
     for (let i = 0; i < 15; i++) this.nextUint32();
   }
 
-  /** Uniform in [0, 2^32). */
+  /** Returns a uniform integer in [0, 2^32). */
   nextUint32(): number {
     const result = (this.#a + this.#b + this.#counter) | 0;
     this.#counter = (this.#counter + 1) | 0;
@@ -35,12 +35,12 @@ export class Prng {
     return result >>> 0;
   }
 
-  /** Uniform in [0, 1) with 53 bits. */
+  /** Returns a uniform number in [0, 1), with 53 random bits. */
   float(): number {
     return ((this.nextUint32() >>> 5) * 0x4000000 + (this.nextUint32() >>> 6)) / 2 ** 53;
   }
 
-  /** Uniform in [minInclusive, maxExclusive), without bias; at most 2^32 values. */
+  /** Returns a uniform integer in [minInclusive, maxExclusive). The range may have at most 2^32 values. */
   integer(minInclusive: number, maxExclusive: number): number {
     const range = maxExclusive - minInclusive;
     if (!(Number.isSafeInteger(minInclusive) && Number.isSafeInteger(maxExclusive) && range > 0 && range <= TWO_32))
@@ -52,14 +52,14 @@ export class Prng {
     return minInclusive + (value % range);
   }
 
-  /** One element, each as likely as the other. */
+  /** Returns a uniformly chosen element. */
   pick<T>(xs: readonly T[]): T {
     assert(xs.length > 0, 'pick: requires at least one element');
     return xs[this.integer(0, xs.length)]!;
   }
 
   /**
-   * An independent generator named by `label`. It depends on this one's seed and the label only, not on how many numbers were
+   * Returns an independent generator named by `label`. It depends on this one's seed and the label only, not on how many numbers were
    * drawn, so a new draw in one place does not change what happens in another. Forks under one label are equal.
    */
   fork(label: string): Prng {

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import type { ClusterPlan, NodeCommand } from '../api/system.ts';
 import { MODULE_ENDING } from './installation.ts';
 
-/** For NODE_COMPILE_CACHE, as `bin/handover.mjs` has it: a program that was started once is neither stripped of its types nor compiled again. */
+/** The value of NODE_COMPILE_CACHE, as in `bin/handover.mjs`. With it, a program is compiled only at its first start. */
 export const COMPILE_CACHE = join(import.meta.dirname, '../node_modules/.cache/node');
 
 /**
- * How to start a program of Gameday's own, named by its source file. It runs on the Node that the manifest's `tools` ask for,
+ * Returns the command that starts one of Gameday's programs, given its source file. It runs on the Node of the manifest's `tools`,
  * otherwise on this one.
  */
 export function programCommand(

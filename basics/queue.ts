@@ -1,4 +1,4 @@
-/** First in, first out; an array would have all others move up each time. */
+/** A first-in, first-out queue. Unlike an array, it does not move all other items at each `shift`. */
 export class Queue<T> {
   #items: T[] = [];
   #next = 0;
@@ -7,7 +7,7 @@ export class Queue<T> {
     return this.#next === this.#items.length;
   }
 
-  /** The one that `shift` takes out; undefined when there is none. */
+  /** The item that `shift` would remove, or undefined if the queue is empty. */
   get first(): T | undefined {
     return this.#items[this.#next];
   }
@@ -19,7 +19,7 @@ export class Queue<T> {
   shift(): T | undefined {
     if (this.isEmpty) return undefined;
     const item = this.#items[this.#next++];
-    // Now and then only: what is left is copied.
+    // Dropping the consumed items copies the rest, so it is done rarely.
     if (this.isEmpty || (this.#next >= 1024 && this.#next * 2 >= this.#items.length)) {
       this.#items = this.#items.slice(this.#next);
       this.#next = 0;

@@ -17,10 +17,10 @@ export interface OutputStream {
 
 export type Colors = ReturnType<typeof pc.createColors>;
 
-/** Stands before a control character that is meant as one. Like that character, it does not continue a word. */
+/** Precedes each control character that may pass. It starts with NUL so that, like that character, it ends a word. */
 const MARK = `\0${randomText()}`;
 
-/** Asks the system directly, since loading `node:crypto` would take a fifth of the time that `gameday --help` has. */
+/** Reads the system's random source directly, because loading `node:crypto` would slow `gameday --help` by a fifth. */
 function randomText(): string {
   const bytes = Buffer.alloc(16);
   try {
@@ -41,7 +41,7 @@ export function control(sequence: string): string {
 /** Moves the cursor to the start of its line, and erases the line. */
 export const CLEAR_LINE = control('\r\u001b[2K');
 
-/** Colours that a `TextStream` lets through. Paint last: painted text is longer than it looks. */
+/** Creates colours that a `TextStream` lets through. Apply them after padding, because coloured text is longer than it looks. */
 export function createColors(isEnabled: boolean): Colors {
   const colors = pc.createColors(isEnabled);
   if (!isEnabled) return colors;

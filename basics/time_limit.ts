@@ -1,4 +1,4 @@
-/** A signal that aborts with `signal`, if there is one, or after `timeoutMs`. */
+/** Returns a signal that aborts with `signal`, if there is one, or after `timeoutMs`. */
 export function withTimeLimit(signal: AbortSignal | undefined, timeoutMs: number): AbortSignal {
   const timeout = AbortSignal.timeout(timeoutMs);
   // Node 20 collects a timeout that only `AbortSignal.any` refers to, unless it has a listener. It would then never abort.

@@ -1,15 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 export interface UntilOptions {
-  /** Milliseconds; 60,000 unless given. */
+  /** The default is 60,000. */
   readonly withinMs?: number;
-  /** Milliseconds between two looks; 10 unless given. */
+  /** The pause between two checks; 10 by default. */
   readonly everyMs?: number;
-  /** Completes the message "… did not happen within …"; a function is asked at the deadline, and can say what was seen last. */
+  /** Completes the message "… did not happen within …"; a function is called at the deadline, so it can report the last state. */
   readonly what?: string | (() => string);
 }
 
-/** Looks again and again until `look` gives something truthy, and returns it; throws at the deadline. For tests and start-up. */
+/** Polls `look` until it returns a truthy value, and returns that value. Throws at the deadline. */
 export async function until<T>(look: () => T | Promise<T>, options: UntilOptions = {}): Promise<NonNullable<T>> {
   const { withinMs = 60_000, everyMs = 10, what = String(look) } = options;
   const deadlineMs = performance.now() + withinMs;

@@ -1,6 +1,7 @@
-/** Functions of somebody's manifest: they may throw before they return a promise, answer at once, or never. */
-
-/** Its answer. Rejects when there is none in time, or when the signal says that nobody waits any longer. */
+/**
+ * Returns the result of `work`, or rejects after `timeoutMs` or when the signal aborts. `work` may come from a user's
+ * manifest, so it may throw synchronously, return a plain value, or never finish.
+ */
 export async function within<T>(
   timeoutMs: number,
   what: string,
@@ -8,7 +9,7 @@ export async function within<T>(
   signal?: AbortSignal,
 ): Promise<T> {
   let end = (): void => undefined;
-  const given = new Promise<never>((_, reject) => {
+  const expired = new Promise<never>((_, reject) => {
     const timer = setTimeout(
       () => reject(new Error(`${what} has not finished after ${timeoutMs / 1000} s`)),
       timeoutMs,
@@ -22,7 +23,7 @@ export async function within<T>(
     };
   });
   try {
-    return await Promise.race([given, (async () => work())()]);
+    return await Promise.race([expired, (async () => work())()]);
   } finally {
     end();
   }

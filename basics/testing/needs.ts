@@ -1,4 +1,4 @@
-/** Tests that need something of the machine. `checks/skips.ts` reads the need from the title of a skipped test. */
+/** Skips tests whose needs the machine does not meet. `checks/skips.ts` reads the need from the title of a skipped test. */
 import { describe, test } from '@jest/globals';
 
 /** Returns `test`, or a stand-in that skips the test and names what is missing. */

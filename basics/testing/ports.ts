@@ -2,21 +2,21 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 
 /**
- * Below the ephemeral ranges of Linux (from 32768) and macOS (from 49152), and below those of the orchestrator (from 20000); above 10080,
- * which `fetch` refuses to call (Fetch standard, "bad port").
+ * The range lies below the ephemeral ports of Linux (from 32768) and macOS (from 49152), and below the orchestrator's (from
+ * 20000). It starts above 10080, which `fetch` refuses to call (Fetch standard, "bad port").
  */
 const FIRST = 10_100;
 const LAST = 18_999;
 /**
- * Each of Jest's workers takes every eighth port: what another one has chosen, and not begun to listen on, looks free. It divides the 1000
- * between a port and its peer port, so that those are apart as well.
+ * Each of Jest's workers takes every eighth port, because a port that another worker has chosen looks free until it listens.
+ * Eight divides the 1000 between a port and its peer port, so the workers' peer ports differ too.
  */
 const WORKERS = 8;
 const WORKER = Number(process.env.JEST_WORKER_ID ?? 0) % WORKERS;
 
 /**
- * Ports that nobody uses now, ascending, each with its peer port (+ 1000) free as well. No outgoing connection is given one of them
- * while a node that is to come back is down.
+ * Returns free ports in ascending order, each with a free peer port (+ 1000). They are not ephemeral, so no outgoing
+ * connection takes one while its node is down.
  */
 export async function freePorts(count: number): Promise<number[]> {
   const ports = new Set<number>();

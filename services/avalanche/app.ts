@@ -1,13 +1,10 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { deferred } from '../../basics/deferred.ts';
-import type { Metrics } from '../../basics/metrics.ts';
 import { addFaultRoutes } from '../kit/admin_routes.ts';
 import { errorBody, ServiceError } from '../kit/errors.ts';
-import { createApp } from '../kit/http.ts';
+import { type AppOptions, createApp } from '../kit/http.ts';
 import { sendError } from '../kit/http_errors.ts';
-import type { Logger } from '../kit/logger.ts';
 import { requestOptions } from '../kit/request_options.ts';
-import type { RequestTracing } from '../kit/request_spans.ts';
 import { BodyError } from '../kit/request_text.ts';
 import type { AvalancheNodeApi, BatchItem, TransactionBody, TransactionView, WaitFor } from './api.ts';
 import type { AvalancheConfig } from './config.ts';
@@ -17,12 +14,9 @@ import { misbehaving } from './faults/misbehaving_node.ts';
 import { ageMsOf } from './request_start.ts';
 import * as schemas from './schemas.ts';
 
-export interface AvalancheAppOptions {
+export interface AvalancheAppOptions extends Pick<AppOptions, 'logger' | 'metrics' | 'tracing'> {
   readonly config: Pick<AvalancheConfig, 'nodeId' | 'adminToken' | 'requestsMax'>;
   readonly node: AvalancheNodeApi;
-  readonly logger: Logger;
-  readonly metrics: Metrics;
-  readonly tracing?: RequestTracing | null;
   /** Only with `--faults`. */
   readonly faults?: Pick<AvalancheFaults, 'set' | 'apply' | 'misbehaves'> | null;
 }

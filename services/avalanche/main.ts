@@ -1,11 +1,10 @@
 /** The program `avalanche_node`: reads the environment, handles signals and listens. */
 import { randomInt } from 'node:crypto';
 import { setFlagsFromString } from 'node:v8';
-import { createMetrics } from '../../basics/metrics.ts';
 import { Prng } from '../../basics/prng.ts';
 import { VERSION } from '../../basics/version.ts';
+import { startMonitoring } from '../kit/monitoring.ts';
 import { type Running, runProgram } from '../kit/program.ts';
-import { startTelemetry } from '../kit/telemetry.ts';
 import { createAvalancheApp } from './app.ts';
 import { type AvalancheConfig, parseAvalancheConfig } from './config.ts';
 import { AvalancheFaults } from './faults/avalanche_faults.ts';
@@ -25,16 +24,9 @@ await runProgram({
     port === peerPort ? { flag: '--peer-port', also: " and in every process's --peers" } : { flag: '--port' },
 });
 
-async function open(config: AvalancheConfig, { version, logger, lifecycle, onFailure }: Running): Promise<void> {
-  const instance = String(config.nodeId);
-  const telemetry = await startTelemetry({
-    endpoint: config.otlpEndpoint ?? null,
-    ratio: config.traceRatio,
-    logger,
-    service: { name: 'gameday-avalanche', instance, version },
-  });
-  lifecycle.opened('telemetry', () => telemetry.stop());
-  const metrics = createMetrics({ info: { system: 'avalanche', node: instance, version }, exemplars: true });
+async function open(config: AvalancheConfig, running: Running): Promise<void> {
+  const { version, logger, lifecycle, onFailure } = running;
+  const { metrics, tracing } = await startMonitoring(config, running, { hasOwnExemplars: true });
   const random = new Prng(randomInt(2 ** 32));
   const faults =
     config.adminToken === null ? null : new AvalancheFaults({ logger, metrics, random: random.fork('faults') });
@@ -51,7 +43,7 @@ async function open(config: AvalancheConfig, { version, logger, lifecycle, onFai
   });
   lifecycle.opened('node', () => node.close());
   faults?.rule(node);
-  const app = await createAvalancheApp({ config, node, logger, metrics, tracing: telemetry.tracing, faults });
+  const app = await createAvalancheApp({ config, node, logger, metrics, tracing, faults });
   app.server.on('connection', () => node.clientConnected());
   lifecycle.opened('app', () => app.close());
   const url = await app.listen({ host: config.host, port: config.port });

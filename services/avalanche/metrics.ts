@@ -25,7 +25,7 @@ export const REFUSALS = [
 export type Refusal = (typeof REFUSALS)[number];
 
 /** `sender`: it speaks for a node that it does not host. `overload`: queries that have waited too long. */
-export const MESSAGE_REFUSALS = ['malformed', 'signature', 'sender', 'overload'] as const;
+const MESSAGE_REFUSALS = ['malformed', 'signature', 'sender', 'overload'] as const;
 export type MessageRefusal = (typeof MESSAGE_REFUSALS)[number];
 
 export type AvalancheMetrics = ReturnType<typeof createAvalancheMetrics>;

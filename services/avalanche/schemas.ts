@@ -24,7 +24,7 @@ const transaction = {
 } as const;
 
 /** More would not fit into a body. */
-export const BATCH_MAX = 128;
+const BATCH_MAX = 128;
 
 const batch = {
   type: 'object',

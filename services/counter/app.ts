@@ -1,10 +1,7 @@
 import type { FastifyInstance } from 'fastify';
-import type { Metrics } from '../../basics/metrics.ts';
 import { addFaultRoutes } from '../kit/admin_routes.ts';
-import { createApp } from '../kit/http.ts';
-import type { Logger } from '../kit/logger.ts';
+import { type AppOptions, createApp } from '../kit/http.ts';
 import { requestOptions } from '../kit/request_options.ts';
-import type { RequestTracing } from '../kit/request_spans.ts';
 import type { CounterNodeApi } from './api.ts';
 import type { CounterConfig } from './config.ts';
 import type { CounterFaults } from './faults/counter_faults.ts';
@@ -12,12 +9,9 @@ import { faultSetSchema } from './faults/fault_set.ts';
 import { misbehaving } from './faults/misbehaving_node.ts';
 import * as schemas from './schemas.ts';
 
-export interface CounterAppOptions {
+export interface CounterAppOptions extends Pick<AppOptions, 'logger' | 'metrics' | 'tracing'> {
   readonly config: Pick<CounterConfig, 'nodeId' | 'adminToken' | 'requestsMax'>;
   readonly node: CounterNodeApi;
-  readonly logger: Logger;
-  readonly metrics: Metrics;
-  readonly tracing?: RequestTracing | null;
   /** Only with `--faults`. */
   readonly faults?: Pick<CounterFaults, 'set' | 'apply' | 'misbehaves'> | null;
 }

@@ -1,11 +1,11 @@
 /** The program `counter_node`: the only file of this system that reads the environment, handles signals and listens. */
 import { randomInt } from 'node:crypto';
-import { createMetrics, type Metrics } from '../../basics/metrics.ts';
+import type { Metrics } from '../../basics/metrics.ts';
 import { Prng } from '../../basics/prng.ts';
 import { VERSION } from '../../basics/version.ts';
 import type { Logger } from '../kit/logger.ts';
+import { startMonitoring } from '../kit/monitoring.ts';
 import { type Running, runProgram } from '../kit/program.ts';
-import { startTelemetry } from '../kit/telemetry.ts';
 import { createCounterApp } from './app.ts';
 import { type CounterConfig, parseCounterConfig } from './config.ts';
 import { CounterFaults } from './faults/counter_faults.ts';
@@ -19,30 +19,20 @@ await runProgram({
   open,
 });
 
-async function open(config: CounterConfig, { version, logger, lifecycle, onFailure }: Running): Promise<void> {
-  const instance = String(config.nodeId);
-  const telemetry = await startTelemetry({
-    endpoint: config.otlpEndpoint ?? null,
-    ratio: config.traceRatio,
-    logger,
-    service: { name: 'gameday-counter', instance, version },
-  });
-  lifecycle.opened('telemetry', () => telemetry.stop());
-  const metrics = createMetrics({
-    info: { system: 'counter', node: instance, version },
-    exemplars: telemetry.tracing !== null,
-  });
+async function open(config: CounterConfig, running: Running): Promise<void> {
+  const { version, logger, lifecycle, onFailure } = running;
+  const { metrics, tracing } = await startMonitoring(config, running);
   const faults = config.adminToken === null ? null : createFaults(logger, metrics);
   const node = await CounterNode.open(config, {
     logger,
     metrics,
     version,
     onFailure,
-    isTracing: telemetry.tracing !== null,
+    isTracing: tracing !== null,
     decorators: faults?.decorators,
   });
   lifecycle.opened('node', () => node.close());
-  const app = await createCounterApp({ config, node, logger, metrics, tracing: telemetry.tracing, faults });
+  const app = await createCounterApp({ config, node, logger, metrics, tracing, faults });
   lifecycle.opened('app', () => app.close());
   const url = await app.listen({ host: config.host, port: config.port });
   logger.info({ url, nats: config.servers, data: config.dataDirectory }, 'listening');

@@ -32,11 +32,11 @@ export function awaitOutcome(
   trace?: PendingOperation['trace'],
 ): { readonly pending: PendingOperation; readonly answer: Promise<CounterAnswer> } {
   const { promise: answer, resolve, reject } = deferred<CounterAnswer>();
-  const patienceMs = options.deadlineMs - performance.now();
+  const timeoutMs = options.deadlineMs - performance.now();
   const expire = () => {
     const definite = withdraw(pending);
     const fate = definite ? 'it was taken back' : 'it may still count: repeat it with its idempotency key';
-    reject(new ServiceError('TIMEOUT', `not in the stream after ${Math.round(patienceMs)} ms; ${fate}`, { definite }));
+    reject(new ServiceError('TIMEOUT', `not in the stream after ${Math.round(timeoutMs)} ms; ${fate}`, { definite }));
   };
   const timeout: Timeout = { deadlineMs: options.deadlineMs, expire };
   timeouts.add(timeout);

@@ -1,9 +1,6 @@
 import type { FastifyInstance } from 'fastify';
-import type { Metrics } from '../../basics/metrics.ts';
 import { addFaultRoutes } from '../kit/admin_routes.ts';
-import { createApp } from '../kit/http.ts';
-import type { Logger } from '../kit/logger.ts';
-import type { RequestTracing } from '../kit/request_spans.ts';
+import { type AppOptions, createApp } from '../kit/http.ts';
 import type { GraphNodeApi } from './api.ts';
 import { changeRoutes, TIME } from './change_routes.ts';
 import type { GraphConfig } from './config.ts';
@@ -14,12 +11,9 @@ import type { GraphFaults } from './faults/graph_faults.ts';
 import { misbehaving } from './faults/misbehaving_node.ts';
 import * as schemas from './schemas.ts';
 
-export interface GraphAppOptions {
+export interface GraphAppOptions extends Pick<AppOptions, 'logger' | 'metrics' | 'tracing'> {
   readonly config: Pick<GraphConfig, 'nodeId' | 'adminToken' | 'requestsMax'>;
   readonly node: GraphNodeApi;
-  readonly logger: Logger;
-  readonly metrics: Metrics;
-  readonly tracing?: RequestTracing | null;
   /** Only with `--faults`. */
   readonly faults?: Pick<GraphFaults, 'set' | 'apply' | 'misbehaves'> | null;
 }

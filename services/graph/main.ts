@@ -1,11 +1,11 @@
 /** The program `graph_node`: reads the environment, handles signals and listens. */
 import { randomInt } from 'node:crypto';
-import { createMetrics, type Metrics } from '../../basics/metrics.ts';
+import type { Metrics } from '../../basics/metrics.ts';
 import { Prng } from '../../basics/prng.ts';
 import { VERSION } from '../../basics/version.ts';
 import type { Logger } from '../kit/logger.ts';
+import { startMonitoring } from '../kit/monitoring.ts';
 import { type Running, runProgram } from '../kit/program.ts';
-import { startTelemetry } from '../kit/telemetry.ts';
 import { createGraphApp } from './app.ts';
 import { type GraphConfig, parseGraphConfig } from './config.ts';
 import { GraphFaults } from './faults/graph_faults.ts';
@@ -19,16 +19,9 @@ await runProgram({
   open,
 });
 
-async function open(config: GraphConfig, { version, logger, lifecycle, onFailure }: Running): Promise<void> {
-  const instance = config.nodeId;
-  const telemetry = await startTelemetry({
-    endpoint: config.otlpEndpoint ?? null,
-    ratio: config.traceRatio,
-    logger,
-    service: { name: 'gameday-graph', instance, version },
-  });
-  lifecycle.opened('telemetry', () => telemetry.stop());
-  const metrics = createMetrics({ info: { system: 'graph', node: instance, version }, exemplars: true });
+async function open(config: GraphConfig, running: Running): Promise<void> {
+  const { version, logger, lifecycle, onFailure } = running;
+  const { metrics, tracing } = await startMonitoring(config, running, { hasOwnExemplars: true });
   const faults = config.adminToken === null ? null : createFaults(logger, metrics);
   const { GraphNode } = await greeted(logger, () => import('./node.ts'));
   const node = await GraphNode.open(config, {
@@ -39,7 +32,7 @@ async function open(config: GraphConfig, { version, logger, lifecycle, onFailure
     decorators: faults?.decorators,
   });
   lifecycle.opened('node', () => node.close());
-  const app = await createGraphApp({ config, node, logger, metrics, tracing: telemetry.tracing, faults });
+  const app = await createGraphApp({ config, node, logger, metrics, tracing, faults });
   lifecycle.opened('app', () => app.close());
   const url = await app.listen({ host: config.host, port: config.port });
   logger.info({ url, relays: config.relays, data: config.dataDirectory }, 'listening');

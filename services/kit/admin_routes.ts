@@ -3,8 +3,8 @@ import type { FastifyInstance } from 'fastify';
 import type { NodeFaultKind, NodeFaultSet, NodeFaults } from '../../api/system.ts';
 import { ServiceError } from './errors.ts';
 
-/** The faults of a node, as its endpoint sees them. */
-export interface FaultsDesk {
+/** The endpoint reads and sets a node's faults through this interface. */
+export interface FaultControl {
   /** The active faults. */
   readonly set: NodeFaultSet;
   /** Replaces the active faults with `set`. */
@@ -14,10 +14,10 @@ export interface FaultsDesk {
 const PATH = '/_gameday/faults';
 
 /**
- * `/_gameday/faults`: only with `--faults`, for `Authorization: Bearer <admin token>`. A PUT replaces all that was in force, `{}` heals.
+ * Adds `/_gameday/faults`, which requires the admin token. A PUT replaces all active faults, so `{}` heals the node.
  * @param schema JSON Schema of the sets that this node takes
  */
-export function addFaultRoutes(app: FastifyInstance, faults: FaultsDesk, token: string, schema: object): void {
+export function addFaultRoutes(app: FastifyInstance, faults: FaultControl, token: string, schema: object): void {
   app.register(async (admin) => {
     requireToken(admin, token);
     admin.get(PATH, () => faults.set);
@@ -30,7 +30,7 @@ export function addFaultRoutes(app: FastifyInstance, faults: FaultsDesk, token: 
 
 const ANSWER_MS_MAX = 5000;
 
-/** The other side: how a manifest tells nodes that have these routes what to do wrong. */
+/** Returns the client of these routes, for the `nodeFaults` of a manifest. */
 export function faultsByHttp(kinds: readonly NodeFaultKind[], misbehaviours: readonly string[]): NodeFaults {
   return {
     kinds,
@@ -40,7 +40,7 @@ export function faultsByHttp(kinds: readonly NodeFaultKind[], misbehaviours: rea
   };
 }
 
-/** @throws with the node's own words when it refuses */
+/** Reads the active faults, or replaces them with `set`. Throws with the node's message if it refuses. */
 async function ask(nodeUrl: string, token: string, set?: NodeFaultSet): Promise<NodeFaultSet> {
   const response = await fetch(nodeUrl + PATH, {
     method: set === undefined ? 'GET' : 'PUT',
@@ -56,7 +56,7 @@ async function ask(nodeUrl: string, token: string, set?: NodeFaultSet): Promise<
   return body;
 }
 
-/** Refuses, before anything else is looked at, every request to this part of the application that does not bear the token. */
+/** Makes this part of the application refuse every request without the token, before it parses the request. */
 export function requireToken(admin: FastifyInstance, adminToken: string): void {
   admin.addHook('onRequest', async (request, reply) => {
     if (authorized(request.headers.authorization, adminToken)) return;
@@ -65,7 +65,7 @@ export function requireToken(admin: FastifyInstance, adminToken: string): void {
   });
 }
 
-/** Whether a header `Authorization` bears the token. Compares digests, so that neither the time nor the length tells how much of a guess was right. */
+/** Checks an `Authorization` header. It compares digests, so its duration reveals neither the token's length nor a prefix. */
 export function authorized(header: string | undefined, adminToken: string): boolean {
   const digest = (token: string) => createHash('sha256').update(token).digest();
   return timingSafeEqual(digest(header ?? ''), digest(`Bearer ${adminToken}`));

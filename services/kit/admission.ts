@@ -13,22 +13,22 @@ export interface Arrival {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** A request from its arrival to the end of its answer. */
-export interface Visit {
+/** Tracks a request from its arrival to the end of its response. */
+export interface TrackedRequest {
   readonly method: string;
   readonly route: string;
-  /** On the clock of `performance.now()`. */
+  /** A value of `performance.now()`. */
   readonly startMs: number;
   /** Null unless the request is traced. */
   readonly trace: RequestTrace | null;
-  /** The answer to a request that is not admitted. */
+  /** The error to send if the request is not admitted. */
   readonly refusal: ServiceError | null;
-  /** Whether it counts towards the limit. */
+  /** Whether the request counts towards the limit of concurrent requests. */
   readonly isCounted: boolean;
 }
 
 export class Admission {
-  /** Once it is set, only vital requests are admitted. */
+  /** Once this is set, only vital requests are admitted. */
   closing = false;
   readonly #metrics: HttpMetrics;
   readonly #tracing: RequestTracing | null;
@@ -43,9 +43,9 @@ export class Admission {
 
   /**
    * @param route the pattern, never the path: a label's values must be bounded
-   * @param isVital such a request is neither refused nor traced
+   * @param isVital whether the request must be neither refused nor traced
    */
-  begin({ method, url, headers }: Arrival, route: string | undefined, isVital: boolean): Visit {
+  begin({ method, url, headers }: Arrival, route: string | undefined, isVital: boolean): TrackedRequest {
     const startMs = performance.now();
     const trace = isVital || this.#tracing === null ? null : this.#tracing.begin(method, route, url, headers);
     const refusal = isVital ? null : this.#refusal();
@@ -55,8 +55,8 @@ export class Admission {
     return { method, route: route ?? UNMATCHED, startMs, trace, refusal, isCounted };
   }
 
-  /** Call it once for each visit. @param status of the answer, or `STATUS_CLIENT_GONE` */
-  end({ method, route, startMs, trace, isCounted }: Visit, status: number): void {
+  /** Call this once for each request, with the status of its response or `STATUS_CLIENT_GONE`. */
+  end({ method, route, startMs, trace, isCounted }: TrackedRequest, status: number): void {
     if (isCounted) this.#admitted--;
     this.#metrics.ended(method, route, status, (performance.now() - startMs) / 1000, trace?.traceId);
     trace?.end(status);

@@ -9,7 +9,7 @@ const schema = {
   examples: ['demo --port 1'],
   settings: {
     port: { type: 'integer', minimum: 1, maximum: 65_535, placeholder: 'PORT', description: 'Where to listen.' },
-    electionTicks: { type: 'integer', default: 25, description: 'Patience.' },
+    electionTicks: { type: 'integer', default: 25, description: 'Time-out.' },
     logLevel: {
       type: 'string',
       enum: ['info', 'debug'],
@@ -49,14 +49,14 @@ describe('parseConfiguration', () => {
   });
 
   test("a variable of a standard counts as absent where its value does not fit, and the system's own does not", () => {
-    const ofStandard = { ofStandard: true, environment: ['OTEL_RATIO'] };
+    const isStandardVariable = { isStandardVariable: true, environment: ['OTEL_RATIO'] };
     const setting = {
       type: 'number',
       minimum: 0,
       maximum: 1,
       default: 0.5,
       description: 'Share.',
-      ...ofStandard,
+      ...isStandardVariable,
     } as const;
     const ratio = (environment: Record<string, string>) =>
       parseConfiguration({ ...schema, required: [], settings: { ratio: setting } }, [], environment);
@@ -109,7 +109,7 @@ Usage: demo --port PORT [flags]
 
 Flags:
   --port PORT               Where to listen.
-  --election-ticks INTEGER  Patience. (default: 25)
+  --election-ticks INTEGER  Time-out. (default: 25)
   --log-level STRING        Talk. (choices: info, debug; default: info)
   --faults                  Break things.
   --token STRING            Secret.

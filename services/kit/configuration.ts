@@ -7,21 +7,21 @@ import { describeViolation } from './schema.ts';
 /** The width of the help text, in columns. */
 const WIDTH = 80;
 
-/** One setting. JSON Schema, plus where else its value may come from and how the help shows it. */
+/** Describes a setting in JSON Schema, with further fields for its variables and its help text. */
 export interface Setting {
   readonly type: 'string' | 'integer' | 'number' | 'boolean';
   readonly description: string;
   readonly default?: string | number | boolean;
-  /** Environment variables that are looked at before the generated name, first one wins. */
+  /** These variables are read before the generated name. The first one that is set wins. */
   readonly environment?: readonly string[];
   /**
    * The variables are defined by a standard that allows more values than this setting does. An invalid value counts as
    * absent.
    */
-  readonly ofStandard?: boolean;
+  readonly isStandardVariable?: boolean;
   /** The placeholder for the value in the help text, e.g. `PORT`. */
   readonly placeholder?: string;
-  /** Only from the environment or a flag, and never shown in a message. */
+  /** Messages never show the value of a secret. */
   readonly secret?: boolean;
   readonly minimum?: number;
   readonly maximum?: number;
@@ -33,13 +33,12 @@ export interface Setting {
 export interface ConfigurationSchema {
   /** The command's name, for messages and the help. */
   readonly command: string;
-  /** One line. */
   readonly summary: string;
   /** Setting `electionTicks` is the flag `--election-ticks` and the variable `<prefix>ELECTION_TICKS`. */
   readonly environmentPrefix: string;
   readonly settings: Readonly<Record<string, Setting>>;
   readonly required: readonly string[];
-  /** Shown at the end of the help. */
+  /** The help ends with these lines. */
   readonly examples?: readonly string[];
 }
 
@@ -61,11 +60,11 @@ export type Parsed<S extends ConfigurationSchema> =
   | { readonly kind: 'values'; readonly values: Values<S> }
   | { readonly kind: 'help'; readonly text: string }
   | { readonly kind: 'version' }
-  /** Exit code 2. */
+  /** The program exits with 2. */
   | { readonly kind: 'invalid'; readonly message: string };
 
 /**
- * Values from flags over environment over defaults, checked against the schema. Nothing is read from the process itself.
+ * Takes each value from its flag, else its variable, else its default, and validates it. It does not read `process`.
  * An empty environment variable counts as absent.
  */
 export function parseConfiguration<S extends ConfigurationSchema>(
@@ -84,8 +83,10 @@ export function parseConfiguration<S extends ConfigurationSchema>(
 
 export function helpText(schema: ConfigurationSchema): string {
   const settings = Object.entries(schema.settings);
-  const flags = settings.map(([name, setting]): Row => [`${flagOf(name)}${placeholderOf(setting)}`, remarks(setting)]);
-  const required = schema.required.map((name) => `${flagOf(name)}${placeholderOf(schema.settings[name]!)}`);
+  const flags = settings.map(
+    ([name, setting]): Row => [`${flagOf(name)}${formatPlaceholder(setting)}`, remarks(setting)],
+  );
+  const required = schema.required.map((name) => `${flagOf(name)}${formatPlaceholder(schema.settings[name]!)}`);
   const [first] = [...schema.required, ...settings.map(([name]) => name)];
   const others = settings.flatMap(([name, { environment = [] }]) =>
     environment.map((variable): Row => [variable, `Same as ${flagOf(name)}`]),
@@ -99,7 +100,7 @@ export function helpText(schema: ConfigurationSchema): string {
     rows([...flags, ['--help', 'Show this help'], ['--version', 'Show the version']]),
     '',
     'Environment variables:',
-    `  ${wrap(`Each flag can be set by a variable, e.g. ${flagOf(first!)} by ${variablesOf(schema, first!).at(-1)}. Flags take precedence.`, WIDTH - 2, 2)}`,
+    `  ${wrap(`Each flag can be set by a variable, e.g. ${flagOf(first!)} by ${variableNames(schema, first!).at(-1)}. Flags take precedence.`, WIDTH - 2, 2)}`,
     ...(others.length === 0 ? [] : [rows(others)]),
     ...(schema.examples === undefined ? [] : ['', 'Examples:', ...schema.examples.map((line) => `  ${line}`)]),
     '',
@@ -108,7 +109,7 @@ export function helpText(schema: ConfigurationSchema): string {
 
 type Row = readonly [string, string];
 
-/** Two columns, of which the second one is wrapped. */
+/** Formats two columns, and wraps the second. */
 function rows(all: readonly Row[]): string {
   const indent = Math.max(...all.map(([left]) => left.length)) + 4;
   return all
@@ -119,7 +120,7 @@ function rows(all: readonly Row[]): string {
     .join('\n');
 }
 
-function placeholderOf({ type, placeholder = type.toUpperCase() }: Setting): string {
+function formatPlaceholder({ type, placeholder = type.toUpperCase() }: Setting): string {
   return type === 'boolean' ? '' : ` ${placeholder}`;
 }
 
@@ -131,7 +132,7 @@ function remarks({ description, default: value, enum: choices }: Setting): strin
   return remarks.length === 0 ? description : `${description} (${remarks.join('; ')})`;
 }
 
-/** Flags as texts by setting name, or the message that refuses them. */
+/** Returns the text of each flag by the name of its setting, or an error message. */
 function readFlags(schema: ConfigurationSchema, argv: readonly string[]): Map<string, string> | string {
   const nameOf = new Map([...Object.keys(schema.settings), 'help', 'version'].map((name) => [flagOf(name), name]));
   const isBoolean = (name: string) =>
@@ -178,10 +179,10 @@ function collectValues(
   const values: Record<string, unknown> = {};
   const origins: Record<string, string> = {};
   for (const [name, setting] of Object.entries(schema.settings)) {
-    const variable = variablesOf(schema, name).find((candidate) => {
+    const variable = variableNames(schema, name).find((candidate) => {
       const value = environment[candidate] ?? '';
-      const isOfStandard = setting.ofStandard === true && setting.environment?.includes(candidate) === true;
-      return value !== '' && (!isOfStandard || checker().validate({ properties: { value: setting } }, { value }));
+      const isStandard = setting.isStandardVariable === true && setting.environment?.includes(candidate) === true;
+      return value !== '' && (!isStandard || createValidator().validate({ properties: { value: setting } }, { value }));
     });
     const text = flags.get(name) ?? (variable === undefined ? undefined : environment[variable]);
     if (text !== undefined) values[name] = setting.type === 'boolean' ? booleanText(text) : text;
@@ -196,7 +197,7 @@ function booleanText(text: string): string {
   return text === '1' ? 'true' : text === '0' ? 'false' : text;
 }
 
-/** Also turns texts into numbers and booleans, in place. */
+/** Returns a message for the first invalid value. It also converts texts to numbers and booleans, in place. */
 function firstViolation(
   schema: ConfigurationSchema,
   values: Record<string, unknown>,
@@ -204,7 +205,7 @@ function firstViolation(
 ): string | null {
   const missing = schema.required.find((name) => values[name] === undefined);
   if (missing !== undefined) return `${flagOf(missing)} is required${seeHelp(schema)}`;
-  const ajv = checker();
+  const ajv = createValidator();
   if (ajv.validate({ type: 'object', properties: schema.settings }, values)) return null;
   const error = ajv.errors![0]!;
   const name = error.instancePath.slice(1);
@@ -212,17 +213,17 @@ function firstViolation(
   return describeViolation({ ...shown, instancePath: '' }, origins[name] ?? name);
 }
 
-/** Takes texts for numbers and booleans. It checks once, so compiling costs more than running: it skips what it can. */
-function checker(): Ajv {
+/** Creates a validator that coerces texts. It runs only once, so it skips the optimisation of its code. */
+function createValidator(): Ajv {
   const once = { meta: false, validateSchema: false, code: { optimize: false } };
   return new Ajv({ coerceTypes: true, strict: false, verbose: true, ...once });
 }
 
-function variablesOf(schema: ConfigurationSchema, name: string): readonly string[] {
+function variableNames(schema: ConfigurationSchema, name: string): readonly string[] {
   return [...(schema.settings[name]?.environment ?? []), schema.environmentPrefix + separated(name, '_').toUpperCase()];
 }
 
-/** `electionTicks` → `--election-ticks` */
+/** Turns `electionTicks` into `--election-ticks`. */
 export function flagOf(name: string): string {
   return `--${separated(name, '-')}`;
 }

@@ -1,14 +1,14 @@
 import { type FileHandle, open } from 'node:fs/promises';
 import { tryLock } from 'fs-native-extensions';
 
-/** The directory is another process's. The message names it. */
+/** Another process uses the directory. The message names that process. */
 export class DirectoryLockedError extends Error {
   override name = 'DirectoryLockedError';
   readonly code = 'LOCKED';
 }
 
 /**
- * Exclusive use of a data directory by an open-file-description lock: the kernel releases it when the process ends, SIGKILL included,
+ * Holds an open-file-description lock on a data directory. The kernel releases it when the process ends, even by SIGKILL,
  * so a leftover file never blocks a restart.
  */
 export class DirectoryLock {

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
-/** A new file whose content is on the disk; its name is with `syncDirectory`. @throws when it exists */
+/** Creates a file and syncs its content; throws if it exists. Its name is durable only after `syncDirectory`. */
 export async function writeDurably(path: string, text: string, mode: number): Promise<void> {
   const file = await open(path, 'wx', mode);
   try {
@@ -13,7 +13,7 @@ export async function writeDurably(path: string, text: string, mode: number): Pr
   }
 }
 
-/** Makes the names in it durable. */
+/** Makes the entries of a directory durable. */
 export async function syncDirectory(path: string): Promise<void> {
   const directory = await open(path, 'r');
   try {
@@ -23,7 +23,7 @@ export async function syncDirectory(path: string): Promise<void> {
   }
 }
 
-/** Puts a whole file in its place, or nothing: whoever reads meanwhile, or after a crash, sees the old content or the new. */
+/** Replaces a file atomically. A reader sees the old content or the new, also after a crash. */
 export async function replaceFile(path: string, text: string, mode: number): Promise<void> {
   const temporary = `${path}.${process.pid}.${randomUUID()}.tmp`;
   await writeDurably(temporary, text, mode);

@@ -1,4 +1,4 @@
-/** The codes that every system may use; a system adds its own in the same spelling. */
+/** The error codes that all systems share. */
 export type ErrorCode =
   | 'VALIDATION'
   | 'NOT_JSON'
@@ -19,9 +19,9 @@ export type ErrorCode =
   | 'INTERNAL';
 
 export interface ServiceErrorOptions {
-  /** HTTP status of the answer; the code's usual one if absent. */
+  /** The HTTP status of the response. By default it follows from the code. */
   readonly status?: number;
-  /** True: the operation certainly had no effect. False: it may still take effect, a retry needs an idempotency key. */
+  /** Whether the operation certainly had no effect. If it may still take effect, a retry needs an idempotency key. */
   readonly definite?: boolean;
   readonly retryAfterSeconds?: number;
   readonly details?: unknown;
@@ -59,7 +59,7 @@ const RETRY_AFTER_SECONDS: Partial<Readonly<Record<ErrorCode, number>>> = {
 /** Codes that by default mean that the outcome of the request is unknown. */
 const INDEFINITE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['TIMEOUT', 'INTERNAL']);
 
-/** An expected failure of a request: a code for programs, a sentence for people, and whether the outcome is definite. */
+/** An expected failure of a request. It has a code for programs and a message for people, and says whether the outcome is definite. */
 export class ServiceError extends Error {
   override name = 'ServiceError';
   readonly code: ErrorCode;
@@ -79,7 +79,7 @@ export class ServiceError extends Error {
   }
 }
 
-/** The body of every answer that is an error. */
+/** The body of every error response. */
 export interface ErrorBody {
   readonly error: {
     readonly code: ErrorCode;

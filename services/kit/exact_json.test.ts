@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
-import { DEPTH_MAX, flawOf } from './exact_json.ts';
+import { DEPTH_MAX, findFlaw } from './exact_json.ts';
 
-const flaw = (text: string) => flawOf(text, JSON.parse(text));
+const flaw = (text: string) => findFlaw(text, JSON.parse(text));
 const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth);
 
 test.each([

@@ -7,9 +7,9 @@ import { abbreviateText } from './schema.ts';
 /** No schema needs more than five levels. `JSON.stringify` runs out of stack after a few thousand. */
 export const DEPTH_MAX = 32;
 
-/** A double holds every number that is written with so few characters and no exponent. */
+/** A double holds every number that has at most this many characters and no exponent. */
 const EXACT_CHARACTERS_MAX = 15;
-/** C's `%.17g` writes a double with so many digits. */
+/** C's `%.17g` writes a double with this many digits. */
 const DOUBLE_DIGITS = 17;
 
 const QUOTE = 0x22;
@@ -18,33 +18,33 @@ const COLON = 0x3a;
 const NUMBER = /[\d.]+(?:[eE][+-]?\d+)?/y;
 
 interface Walk {
-  /** The fields of all objects. */
+  /** The number of fields in all objects so far. */
   fields: number;
 }
 
-/** What is wrong with a value, as the end of a sentence that begins with its path. */
+/** Says what is wrong with a value, as the end of a sentence that begins with its path. */
 type Flaw = string | undefined;
 
 /**
- * A sentence on the first flaw of a body; undefined if it has none.
+ * Describes the first flaw of a body in a sentence. Returns undefined if it has none.
  * @param text valid JSON
  * @param value what it parses to
  */
-export function flawOf(text: string, value: unknown): Flaw {
+export function findFlaw(text: string, value: unknown): Flaw {
   const walk: Walk = { fields: 0 };
-  const flaw = flawOfValue(value, 0, walk) ?? flawOfText(text, walk);
+  const flaw = findFlawInValue(value, 0, walk) ?? findFlawInText(text, walk);
   return flaw === undefined ? undefined : `body${flaw}`;
 }
 
-function flawOfValue(value: unknown, depth: number, walk: Walk): Flaw {
-  // UTF-8 cannot hold it, so storing it would change it.
+function findFlawInValue(value: unknown, depth: number, walk: Walk): Flaw {
+  // UTF-8 cannot encode a lone surrogate, so storing the text would change it.
   if (typeof value === 'string')
     return value.isWellFormed() ? undefined : ' holds half of a surrogate pair: requires valid Unicode';
   if (typeof value !== 'object' || value === null) return undefined;
   if (depth === DEPTH_MAX) return ` is nested too deeply: requires at most ${DEPTH_MAX} levels`;
   if (Array.isArray(value)) {
     for (const item of value) {
-      const flaw = flawOfValue(item, depth + 1, walk);
+      const flaw = findFlawInValue(item, depth + 1, walk);
       if (flaw !== undefined) return flaw;
     }
     return undefined;
@@ -52,14 +52,14 @@ function flawOfValue(value: unknown, depth: number, walk: Walk): Flaw {
   for (const name in value) {
     walk.fields += 1;
     if (!name.isWellFormed()) return ' has a name with half of a surrogate pair: requires valid Unicode';
-    const flaw = flawOfValue((value as Record<string, unknown>)[name], depth + 1, walk);
+    const flaw = findFlawInValue((value as Record<string, unknown>)[name], depth + 1, walk);
     if (flaw !== undefined) return `.${abbreviateText(name)}${flaw}`;
   }
   return undefined;
 }
 
-/** The digits of numbers, and a name that comes twice, are lost in the parsed value. */
-function flawOfText(text: string, { fields }: Walk): Flaw {
+/** Finds the flaws that the parsed value hides: numbers that were rounded, and names that occur twice. */
+function findFlawInText(text: string, { fields }: Walk): Flaw {
   let names = 0;
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
@@ -76,7 +76,7 @@ function flawOfText(text: string, { fields }: Walk): Flaw {
   return names === fields ? undefined : ' has a field twice in one object: requires each name once';
 }
 
-/** The position of the quote that ends the string at `start`. */
+/** Returns the position of the quote that ends the string at `start`. */
 function endOfString(text: string, start: number): number {
   for (let end = text.indexOf('"', start + 1); ; end = text.indexOf('"', end + 1)) {
     let backslashes = 0;
@@ -85,7 +85,7 @@ function endOfString(text: string, start: number): number {
   }
 }
 
-/** Whether a number without its sign is answered with the same value, or is a fraction that names a double in full. */
+/** Whether an unsigned number survives parsing and printing, or is a fraction with all 17 digits of a double. */
 function isKept(digits: string): boolean {
   if (digits.length <= EXACT_CHARACTERS_MAX && !/[eE]/.test(digits)) return true;
   const number = Number(digits);
@@ -96,7 +96,7 @@ function isKept(digits: string): boolean {
   return !/^\d+$/.test(digits) && sent === normalised(number.toPrecision(DOUBLE_DIGITS));
 }
 
-/** One text for each value: `1.50e2` and `150` both give `15e3`, which stands for 0.15 × 10³. */
+/** Returns one canonical text for each value: `1.50e2` and `150` both give `15e3`, which stands for 0.15 × 10³. */
 function normalised(digits: string): string {
   const [mantissa = '', exponent = '0'] = digits.toLowerCase().split('e');
   const [whole = '', fraction = ''] = mantissa.split('.');

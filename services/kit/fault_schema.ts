@@ -1,8 +1,8 @@
-/** Parts of the JSON Schemas of `NodeFaultSet`: each system's nodes take those faults that they can have. */
+/** Each system builds its JSON Schema of `NodeFaultSet` from these parts, with only the faults that its nodes support. */
 
 const YEAR_MS = 365 * 86_400_000;
 
-/** Nothing beside the properties. */
+/** Returns the schema of an object that allows no other properties. */
 export function object<P extends Record<string, unknown>>(properties: P) {
   return { type: 'object', properties, additionalProperties: false } as const;
 }

@@ -6,21 +6,21 @@ import type { Logger } from './logger.ts';
 export interface FaultSwitchesParts {
   readonly logger: Logger;
   readonly metrics: Metrics;
-  /** Decides which messages suffer. */
+  /** Decides which messages are lost, duplicated or reordered. */
   readonly random: Prng;
 }
 
-/** A message that is held back comes after this long. */
-const HELD_MS = 20;
+/** A reordered message is delayed by this long. */
+const REORDER_DELAY_MS = 20;
 
-/** The faults of a node: what is in force, and what happens to messages on their way to it. Made only for a node with `--faults`. */
+/** Holds the active faults of a node with `--faults`, and applies them to its incoming messages. */
 export class FaultSwitches<Misbehaviour extends string> {
   readonly #parts: FaultSwitchesParts;
   readonly #misbehaviours: readonly Misbehaviour[];
   readonly #active;
   #set: NodeFaultSet = {};
 
-  /** @param misbehaviours those that this system's nodes know */
+  /** @param misbehaviours the misbehaviours that this system's nodes support */
   constructor(parts: FaultSwitchesParts, misbehaviours: readonly Misbehaviour[]) {
     this.#parts = parts;
     this.#misbehaviours = misbehaviours;
@@ -46,13 +46,13 @@ export class FaultSwitches<Misbehaviour extends string> {
     this.#parts.logger.warn({ faults: set }, isHealthy ? 'no fault is in force' : 'faults are in force');
   }
 
-  /** Loses, repeats and holds back messages as it was told to. */
+  /** Passes a message to `next`, unless the active faults drop it. They may also duplicate or delay it. */
   deliver<Message>(message: Message, next: (message: Message) => void): void {
     const { random } = this.#parts;
     const { loss = 0, duplicate = 0, reorder = 0 } = this.#set.messages ?? {};
     if (random.float() < loss) return;
     if (random.float() < reorder) {
-      setTimeout(() => next(message), HELD_MS);
+      setTimeout(() => next(message), REORDER_DELAY_MS);
       return;
     }
     next(message);

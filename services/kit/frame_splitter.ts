@@ -1,24 +1,24 @@
 import { MalformedError } from '../../basics/binary.ts';
 
-/** Whoever sends single bytes would have each of them cost a hundred: so many are joined. */
+/** Chunks are joined when this many have arrived. Each costs about 100 bytes, which a peer that sends single bytes could exploit. */
 const PARTS_MAX = 1024;
 
-/** Cuts a stream of `length u32 | body` into bodies. What it holds is bounded by the longest one allowed. */
+/** Cuts a stream of `length u32 | body` into bodies. Its memory is bounded by the longest body allowed. */
 export class FrameSplitter {
   readonly #bytesMax: number;
   #parts: Buffer[] = [];
-  /** Parts at the end that have not been joined. */
+  /** The number of chunks at the end that have not been joined. */
   #loose = 0;
   #bytes = 0;
   /** Length of the body that is being collected; null while it is not known. */
   #expected: number | null = null;
 
-  /** @param bytesMax of a body */
+  /** @param bytesMax the length of the longest body allowed */
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
   }
 
-  /** The bodies that are complete with this chunk, as views of what came. @throws MalformedError */
+  /** Yields the bodies that this chunk completes, without copying where it can. Throws MalformedError for one that is too long. */
   *push(chunk: Buffer): Generator<Buffer> {
     this.#parts.push(chunk);
     this.#bytes += chunk.length;

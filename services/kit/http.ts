@@ -1,7 +1,7 @@
 import { Ajv } from 'ajv';
 import Fastify, { type FastifyInstance } from 'fastify';
 import type { Metrics } from '../../basics/metrics.ts';
-import { Admission, UNMATCHED, type Visit } from './admission.ts';
+import { Admission, type TrackedRequest, UNMATCHED } from './admission.ts';
 import { ServiceError } from './errors.ts';
 import { addFastPath } from './fast_path/fast_path.ts';
 import { ClientErrors, schemaError, sendError, toServiceError } from './http_errors.ts';
@@ -13,7 +13,7 @@ import { RouteTable } from './route_table.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
-    /** Answered even when the node is overloaded or shutting down: what watches a node must not lose sight of it. */
+    /** A vital route is served even when the node is overloaded or shutting down, so that monitoring keeps working. */
     vital?: boolean;
   }
   interface FastifyRequest {
@@ -34,9 +34,9 @@ export interface AppOptions {
   readonly ready: () => Readiness;
   /** Returns the body of the /health response; `{ status: 'ok' }` by default. */
   readonly health?: () => object;
-  /** 1 MiB unless given. */
+  /** The default is 1 MiB. */
   readonly bodyBytesMax?: number;
-  /** Requests worked on at once; one more is refused with OVERLOADED. 2,000 unless given. */
+  /** Concurrent requests beyond this number are refused with OVERLOADED. The default is 2,000. */
   readonly requestsMax?: number;
   /** Every answer names the node in `X-Node-Id`. */
   readonly nodeId?: number | string;
@@ -47,7 +47,7 @@ export interface AppOptions {
   readonly upgradeTo?: string;
   /** Validators for the names that `format` may use in a body's schema. */
   readonly formats?: Readonly<Record<string, (text: string) => boolean>>;
-  /** From `startTelemetry`; null when off. */
+  /** Comes from `startTelemetry`. It is null when tracing is off. */
   readonly tracing?: RequestTracing | null;
   /** Routes that are also served by the [fast path](fast_path/README.md), where Fastify's hooks do not run. */
   readonly fastRoutes?: readonly JsonRoute[];
@@ -57,15 +57,15 @@ const REQUEST_TIMEOUT_MS = 30_000;
 const PARAMETER_CHARACTERS_MAX = 4096;
 
 /**
- * The application that every node builds on: /health, /ready, /metrics, request metrics, bounds, and one shape of error. It never
- * listens: `main.ts` does, tests use `inject()`.
+ * Creates the application that every node builds on, with /health, /ready, /metrics, request metrics, limits and one format
+ * for errors. It does not listen: `main.ts` does that, and tests use `inject()`.
  */
 export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   const { bodyBytesMax = 1_048_576, requestsMax = 2_000, tracing = null, fastRoutes = [], nodeId, upgradeTo } = options;
   const clientErrors = new ClientErrors();
   const app = Fastify({
     bodyLimit: bodyBytesMax,
-    // How long a part of a path may be is for each route's schema to say.
+    // The schema of each route limits the length of its parameters.
     routerOptions: { maxParamLength: PARAMETER_CHARACTERS_MAX },
     requestTimeout: REQUEST_TIMEOUT_MS,
     return503OnClosing: false,
@@ -77,33 +77,33 @@ export async function createApp(options: AppOptions): Promise<FastifyInstance> {
   app.decorateRequest('trace', null);
   const admission = new Admission(options.metrics.http, tracing, requestsMax);
   const headers: Record<string, string> = nodeId === undefined ? {} : { 'x-node-id': String(nodeId) };
-  const errorOf = errorsOf(options.logger, bodyBytesMax);
+  const toError = createErrorConverter(options.logger, bodyBytesMax);
   admitRequests(app, admission, headers);
   readJsonBodies(app);
   validateStrictly(app, options.formats);
-  answerErrors(app, errorOf);
+  answerErrors(app, toError);
   addVitalRoutes(app, options, admission);
   for (const route of fastRoutes) addJsonRoute(app, route);
-  if (fastRoutes.length > 0) addFastPath(app, { routes: fastRoutes, headers, admission, errorOf });
+  if (fastRoutes.length > 0) addFastPath(app, { routes: fastRoutes, headers, admission, toError });
   return app;
 }
 
 /**
- * From the start of `app.close()` on, every answer ends its connection, so that the drain ends too.
- * @param headers of every response
+ * Passes each request through admission. After `app.close()`, every response closes its connection, so that draining ends.
+ * @param headers the headers that every response gets
  */
 function admitRequests(app: FastifyInstance, admission: Admission, headers: Readonly<Record<string, string>>): void {
-  // It is one hook, because each costs every request something.
+  // All of this is in one hook, because each hook slows every request.
   app.addHook('onRequest', (request, reply, done) => {
     const { config, url: route } = request.routeOptions;
-    const visit = admission.begin(request, route, config?.vital === true);
-    request.trace = visit.trace;
+    const tracked = admission.begin(request, route, config?.vital === true);
+    request.trace = tracked.trace;
     reply.headers(headers);
-    // `close` comes in every case, also when the client goes away; the hook `onResponse` does not.
+    // Unlike the hook `onResponse`, the event `close` also fires when the client disconnects.
     reply.raw.on('close', () => {
-      admission.end(visit, reply.raw.writableEnded ? reply.raw.statusCode : STATUS_CLIENT_GONE);
+      admission.end(tracked, reply.raw.writableEnded ? reply.raw.statusCode : STATUS_CLIENT_GONE);
     });
-    const refusal = visit.refusal ?? urlRefusal(request.url);
+    const refusal = tracked.refusal ?? urlRefusal(request.url);
     if (refusal === null) done();
     else done(refusal);
   });
@@ -117,7 +117,7 @@ function admitRequests(app: FastifyInstance, admission: Admission, headers: Read
   });
 }
 
-/** Bodies are taken literally: no coercion, no silent removal. Queries, paths and headers are texts, so numbers are read from them. */
+/** Validates bodies without coercing or removing fields. Queries, paths and headers are texts, so their numbers are coerced. */
 function validateStrictly(app: FastifyInstance, formats: AppOptions['formats']): void {
   // Compiling the schema of schemas would take a tenth of a node's start. Unknown keywords are refused without it.
   const common = { verbose: true, validateSchema: false, code: { optimize: false } };
@@ -128,10 +128,10 @@ function validateStrictly(app: FastifyInstance, formats: AppOptions['formats']):
   app.setSchemaErrorFormatter((errors, part) => schemaError(errors, part));
 }
 
-type ErrorOf = (thrown: unknown, request: Pick<Visit, 'method' | 'route' | 'trace'>) => ServiceError;
+type ErrorConverter = (thrown: unknown, request: Pick<TrackedRequest, 'method' | 'route' | 'trace'>) => ServiceError;
 
-/** What the client must not see of an error goes to the log. */
-function errorsOf(logger: Logger, bodyBytesMax: number): ErrorOf {
+/** Returns a function that converts a thrown value to the error to send. It logs the details that the client must not see. */
+function createErrorConverter(logger: Logger, bodyBytesMax: number): ErrorConverter {
   return (thrown, { method, route, trace }) => {
     const error = toServiceError(thrown, bodyBytesMax);
     if (error.code === 'INTERNAL')
@@ -140,15 +140,15 @@ function errorsOf(logger: Logger, bodyBytesMax: number): ErrorOf {
   };
 }
 
-function answerErrors(app: FastifyInstance, errorOf: ErrorOf): void {
+function answerErrors(app: FastifyInstance, toError: ErrorConverter): void {
   const routes = new RouteTable();
   app.addHook('onRoute', ({ url, method }) => routes.add(url, [method].flat()));
   app.setErrorHandler((thrown, { method, routeOptions, trace }, reply) =>
-    sendError(reply, errorOf(thrown, { method, route: routeOptions.url ?? UNMATCHED, trace })),
+    sendError(reply, toError(thrown, { method, route: routeOptions.url ?? UNMATCHED, trace })),
   );
   app.setNotFoundHandler((request, reply) => {
     const path = request.url.split('?', 1)[0]!;
-    const methods = routes.methodsOf(path);
+    const methods = routes.allowedMethods(path);
     if (methods.length === 0) return sendError(reply, new ServiceError('NOT_FOUND', `${path} does not exist`));
     const allowed = methods.join(', ');
     reply.header('Allow', allowed);

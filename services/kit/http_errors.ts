@@ -7,7 +7,7 @@ import { describeViolation } from './schema.ts';
 /** Maps Fastify's names for the parts of a request to the names that clients use. */
 const PARTS: Readonly<Record<string, string>> = { querystring: 'query', params: 'path', headers: 'header' };
 
-/** The first broken rule of a request's schema, as the error that is sent. */
+/** Returns the error to send for the first rule of its schema that a request breaks. */
 export function schemaError(errors: readonly FastifySchemaValidationError[], part: string): ServiceError {
   const error = errors[0]! as Parameters<typeof describeViolation>[0];
   return new ServiceError('VALIDATION', describeViolation(error, PARTS[part] ?? part));
@@ -46,11 +46,11 @@ export function sendError(reply: FastifyReply, error: ServiceError): FastifyRepl
   return reply.code(error.status).headers(headers).send(errorBody(error));
 }
 
-/** @param isFirstAnswer of its connection */
+/** @param isFirstAnswer whether this is the first response on its connection */
 export function errorHeaders(error: ServiceError, isFirstAnswer: boolean): Record<string, string> {
   const headers: Record<string, string> = {};
   if (error.retryAfterSeconds !== undefined) headers['retry-after'] = String(error.retryAfterSeconds);
-  // It tells a client that its HTTP library has sent the request again: `definite` speaks only for this copy.
+  // On a new connection, the client's HTTP library may have sent the request again. `definite` covers only this copy.
   if (isFirstAnswer) headers['x-new-connection'] = 'true';
   return headers;
 }
@@ -86,14 +86,14 @@ export class ClientErrors {
       response.once('close', () => this.#answer(error, socket));
       return;
     }
-    if (socket.writable) socket.write(bareResponse(error));
+    if (socket.writable) socket.write(formatResponse(error));
     socket.destroySoon();
   }
 }
 
-function bareResponse(error: ServiceError): string {
+function formatResponse(error: ServiceError): string {
   const body = JSON.stringify(errorBody(error));
-  // Without a reason phrase (RFC 9112, section 4): importing `node:http` for its names costs every node 3 MB of what that drags in.
+  // The reason phrase is optional (RFC 9112, section 4). Importing `node:http` for it would cost every node 3 MB.
   return (
     `HTTP/1.1 ${error.status} \r\nConnection: close\r\nContent-Type: application/json\r\n` +
     `Content-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`

@@ -1,9 +1,9 @@
-/** A route that knows neither Fastify's request nor its reply, so that the fast path can serve it too. */
+/** These routes use neither Fastify's request nor its reply, so that the fast path can serve them too. */
 import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 import { type RequestOptions, requestOptions } from './request_options.ts';
 
-/** The parts of a request, each valid by its schema. */
+/** The parts of a request, after validation. */
 export interface JsonRequest<Params = unknown, Query = unknown, Body = unknown> {
   readonly params: Params;
   readonly query: Query;
@@ -13,11 +13,11 @@ export interface JsonRequest<Params = unknown, Query = unknown, Body = unknown> 
 }
 
 export interface JsonAnswer {
-  /** Another status of success than the route's. */
+  /** Overrides the route's status of success. */
   readonly status?: number;
-  /** Present if the route has a schema for it. */
+  /** A response has a body if the route has a schema for it. */
   readonly body?: unknown;
-  /** Names in lower case. */
+  /** The names must be in lower case. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -31,12 +31,12 @@ export interface JsonRoute {
     readonly params?: object;
     readonly querystring?: object;
     readonly body?: object;
-    /** Absent only with the status 204. */
+    /** Only a route with the status 204 may leave this out. */
     readonly answer?: object;
   };
-  /** More headers for the answer to what `handle` throws; names in lower case. */
+  /** Returns further headers, with names in lower case, for the response when `handle` throws. */
   refusalHeaders?(): Readonly<Record<string, string>>;
-  /** It names the types that the schemas guarantee. */
+  /** An implementation may narrow the request to the types that its schemas guarantee. */
   handle(request: JsonRequest): Promise<JsonAnswer>;
 }
 

@@ -11,7 +11,7 @@ export interface LifecycleOptions {
   readonly logger: Logger;
   /** The time limit of a clean shutdown. When it expires, the process exits with 1. */
   readonly timeoutMs: number;
-  /** The process itself unless a test says otherwise. */
+  /** The default is `process`. */
   readonly host?: Host;
 }
 
@@ -23,9 +23,9 @@ interface Part {
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 /**
- * From a signal to the end of the process: what was opened is closed in reverse order, so that the HTTP application, opened last,
- * drains first while the node under it still works. Exit codes: 0 in order, 1 when closing failed or took too long or after an
- * unhandled error, 128 + signal number when a second signal came.
+ * Shuts the process down on a signal. Parts are closed in reverse order, so the HTTP application drains while the node under
+ * it still works. The exit code is 0 after a clean shutdown; 1 if closing failed or timed out, or after an unhandled error;
+ * and 128 + the signal's number after a second signal.
  */
 export class Lifecycle {
   readonly #logger: Logger;
@@ -44,7 +44,7 @@ export class Lifecycle {
     }
   }
 
-  /** Something that must be closed at the end; the latest comes first. */
+  /** Registers a part to close at shutdown. The part that was opened last is closed first. */
   opened(name: string, close: Part['close']): void {
     this.#parts.push({ name, close });
   }
@@ -80,7 +80,7 @@ export class Lifecycle {
     this.#host.exit(128 + constants.signals[signal]);
   }
 
-  /** After a bug nobody knows what state the process is in: it ends at once, as if it had crashed, which nodes survive by design. */
+  /** Exits at once, because the state of the process is unknown after a bug. Nodes are designed to survive a crash. */
   #onBug(event: string, error: unknown): void {
     this.#logger.fatal({ err: error, event }, 'unhandled error');
     this.#host.exit(1);

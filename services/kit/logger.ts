@@ -8,7 +8,7 @@ export const LOG_LEVELS: readonly LogLevel[] = ['trace', 'debug', 'info', 'warn'
 
 export interface LoggerOptions {
   readonly level: LogLevel;
-  /** On every line, e.g. `{ system: 'kv', node: 2 }`. */
+  /** Every line has these fields, e.g. `{ system: 'kv', node: 2 }`. */
   readonly bindings: Readonly<Record<string, string | number>>;
   /** The destination of log lines; standard output by default. */
   readonly stream?: DestinationStream;
@@ -18,8 +18,8 @@ export interface LoggerOptions {
 const SECRET_FIELDS = ['authorization', 'cookie', 'token', 'adminToken', 'password', 'secret', 'privateKey', 'key_pem'];
 
 /**
- * JSON lines, one event each, with ISO time and a level by name.
- * Standard output is written synchronously: what a killed process said last is what a game day wants to read.
+ * Creates a logger that writes one line of JSON for each event, with the time in ISO format and the name of the level.
+ * It writes synchronously, so that the last lines of a killed process are not lost.
  */
 export function createLogger({ level, bindings, stream }: LoggerOptions): Logger {
   return pino(
@@ -34,7 +34,7 @@ export function createLogger({ level, bindings, stream }: LoggerOptions): Logger
   );
 }
 
-/** The fields that link a line about a request to its trace. */
+/** Returns the fields that link a line about a request to its trace. */
 export function traceFields(trace: Trace | null): object {
   return trace === null ? {} : { trace_id: trace.traceId, span_id: trace.spanId };
 }

@@ -18,7 +18,7 @@ export function nodeCommand(
       ...(traceRatio === undefined
         ? {}
         : { OTEL_TRACES_SAMPLER: 'parentbased_traceidratio', OTEL_TRACES_SAMPLER_ARG: String(traceRatio) }),
-      // Not a flag: anybody on the machine can read those.
+      // The token is not a flag, because every user of the machine can read flags.
       ...(faultToken === undefined ? {} : { GAMEDAY_ADMIN_TOKEN: faultToken }),
     },
   };

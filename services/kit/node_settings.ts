@@ -1,7 +1,7 @@
 import type { Setting } from './configuration.ts';
 import { LOG_LEVELS } from './logger.ts';
 
-/** Settings that every node has, for `ConfigurationSchema.settings`: what `http.ts` and `telemetry.ts` are to be told. */
+/** The setting for the `requestsMax` of `createApp`. Every node has the settings of this file in its `ConfigurationSchema`. */
 export const REQUESTS_MAX = {
   type: 'integer',
   minimum: 1,
@@ -24,8 +24,8 @@ export const TRACE_SETTINGS = {
     maximum: 1,
     default: 0.05,
     environment: ['OTEL_TRACES_SAMPLER_ARG'],
-    // With other samplers it is a list, such as `endpoint=http://localhost:14250,pollingIntervalMs=5000`.
-    ofStandard: true,
+    // With other samplers the variable holds a list, such as `endpoint=http://localhost:14250,pollingIntervalMs=5000`.
+    isStandardVariable: true,
     placeholder: 'R',
     description: 'Share of requests to trace, from 0 to 1; requests that already have a trace are always traced',
   },

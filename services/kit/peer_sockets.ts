@@ -1,54 +1,54 @@
 import type { Socket } from 'node:net';
 import type { Server } from 'node:tls';
 
-/** Connections that have shown no certificate yet. Anybody can open them, so beyond this the oldest gives way to the newest. */
-const STRANGERS_MAX = 64;
+/** Anybody can open a connection without a certificate. Beyond this many of them, the oldest is closed. */
+const UNAUTHENTICATED_MAX = 64;
 
-/** The connections to a listener for peers that ask for a certificate. Strangers, however many, do not keep a peer out. */
+/** Tracks the connections of a TLS server that requires certificates, so that unauthenticated ones cannot lock a peer out. */
 export class PeerSockets {
   readonly #sockets = new Set<Socket>();
-  /** By remote address and port; oldest first. */
-  readonly #strangers = new Map<string, Socket>();
+  /** The keys are remote address and port. The oldest connection comes first. */
+  readonly #unauthenticated = new Map<string, Socket>();
   readonly #refused: (address: string, reason: string) => void;
 
   /**
-   * @param peersMax connections that have shown one
-   * @param refused somebody was turned away; for the log
+   * @param peersMax the limit of authenticated connections
+   * @param refused is called for each connection that is refused
    */
   constructor(server: Server, peersMax: number, refused: (address: string, reason: string) => void) {
     this.#refused = refused;
-    server.maxConnections = peersMax + STRANGERS_MAX;
-    server.on('connection', (socket: Socket) => this.#greet(socket));
-    server.on('secureConnection', (socket) => this.#strangers.delete(placeOf(socket)));
-    server.on('tlsClientError', (error, socket) => refused(socket.remoteAddress ?? '?', reasonOf(error)));
+    server.maxConnections = peersMax + UNAUTHENTICATED_MAX;
+    server.on('connection', (socket: Socket) => this.#accept(socket));
+    server.on('secureConnection', (socket) => this.#unauthenticated.delete(remoteEndpoint(socket)));
+    server.on('tlsClientError', (error, socket) => refused(socket.remoteAddress ?? '?', describeTlsError(error)));
   }
 
-  /** `server.close` waits for them. */
+  /** Closes all connections, because `server.close` would wait for them. */
   destroy(): void {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  #greet(socket: Socket): void {
-    const place = placeOf(socket);
+  #accept(socket: Socket): void {
+    const endpoint = remoteEndpoint(socket);
     this.#sockets.add(socket);
-    this.#strangers.set(place, socket);
+    this.#unauthenticated.set(endpoint, socket);
     socket.on('close', () => {
       this.#sockets.delete(socket);
-      if (this.#strangers.get(place) === socket) this.#strangers.delete(place);
+      if (this.#unauthenticated.get(endpoint) === socket) this.#unauthenticated.delete(endpoint);
     });
-    if (this.#strangers.size <= STRANGERS_MAX) return;
-    const [oldest, stranger] = this.#strangers.entries().next().value!;
-    this.#strangers.delete(oldest);
-    this.#refused(stranger.remoteAddress ?? '?', 'it showed no certificate while many others came');
-    stranger.destroy();
+    if (this.#unauthenticated.size <= UNAUTHENTICATED_MAX) return;
+    const [oldest, evicted] = this.#unauthenticated.entries().next().value!;
+    this.#unauthenticated.delete(oldest);
+    this.#refused(evicted.remoteAddress ?? '?', 'it showed no certificate while many others came');
+    evicted.destroy();
   }
 }
 
-function placeOf({ remoteAddress, remotePort }: Socket): string {
+function remoteEndpoint({ remoteAddress, remotePort }: Socket): string {
   return `${remoteAddress} ${remotePort}`;
 }
 
-function reasonOf(error: Error): string {
+function describeTlsError(error: Error): string {
   const { code } = error as NodeJS.ErrnoException;
   if (code === 'ECONNRESET')
     return 'it gave up during the TLS handshake (a member of another cluster does not trust this one)';

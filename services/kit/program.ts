@@ -9,7 +9,7 @@ const EXIT_USAGE = 2;
 const EXIT_COULD_NOT_RUN = 4;
 
 export interface ProgramConfig {
-  /** Tells one process of a program from another, as the port does. */
+  /** The id and the port identify the process in its title and its log. */
   readonly nodeId?: number | string;
   readonly port: number;
   readonly logLevel: LogLevel;
@@ -18,6 +18,7 @@ export interface ProgramConfig {
 
 /** The services that a program receives when it opens its parts. */
 export interface Running {
+  readonly system: string;
   readonly version: string;
   readonly logger: Logger;
   /** Closes what was opened, the last part first. */
@@ -28,7 +29,7 @@ export interface Running {
 
 export interface NodeProgram<Config> {
   readonly command: string;
-  /** On every line of the log. */
+  /** Every line of the log names the system. */
   readonly system: string;
   readonly version: string;
   readonly parsed:
@@ -52,7 +53,7 @@ export async function runProgram<Config extends ProgramConfig>(program: NodeProg
       process.stdout.write(`${command} ${version}\n`);
       break;
     case 'invalid':
-      complain(command, parsed.message);
+      printError(command, parsed.message);
       process.exitCode = EXIT_USAGE;
       break;
     case 'config':
@@ -69,23 +70,22 @@ async function run<Config extends ProgramConfig>(
   const logger = createLogger({ level, bindings: { system, ...(nodeId === undefined ? {} : { node: nodeId }) } });
   const lifecycle = new Lifecycle({ logger, timeoutMs: shutdownSeconds * 1000 });
   const giveUp = async (error: Error) => {
-    const adviceOf = (port = 0) => portAdvice(port, config);
-    const message = startFailure(error, (port) => adviceOf(port).flag, adviceOf().also);
-    complain(command, message);
+    const advise = (port = 0) => portAdvice(port, config);
+    const message = startFailure(error, (port) => advise(port).flag, advise().also);
+    printError(command, message);
     logger.fatal({ err: error }, 'cannot go on');
     await lifecycle.stop(message, EXIT_COULD_NOT_RUN);
   };
   try {
-    await open(config, { version, logger, lifecycle, onFailure: (error) => void giveUp(error) });
-    // A node may be killed at any time; the next start is to find the compiled programs all the same.
+    await open(config, { system, version, logger, lifecycle, onFailure: (error) => void giveUp(error) });
+    // Node writes the compile cache at exit, which a killed node never reaches.
     module.flushCompileCache?.();
   } catch (error) {
     await giveUp(error as Error);
   }
 }
 
-/** For a person, on standard error. */
-function complain(command: string, message: string): void {
+function printError(command: string, message: string): void {
   process.stderr.write(`${command}: ${message}\n`);
 }
 

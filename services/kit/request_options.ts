@@ -4,11 +4,11 @@ import type { Trace } from './spans.ts';
 
 /** The options that a client sends with an operation. */
 export interface RequestOptions {
-  /** When to give up: milliseconds on the clock of `performance.now()`. */
+  /** The node gives up when `performance.now()` reaches this value. */
   readonly deadlineMs: number;
-  /** 1–128 printable ASCII characters; a repeat of the same request returns the first answer. */
+  /** A request that repeats this key gets the first response again. It has 1 to 128 printable ASCII characters. */
   readonly idempotencyKey?: string;
-  /** Set if the request is traced. */
+  /** This is set if the request is traced. */
   readonly trace?: Trace | null;
 }
 

@@ -1,19 +1,19 @@
-/** Reads the text of a request. What would arrive with other characters or numbers than were sent is refused. */
+/** Reads the text of a request. It refuses a request whose characters or numbers would change on the way. */
 import { isAscii, isUtf8 } from 'node:buffer';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { ServiceError } from './errors.ts';
-import { flawOf } from './exact_json.ts';
+import { findFlaw } from './exact_json.ts';
 
-/** A body that was refused before its route saw it. */
+/** The body was refused before its route saw it. */
 export class BodyError extends ServiceError {}
 
 const OTHER_CHARSET = /;\s*charset\s*=\s*(?!\s|"?utf-?8"?\s*(?:;|$))/i;
 const NEEDS_DECODING = /[^ -$&-~]/;
 const NOT_ASCII = /[^ -~]/;
 
-/** Many clients send `Content-Type: application/json` with every request, also where there is no body; the schema says if one is needed. */
+/** Adds the parser of JSON bodies. It accepts an empty one, because many clients send the JSON type with every request. */
 export function readJsonBodies(app: FastifyInstance): void {
-  const parse = jsonParserOf(app);
+  const parse = createJsonParser(app);
   app.addContentTypeParser<Buffer>('application/json', { parseAs: 'buffer' }, (request, bytes, done) => {
     let body: unknown;
     try {
@@ -25,8 +25,11 @@ export function readJsonBodies(app: FastifyInstance): void {
   });
 }
 
-/** The parser of both paths. It throws Fastify's error for what is not JSON or has `__proto__`, and BodyError for a flaw. */
-export function jsonParserOf(app: FastifyInstance): (text: string) => unknown {
+/**
+ * Creates the parser that Fastify and the fast path share. It throws Fastify's error for invalid JSON or a field `__proto__`,
+ * and BodyError for a flaw.
+ */
+export function createJsonParser(app: FastifyInstance): (text: string) => unknown {
   const parseJson = app.getDefaultJsonParser('error', 'error');
   return (text) => {
     let failure: Error | null = null;
@@ -37,7 +40,7 @@ export function jsonParserOf(app: FastifyInstance): (text: string) => unknown {
       body = parsed;
     });
     if (failure !== null) throw failure;
-    const flaw = flawOf(text, body);
+    const flaw = findFlaw(text, body);
     if (flaw !== undefined) throw new BodyError('VALIDATION', flaw);
     return body;
   };
@@ -51,7 +54,7 @@ function decoded(bytes: Buffer, contentType: string): string {
   return bytes.toString('utf8');
 }
 
-/** Null if path and query decode to text. Fastify would take a query that does not as it stands, and Node reads bytes as Latin-1. */
+/** Returns an error unless path and query are percent-encoded UTF-8. Fastify would accept a malformed query, with bytes read as Latin-1. */
 export function urlRefusal(url: string): ServiceError | null {
   if (!NEEDS_DECODING.test(url) || (!NOT_ASCII.test(url) && isDecodable(url))) return null;
   return new ServiceError('VALIDATION', 'path and query require percent-encoded UTF-8: %C3%A9 for é, and %25 for %');

@@ -6,9 +6,9 @@ test('tells which methods a path has', () => {
   routes.add('/api/kv', ['POST']);
   routes.add('/api/kv', ['GET', 'HEAD']);
   routes.add('/api/kv/:id', ['PUT']);
-  expect(routes.methodsOf('/api/kv')).toEqual(['GET', 'HEAD', 'POST']);
-  expect(routes.methodsOf('/api/kv/7')).toEqual(['PUT']);
-  expect(routes.methodsOf('/api/kv/7/8')).toEqual([]);
-  expect(routes.methodsOf('/api/kv/')).toEqual([]);
-  expect(routes.methodsOf('/apiXkv')).toEqual([]);
+  expect(routes.allowedMethods('/api/kv')).toEqual(['GET', 'HEAD', 'POST']);
+  expect(routes.allowedMethods('/api/kv/7')).toEqual(['PUT']);
+  expect(routes.allowedMethods('/api/kv/7/8')).toEqual([]);
+  expect(routes.allowedMethods('/api/kv/')).toEqual([]);
+  expect(routes.allowedMethods('/apiXkv')).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { counted } from '../../basics/counted.ts';
 import { nearestName } from '../../basics/nearest_name.ts';
 
 /**
- * One sentence on what a value breaks in its schema, with the value and the rule: `body.key = 5: requires a string`.
+ * Describes a violation of a schema in one sentence, with the value and the rule: `body.key = 5: requires a string`.
  * The error must come from an ajv with `verbose: true`.
  * @param root what the value is to the reader, e.g. `body`
  */
@@ -44,7 +44,7 @@ function knownFields(error: ErrorObject): string {
 
 const VALUE_CHARACTERS_MAX = 60;
 
-/** A value as JSON, cut so that a message stays one line. */
+/** Returns a value as JSON, cut so that a message stays one line. */
 function abbreviate(value: unknown): string {
   // JSON has no word for Infinity.
   return abbreviateText((typeof value === 'number' ? undefined : JSON.stringify(value)) ?? String(value));

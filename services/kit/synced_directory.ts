@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
-/** Makes a directory and those above it that are missing. They are durable: a power cut removes none of them. */
+/** Creates a directory and its missing parents, and syncs them so that they survive a power failure. */
 export function makeSyncedDirectory(path: string): void {
   const first = fs.mkdirSync(resolve(path), { recursive: true });
   if (first === undefined) return;
-  // The name of a directory is in its parent.
+  // The entry of a directory is stored in its parent, so the parent is synced.
   for (let made = resolve(path); made.length >= first.length; made = dirname(made)) syncDirectory(dirname(made));
 }
 

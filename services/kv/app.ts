@@ -1,9 +1,6 @@
 import type { FastifyInstance } from 'fastify';
-import type { Metrics } from '../../basics/metrics.ts';
 import { addFaultRoutes } from '../kit/admin_routes.ts';
-import { createApp } from '../kit/http.ts';
-import type { Logger } from '../kit/logger.ts';
-import type { RequestTracing } from '../kit/request_spans.ts';
+import { type AppOptions, createApp } from '../kit/http.ts';
 import type { KvNodeApi } from './api.ts';
 import { addAdminRoutes, addClusterRoutes } from './cluster_routes.ts';
 import type { KvConfig } from './config.ts';
@@ -13,12 +10,9 @@ import type { FaultSwitches } from './faults/fault_switches.ts';
 import { misbehaving } from './faults/misbehaving_node.ts';
 import * as schemas from './schemas.ts';
 
-export interface KvAppOptions {
+export interface KvAppOptions extends Pick<AppOptions, 'logger' | 'metrics' | 'tracing'> {
   readonly config: Pick<KvConfig, 'nodeId' | 'adminToken' | 'bodyBytesMax' | 'requestsMax'>;
   readonly node: KvNodeApi;
-  readonly logger: Logger;
-  readonly metrics: Metrics;
-  readonly tracing?: RequestTracing | null;
   /** Only with `--faults`. */
   readonly faults?: Pick<FaultSwitches, 'set' | 'apply' | 'misbehaves'> | null;
 }

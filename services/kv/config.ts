@@ -109,7 +109,7 @@ function peerPortOf({ port, peerPort }: KvValues): number {
 }
 
 /** Fills in what follows from other settings. Throws AddressError for addresses that cannot be used. */
-export function withDefaults(values: KvValues): KvConfig {
+function withDefaults(values: KvValues): KvConfig {
   const { baseDir, dataDir, peers, join: joined, dial, faults, adminToken, ...others } = values;
   const { advertiseHost, otlpEndpoint, ...rest } = others;
   const host = numericLoopback(values.host);

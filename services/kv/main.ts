@@ -2,12 +2,12 @@
 
 import { randomInt } from 'node:crypto';
 import { setFlagsFromString } from 'node:v8';
-import { createMetrics, type Metrics } from '../../basics/metrics.ts';
+import type { Metrics } from '../../basics/metrics.ts';
 import { Prng } from '../../basics/prng.ts';
 import { VERSION } from '../../basics/version.ts';
 import type { Logger } from '../kit/logger.ts';
+import { startMonitoring } from '../kit/monitoring.ts';
 import { type Running, runProgram } from '../kit/program.ts';
-import { startTelemetry } from '../kit/telemetry.ts';
 import { createKvApp } from './app.ts';
 import { type KvConfig, parseKvConfig } from './config.ts';
 import { FaultSwitches } from './faults/fault_switches.ts';
@@ -41,19 +41,9 @@ function advised(error: Error): Error {
   return process.env.GAMEDAY_RUN_ID === undefined ? error : withoutReplacementAdvice(error);
 }
 
-async function open(config: KvConfig, { version, logger, lifecycle, onFailure }: Running): Promise<void> {
-  const instance = String(config.nodeId);
-  const telemetry = await startTelemetry({
-    endpoint: config.otlpEndpoint,
-    ratio: config.traceRatio,
-    logger,
-    service: { name: 'gameday-kv', instance, version },
-  });
-  lifecycle.opened('telemetry', () => telemetry.stop());
-  const metrics = createMetrics({
-    info: { system: 'kv', node: instance, version },
-    exemplars: telemetry.tracing !== null,
-  });
+async function open(config: KvConfig, running: Running): Promise<void> {
+  const { version, logger, lifecycle, onFailure } = running;
+  const { metrics, tracing } = await startMonitoring(config, running);
   const faults = config.adminToken === null ? null : createFaults(config, logger, metrics);
   const node = await KvNode.open(config, {
     logger,
@@ -63,7 +53,7 @@ async function open(config: KvConfig, { version, logger, lifecycle, onFailure }:
     onFailure,
   });
   lifecycle.opened('node', () => node.close());
-  const app = await createKvApp({ config, node, logger, metrics, tracing: telemetry.tracing, faults });
+  const app = await createKvApp({ config, node, logger, metrics, tracing, faults });
   lifecycle.opened('app', () => app.close());
   const url = await app.listen({ host: config.host, port: config.port });
   logger.info({ url, peer_port: config.peerPort, data: config.dataDirectory }, 'listening');

@@ -2,7 +2,7 @@ import type { BinaryReader, BinaryWriter } from '../../basics/binary.ts';
 import type { Membership, SnapshotMeta } from './core/raft/types.ts';
 
 /** Binary form of a configuration, for snapshots and for the peers' messages. */
-export function writeMembership(writer: BinaryWriter, membership: Membership): void {
+function writeMembership(writer: BinaryWriter, membership: Membership): void {
   for (const ids of [membership.voters, membership.votersOutgoing, membership.learners, membership.retired]) {
     writer.varint(ids.length);
     for (const id of ids) writer.varint(id);
@@ -15,7 +15,7 @@ export function writeMembership(writer: BinaryWriter, membership: Membership): v
   }
 }
 
-export function readMembership(reader: BinaryReader): Membership {
+function readMembership(reader: BinaryReader): Membership {
   const ids = () => Array.from({ length: reader.count(1) }, () => reader.varint());
   const voters = ids();
   const votersOutgoing = ids();

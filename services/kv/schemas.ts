@@ -30,7 +30,7 @@ export const entryPath = object({ id: { type: 'string', pattern: UUID } });
 const consistency = { type: 'string', enum: ['linearizable', 'stale'], default: 'linearizable' } as const;
 export const readQuery = object({ consistency }, ['consistency']);
 
-export const LIST_LIMIT_DEFAULT = 1000;
+const LIST_LIMIT_DEFAULT = 1000;
 export const LIST_LIMIT_MAX = 10_000;
 export const listQuery = object(
   {

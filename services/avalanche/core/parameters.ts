@@ -13,7 +13,7 @@ export type Thresholds = Pick<ConsensusConfig, 'alphaAccepted' | 'alphaConfirmed
  * @param stake of all nodes together
  * @param hostileShare below a third
  */
-export function thresholdFor(stake: number, hostileShare: number): number {
+function thresholdFor(stake: number, hostileShare: number): number {
   // Whole units: of 7 nodes with one unit each, 15 % are one node.
   return Math.floor((2 * stake) / 3) + Math.floor(hostileShare * stake + 1e-9) + 1;
 }

@@ -8,18 +8,18 @@ interface Content {
 
 /**
  * Replays stored certificates to a node after a restart. Yields the ids that the node asks for, and takes the content that was found.
- * @param patience ticks without anything that it asks for and that is there
+ * @param idleTicksMax how many ticks may pass without progress before it throws
  * @throws when something is missing: what a checkpoint speaks of is durable before its certificate
  */
 export function* replay(
   node: Consensus,
   certificates: readonly Certificate[],
-  patience: number,
+  idleTicksMax: number,
 ): Generator<readonly Id[], void, Content> {
   const { height } = certificates.at(-1)!.checkpoint;
   let input: Input = { type: 'certificates', certificates };
   for (let silent = 0; node.height < height; silent++) {
-    if (silent > patience) throw new Error(`the archive lacks content of checkpoint ${node.height + 1}`);
+    if (silent > idleTicksMax) throw new Error(`the archive lacks content of checkpoint ${node.height + 1}`);
     const { wanted } = node.step(input);
     const found = yield wanted.flatMap(({ ids }) => ids);
     const isFound = found.vertices.length + found.reports.length > 0;

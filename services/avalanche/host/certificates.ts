@@ -57,8 +57,8 @@ export class Certificates {
    */
   wanted(from: Height, process: number): void {
     // The claim may be false, so other processes are asked first the next time.
-    const patienceMs = process === this.#asked.process ? 4 * AGAIN_MS : AGAIN_MS;
-    if (performance.now() - this.#asked.sinceMs > patienceMs) this.#ask(from, process);
+    const timeoutMs = process === this.#asked.process ? 4 * AGAIN_MS : AGAIN_MS;
+    if (performance.now() - this.#asked.sinceMs > timeoutMs) this.#ask(from, process);
   }
 
   /** Another process has answered. @returns whether all signatures are valid */

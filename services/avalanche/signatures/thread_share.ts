@@ -5,7 +5,7 @@ import { Queue } from '../../../basics/queue.ts';
  * The next job starts only when the event loop comes round, which takes a busy process several milliseconds. So the pool needs work for that long, and
  * more would only delay writes. More cores finish it sooner, and let the main thread take longer turns.
  */
-export function jobsMaxOf(cores: number): number {
+function jobsMaxOf(cores: number): number {
   return 12 * Math.min(8, Math.max(2, cores));
 }
 

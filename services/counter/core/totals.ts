@@ -9,7 +9,7 @@ export interface Count {
   readonly low: number;
 }
 
-export function countToBigInt({ high, low }: Count): bigint {
+function countToBigInt({ high, low }: Count): bigint {
   return BigInt(high) * BigInt(WORD) + BigInt(low);
 }
 

@@ -1,6 +1,6 @@
-/** One connection on the fast path. It has one request under way at most, and goes to Node's server for good with the first other one. */
+/** Serves one connection, one request at a time. At the first request that it cannot serve, it hands the connection to Node's server. */
 import type { Socket } from 'node:net';
-import type { Admission, Visit } from '../admission.ts';
+import type { Admission, TrackedRequest } from '../admission.ts';
 import { errorBody, type ServiceError } from '../errors.ts';
 import { errorHeaders } from '../http_errors.ts';
 import { requestOptions } from '../request_options.ts';
@@ -9,27 +9,27 @@ import { type PlainRequest, plainRequest } from './plain_request.ts';
 import type { Response, Responses } from './responses.ts';
 import type { Match, MatchRoute } from './routes.ts';
 
-/** What all connections of a server share. */
+/** All connections of a server share these parts. */
 export interface FastPath {
   readonly admission: Admission;
   readonly match: MatchRoute;
   readonly responses: Responses;
   readonly keepAliveMs: number;
   readonly connections: Set<Connection>;
-  /** The error to send for what a route has thrown. */
-  errorOf(thrown: unknown, visit: Visit): ServiceError;
+  /** Returns the error to send for what a route has thrown. */
+  toError(thrown: unknown, tracked: TrackedRequest): ServiceError;
   /** Gives a socket to Node's server, as if it had just connected. */
   handOver(socket: Socket): void;
 }
 
-/** A client that has sent nothing for so long is left to Node's server, which has a time limit and an answer for it. */
+/** A client that has sent nothing for this long is left to Node's server, which has a time limit and an answer for it. */
 const FIRST_REQUEST_MS = 5_000;
 
 export class Connection {
   readonly #socket: Socket;
   readonly #path: FastPath;
-  /** The request under way. */
-  #visit: Visit | null = null;
+  /** The request that is being served, if any. */
+  #tracked: TrackedRequest | null = null;
   #hasAnswered = false;
 
   readonly #listeners = {
@@ -37,7 +37,7 @@ export class Connection {
     timeout: () => this.#timedOut(),
     // As for Node's server, a client that has closed its half has left.
     end: () => this.#socket.destroySoon(),
-    // `close` follows.
+    // The event `close` follows every error.
     error: () => {},
     close: () => this.#closed(),
   };
@@ -51,17 +51,17 @@ export class Connection {
   }
 
   /**
-   * A request under way is answered first, and its answer ends the connection. As in Node's server, a client that has not read an
-   * earlier answer is not waited for.
+   * Closes the connection, unless a request is being served, whose response will close it. As in Node's server, a client that
+   * has not read an earlier answer is not waited for.
    */
   closeIfIdle(): void {
-    if (this.#visit === null) this.#socket.destroy();
+    if (this.#tracked === null) this.#socket.destroy();
   }
 
   #received(bytes: Buffer): void {
     const socket = this.#socket;
     if (!socket.writable) return;
-    if (this.#visit !== null) {
+    if (this.#tracked !== null) {
       this.#putBack(bytes);
       return;
     }
@@ -82,16 +82,16 @@ export class Connection {
 
   async #serve(request: PlainRequest, { route, serialise, params, query, body }: Match): Promise<void> {
     const { admission } = this.#path;
-    const visit = admission.begin(request, route.url, false);
-    this.#visit = visit;
+    const tracked = admission.begin(request, route.url, false);
+    this.#tracked = tracked;
     try {
-      if (visit.refusal !== null) throw visit.refusal;
-      const options = requestOptions(request.headers, visit.startMs, visit.trace);
+      if (tracked.refusal !== null) throw tracked.refusal;
+      const options = requestOptions(request.headers, tracked.startMs, tracked.trace);
       const answer = await route.handle({ params, query, body, headers: request.headers, options });
       const status = answer.status ?? route.status;
       this.#answer({ status, headers: answer.headers, json: serialise?.(answer.body) ?? null });
     } catch (thrown) {
-      const error = this.#path.errorOf(thrown, visit);
+      const error = this.#path.toError(thrown, tracked);
       const headers = { ...route.refusalHeaders?.(), ...errorHeaders(error, !this.#hasAnswered) };
       this.#answer({ status: error.status, headers, json: JSON.stringify(errorBody(error)) });
     }
@@ -102,29 +102,29 @@ export class Connection {
     if (!socket.writable) return;
     const { admission, responses, keepAliveMs } = this.#path;
     socket.write(responses.text(response, admission.closing));
-    this.#endVisit(response.status);
+    this.#endRequest(response.status);
     if (!this.#hasAnswered) socket.setTimeout(keepAliveMs);
     this.#hasAnswered = true;
     if (admission.closing) socket.destroySoon();
     if (socket.isPaused()) socket.resume();
   }
 
-  #endVisit(status: number): void {
-    const visit = this.#visit;
-    this.#visit = null;
-    if (visit !== null) this.#path.admission.end(visit, status);
+  #endRequest(status: number): void {
+    const tracked = this.#tracked;
+    this.#tracked = null;
+    if (tracked !== null) this.#path.admission.end(tracked, status);
   }
 
   #timedOut(): void {
-    // The answer starts the time again.
-    if (this.#visit !== null) return;
+    // Writing the response restarts the timeout.
+    if (this.#tracked !== null) return;
     if (this.#hasAnswered) this.#socket.destroy();
     else this.#handOver();
   }
 
   #closed(): void {
     this.#path.connections.delete(this);
-    this.#endVisit(STATUS_CLIENT_GONE);
+    this.#endRequest(STATUS_CLIENT_GONE);
   }
 
   #handOver(): void {

@@ -6,20 +6,20 @@ import { Connection, type FastPath } from './connection.ts';
 import { Responses } from './responses.ts';
 import { matchRoutes } from './routes.ts';
 
-export interface FastPathOptions extends Pick<FastPath, 'admission' | 'errorOf'> {
-  /** They must be routes of the application, too. */
+export interface FastPathOptions extends Pick<FastPath, 'admission' | 'toError'> {
+  /** These must also be routes of the application. */
   readonly routes: readonly JsonRoute[];
-  /** Of every response. */
+  /** Every response gets these headers. */
   readonly headers: Readonly<Record<string, string>>;
 }
 
-export function addFastPath(app: FastifyInstance, { routes, headers, admission, errorOf }: FastPathOptions): void {
+export function addFastPath(app: FastifyInstance, { routes, headers, admission, toError }: FastPathOptions): void {
   const { server } = app;
   const serverListeners = server.listeners('connection');
   const keepAliveMs = server.keepAliveTimeout;
   const path: FastPath = {
     admission,
-    errorOf,
+    toError,
     keepAliveMs,
     match: matchRoutes(app, routes),
     responses: new Responses(headers, keepAliveMs),

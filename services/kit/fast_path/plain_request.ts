@@ -6,31 +6,31 @@ import { isUtf8 } from 'node:buffer';
 
 export interface PlainRequest {
   readonly method: string;
-  /** Path and query. */
+  /** The path with its query. */
   readonly url: string;
   readonly path: string;
-  /** Without `?`; empty if there is none. */
+  /** The query has no `?`, and is empty if there is none. */
   readonly query: string;
-  /** Names in lower case. */
+  /** The names are in lower case. */
   readonly headers: Readonly<Record<string, string | undefined>>;
-  /** Empty if there is none. */
+  /** The body is empty if there is none. */
   readonly body: string;
 }
 
-/** Half of Node's own limit. */
+/** This is half of Node's own limit. */
 const HEAD_BYTES_MAX = 8192;
 const END_OF_HEAD = Buffer.from('\r\n\r\n');
-/** Nothing in path or query needs decoding. */
+/** Matches only a path and a query that need no decoding. */
 const REQUEST_LINE = /^(GET|POST|PUT|PATCH|DELETE) ((\/[\w/-]*)(?:\?([\w=&.-]+))?) HTTP\/1\.1(?=\r\n)/;
-/** One space after the colon, and a value of printable ASCII without spaces at its ends. */
+/** Matches one space after the colon, and a value of printable ASCII without spaces at its ends. */
 const HEADER_LINE = /\r\n([A-Za-z0-9-]+): ([!-~](?:[ -~]*[!-~])?)/y;
 const CONTENT_LENGTH = /^(?:0|[1-9]\d{0,8})$/;
 const JSON_TYPE = /^application\/json(?:; ?charset=utf-8)?$/i;
 
-/** Most requests have the same headers as the one before. */
+/** Caches the last parsed headers, because most requests repeat those of the one before. */
 let last = { headerLines: '', headers: null as PlainRequest['headers'] | null };
 
-/** Null unless `bytes` are exactly one whole request, which leaves its connection open and has JSON's media type or no body. */
+/** Returns null unless `bytes` are exactly one whole request, which leaves its connection open and has JSON's media type or no body. */
 export function plainRequest(bytes: Buffer): PlainRequest | null {
   const headBytes = bytes.indexOf(END_OF_HEAD);
   if (headBytes === -1 || headBytes > HEAD_BYTES_MAX) return null;
@@ -38,18 +38,18 @@ export function plainRequest(bytes: Buffer): PlainRequest | null {
   const line = REQUEST_LINE.exec(head);
   if (line === null) return null;
   const headerLines = head.slice(line[0].length);
-  if (headerLines !== last.headerLines) last = { headerLines, headers: headersOf(headerLines) };
+  if (headerLines !== last.headerLines) last = { headerLines, headers: parseHeaders(headerLines) };
   const { headers } = last;
   const bodyStart = headBytes + END_OF_HEAD.length;
-  if (headers === null || !announce(headers, bytes.length - bodyStart)) return null;
+  if (headers === null || !hasPlainFraming(headers, bytes.length - bodyStart)) return null;
   const body = bodyStart === bytes.length ? '' : bytes.toString('utf8', bodyStart);
   // Decoding puts this character in the place of bytes that are not UTF-8.
   if (body.includes('\uFFFD') && !isUtf8(bytes)) return null;
   return { method: line[1]!, url: line[2]!, path: line[3]!, query: line[4] ?? '', headers, body };
 }
 
-/** Null if a line is unusual, or a name comes twice. */
-function headersOf(lines: string): PlainRequest['headers'] | null {
+/** Returns null if a line is unusual or a name occurs twice. */
+function parseHeaders(lines: string): PlainRequest['headers'] | null {
   const headers: Record<string, string> = {};
   HEADER_LINE.lastIndex = 0;
   while (HEADER_LINE.lastIndex < lines.length) {
@@ -62,8 +62,8 @@ function headersOf(lines: string): PlainRequest['headers'] | null {
   return headers;
 }
 
-/** Whether the headers announce a body of this length, and ask for nothing else of the connection. */
-function announce(headers: PlainRequest['headers'], bodyBytes: number): boolean {
+/** Whether the headers hasPlainFraming a body of this length, and ask for nothing else of the connection. */
+function hasPlainFraming(headers: PlainRequest['headers'], bodyBytes: number): boolean {
   const { host, connection, upgrade, expect } = headers;
   if (host === undefined || upgrade !== undefined || expect !== undefined) return false;
   if (headers['transfer-encoding'] !== undefined || headers['proxy-connection'] !== undefined) return false;

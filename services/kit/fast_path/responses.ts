@@ -1,4 +1,4 @@
-/** The text of a response, with the headers that Node and Fastify would give it. */
+/** Writes the text of a response, with the headers that Node and Fastify would give it. */
 import { assert } from '../../../basics/assert.ts';
 
 // An import would load all that `node:http` exports, which costs a node 3 MB.
@@ -7,7 +7,7 @@ const { STATUS_CODES } = process.getBuiltinModule('node:http');
 export interface Response {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>> | undefined;
-  /** JSON; null if there is no body. */
+  /** The body, or null if there is none. */
   readonly json: string | null;
 }
 
@@ -19,16 +19,16 @@ export class Responses {
   #second = 0;
   #dateHeader = '';
 
-  /** @param headers of every response */
+  /** @param headers the headers that every response gets */
   constructor(headers: Readonly<Record<string, string>>, keepAliveMs: number) {
-    this.#commonHeaders = linesOf(headers);
+    this.#commonHeaders = formatHeaders(headers);
     this.#keepAliveHeaders = `Connection: keep-alive\r\nKeep-Alive: timeout=${Math.floor(keepAliveMs / 1000)}\r\n`;
   }
 
   /** @param isLast whether the connection ends after it */
   text({ status, headers, json }: Response, isLast: boolean): string {
     const statusLine = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\n`;
-    const own = headers === undefined ? '' : linesOf(headers);
+    const own = headers === undefined ? '' : formatHeaders(headers);
     const connection = isLast ? 'Connection: close\r\n' : this.#keepAliveHeaders;
     const head = statusLine + this.#commonHeaders + own + this.#date() + connection;
     if (json === null) return `${head}\r\n`;
@@ -45,7 +45,7 @@ export class Responses {
   }
 }
 
-function linesOf(headers: Readonly<Record<string, string>>): string {
+function formatHeaders(headers: Readonly<Record<string, string>>): string {
   let lines = '';
   for (const name in headers) {
     const value = headers[name]!;

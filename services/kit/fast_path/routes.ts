@@ -2,56 +2,56 @@
 import { parse as parseQuery } from 'node:querystring';
 import type { FastifyInstance } from 'fastify';
 import type { JsonRequest, JsonRoute } from '../json_route.ts';
-import { jsonParserOf } from '../request_text.ts';
-import { patternOf } from '../route_table.ts';
+import { createJsonParser } from '../request_text.ts';
+import { compileRoutePattern } from '../route_table.ts';
 import type { PlainRequest } from './plain_request.ts';
 
 export interface Match extends Omit<JsonRequest, 'headers' | 'options'> {
   readonly route: JsonRoute;
-  /** Null if the route's answer has no body. */
+  /** This is null if the route's response has no body. */
   readonly serialise: ((body: unknown) => string) | null;
 }
 
-/** Null if no route matches or the request is not valid: Fastify then words the error. */
+/** Returns null if no route matches or the request is invalid. Fastify then sends the error. */
 export type MatchRoute = (request: PlainRequest) => Match | null;
 
 type Validate = (data: unknown) => unknown;
 
-/** The longest UTF-8 of one UTF-16 code unit. */
+/** One UTF-16 code unit takes at most this many bytes in UTF-8. */
 const BYTES_PER_CHARACTER_MAX = 3;
 
-/** @param app it must be ready before the first request is matched */
+/** The application must be ready before the first request is matched. */
 export function matchRoutes(app: FastifyInstance, routes: readonly JsonRoute[]): MatchRoute {
-  const patterns = routes.map(({ url }) => patternOf(url));
-  const matchers: (ReturnType<typeof matcherOf> | undefined)[] = [];
+  const patterns = routes.map(({ url }) => compileRoutePattern(url));
+  const matchers: (ReturnType<typeof createMatcher> | undefined)[] = [];
   return (request) => {
     for (let at = 0; at < routes.length; at++) {
       const route = routes[at]!;
       const found = route.method === request.method ? patterns[at]!.exec(request.path) : null;
       if (found === null) continue;
-      // A serialiser takes milliseconds to compile, which a node that starts should not spend.
-      matchers[at] ??= matcherOf(app, route);
+      // A serialiser takes milliseconds to compile, so that waits for its first use.
+      matchers[at] ??= createMatcher(app, route);
       return matchers[at]!(request, found);
     }
     return null;
   };
 }
 
-function matcherOf(
+function createMatcher(
   app: FastifyInstance,
   route: JsonRoute,
 ): (request: PlainRequest, found: RegExpExecArray) => Match | null {
   const { method, url, schema, status } = route;
-  const validatorOf = (httpPart: 'params' | 'querystring' | 'body'): Validate | undefined =>
+  const compileValidator = (httpPart: 'params' | 'querystring' | 'body'): Validate | undefined =>
     schema[httpPart] && app.validatorCompiler!({ schema: schema[httpPart], method, url, httpPart });
-  const validParams = validatorOf('params');
-  const validQuery = validatorOf('querystring');
-  const validBody = validatorOf('body');
+  const validParams = compileValidator('params');
+  const validQuery = compileValidator('querystring');
+  const validBody = compileValidator('body');
   const serialise =
     schema.answer === undefined
       ? null
       : app.serializerCompiler!({ schema: schema.answer, method, url, httpStatus: String(status) });
-  const parseBody = bodyParserOf(app);
+  const parseBody = createBodyParser(app);
   const names = url
     .split('/')
     .filter((part) => part.startsWith(':'))
@@ -68,10 +68,10 @@ function matcherOf(
   };
 }
 
-/** The parser gives undefined for a text that Fastify would refuse. */
-function bodyParserOf(app: FastifyInstance): (text: string) => unknown {
+/** Creates a parser that returns undefined for a text that Fastify would refuse. */
+function createBodyParser(app: FastifyInstance): (text: string) => unknown {
   const bytesMax = app.initialConfig.bodyLimit!;
-  const parse = jsonParserOf(app);
+  const parse = createJsonParser(app);
   return (text) => {
     if (text.length * BYTES_PER_CHARACTER_MAX > bytesMax && Buffer.byteLength(text) > bytesMax) return undefined;
     try {

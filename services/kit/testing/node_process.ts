@@ -18,7 +18,7 @@ export class NodeProcess {
   stdout = '';
   stderr = '';
 
-  /** @param main the file that is run @param flags with `port` among them */
+  /** Prepares to run the file `main`. The flags must include `port`. */
   constructor(
     main: string,
     flags: Readonly<Record<string, string | number>>,
@@ -46,7 +46,7 @@ export class NodeProcess {
     return this;
   }
 
-  /** Exit code, or the signal that ended it. */
+  /** Waits for the process to end, and returns its exit code or signal. */
   async exit(): Promise<number | string | null> {
     const child = this.#child!;
     if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
@@ -69,7 +69,7 @@ export class NodeProcess {
     return response === null ? null : ((await response.json()) as Readiness);
   }
 
-  /** The sum of a metric's series with this text in their labels. */
+  /** Returns the sum of a metric's series that have this text in their labels. */
   async metric(name: string, labels = ''): Promise<number> {
     const text = await (await fetch(`${this.url}/metrics`)).text();
     const lines = text.split('\n').filter((line) => line.startsWith(name) && line.includes(labels));

@@ -1,4 +1,4 @@
-/** A process with an application of the kit and one slow route, for the test of an orderly end. Prints its URL; `release` on stdin lets go. */
+/** A server for the tests of shutdown. It logs its URL, and answers `/slow` only after it has read from standard input. */
 import { once } from 'node:events';
 import { createMetrics } from '../../../basics/metrics.ts';
 import { createApp } from '../http.ts';

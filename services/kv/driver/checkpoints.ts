@@ -3,7 +3,7 @@ import type { LogIndex, NodeId } from '../core/raft/types.ts';
 import type { Checkpoint } from '../transport/frame.ts';
 
 /** Every node notes a checkpoint when it has applied a multiple of this. */
-export const CHECKPOINT_ENTRIES = 256;
+const CHECKPOINT_ENTRIES = 256;
 /** How far back a peer's checkpoint can be compared. */
 const HISTORY = 8192;
 /** Checkpoints of peers that are ahead wait here; the newest ones suffice. */

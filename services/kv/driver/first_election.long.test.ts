@@ -6,7 +6,7 @@ import { LocalCluster } from './testing/nodes.ts';
 import { until } from './testing/processes.ts';
 
 /** No timeout passes during a test. */
-const PATIENT = { electionTicks: 1_000_000 };
+const NO_ELECTION_TIMEOUT = { electionTicks: 1_000_000 };
 let cluster: LocalCluster;
 
 async function found(count: number) {
@@ -14,7 +14,7 @@ async function found(count: number) {
   const transports = new Map<number, Transport>();
   const start = (id: number) => {
     const transport = (real: Transport) => transports.set(id, real).get(id)!;
-    return cluster.start(id, { decorators: { ...UNDECORATED, transport } }, PATIENT);
+    return cluster.start(id, { decorators: { ...UNDECORATED, transport } }, NO_ELECTION_TIMEOUT);
   };
   await Promise.all(Array.from({ length: count }, (_, id) => start(id)));
   const leader = await cluster.leader();

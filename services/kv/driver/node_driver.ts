@@ -26,7 +26,7 @@ import { LeaderCalls } from './leader_calls.ts';
 import { LeaderDuties } from './leader_duties.ts';
 import { Member } from './member.ts';
 import { formatMember, type MemberRecord, peerPlaces } from './members.ts';
-import { PeerDesk } from './peer_desk.ts';
+import { PeerHandler } from './peer_handler.ts';
 import { RaftJournal } from './raft_journal.ts';
 import { Rest } from './rest.ts';
 import { bestSuccessor } from './views.ts';
@@ -162,11 +162,13 @@ export class NodeDriver {
         parts.logger.warn({ bytes: storage.tornBytes }, 'an unfinished last write was cut off');
       // Peers may call before the node exists: until then it knows nothing.
       const late: { node: NodeDriver | null } = { node: null };
-      const desk = createDesk(config, parts, storage, late);
+      const handler = createPeerHandler(config, parts, storage, late);
       const { host, peerPort, dial } = config;
       const { instanceId } = storage.identity;
       const transportOptions = { nodeId, instanceId, certificates, host, peerPort, dial, now };
-      const transport = decorators.transport(await TlsTransport.listen(transportOptions, decorators.peerEvents(desk)));
+      const transport = decorators.transport(
+        await TlsTransport.listen(transportOptions, decorators.peerEvents(handler)),
+      );
       const space = new DiskSpace(disk, dataDirectory, parts.diskReserveBytes ?? DISK_RESERVE_BYTES);
       const journal = new RaftJournal(parts.metrics, parts.logger);
       const node = new NodeDriver(config, parts, { lock, disk, storage, transport }, space, journal);
@@ -434,13 +436,13 @@ function createDisk({ wal }: KvMetrics, decorators: Decorators): Disk {
   });
 }
 
-function createDesk(
+function createPeerHandler(
   config: KvConfig,
   { metrics, logger }: NodeDriverParts,
   storage: Storage,
   late: { readonly node: NodeDriver | null },
-): PeerDesk {
-  return new PeerDesk({
+): PeerHandler {
+  return new PeerHandler({
     member: () => late.node?.member ?? null,
     hello: () => NodeDriver.hello(config, storage, late.node),
     calls: () => {

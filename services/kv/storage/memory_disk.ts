@@ -43,7 +43,7 @@ export type BeforeOperation = (operation: string, path: string) => void | Promis
 export type Survival = (durable: Buffer, current: Buffer) => Buffer;
 
 /** The least that a disk may keep: exactly what was synced. */
-export const onlySynced: Survival = (durable) => durable;
+const onlySynced: Survival = (durable) => durable;
 
 /**
  * A disk in memory that loses what was not synced, names as well as contents. For tests of crash safety: `crash()` gives the disk that

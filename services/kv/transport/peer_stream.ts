@@ -110,8 +110,8 @@ export class PeerStream {
     this.#open = false;
     if (request === null) return;
     // The end of the body lets the peer take everything that was sent; one that takes nothing is not waited for.
-    const patience = setTimeout(() => request.destroy(), CLOSE_MS_MAX);
-    request.once('close', () => clearTimeout(patience));
+    const timer = setTimeout(() => request.destroy(), CLOSE_MS_MAX);
+    request.once('close', () => clearTimeout(timer));
     request.end(() => request.destroy());
   }
 

@@ -2,7 +2,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { ServiceError } from '../../kit/errors.ts';
 
 /** Every stream and every call between members says which version of the peer protocol its sender speaks: `MAJOR.MINOR`. */
-export const PROTOCOL_HEADER = 'x-gameday-protocol';
+const PROTOCOL_HEADER = 'x-gameday-protocol';
 
 /**
  * Members with the same major version understand each other, also while a cluster is upgraded node by node. Whatever an older member

@@ -100,9 +100,9 @@ export class PeerLink {
     const socket = this.#socket;
     if (socket === null) return Promise.resolve();
     return new Promise((resolve) => {
-      const patience = setTimeout(() => socket.destroy(), CLOSE_MS_MAX);
+      const timer = setTimeout(() => socket.destroy(), CLOSE_MS_MAX);
       socket.once('close', () => {
-        clearTimeout(patience);
+        clearTimeout(timer);
         resolve();
       });
       if (socket.connecting) socket.destroy();

@@ -11,7 +11,7 @@ import type { LeaderCalls } from './leader_calls.ts';
 import type { Member } from './member.ts';
 import { parseMember } from './members.ts';
 
-export interface PeerDeskParts {
+export interface PeerHandlerParts {
   readonly member: () => Member | null;
   readonly hello: () => Hello;
   readonly calls: () => LeaderCalls;
@@ -28,11 +28,11 @@ const REFUSAL_LOG_MS = 10_000;
 const JOIN_MS = 2000;
 
 /** Receives what peers send and ask, before and after this node takes part in Raft. */
-export class PeerDesk implements TransportEvents {
-  readonly #parts: PeerDeskParts;
+export class PeerHandler implements TransportEvents {
+  readonly #parts: PeerHandlerParts;
   readonly #refusals = new Map<string, number>();
 
-  constructor(parts: PeerDeskParts) {
+  constructor(parts: PeerHandlerParts) {
     this.#parts = parts;
   }
 
