@@ -1,11 +1,17 @@
-/** A cluster's secret lies with its data, which were set up with it. So every command that finds the data finds the same one. */
+/**
+ * Stores a cluster's secret beside the data that were set up with it, so that every command which finds the data uses
+ * the same secret.
+ */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasSecret, newSecret } from '../model/secret.ts';
 
 export const SECRET_FILE = '.gameday-secret';
 
-/** Undefined if the cluster has none, or belongs to another user. @param directory the folder of all nodes' data */
+/**
+ * Reads the secret. Returns undefined if the cluster has none, or belongs to another user.
+ * @param directory the folder of all nodes' data
+ */
 export function storedSecret(directory: string): string | undefined {
   try {
     const text = readFileSync(join(directory, SECRET_FILE), 'utf8');
@@ -15,7 +21,7 @@ export function storedSecret(directory: string): string | undefined {
   }
 }
 
-/** The stored secret, or else a new one. Only the owner can read its file. */
+/** Returns the stored secret, or else creates one. Only the owner can read its file. */
 export function ensureSecret(directory: string): string {
   const file = join(directory, SECRET_FILE);
   const stored = existsSync(file) ? readFileSync(file, 'utf8') : '';

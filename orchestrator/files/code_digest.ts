@@ -7,7 +7,10 @@ import { dirname, join, resolve } from 'node:path';
 /** Matches a static import or export and captures its path. It skips `import type`, which loads nothing. */
 const IMPORT = /^(?:import|export) (?!type )(?:[^'";]*? from )?['"]([^'"]+)['"]/gm;
 
-/** The texts of a module and of all that it imports statically, by their paths. A package stands as its package.json. */
+/**
+ * Returns the texts of a module and of all that it imports statically, by their paths. A package stands as its
+ * package.json.
+ */
 export function codeOf(module: string): Map<string, string> {
   const texts = new Map<string, string>();
   const add = (file: string): void => {
@@ -22,8 +25,8 @@ export function codeOf(module: string): Map<string, string> {
 }
 
 /**
- * A hash of `codeOf` and Node's version. Undefined if the code cannot be told: a part of it is not found, or is newer than
- * this process, which may have loaded an earlier one.
+ * Returns a hash of `codeOf` and Node's version. Returns undefined if the code cannot be told: a part of it is not
+ * found, or is newer than this process, which may have loaded an earlier one.
  */
 export function codeDigest(module: string): string | undefined {
   const hash = createHash('sha256').update(process.version);

@@ -21,11 +21,11 @@ import { replaceFile } from './replace_file.ts';
 
 export const DATA_FOLDER = '.gameday';
 const SERVICES = join(import.meta.dirname, '../../services');
-/** A folder with one of these is a project. */
-const MARKS = [DATA_FOLDER, 'package.json', '.git'];
+/** A folder that has one of these entries counts as a project. */
+const PROJECT_MARKERS = [DATA_FOLDER, 'package.json', '.git'];
 /** Lists the manifests that were used from this folder and keep their data elsewhere. */
 const HOMES_FILE = 'homes.json';
-/** What commands keep in the folder. */
+/** The entries that commands create in the folder. */
 const ENTRIES = [
   ...['runs', 'up', 'homes', 'searches', 'gates', 'scale', 'bench', 'bombarder', 'watch', 'versions', 'scripts'],
   ...['drills.json', HOMES_FILE],
@@ -64,7 +64,7 @@ export class DataDirectory {
   }
 
   /**
-   * The data directory that `GAMEDAY_DIRECTORY` names.
+   * Returns the data directory that `GAMEDAY_DIRECTORY` names.
    * @param base an absolute path
    * @param manifestFile the manifest in the working directory, if there is one
    */
@@ -74,16 +74,16 @@ export class DataDirectory {
   }
 
   /**
-   * The data directory of the project around the working directory.
+   * Returns the data directory of the project around the working directory.
    * @param root Gameday's own folder
    * @param end the home directory, at which the search stops
    */
   static near(workingDirectory: string, root: string, end = homeDirectory()): DataDirectory {
-    const base = join(projectOf(workingDirectory, end), DATA_FOLDER);
+    const base = join(findProject(workingDirectory, end), DATA_FOLDER);
     return new DataDirectory({ base, earlier: join(root, DATA_FOLDER), isNamed: false });
   }
 
-  /** The data directory of a manifest's system. `path` must be absolute. */
+  /** Returns the data directory of a manifest's system. `path` must be absolute. */
   ofManifest(path: string): DataDirectory {
     const manifestFile = realPath(path);
     const { base, earlier } = this;
@@ -96,19 +96,19 @@ export class DataDirectory {
     return new DataDirectory({ ...place, base, own: join(base, 'homes', `${basename(home)}-${hash}`) });
   }
 
-  /** The data directories of the manifests that were used from this folder and keep their data elsewhere. */
+  /** Returns the data directories of the manifests that were used from this folder and keep their data elsewhere. */
   others(): { readonly manifestFile: string; readonly data: DataDirectory }[] {
     return this.#manifests()
       .map((manifestFile) => ({ manifestFile, data: this.ofManifest(manifestFile) }))
       .filter(({ data }) => existsSync(data.own));
   }
 
-  /** Whether a run with this manifest belongs to this directory's system. */
+  /** Returns whether a run with this manifest belongs to this directory's system. */
   isOwn(manifestFile: string | undefined): boolean {
     return manifestFile !== undefined && realPath(manifestFile) === this.#manifestFile;
   }
 
-  /** Whether a run with this manifest belongs to another user's system that shares `GAMEDAY_DIRECTORY`. */
+  /** Returns whether a run with this manifest belongs to another user's system that shares `GAMEDAY_DIRECTORY`. */
   isForeign(manifestFile: string | undefined): boolean {
     if (!this.#isNamed || this.#manifestFile === undefined) return false;
     return manifestFile !== undefined && !this.isOwn(manifestFile);
@@ -123,7 +123,10 @@ export class DataDirectory {
     if (this.#manifestFile !== undefined && from !== undefined) from.#remember(this.#manifestFile);
   }
 
-  /** Reports all of it as written. A folder that `GAMEDAY_DIRECTORY` names may have files that are not Gameday's. */
+  /**
+   * Reports the folder as written. If `GAMEDAY_DIRECTORY` names it, only Gameday's entries are reported, since it may
+   * have other files.
+   */
   noteUse(): void {
     for (const name of this.#isNamed ? ENTRIES : ['']) noteWritten(join(this.base, name));
   }
@@ -142,7 +145,7 @@ export class DataDirectory {
     const known = this.#manifests();
     if (known.includes(manifestFile) || this.ofManifest(manifestFile).own === this.own) return;
     const file = join(this.base, HOMES_FILE);
-    // Relative, since a project may be moved as a whole.
+    // The paths are relative, because a project may be moved as a whole.
     const paths = [...known, manifestFile].map((path) => relative(this.base, path));
     try {
       makeFolder(this.base);
@@ -154,18 +157,18 @@ export class DataDirectory {
   }
 }
 
-/** The nearest folder that is a project, else the working directory. */
-function projectOf(workingDirectory: string, end: string | undefined): string {
+/** Returns the nearest folder that is a project, or else the working directory. */
+function findProject(workingDirectory: string, end: string | undefined): string {
   for (let folder = workingDirectory; folder !== end && folder !== dirname(folder); folder = dirname(folder)) {
     const isTrusted = folder === workingDirectory || !isOwnedByOtherUser(join(folder, DATA_FOLDER));
-    if (isTrusted && MARKS.some((mark) => existsSync(join(folder, mark)))) return folder;
+    if (isTrusted && PROJECT_MARKERS.some((mark) => existsSync(join(folder, mark)))) return folder;
   }
   return workingDirectory;
 }
 
 /**
- * Whether another user owns the path. A `.gameday` names manifests that get executed, so a user who can write to a
- * parent folder must not be able to plant one.
+ * Returns whether another user owns the path. A `.gameday` names manifests that get executed, so a user who can write
+ * to a parent folder must not be able to plant one.
  */
 function isOwnedByOtherUser(path: string): boolean {
   const owner = statSync(path, { throwIfNoEntry: false })?.uid;
@@ -179,7 +182,7 @@ function realPath(file: string): string {
   return existsSync(file) ? realpathSync(file) : file;
 }
 
-/** The user's home directory; undefined if there is none, as in some containers. */
+/** Returns the user's home directory, or undefined if there is none, as in some containers. */
 function homeDirectory(): string | undefined {
   try {
     return homedir();
@@ -220,7 +223,7 @@ function makeEach(folder: string): void {
   }
 }
 
-/** The error code that prevents writing to the nearest existing folder; empty if it is writable. */
+/** Returns the error code that prevents writing to the nearest existing folder, or an empty string if it is writable. */
 function obstacle(folder: string): string {
   try {
     accessSync(folder, constants.W_OK);

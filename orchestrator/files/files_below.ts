@@ -3,8 +3,8 @@ import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * The paths of the files, from the folder and with slashes. It follows links, and leaves out hidden names, `node_modules`
- * and what cannot be read.
+ * Returns the paths of the files, from the folder and with slashes. It follows links, and leaves out hidden names,
+ * `node_modules` and what cannot be read.
  * @param depth how many folders may lie between the folder and a file
  */
 export function filesBelow(folder: string, depth = Number.POSITIVE_INFINITY): string[] {

@@ -11,7 +11,7 @@ import { replaceFile } from './replace_file.ts';
 /** The folder of the k6 library, relative to a home. */
 export const K6_LIBRARY = `${DATA_FOLDER}/k6`;
 
-/** The file names of the k6 library, such as `register.ts`. */
+/** Returns the file names of the k6 library, such as `register.ts`. */
 export function k6Library(): string[] {
   const names = readdirSync(join(PROJECT_ROOT, 'loadtests/lib'));
   return [...names.filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts')), 'profiles.ts'];
@@ -23,7 +23,7 @@ export function writeHomeLibrary(home: string): void {
   for (const name of k6Library()) writeChanged(home, `${K6_LIBRARY}/${name}`, k6Source(name));
 }
 
-/** The text of a library file, with its imports adjusted because the copies are all in one folder. */
+/** Returns the text of a library file, with its imports adjusted because the copies are all in one folder. */
 function k6Source(name: string): string {
   const text = sourceText(name === 'profiles.ts' ? 'loadtests/profiles.ts' : `loadtests/lib/${name}`);
   return `// A copy: Gameday writes it again when it is another version.\n${text.replaceAll(/ from '(?:\.\.|\.\/lib)\//g, " from './")}`;

@@ -1,6 +1,6 @@
 /**
- * The care of Gameday's files, which never fails a command. Code at any depth reports here. The command line listens: it shows
- * the warnings, and under sudo it gives the files to the user.
+ * Deletes old files without ever failing a command, and reports which files were written. Any code can publish here.
+ * The command line subscribes: it shows the warnings, and under sudo it gives the files to the user.
  */
 import { channel } from 'node:diagnostics_channel';
 import { rmSync } from 'node:fs';
@@ -15,7 +15,7 @@ export interface Written {
   readonly isNew: boolean;
 }
 
-/** Reports a file, or a folder of which all is Gameday's. */
+/** Reports that Gameday has written a file, or a folder whose whole content is Gameday's. */
 export function noteWritten(path: string, isNew = false): void {
   writes.publish({ path, isNew } satisfies Written);
 }
@@ -24,7 +24,7 @@ export function onWritten(listener: (written: Written) => void): void {
   writes.subscribe((written) => listener(written as Written));
 }
 
-/** @returns the function that ends the listening */
+/** Subscribes to the warnings, and returns the function that unsubscribes. */
 export function onHousekeepingWarning(listener: (message: string) => void): () => void {
   const take = (message: unknown) => listener(message as string);
   warnings.subscribe(take);
@@ -32,13 +32,13 @@ export function onHousekeepingWarning(listener: (message: string) => void): () =
 }
 
 /**
- * Does a chore on which no result depends. A failure is a warning.
- * @param what continues "could not", and names the file
- * @returns whether it was done
+ * Runs a clean-up task on which no result depends. A failure becomes a warning.
+ * @param what the rest of a sentence that begins with "could not"; it names the file
+ * @returns whether the task succeeded
  */
-export function tidy(what: string, chore: () => void): boolean {
+export function tidy(what: string, task: () => void): boolean {
   try {
-    chore();
+    task();
     return true;
   } catch (error) {
     warn(what, error);
@@ -47,8 +47,8 @@ export function tidy(what: string, chore: () => void): boolean {
 }
 
 /**
- * Deletes files and folders that are no longer needed. Those that stay share one warning.
- * @returns how many are gone
+ * Deletes files and folders that are no longer needed. All failures are reported in one warning.
+ * @returns the number of paths that no longer exist
  */
 export function tidyAway(...paths: readonly string[]): number {
   const failures = paths.flatMap((path) => {

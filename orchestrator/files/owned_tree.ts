@@ -1,7 +1,7 @@
 /**
- * Changes the owner of files in folders to which others can write, also while they do. No symbolic link is followed, no file
- * with a second name is changed, and no other file system is entered: each entry is opened, judged by its descriptor, and
- * changed through that descriptor.
+ * Changes the owner of a tree safely, even while other users write to it. It follows no symbolic link, changes no file
+ * that has a second hard link, and enters no other file system. Each entry is opened, and then checked and changed
+ * through its descriptor.
  */
 import {
   chownSync,
@@ -23,19 +23,25 @@ export interface Owner {
 }
 
 export interface Entry {
-  /** A path that leads to this very entry, whatever is renamed meanwhile. It is valid during the call. */
+  /** A path to this entry that no concurrent rename can redirect. It is valid only during the call. */
   readonly path: string;
   readonly stats: Stats;
   readonly parent: Pick<Entry, 'path' | 'stats'>;
-  /** 0 for the top of the tree. */
+  /** The depth is 0 for the top of the tree. */
   readonly depth: number;
 }
 
-/** `alone` gives a folder without its content, and `enter` looks at the content of a folder that stays as it is. */
+/**
+ * What to do with an entry. `give` changes its owner and visits its content, `alone` only changes its owner, `enter`
+ * only visits its content, and `leave` does neither.
+ */
 export type Choice = 'give' | 'alone' | 'enter' | 'leave';
 
 const IS_LINUX = process.platform === 'linux';
-/** Node names neither. The first opens any entry without touching it, and the second refuses a link anywhere in a path. */
+/**
+ * Node has no constants for these two flags. `O_PATH` opens any entry without reading it, and `O_NOFOLLOW_ANY` refuses
+ * a link anywhere in a path.
+ */
 const LINUX_O_PATH = 0o10000000;
 const MACOS_O_NOFOLLOW_ANY = 0x20000000;
 const FLAGS = IS_LINUX ? LINUX_O_PATH | constants.O_NOFOLLOW : MACOS_O_NOFOLLOW_ANY | constants.O_NONBLOCK;
@@ -64,7 +70,10 @@ export function giveTree(path: string, owner: Owner, choose: (entry: Entry) => C
   return withOpen(realpathSync(dirname(path)), (parent) => visit(parent, basename(path), 0));
 }
 
-/** The count of the open file is not enough: a hard link that was removed after the opening leaves it at 1. */
+/**
+ * Returns whether the path is the file's only hard link. The count of the open file alone would also be 1 if this link
+ * had been removed after the file was opened.
+ */
 function isOnlyName(path: string, opened: Stats): boolean {
   const named = lstatSync(path, { throwIfNoEntry: false });
   return opened.nlink === 1 && named?.nlink === 1 && named.ino === opened.ino;
@@ -75,7 +84,7 @@ function withOpen(path: string, use: (entry: Entry['parent'], descriptor: number
   try {
     descriptor = openSync(path, FLAGS);
   } catch (error) {
-    // It is gone, or it is a link or a socket, which macOS cannot open.
+    // The entry no longer exists, or it is a link or a socket, which macOS cannot open.
     if (!IS_LINUX || (error as NodeJS.ErrnoException).code === 'ENOENT') return 0;
     throw error;
   }

@@ -34,7 +34,7 @@ export function readText(path: string, bytesMax = Number.POSITIVE_INFINITY): str
 /** Decodes the bytes and drops a byte order mark. Throws ENCODING_UNKNOWN. */
 export function decodeText(bytes: Uint8Array): string {
   try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+    return new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes);
   } catch {
     const text = new TextDecoder().decode(bytes);
     const line = text.split('\ufffd', 1)[0]!.split('\n').length;
@@ -47,7 +47,7 @@ export function decodeText(bytes: Uint8Array): string {
 }
 
 /** Detects the encoding. Gameday's inputs begin with an ASCII character, which in UTF-16 has one zero byte. */
-function encodingOf([first, second]: Uint8Array): string {
+function detectEncoding([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
   return 'utf-8';

@@ -5,7 +5,7 @@ import { noteWritten } from './housekeeping.ts';
 export function replaceFile(file: string, content: string | Uint8Array): void {
   const temporary = `${file}.${process.pid}.tmp`;
   try {
-    // Whatever has that name is not written through: it may be a link, or the remains of another account's command.
+    // Remove any existing file of that name first: it may be a link, or a leftover of another user's command.
     rmSync(temporary, { force: true });
     writeFileSync(temporary, content, { flag: 'wx' });
     renameSync(temporary, file);

@@ -79,7 +79,7 @@ export function parseYaml(
   const refuse: Refuse = (offset, message) => {
     throw new GamedayError('INPUT_TOO_LARGE', message, { line: Math.max(lines.linePos(offset).line, 1) });
   };
-  const documents = [...new Composer(options).compose(tokensOf(text, lines, limits, refuse))];
+  const documents = [...new Composer(options).compose(tokensWithinLimits(text, lines, limits, refuse))];
   const expansion = new Expansion(limits, refuse);
   for (const document of documents) expansion.add(document);
   return { documents, lines, aliases: expansion.aliases };
@@ -97,7 +97,12 @@ function tooMany({ values }: YamlLimits): string {
  * Runs the parser token by token and checks the limits after each, since later stages recurse and would overflow the
  * stack.
  */
-function* tokensOf(text: string, lines: LineCounter, limits: YamlLimits, refuse: Refuse): Generator<CST.Token> {
+function* tokensWithinLimits(
+  text: string,
+  lines: LineCounter,
+  limits: YamlLimits,
+  refuse: Refuse,
+): Generator<CST.Token> {
   const parser = new Parser(lines.addNewLine);
   lines.addNewLine(0);
   let marks = 0;

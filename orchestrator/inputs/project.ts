@@ -1,4 +1,4 @@
-/** The project's folders as the scenario loader sees them. */
+/** Connects the scenario loader to a system's manifest, rules and scripts. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
@@ -34,12 +34,12 @@ export function scenarioLoader(
   });
 }
 
-/** All rules that a run of the scenario has. */
+/** Returns all rules that a run of the scenario has. */
 export function rulesOf(root: string, { home, manifest, scenario }: LoadedScenario): Promise<RuleSet> {
   return readRules(root, ruleFilesOfRun(root, home, manifest.files.rules, scenario), seriesRules(manifest));
 }
 
-/** One sentence for each thing that cannot be judged, or not be done, since the manifest is as it is. */
+/** Returns one sentence for each check or fault that the manifest rules out. */
 export function limitsOfSystem(
   manifest: SystemManifest,
   rules: RuleSet,

@@ -29,7 +29,7 @@ export interface OwnFiles {
   readonly reference: string | undefined;
 }
 
-/** The files in the system's home if the run was made there, otherwise the run's copies. */
+/** Returns the files in the system's home if the run was made there, otherwise the run's copies. */
 export function ownFilesOf(root: string, record: Origin, directory: RunLocation): OwnFiles {
   const files = chosenFiles(root, record, directory);
   return { ...files, dashboards: files.dashboards.filter((file) => existsSync(file)) };
@@ -43,12 +43,15 @@ function chosenFiles(root: string, record: Origin, directory: RunLocation): OwnF
   return originalFiles(record, home && existsSync(home) ? home : root);
 }
 
-/** Whether the run may come from someone else. Paths in its record are then not trusted to name files of this machine. */
+/**
+ * Returns whether the run may come from someone else. Paths in its record are then not trusted to name files of this
+ * machine.
+ */
 export function isDownloaded({ home }: Origin, { path, isOutside }: RunLocation): boolean {
   return isOutside === true && (home === undefined || dirname(path) !== join(home, DATA_FOLDER, 'runs'));
 }
 
-/** The files of one of Gameday's own systems, without those outside Gameday's folder. */
+/** Returns the files of one of Gameday's own systems, without those outside Gameday's folder. */
 function originalsBelow(record: Origin, root: string): OwnFiles {
   const { dashboards, runbooks, reference } = originalFiles(record, root);
   return {
@@ -58,12 +61,12 @@ function originalsBelow(record: Origin, root: string): OwnFiles {
   };
 }
 
-/** Whether a path lies in the folder. It does not follow links. */
+/** Returns whether a path lies in the folder. It does not follow links. */
 export function isBelow(folder: string, path: string): boolean {
   return relative(folder, path).split(sep)[0] !== '..';
 }
 
-/** An older record has no `files`, because its system was one of Gameday's own. */
+/** Returns the files in the system's home. An older record has no `files`, because its system was one of Gameday's own. */
 function originalFiles({ system, files }: Origin, home: string): OwnFiles {
   const dashboards = files === undefined ? [`grafana/dashboards/${system}.json`] : (files.dashboards ?? []);
   return {
@@ -107,7 +110,7 @@ function copy(from: string, to: string): void {
 }
 
 /**
- * The system's home on this machine. For a run from elsewhere it is found by the end of the manifest's path:
+ * Returns the system's home on this machine. For a run from elsewhere it is found by the end of the manifest's path:
  * `/home/runner/work/shop/gameday/system.ts` is `gameday/system.ts` in the working directory.
  */
 export function homeHere(root: string, { home, manifestFile }: Origin, workingDirectory: string): string | undefined {

@@ -8,7 +8,7 @@ import { RUN_FILES, type RunRecord } from '../model/record.ts';
 const RESULTS_FILE = 'results.json';
 const ORDER: readonly (string | undefined)[] = ['fail', undefined, 'inconclusive', 'pass'];
 
-/** Whether the folder is a run, or an artifact with runs. */
+/** Returns whether the folder is a run, or an artifact with runs. */
 export function holdsRuns(folder: string): boolean {
   if (existsSync(join(folder, RUN_FILES.record))) return existsSync(join(folder, RUN_FILES.reportHtml));
   return existsSync(join(folder, RESULTS_FILE)) && runsBelow(folder).length > 0;

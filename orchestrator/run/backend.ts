@@ -17,7 +17,7 @@ import type { Journal } from './journal.ts';
 import type { RunOptions, Tools } from './options.ts';
 import type { KilledRun } from './resume/killed_run.ts';
 
-/** The abilities that a backend may have, each with its row in the manual. */
+/** The features that a backend may have. Each text is a row of the table in the manual. */
 export const FEATURES = {
   load: 'Makes the load and injects faults',
   realNodes: 'Runs real nodes, as `gameday drill` needs',
@@ -39,7 +39,7 @@ export const LIVE_FEATURES: readonly Feature[] = ['load', 'realNodes', 'live', '
 export interface Backend<Flags = object> {
   /** The value of `--backend`, and of `backend` in `run.json`. */
   readonly name: string;
-  /** One line for the manual. */
+  /** Describes the backend in one line of the manual. */
   readonly description: string;
   readonly features: readonly Feature[];
   /** The kinds of faults that it injects. With the feature `load`, a scenario with any other kind is refused. */
@@ -50,7 +50,7 @@ export interface Backend<Flags = object> {
   /** Another value of `--backend` under which this one may still be chosen, by its flags or by the manifest. */
   readonly alsoChosenBy?: string;
 
-  /** Whether the manifest asks for this backend, which then runs it unless the command line chooses another. */
+  /** Returns whether the manifest asks for this backend. It is then used unless the command line chooses another one. */
   isAskedForBy?(manifest: SystemManifest): boolean;
   /** Whether it runs the scenario when the command line chooses no backend. */
   isDefaultFor?(loaded: LoadedScenario): boolean;
@@ -83,7 +83,7 @@ export interface BackendFlags<Flags> {
   recorded?(flags: Flags, host: Host): Partial<Record<keyof Flags, string | undefined>>;
 }
 
-/** The surroundings of the command that uses a backend. */
+/** What a backend may use of the command that calls it. */
 export interface Host {
   /** The root of Gameday's own files. */
   readonly root: string;

@@ -104,7 +104,7 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
   }
 }
 
-/** The steps of a run, in their order. */
+/** Performs the steps of a run, in order. */
 async function perform(withoutTools: ConductedRun): Promise<void> {
   const { options, journal, registry } = withoutTools;
   let run = withoutTools;

@@ -50,7 +50,7 @@ function entriesBelow(folder: string): Dirent[] {
   );
 }
 
-/** The files of the run that the record names, relative to its directory. */
+/** Returns the files of the run that the record names, relative to its directory. */
 function recordedFiles({ nodes, load }: RunRecord): string[] {
   const files = [...nodes.map(({ log }) => log), load?.summaryPath, ...(load?.earlierSummaryPaths ?? [])];
   return files.filter((file) => file !== undefined);

@@ -17,7 +17,7 @@ const KEEP_FILE = 'keep';
 /** Older runs are deleted unless they were started with `--keep`. One run of a minute is about 5 MB. */
 const RUNS_MAX = 30;
 
-/** `20251121T093045Z-kv-leader-kill-1f0c`. */
+/** Returns an id such as `20251121T093045Z-kv-leader-kill-1f0c`. */
 export function runId(scenarioId: string, startedAt: Date, random: string): string {
   const compact = startedAt.toISOString().replace(/[-:]|\.\d+/g, '');
   return `${compact}-${scenarioId}-${random}`;
@@ -57,7 +57,7 @@ export class RunDirectories {
     for (;;) {
       const id = runId(scenarioId, startedAt, randomBytes(2).toString('hex'));
       const path = join(this.#runs, id);
-      // Not recursive, so it fails when the directory exists: whoever makes it owns it.
+      // `mkdir` fails if the directory exists, so two commands never get the same one.
       if (!tryMakeDirectory(path)) continue;
       for (const part of [RUN_FILES.logs, RUN_FILES.nodes, RUN_FILES.load, RUN_FILES.prometheus, RUN_FILES.history])
         mkdirSync(join(path, part));
@@ -72,20 +72,20 @@ export class RunDirectories {
     if (this.list().includes(id) && !existsSync(file)) tidy(`write ${file}`, () => replaceFile(file, ''));
   }
 
-  /** Ids of the runs here, the newest first. */
+  /** Returns the ids of the runs in this data directory, newest first. */
   list(): string[] {
     return runsIn(this.base).map(({ id }) => id);
   }
 
   /**
-   * The runs of this system, or of the systems used from this directory, newest first. They are followed by the runs
-   * that an earlier version stored elsewhere.
+   * Returns the runs of this system, or of the systems used from this directory, newest first. They are followed by the
+   * runs that an earlier version stored elsewhere.
    */
   ofProject(): RunDirectory[] {
-    const here = newestFirst(this.#bases()).filter((run) => !this.data.isForeign(manifestOf(run)));
+    const here = newestFirst(this.#bases()).filter((run) => !this.data.isForeign(readManifestPath(run)));
     const known = new Set(here.map(({ path }) => path));
     const before = newestFirst([this.data.earlier]).filter(
-      (run) => !known.has(run.path) && this.data.isOwn(manifestOf(run)),
+      (run) => !known.has(run.path) && this.data.isOwn(readManifestPath(run)),
     );
     return [...here, ...before];
   }
@@ -100,8 +100,8 @@ export class RunDirectories {
 
   /**
    * Resolves a command-line argument to a run: an id, a unique prefix of one, or a path. The path may be that of an
-   * artifact of CI, which stands for its worst run. The default is the run or artifact that the working directory is, and
-   * otherwise the last run.
+   * artifact of CI, which stands for its worst run. Without a word, it takes the working directory if that is a run or
+   * an artifact, and otherwise the last run.
    */
   find(word: string | undefined, workingDirectory: string): RunDirectory {
     if (word === undefined) {
@@ -130,7 +130,7 @@ export class RunDirectories {
     throw new GamedayError('RUN_UNKNOWN', `there is no run "${word}"${hint}; ${where}`);
   }
 
-  /** The run in this folder, or the worst one below it. */
+  /** Returns the run in this folder, or the worst one below it. */
   #runAt(folder: string): RunDirectory {
     const [path = folder, ...others] = existsSync(join(folder, RUN_FILES.record)) ? [] : runsBelow(folder);
     const isKnown = [...this.#bases(), this.data.earlier].some((base) => dirname(path) === join(base, 'runs'));
@@ -146,7 +146,7 @@ export class RunDirectories {
   }
 }
 
-/** The runs in several data directories, newest first. Duplicates in `bases` are ignored. */
+/** Returns the runs in several data directories, newest first. Duplicates in `bases` are ignored. */
 function newestFirst(bases: readonly string[]): RunDirectory[] {
   const runs = [...new Set(bases)].flatMap(runsIn);
   return runs.sort((a, b) => (a.id < b.id ? 1 : -1));
@@ -162,8 +162,8 @@ export function runsIn(base: string): RunDirectory[] {
     .map((id) => ({ id, path: join(folder, id) }));
 }
 
-/** The run's manifest file; undefined for Gameday's own systems and for an unreadable record. */
-function manifestOf({ path }: RunDirectory): string | undefined {
+/** Returns the run's manifest file, or undefined for Gameday's own systems and for an unreadable record. */
+function readManifestPath({ path }: RunDirectory): string | undefined {
   try {
     return (JSON.parse(readFileSync(join(path, RUN_FILES.record), 'utf8')) as RunRecord).manifestFile;
   } catch {
@@ -203,7 +203,7 @@ export function readRecord(directory: RunDirectory): RunRecord {
   return record;
 }
 
-/** The missing fields among those that later stages use without checking. */
+/** Lists the required fields that the record lacks. Later stages use them without checking. */
 function missingParts(record: Partial<RunRecord>): string[] {
   const { id, scenario, startedAt, load, phases, nodes, faults, inconclusive } = record;
   const parts: readonly [string, boolean][] = [
@@ -244,7 +244,7 @@ function withDiskFullError<T>(path: string, write: () => T): T {
   }
 }
 
-/** Whether a running process holds the directory's lock. */
+/** Returns whether a running process holds the directory's lock. */
 export function isLocked(path: string): boolean {
   return lockHolder(path) !== undefined;
 }

@@ -7,7 +7,7 @@ import type { LiveViewEvent } from '../report/live/run_view.ts';
 export type RunEvent =
   | LiveViewEvent
   | { readonly type: 'created'; readonly record: RunRecord; readonly directory: string }
-  /** A check that is skipped because the manifest omits a field. */
+  /** Names a check that is skipped because the manifest omits a field. */
   | { readonly type: 'limit'; readonly text: string }
   | { readonly type: 'tool'; readonly progress: ToolProgress }
   | { readonly type: 'phase'; readonly phase: PhaseName; readonly expectedMs: number }
@@ -47,7 +47,7 @@ export type RunEvent =
 
 export type FaultStep = 'injected' | 'service-recovered' | 'healed' | 'rival-leaders' | 'recovered' | 'failed';
 
-/** The step that lies between two states of a fault's record; undefined if the change is not worth showing. */
+/** Returns the step that lies between two states of a fault's record, or undefined if the change is not worth showing. */
 export function faultStep(before: FaultRecord | undefined, after: FaultRecord): FaultStep | undefined {
   if (after.error !== before?.error) return 'failed';
   if (after.recoveredAt !== before?.recoveredAt) return 'recovered';

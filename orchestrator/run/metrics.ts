@@ -114,7 +114,10 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
   };
 }
 
-/** A node that was stopped for good is not missing, unless the scenario expects TargetMissing to report it. */
+/**
+ * Returns the number of targets to expect. A node that was stopped for good is not counted, unless the scenario expects
+ * TargetMissing to report it.
+ */
 function expectedNodes(nodes: number, { criteria }: Scenario, faults: readonly FaultRecord[]): number {
   if (criteria.some(({ alert, expect }) => alert === 'TargetMissing' && expect === 'firing')) return nodes;
   const stopped = lostNodes(faults.filter(({ kind }) => stopsNodes(kind)));
@@ -155,7 +158,7 @@ function createFaultMetrics(
     labels,
     collect: () => {
       for (const outcome of outcomes.values())
-        recovering.set(labelsOf(outcome), recoveringSeconds(outcome, options.now(), options.probed));
+        recovering.set(injectionLabels(outcome), recoveringSeconds(outcome, options.now(), options.probed));
     },
   });
   const record = (outcome: FaultRecord) => {
@@ -167,15 +170,15 @@ function createFaultMetrics(
     active.set({ fault, kind, target }, isActive ? 1 : 0);
     count.inc({ fault, kind }, injectedAt !== undefined && !wasInjected ? 1 : 0);
     if (injectedAt !== undefined && serviceRecoveredAt !== undefined)
-      service.set(labelsOf(outcome), (serviceRecoveredAt - injectedAt) / 1000);
+      service.set(injectionLabels(outcome), (serviceRecoveredAt - injectedAt) / 1000);
     if (startedAt !== undefined && recoveredAt !== undefined)
-      full.set(labelsOf(outcome), (recoveredAt - startedAt) / 1000);
+      full.set(injectionLabels(outcome), (recoveredAt - startedAt) / 1000);
   };
   for (const outcome of options.scenario.faults.flatMap(plannedInjections)) record(outcome);
   return record;
 }
 
-function labelsOf({ name, injection = 1 }: FaultRecord): { fault: string; injection: string } {
+function injectionLabels({ name, injection = 1 }: FaultRecord): { fault: string; injection: string } {
   return { fault: name, injection: String(injection) };
 }
 
@@ -183,7 +186,7 @@ function isInForce({ injectedAt, healedAt }: FaultRecord): boolean {
   return injectedAt !== undefined && healedAt === undefined;
 }
 
-/** The age of the older ongoing recovery, that of the service or that of the system; 0 if neither is ongoing. */
+/** Returns the age of the older ongoing recovery, that of the service or that of the system, or 0 if neither is ongoing. */
 export function recoveringSeconds(outcome: FaultRecord, now: number, probed = true): number {
   const { injectedAt, serviceRecoveredAt, recoveredAt } = outcome;
   const startedAt = recoveryStart(outcome);

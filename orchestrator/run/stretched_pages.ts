@@ -14,8 +14,8 @@ import type { RunOptions, Tools } from './options.ts';
 
 const GRACE_MS = 1500;
 
-/** The rule's links, with the bases that the Prometheus of a run would put into them. */
-function linksOf({ annotations }: AlertingRule): Record<string, string> {
+/** Returns the rule's links, with the base URLs that the Prometheus of a run would fill in. */
+function expandLinks({ annotations }: AlertingRule): Record<string, string> {
   const baseOf = (_: string, label: string) => process.env[`GAMEDAY_${label.toUpperCase()}`] ?? '';
   const links = LINKS.filter(({ annotation }) => annotations[annotation] !== undefined).map(({ annotation }) => [
     annotation,
@@ -39,7 +39,7 @@ export async function pageStretched(
     rules.alerts.get(alert)!.flatMap((rule) =>
       firing.map((interval) => {
         const own = Object.entries(rule.labels).map(([name, value]) => [name, expandTemplate(value, interval)]);
-        const annotations = { summary: expandTemplate(rule.annotations.summary ?? '', interval), ...linksOf(rule) };
+        const annotations = { summary: expandTemplate(rule.annotations.summary ?? '', interval), ...expandLinks(rule) };
         return { labels: { ...interval.labels, ...Object.fromEntries(own), alertname: alert }, annotations };
       }),
     ),

@@ -11,7 +11,7 @@ import { type Endpoint, mainPort, publishedAs, replicaNames, replicasOf, tcpPort
 
 /** A port of one container. */
 export interface ReplicaPort extends Endpoint {
-  /** Counts the containers of the service from 0. */
+  /** The index of the container within its service, from 0. */
   readonly replica: number;
 }
 
@@ -55,7 +55,7 @@ export function layoutOf(project: ComposeProject, jobs: readonly ScrapeJob[], de
   for (const name of started) assertIsolable(name, project.services[name]!);
   const nodes = endpoints.flatMap((endpoint) => replicaPorts(project, endpoint));
   const reachable = jobs.filter(({ service }) => started.includes(service));
-  return { project, started, nodes, entry, scrapes: scrapesOf(project, reachable, nodes, described) };
+  return { project, started, nodes, entry, scrapes: planScrapes(project, reachable, nodes, described) };
 }
 
 export function replicaPorts({ services }: ComposeProject, { service, port }: Endpoint): ReplicaPort[] {
@@ -80,7 +80,10 @@ export function namedEndpoint({ services }: ComposeProject, word: string): Layou
   return { service: name, port, path };
 }
 
-/** What `docker compose up` starts, the named services, and all that these need; without those that are left out. */
+/**
+ * Returns the services that `docker compose up` starts, the named ones, and their dependencies. Services that a run
+ * never starts are left out.
+ */
 function startedServices({ services }: ComposeProject, named: readonly string[]): string[] {
   const canStart = (name: string) => services[name] !== undefined && whyLeftOut(name, services[name]) === undefined;
   const usual = Object.keys(services).filter((name) => (services[name]!.profiles ?? []).length === 0);
@@ -92,13 +95,13 @@ function startedServices({ services }: ComposeProject, named: readonly string[])
 
 /** Refuses a service whose copy would share ports, volumes or processes with what runs on the machine. */
 function assertIsolable(name: string, service: Service): void {
-  const { volumes_from: lenders = [], provider } = service;
+  const { volumes_from: volumeSources = [], provider } = service;
   const shared = [
     ...(['network_mode', 'pid'] as const)
       .filter((field) => /^(host$|container:)/.test(service[field] ?? ''))
       .map((field) => `${field}: ${service[field]}`),
     ...(provider === undefined ? [] : ['provider']),
-    ...lenders.filter((lender) => lender.startsWith('container:')).map((lender) => `volumes_from: ${lender}`),
+    ...volumeSources.filter((source) => source.startsWith('container:')).map((source) => `volumes_from: ${source}`),
   ];
   if (shared.length > 0)
     throw mistake(
@@ -107,8 +110,11 @@ function assertIsolable(name: string, service: Service): void {
     );
 }
 
-/** Each node once, by its job or else by the manifest's `metrics`, and all other targets of the jobs. */
-function scrapesOf(
+/**
+ * Returns the scrape targets: one for each node, taken from its job or else from the manifest's `metrics`, and all
+ * other targets of the jobs.
+ */
+function planScrapes(
   project: ComposeProject,
   jobs: readonly ScrapeJob[],
   nodes: readonly ReplicaPort[],
@@ -127,7 +133,7 @@ function scrapesOf(
   return [...ofNodes.map(({ scrape }) => scrape), ...distinct.values()];
 }
 
-/** The one replica that the job's address names, or all of them. */
+/** Returns the one replica that the job's address names, or all of them. */
 function replicasScraped(project: ComposeProject, job: ScrapeJob): Scrape[] {
   const { address, path, labels, ignored } = job;
   const [host = '', written] = address.split(':');
@@ -152,7 +158,7 @@ function replicasScraped(project: ComposeProject, job: ScrapeJob): Scrape[] {
   });
 }
 
-/** `api:8080`, or `shop-api-2:8080` for one of several replicas. */
+/** Returns `api:8080`, or `shop-api-2:8080` for one of several replicas. */
 function instanceName(project: ComposeProject, { service, replica }: ReplicaPort, port: number): string {
   const isAlone = replicasOf(project.services[service]!) === 1;
   return `${isAlone ? service : replicaNames(project, service, replica)[0]}:${port}`;

@@ -65,49 +65,49 @@ function longSyntax(service: Fields, folder: string): Service {
   return {
     ...service,
     build: isFields(built) ? { ...built, context: resolve(folder, String(built.context ?? '.')) } : undefined,
-    command: wordsOf(service.command),
-    entrypoint: wordsOf(service.entrypoint),
-    healthcheck: isFields(healthcheck) ? { test: wordsOf(healthcheck.test) } : undefined,
-    ports: listOf(service.ports)
-      ?.map(portOf)
+    command: asWords(service.command),
+    entrypoint: asWords(service.entrypoint),
+    healthcheck: isFields(healthcheck) ? { test: asWords(healthcheck.test) } : undefined,
+    ports: asList(service.ports)
+      ?.map(parsePort)
       .filter(({ target }) => target > 0),
-    expose: listOf(service.expose)?.map(String),
-    volumes: listOf(service.volumes)?.map((mount) => mountOf(mount, folder)),
-    environment: textsOf(service.environment),
-    labels: textsOf(service.labels),
+    expose: asList(service.expose)?.map(String),
+    volumes: asList(service.volumes)?.map((mount) => parseMount(mount, folder)),
+    environment: asMapping(service.environment),
+    labels: asMapping(service.labels),
     depends_on: keyed(service.depends_on),
     networks: keyed(service.networks),
   };
 }
 
-function listOf(value: unknown): unknown[] | undefined {
+function asList(value: unknown): unknown[] | undefined {
   return Array.isArray(value) ? value : undefined;
 }
 
-function wordsOf(value: unknown): string[] | undefined {
-  return typeof value === 'string' ? value.split(/\s+/) : listOf(value)?.map(String);
+function asWords(value: unknown): string[] | undefined {
+  return typeof value === 'string' ? value.split(/\s+/) : asList(value)?.map(String);
 }
 
-/** A mapping, or a list of `NAME=value`. */
-function textsOf(value: unknown): Record<string, string> | undefined {
-  const pairs = isFields(value) ? Object.entries(value) : listOf(value)?.map((each) => String(each).split(/=(.*)/s));
+/** Reads a mapping, or a list of `NAME=value`. */
+function asMapping(value: unknown): Record<string, string> | undefined {
+  const pairs = isFields(value) ? Object.entries(value) : asList(value)?.map((each) => String(each).split(/=(.*)/s));
   return pairs && Object.fromEntries(pairs.map(([name, text]) => [name, String(text ?? '')]));
 }
 
-/** A mapping, or a list of its keys. */
+/** Reads a mapping, or a list of its keys. */
 function keyed(value: unknown): Record<string, object> | undefined {
-  const pairs = isFields(value) ? Object.entries(value) : listOf(value)?.map((key) => [key, {}]);
+  const pairs = isFields(value) ? Object.entries(value) : asList(value)?.map((key) => [key, {}]);
   return pairs && Object.fromEntries(pairs);
 }
 
-function portOf(port: unknown): Port {
+function parsePort(port: unknown): Port {
   if (isFields(port)) return { ...port, target: Number(port.target), published: port.published?.toString() };
   const [numbers = '', protocol] = String(port).split('/');
   const [target = '', published] = numbers.split(':').reverse();
   return { target: Number.parseInt(target, 10), published, protocol };
 }
 
-function mountOf(mount: unknown, folder: string): Mount {
+function parseMount(mount: unknown, folder: string): Mount {
   const parts = isFields(mount) ? [mount.source, mount.target] : String(mount).split(':');
   const [source = '', target = source] = parts.map((part) => part?.toString());
   const isBind = /^[./~]/.test(source) && parts.length > 1;

@@ -18,7 +18,7 @@ export const DEFAULT_FILES = ['compose.yaml', 'compose.yml', 'docker-compose.yml
  */
 export async function readProject(named: readonly string[]): Promise<ComposeProject> {
   const files = withOverride(named);
-  // This comes first in any case: its errors have a line and a column.
+  // The plain reading always comes first, because its errors have a line and a column.
   const plain = readPlainly(files);
   const words = ['compose', ...files.flatMap((file) => ['--file', file]), '--profile', '*'];
   try {

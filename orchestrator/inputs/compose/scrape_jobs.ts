@@ -16,32 +16,32 @@ export interface ScrapeJob extends Endpoint {
 
 const IGNORED = ['relabel_configs', 'metric_relabel_configs', 'honor_labels', 'basic_auth', 'authorization'];
 
-/** The targets of `static_configs` and `dns_sd_configs` that are services of the project. Throws USAGE. */
+/** Returns the targets of `static_configs` and `dns_sd_configs` that are services of the project. Throws USAGE. */
 export function readScrapeJobs(file: string, project: ComposeProject): ScrapeJob[] {
   return mappings(readYamlFields(file).scrape_configs)
     .filter((job) => !isProbe(job))
     .flatMap((job) =>
-      targetsOf(job).flatMap(({ address, labels }) => {
+      listTargets(job).flatMap(({ address, labels }) => {
         const endpoint = endpointAt(project, address);
         if (endpoint === undefined) return [];
         const path = String(job.metrics_path ?? '/metrics');
         const ignored = IGNORED.filter((setting) => job[setting]);
-        return [{ ...endpoint, address, path, labels: { ...labelsOf(job), ...labels }, ignored }];
+        return [{ ...endpoint, address, path, labels: { ...jobLabels(job), ...labels }, ignored }];
       }),
     );
 }
 
-/** The patterns of `rule_files`, as the container of Prometheus sees them. Throws USAGE. */
+/** Returns the patterns of `rule_files`, as the container of Prometheus sees them. Throws USAGE. */
 export function readRulePatterns(file: string): string[] {
   return texts(readYamlFields(file).rule_files);
 }
 
-/** Whether the job asks another server about its targets, as those of the blackbox exporter do. */
+/** Returns whether the job asks another server about its targets, as those of the blackbox exporter do. */
 function isProbe(job: Fields): boolean {
   return mappings(job.relabel_configs).some(({ target_label }) => target_label === '__address__');
 }
 
-function targetsOf(job: Fields): { readonly address: string; readonly labels: Record<string, string> }[] {
+function listTargets(job: Fields): { readonly address: string; readonly labels: Record<string, string> }[] {
   const listed = mappings(job.static_configs).flatMap(({ targets, labels }) => {
     const pairs = Object.entries(isFields(labels) ? labels : {}).map(([name, value]) => [name, String(value)]);
     return texts(targets).map((address) => ({ address, labels: Object.fromEntries(pairs) }));
@@ -52,7 +52,7 @@ function targetsOf(job: Fields): { readonly address: string; readonly labels: Re
   return [...listed, ...resolved];
 }
 
-function labelsOf({ job_name, scheme, params }: Fields): Record<string, string> {
+function jobLabels({ job_name, scheme, params }: Fields): Record<string, string> {
   const query = Object.entries(isFields(params) ? params : {}).map(([name, values]) => [
     `__param_${name}`,
     texts(values)[0] ?? '',

@@ -1,4 +1,4 @@
-/** What a Compose file says about its services: their roles, their ports, and the addresses that lead to them. */
+/** Reads from a Compose project the roles of its services, their ports, and the addresses that lead to them. */
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -13,12 +13,15 @@ export interface Endpoint {
 /** Names by which a client on the host, or in another container, reaches the published ports. */
 export const HOST_NAMES = ['localhost', '127.0.0.1', '0.0.0.0', 'host.docker.internal'];
 
-/** Programs that load or watch. A run has its own. */
+/** Matches load generators and monitoring programs, which a run replaces with its own. */
 const OBSERVER = /^(k6|xk6.*|prometheus|grafana(-oss|-enterprise)?|alertmanager|cadvisor|node[-_]exporter)$/;
-/** Docker's socket, or a folder that has it. `:ro` does not keep a container from using a socket. */
+/** Matches Docker's socket, and the folders that contain it. `:ro` does not keep a container from using a socket. */
 const ENGINE_SOCKET = /\/(docker|podman)\.sock$|^(\/|\/var\/?|(\/var)?\/run\/?)$/;
 
-/** The name of the program in a service's image: `postgres` for `bitnami/postgres:16`. Empty if the project builds it. */
+/**
+ * Returns the name of the program in a service's image: `postgres` for `bitnami/postgres:16`. It is empty if the
+ * project builds it.
+ */
 export function programOf({ image = '', build }: Service): string {
   return build === undefined ? image.replace(/@.*/, '').split('/').at(-1)!.replace(/:.*/, '') : '';
 }
@@ -28,7 +31,7 @@ export function runsK6(name: string, service: Service): boolean {
   return [name, programOf(service), first.split('/').at(-1)].includes('k6');
 }
 
-/** Why a run never starts the service; undefined if it may. */
+/** Returns why a run never starts the service, or undefined if it may. */
 export function whyLeftOut(name: string, service: Service): string | undefined {
   const isObserver = [name, programOf(service)].some((word) => OBSERVER.test(word)) || runsK6(name, service);
   if (isObserver || service.labels?.['gameday.observer'] === 'true')
@@ -47,21 +50,21 @@ export function tcpPorts({ ports = [] }: Service): Port[] {
   return ports.filter(({ protocol = 'tcp' }) => protocol === 'tcp');
 }
 
-/** The ports of the host on which a port is published. */
+/** Returns the ports of the host on which a port is published. */
 export function publishedAs({ published }: Port): number[] {
   if (!published) return [];
   const [first = 0, last = first] = published.split('-').map(Number);
   return Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
 }
 
-/** The HTTP request that the service's health check makes. */
+/** Returns the HTTP request that the service's health check makes. */
 export function healthRequest({ healthcheck }: Service): { readonly port: number; readonly path: string } | undefined {
   const request = /(?<!https:\/\/)\b(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?(\/[\w./?=&%-]*)(?![\w$])/;
   const [, port = '80', path] = request.exec(healthcheck?.test?.join(' ') ?? '') ?? [];
   return path === undefined ? undefined : { port: Number(port), path };
 }
 
-/** The port on which the service most likely serves its clients. */
+/** Returns the port on which the service most likely serves its clients. */
 export function mainPort(service: Service): number | undefined {
   const candidates = [
     ...tcpPorts(service).map(({ target }) => target),
@@ -85,13 +88,16 @@ function exposedByDockerfile({ build }: Service): string | undefined {
   }
 }
 
-/** The names, beside that of the service, under which other containers reach one of its replicas (counted from 0). */
+/**
+ * Returns the names, beside that of the service, under which other containers reach one of its replicas (counted from
+ * 0).
+ */
 export function replicaNames({ name: project, services }: ComposeProject, name: string, replica: number): string[] {
   const { container_name: own } = services[name]!;
   return own === undefined ? ['-', '_'].map((mark) => [project, name, replica + 1].join(mark)) : [own];
 }
 
-/** All names under which other containers reach the service. */
+/** Returns all names under which other containers reach the service. */
 export function hostNamesOf(project: ComposeProject, name: string): string[] {
   const service = project.services[name]!;
   const aliases = Object.values(service.networks ?? {}).flatMap((network) => network?.aliases ?? []);
@@ -99,7 +105,10 @@ export function hostNamesOf(project: ComposeProject, name: string): string[] {
   return [name, ...(service.hostname === undefined ? [] : [service.hostname]), ...aliases, ...replicas.flat()];
 }
 
-/** Where an address leads, such as `localhost:8080` or `http://api:3000/v1`; undefined if not into the project. */
+/**
+ * Returns the service and port behind an address such as `localhost:8080` or `http://api:3000/v1`, or undefined if it
+ * is outside the project.
+ */
 export function endpointAt(project: ComposeProject, address: string): Endpoint | undefined {
   const url = URL.parse(address.includes('://') ? address : `http://${address}`);
   if (url === null) return undefined;

@@ -12,7 +12,10 @@ export function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The mapping of the file's first document; empty if it has none. Throws USAGE with the place of a mistake. */
+/**
+ * Returns the mapping of the file's first document, which is empty if it has none. Throws USAGE with the position of a
+ * mistake.
+ */
 export function readYamlFields(file: string): Fields {
   try {
     const text = readText(file, YAML_LIMITS.rules.bytes);

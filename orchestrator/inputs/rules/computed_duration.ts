@@ -1,4 +1,7 @@
-/** Ranges and offsets in PromQL, which may be computed: `[2 * 30s]`. A number without a unit is seconds. */
+/**
+ * Evaluates ranges and offsets in PromQL, which may be computed, as in `[2 * 30s]`. A number without a unit means
+ * seconds.
+ */
 import type { SyntaxNode } from '@lezer/common';
 import { parsePrometheusDuration } from '../../model/duration.ts';
 
@@ -11,13 +14,13 @@ const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
   Pow: (a, b) => a ** b,
 };
 
-/** The duration in milliseconds; null if it depends on the query, as `step()` does. */
+/** Returns the duration in milliseconds, or null if it depends on the query, as `step()` does. */
 export function computedDuration(node: SyntaxNode, text: string): number | null {
-  const seconds = secondsOf(node, text);
+  const seconds = evaluateSeconds(node, text);
   return Number.isFinite(seconds) ? Math.round(seconds * 1000) : null;
 }
 
-function secondsOf(node: SyntaxNode, text: string): number {
+function evaluateSeconds(node: SyntaxNode, text: string): number {
   const written = text.slice(node.from, node.to);
   if (node.name === 'NumberDurationLiteralInDurationContext') {
     const ms = parsePrometheusDuration(written);
@@ -27,7 +30,7 @@ function secondsOf(node: SyntaxNode, text: string): number {
   let operator: string | undefined;
   for (let child = node.firstChild; child !== null; child = child.nextSibling) {
     if (child.name in OPERATORS) operator = child.name;
-    else if (child.name !== 'UnaryOp') values.push(secondsOf(child, text));
+    else if (child.name !== 'UnaryOp') values.push(evaluateSeconds(child, text));
   }
   const [a = Number.NaN, b] = values;
   if (operator !== undefined && b !== undefined) return OPERATORS[operator]!(a, b);

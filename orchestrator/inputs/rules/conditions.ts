@@ -10,7 +10,7 @@ export interface Condition {
   readonly joined?: 'and' | 'or' | 'unless';
   /** PromQL. */
   readonly value: string;
-  /** Absent for a part that holds whenever it has a value, such as `absent(up)`. */
+  /** It is absent for a condition that holds whenever it has a value, such as `absent(up)`. */
   readonly comparison?: { readonly operator: Operator; readonly limit: string };
 }
 
@@ -25,7 +25,7 @@ const MIRRORED: Readonly<Record<Operator, Operator>> = {
 
 const SET_OPERATORS = { And: 'and', Or: 'or', Unless: 'unless' } as const;
 
-/** The conditions in the order of the text. An expression that cannot be parsed is one condition. */
+/** Returns the conditions in the order of the text. An expression that cannot be parsed is one condition. */
 export function conditionsOf({ root, text, unreadAt }: Expression): Condition[] {
   if (unreadAt !== undefined) return [{ value: text }];
   const visit = (node: SyntaxNode, joined?: Condition['joined']): Condition[] => {

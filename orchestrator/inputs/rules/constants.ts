@@ -53,7 +53,10 @@ function isJoined(node: SyntaxNode): boolean {
   return ['MatchingModifierClause', 'And', 'Or', 'Unless'].some((kind) => node.getChild(kind) !== null);
 }
 
-/** Whether the join is `on () group_left ()`, which matches every left series to the right one and keeps its labels. */
+/**
+ * Returns whether the join is `on () group_left ()`, which matches every left series to the right one and keeps its
+ * labels.
+ */
 function keepsAllLabels(join: SyntaxNode, text: string): boolean {
   return /^on\s*\(\s*\)\s*group_left\s*(\(\s*\))?$/i.test(textOf(join, text));
 }

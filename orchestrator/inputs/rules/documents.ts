@@ -62,7 +62,7 @@ function isResource(node: unknown): node is YAMLMap {
   return isMap(node) && node.has('kind');
 }
 
-/** The resource itself, or the items of a list of resources. */
+/** Returns the resource itself, or the items of a list of resources. */
 function resourcesIn(resource: YAMLMap): YAMLMap[] {
   const items = resource.get('items');
   return isSeq(items) ? items.items.filter(isMap).flatMap(resourcesIn) : [resource];

@@ -45,7 +45,7 @@ export interface Export extends Fitted {
   readonly objectives: ReadonlySet<string>;
 }
 
-/** Without a base, links begin with the external label `runbook_base` or `dashboard_base`. */
+/** The options of an export. Without a base, links begin with the external label `runbook_base` or `dashboard_base`. */
 export interface ExportOptions extends LinkBases {
   /** The value of each objective by its metric name, such as `gameday_objective_write_p99_seconds`. */
   readonly objectives: ReadonlyMap<string, number>;
@@ -88,10 +88,10 @@ export function exportRules(
   mapped: readonly RuleSource[] = [],
 ): Export {
   const files = sources.map(readRuleFile);
-  const mappings = mapped.map(readRuleFile).flatMap((file) => groupsOf(file, options));
-  const all = [...files.flatMap((file) => groupsOf(file, options)), ...mappings];
+  const mappings = mapped.map(readRuleFile).flatMap((file) => readGroups(file, options));
+  const all = [...files.flatMap((file) => readGroups(file, options)), ...mappings];
   const leftOut = new Map<Candidate, string>();
-  const recordings = recordingsOf(all);
+  const recordings = recordingsByName(all);
   // Repeat until nothing changes: leaving out a rule may remove the input of others.
   for (let before = -1; before !== leftOut.size; ) {
     before = leftOut.size;
@@ -111,14 +111,14 @@ export function exportRules(
   const groups = withDistinctNames(sorted);
   const written = groups.map((group) => ({
     ...group,
-    rules: inOrder(group.rules).map((one) => exported(one, options)),
+    rules: inOrder(group.rules).map((one) => exportRule(one, options)),
   }));
   return {
     ...fitToInterval(written, options.scrapeIntervalMs),
     leftOut: [...leftOut].map(([{ rule, name }, because]) => ({
       name: shown(rule, name),
       because,
-      kind: kindOf(rule),
+      kind: ruleKind(rule),
       isUnread: because === UNREAD,
       ...(because === OPTIONAL && { isOptional: true as const }),
     })),
@@ -129,7 +129,10 @@ export function exportRules(
   };
 }
 
-/** An alert with the annotation `optional` is exported only if its objective is given. */
+/**
+ * Returns the reason to leave out an alert that has the annotation `optional` and whose objective is not given, or else
+ * null.
+ */
 function whyUnwanted({ rule, required }: Candidate, { objectives }: ExportOptions): string | null {
   const isAbsent = (metric: string) => isObjective(metric) && !objectives.has(metric);
   return rule.annotations?.optional !== undefined && [...required].some(isAbsent) ? OPTIONAL : null;
@@ -162,13 +165,16 @@ function ruleChanges(groups: readonly Group[], { objectives, scrapeIntervalMs }:
   ];
 }
 
-/** Recording rules of one name are told apart by the labels that they add. */
+/**
+ * Returns the rule's name for messages. A recording rule gets the labels that it adds, since several may have the same
+ * name.
+ */
 function shown({ record, labels = {} }: FileRule, name: string): string {
   const added = Object.entries(labels).map(([label, value]) => `${label}=${JSON.stringify(value)}`);
   return record === undefined || added.length === 0 ? name : `${name}{${added.join(', ')}}`;
 }
 
-function kindOf({ record }: FileRule): LeftOut['kind'] {
+function ruleKind({ record }: FileRule): LeftOut['kind'] {
   return record === undefined ? 'alert' : 'recording rule';
 }
 
@@ -176,7 +182,7 @@ function isObjective(metric: string): boolean {
   return metric.startsWith(OBJECTIVE);
 }
 
-function groupsOf(file: RuleFile, options: ExportOptions): Group[] {
+function readGroups(file: RuleFile, options: ExportOptions): Group[] {
   refuseMistakes([file]);
   return file.groups.map((group) => ({
     ...group,
@@ -193,7 +199,10 @@ function groupsOf(file: RuleFile, options: ExportOptions): Group[] {
   }));
 }
 
-/** An alert may have another expression for a Prometheus that scrapes less often than a run does. */
+/**
+ * Returns the expression to export. An alert may have another one, `export_expr`, for a Prometheus that scrapes less
+ * often than a run does.
+ */
 function expressionFor({ alert, expr, annotations }: FileRule, { scrapeIntervalMs }: ExportOptions): string {
   const other = annotations?.export_expr?.trim();
   if (other === undefined || scrapeIntervalMs <= SCRAPE_MS) return expr.trim();
@@ -205,7 +214,7 @@ function expressionFor({ alert, expr, annotations }: FileRule, { scrapeIntervalM
   }
 }
 
-function recordingsOf(groups: readonly Pick<Group, 'rules'>[]): ReadonlyMap<string, readonly Candidate[]> {
+function recordingsByName(groups: readonly Pick<Group, 'rules'>[]): ReadonlyMap<string, readonly Candidate[]> {
   const recordings = groups.flatMap(({ rules }) => rules).filter(({ rule }) => rule.record !== undefined);
   return groupBy(recordings, ({ name }) => name);
 }
@@ -229,9 +238,9 @@ function whyRunOnly(
 
 /** Moves each rule after the rules that it reads, and otherwise keeps the order. */
 function inOrder(rules: readonly Candidate[]): Candidate[] {
-  const recordings = recordingsOf([{ rules }]);
+  const recordings = recordingsByName([{ rules }]);
   const places = new Map(rules.map((rule, place) => [rule, place]));
-  return ordered(rules, ({ metrics }) =>
+  return sortTopologically(rules, ({ metrics }) =>
     metrics.flatMap((metric) => recordings.get(metric) ?? []).sort((a, b) => places.get(a)! - places.get(b)!),
   );
 }
@@ -241,9 +250,9 @@ function inOrder(rules: readonly Candidate[]): Candidate[] {
  * independently.
  */
 function groupsInOrder(groups: readonly Group[]): Group[] {
-  const recordings = recordingsOf(groups);
+  const recordings = recordingsByName(groups);
   const places = new Map(groups.flatMap(({ rules }, place) => rules.map((rule) => [rule, place] as const)));
-  return ordered(groups, ({ rules }) => {
+  return sortTopologically(groups, ({ rules }) => {
     const metrics = new Set(rules.flatMap((candidate) => candidate.metrics));
     const read = [...metrics].flatMap((metric) => recordings.get(metric) ?? []).map((rule) => places.get(rule)!);
     return [...new Set(read)].sort((a, b) => a - b).map((place) => groups[place]!);
@@ -254,7 +263,7 @@ function groupsInOrder(groups: readonly Group[]): Group[] {
  * Sorts topologically: each item comes after those that `before` returns for it. It uses an explicit stack, since a
  * chain may be as long as the file.
  */
-function ordered<T>(items: readonly T[], before: (item: T) => readonly T[]): T[] {
+function sortTopologically<T>(items: readonly T[], before: (item: T) => readonly T[]): T[] {
   const result = new Set<T>();
   const opened = new Set<T>();
   const stack = items.toReversed().map((item) => ({ item, isDue: false }));
@@ -280,7 +289,7 @@ function missingObjectives(
   return missing;
 }
 
-function exported({ rule, metrics }: Candidate, options: ExportOptions): FileRule {
+function exportRule({ rule, metrics }: Candidate, options: ExportOptions): FileRule {
   const { annotations, ...rest } = rule;
   const constantOf = (name: string) => options.objectives.get(name) ?? null;
   const constant = metrics.some(isObjective) ? withConstants(readExpression(rule.expr), constantOf) : rule.expr;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { forRangeQuery, parseExpression, selectorsOf } from './expression.ts';
-import { evidenceOf, lowIsBad } from './required_series.ts';
+import { evidenceQueries, lowIsBad } from './required_series.ts';
 
 const selectors = (text: string) => selectorsOf(parseExpression(text));
 
@@ -122,7 +122,7 @@ describe('evidence that a rule could have fired', () => {
     ['a > scalar(b)', ['a']],
     ['vector(1)', []],
   ])('%s', (text, expected) => {
-    const evidence = evidenceOf(parseExpression(text));
+    const evidence = evidenceQueries(parseExpression(text));
     expect(evidence).toEqual(expected);
     for (const expr of evidence) parseExpression(expr);
   });

@@ -52,11 +52,11 @@ export function exceededLimit(text: string): string | null {
   if (text.length > CHARACTERS_MAX)
     return `the expression is longer than ${CHARACTERS_MAX} characters, which is the limit: move parts into recording rules`;
   // Each level takes at least one character, so a short text need not be parsed.
-  if (text.length <= LEVELS_MAX || levelsOf(treeOf(text)) <= LEVELS_MAX) return null;
+  if (text.length <= LEVELS_MAX || nestingDepth(parseTree(text)) <= LEVELS_MAX) return null;
   return `the expression is nested more than ${LEVELS_MAX} levels deep, which is the limit: move parts into recording rules`;
 }
 
-function levelsOf(tree: Tree): number {
+function nestingDepth(tree: Tree): number {
   let level = 0;
   let deepest = 0;
   tree.iterate({
@@ -71,7 +71,7 @@ function levelsOf(tree: Tree): number {
   return deepest;
 }
 
-function treeOf(text: string): Tree {
+function parseTree(text: string): Tree {
   // Prometheus accepts `5.` as a number and this parser does not. Only positions matter, so `50` can stand in.
   return parser.parse(text.replaceAll(/(?<=\d)\.(?!\d)/g, '0'));
 }
@@ -81,7 +81,7 @@ function treeOf(text: string): Tree {
  * the limits of `exceededLimit`.
  */
 export function readExpression(text: string): Expression {
-  const tree = treeOf(text);
+  const tree = parseTree(text);
   let errorAt = -1;
   tree.iterate({
     enter(node) {
@@ -128,13 +128,13 @@ export function textOf(node: SyntaxNode, text: string): string {
   return text.slice(node.from, node.to);
 }
 
-/** The children that are expressions themselves, in order; for a call or an aggregation, its arguments. */
+/** Returns the children that are expressions themselves, in order; for a call or an aggregation, its arguments. */
 export function operands(node: SyntaxNode): SyntaxNode[] {
   const body = node.getChild('FunctionCallBody');
   return children(body ?? node).filter((child) => child.type.is('Expr'));
 }
 
-/** Name of the function that a `FunctionCall` calls. */
+/** Returns the name of the function that a `FunctionCall` calls. */
 export function calledFunction(node: SyntaxNode, text: string): string {
   const identifier = node.getChild('FunctionIdentifier');
   return identifier === null ? '' : textOf(identifier, text);
@@ -151,8 +151,8 @@ export function isComparison(node: SyntaxNode): boolean {
 }
 
 /**
- * Whether nothing in the expression filters, so that it has a value whenever its selectors do. On the right of `or`
- * such an expression is a default value, and the left side may be missing.
+ * Returns whether nothing in the expression filters, so that it has a value whenever its selectors do. On the right of
+ * `or` such an expression is a default value, and the left side may be missing.
  */
 export function isUnfiltered(node: SyntaxNode, text: string): boolean {
   if (isComparison(node) && node.getChild('BoolModifier') === null) return false;
@@ -161,8 +161,8 @@ export function isUnfiltered(node: SyntaxNode, text: string): boolean {
   return operands(node).every((operand) => isUnfiltered(operand, text));
 }
 
-/** Keeps the result of an analysis for each expression: a recording rule is analysed for every alert that reads it. */
-function onceForEach<Result>(analyse: (expression: Expression) => Result): (expression: Expression) => Result {
+/** Memoizes an analysis for each expression, because a recording rule is analysed for every alert that reads it. */
+function memoize<Result>(analyse: (expression: Expression) => Result): (expression: Expression) => Result {
   const results = new WeakMap<Expression, Result>();
   return (expression) => {
     if (!results.has(expression)) results.set(expression, analyse(expression));
@@ -172,8 +172,8 @@ function onceForEach<Result>(analyse: (expression: Expression) => Result): (expr
 
 type Place = Omit<Selector, 'text' | 'name'>;
 
-/** Every vector selector of the expression, in the order of the text. */
-export const selectorsOf = onceForEach(findSelectors);
+/** Returns every vector selector of the expression, in the order of the text. */
+export const selectorsOf = memoize(findSelectors);
 
 function findSelectors(expression: Expression): readonly Selector[] {
   const found: Selector[] = [];
@@ -204,7 +204,7 @@ function findSelectors(expression: Expression): readonly Selector[] {
  * Finds a part of the expression that changes its meaning in a range query, which the judge uses. Returns its text with
  * the reason, or null.
  */
-export const unsupportedInRangeQuery = onceForEach(findUnsupported);
+export const unsupportedInRangeQuery = memoize(findUnsupported);
 
 function findUnsupported({ root, text }: Expression): string | null {
   const visit = (node: SyntaxNode, inSubquery: boolean): string | null => {
@@ -224,7 +224,7 @@ function findUnsupported({ root, text }: Expression): string | null {
   return visit(root, false);
 }
 
-/** Whether the node is `@ end()` or `@ start()`, which in a rule mean the evaluation time. */
+/** Returns whether the node is `@ end()` or `@ start()`, which in a rule mean the evaluation time. */
 function isNow(node: SyntaxNode): boolean {
   return node.name === 'StepInvariantExpr' && node.getChild('AtModifierPreprocessors') !== null;
 }
@@ -296,7 +296,7 @@ export interface LabelMatcher {
   readonly text: string;
 }
 
-/** The label matchers of a selector, without the metric name in any of its forms. */
+/** Returns the label matchers of a selector, without the metric name in any of its forms. */
 export function labelMatchers(selector: string): LabelMatcher[] {
   const { root, text } = parseExpression(selector);
   const list = root.name === 'VectorSelector' ? root.getChild('LabelMatchers') : null;
@@ -320,7 +320,7 @@ export function labelMatchers(selector: string): LabelMatcher[] {
   });
 }
 
-/** The value of a string literal. */
+/** Returns the value of a string literal. */
 function unescaped(literal: string): string {
   if (!literal.includes('\\') || literal.startsWith('`')) return unquote(literal);
   try {

@@ -61,7 +61,7 @@ export interface RuleFile extends Pick<RuleSource, 'name' | 'path'> {
   readonly withStrategy: readonly string[];
   /** Errors for what Prometheus would refuse, and warnings for what it would ignore. `groups` has the valid rules. */
   readonly problems: readonly Problem[];
-  /** The position at which a rule begins. */
+  /** Returns the position at which a rule begins. */
   at(rule: FileRule): Pick<Problem, 'file' | 'line' | 'column'>;
 }
 
@@ -112,7 +112,7 @@ function readWithinLimits({ name: file, text: saved, path, unread, isStored }: R
   };
 }
 
-/** The warnings of the files, about parts that Gameday or Prometheus does not read. */
+/** Returns the warnings of the files, about parts that Gameday or Prometheus does not read. */
 export function warningsOf(files: readonly RuleFile[]): Problem[] {
   return files.flatMap(({ problems }) => problems.filter(({ severity }) => severity === 'warning'));
 }
@@ -152,7 +152,7 @@ export function rulesYaml(content: object): string {
   return document.toString({ lineWidth: 0 }).replace(ODD_CHARACTERS, escaped);
 }
 
-/** Writes rules for a program alone. JSON is YAML, and much quicker to write. */
+/** Writes rules as JSON, for input that only a program reads. Every YAML parser accepts JSON. */
 export function rulesJson(content: object): string {
   return JSON.stringify(content).replace(ODD_CHARACTERS, escaped).replaceAll('\ufeff', escaped);
 }

@@ -43,22 +43,22 @@ export class HomeRules {
     this.#despiteMistakes = despiteMistakes;
   }
 
-  /** All rules that a run of the system has. Throws RULES_INVALID. */
+  /** Returns all rules that a run of the system has. Throws RULES_INVALID. */
   async of(manifest: RuleManifest): Promise<RuleSet> {
     return (await this.#usable(manifest)).rules;
   }
 
-  /** The system's alerts, summarised for the checks of a scenario. Throws RULES_INVALID. */
+  /** Returns the system's alerts, summarised for the checks of a scenario. Throws RULES_INVALID. */
   async alerts(manifest: RuleManifest): Promise<readonly AlertShape[]> {
     return (await this.#usable(manifest)).alerts;
   }
 
-  /** The errors and warnings of the system's rule files. */
-  async problems(manifest: RuleManifest, lostScenario: ScenarioCheck): Promise<readonly Problem[]> {
+  /** Returns the errors and warnings of the system's rule files. */
+  async problems(manifest: RuleManifest, checkScenarioName: ScenarioCheck): Promise<readonly Problem[]> {
     const { files, mistakes } = await this.#once(manifest);
     // Skip the shared rule files, whose links refer to Gameday's own scenarios.
     const own = files.filter(({ name }) => !isAbsolute(name));
-    const links = own.flatMap((file) => [...brokenLinks(file, this.#home, lostScenario)]);
+    const links = own.flatMap((file) => [...brokenLinks(file, this.#home, checkScenarioName)]);
     const found = [...mistakes, ...warningsOf(files), ...links];
     return files.flatMap(({ name }) =>
       found.filter(({ file }) => file === name).sort((a, b) => a.line - b.line || a.column - b.column),
@@ -98,7 +98,7 @@ export class HomeRules {
     return { files, rules, alerts: alertShapes(rules), mistakes: [...files.flatMap(fileErrors), ...refused] };
   }
 
-  /** The name of a file in messages: relative to the home if it is inside, as for scenario files. */
+  /** Returns the name of a file in messages: relative to the home if it is inside, as for scenario files. */
   #shown(file: string): string {
     const inside = relative(this.#home, file);
     return inside.startsWith(`..${sep}`) ? file : inside;

@@ -5,11 +5,11 @@ import { isScalar } from './required_series.ts';
 
 /** A comparison with `<`, `<=`, `>` or `>=` whose result is a rule's value. */
 export interface Comparison {
-  /** PromQL of the side that gives the value. */
+  /** The PromQL of the side that gives the value. */
   readonly value: string;
-  /** PromQL of the other side. */
+  /** The PromQL of the other side. */
   readonly limit: string;
-  /** As if the value stood on the left. */
+  /** The operator, mirrored if necessary so that the value is on the left. */
   readonly operator: '<' | '<=' | '>' | '>=';
   /** PromQL with the labels of the rule's results and the limit as their value, at all times that have both sides. */
   readonly limitBySeries: string;
@@ -17,33 +17,36 @@ export interface Comparison {
 
 const OPERATORS = { Lss: ['<', '>'], Lte: ['<=', '>='], Gtr: ['>', '<'], Gte: ['>=', '<='] } as const;
 
-/** The comparison that gives the rule's value. Null if there is none, as in `up == 0`, or several, joined by `or`. */
+/**
+ * Returns the comparison that gives the rule's value. Returns null if there is none, as in `up == 0`, or if `or` joins
+ * several.
+ */
 export function comparisonOf(expression: Expression): Comparison | null {
   const [only, ...more] = comparisonsOf(expression) ?? [];
   return only === undefined || more.length > 0 ? null : only;
 }
 
-/** One comparison for each branch of `or`. Null unless every branch has one. */
+/** Returns one comparison for each branch of `or`, or null if a branch has none. */
 export function comparisonsOf({ root, text }: Expression): Comparison[] | null {
-  const found = branchesOf(root).map((branch) => comparisonIn(branch, text));
+  const found = splitAtOr(root).map((branch) => comparisonIn(branch, text));
   return found.every((comparison) => comparison !== null) ? found : null;
 }
 
-/** PromQL that has a result whenever the rule has one, with the same labels and the limit as its value. */
+/** Returns PromQL that has a result whenever the rule has one, with the same labels and the limit as its value. */
 export function limitExpression({ root, text }: Expression): string | null {
-  const parts = branchesOf(root).map((branch) => {
+  const parts = splitAtOr(root).map((branch) => {
     const comparison = comparisonIn(branch, text);
     return comparison && `((${comparison.limitBySeries}) and (${textOf(branch, text)}))`;
   });
   return parts.includes(null) ? null : parts.join(' or ');
 }
 
-function branchesOf(node: SyntaxNode): SyntaxNode[] {
+function splitAtOr(node: SyntaxNode): SyntaxNode[] {
   const isChoice = node.name === 'ParenExpr' || (node.name === 'BinaryExpr' && node.getChild('Or') !== null);
-  return isChoice ? operands(node).flatMap(branchesOf) : [node];
+  return isChoice ? operands(node).flatMap(splitAtOr) : [node];
 }
 
-/** `and` and `unless` keep the value of their left side. */
+/** Finds the comparison that gives the node's value. For `and` and `unless` that is on the left side. */
 function comparisonIn(node: SyntaxNode, text: string): Comparison | null {
   if (node.name === 'ParenExpr' || node.getChild('And') !== null || node.getChild('Unless') !== null)
     return comparisonIn(operands(node)[0]!, text);
@@ -65,7 +68,10 @@ function comparisonIn(node: SyntaxNode, text: string): Comparison | null {
   };
 }
 
-/** After `group_left` without a list, PromQL would read the parenthesis of the operand as that list. */
+/**
+ * Adds an empty label list if there is none. After `group_left` without a list, PromQL would read the parenthesis of
+ * the operand as that list.
+ */
 function withLabelList(matching: string): string {
   return /group_(left|right)$/i.test(matching) ? `${matching} ()` : matching;
 }

@@ -1,7 +1,7 @@
 /** Makes the links of alerts absolute. A link is a URL, or a path that follows the external label of its base. */
 import type { FileRule } from './file.ts';
 
-/** The start of the links, each with a slash at the end. */
+/** The base URLs of the links. Each ends with a slash. */
 export interface LinkBases {
   readonly runbookBase?: string;
   readonly dashboardBase?: string;
@@ -16,11 +16,11 @@ export type Link = (typeof LINKS)[number];
 /** Matches the start of a URL, and of a template, which may expand to one. */
 const NO_PATH = /^\s*(?:[a-z][a-z0-9+.-]*:|\/\/|\{\{|$)/i;
 
-function templateOf({ label }: Link): RegExp {
+function baseTemplate({ label }: Link): RegExp {
   return new RegExp(`\\{\\{\\s*\\$externalLabels\\.${label}\\s*\\}\\}`, 'g');
 }
 
-/** Begins each path with its base. Where no base is given, the external label takes its place. */
+/** Prefixes each link that is a path with its base URL. If no base is given, the external label is used. */
 export function withLinkBases(rule: FileRule, bases: LinkBases = {}): FileRule {
   if (rule.annotations === undefined) return rule;
   const annotations = { ...rule.annotations };
@@ -31,14 +31,17 @@ export function withLinkBases(rule: FileRule, bases: LinkBases = {}): FileRule {
     const base = bases[link.base];
     if (base === undefined) continue;
     for (const [name, text] of Object.entries(annotations))
-      annotations[name] = text.replaceAll(templateOf(link), () => base);
+      annotations[name] = text.replaceAll(baseTemplate(link), () => base);
   }
   return { ...rule, annotations };
 }
 
-/** The path that follows the base in the rule's link; undefined if the link does not depend on the external label. */
+/**
+ * Returns the path that follows the base in the rule's link, or undefined if the link does not depend on the external
+ * label.
+ */
 export function pathOfLink(rule: FileRule, link: Link): string | undefined {
   const url = withLinkBases(rule).annotations?.[link.annotation] ?? '';
-  const [before, path] = url.split(templateOf(link));
+  const [before, path] = url.split(baseTemplate(link));
   return before === '' ? path : undefined;
 }

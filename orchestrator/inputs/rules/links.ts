@@ -12,10 +12,10 @@ import type { RuleFile } from './file.ts';
 /** Explains why no scenario has the name; undefined if one has. */
 export type ScenarioCheck = (name: string) => string | undefined;
 
-export function* brokenLinks(file: RuleFile, home: string, lostScenario: ScenarioCheck): Iterable<Problem> {
+export function* brokenLinks(file: RuleFile, home: string, checkScenarioName: ScenarioCheck): Iterable<Problem> {
   for (const rule of file.groups.flatMap(({ rules }) => rules)) {
     const { drill, runbook_url: url } = rule.annotations ?? {};
-    for (const mistake of [drill && !isTestDrill(drill) && lostScenario(drill), url && missingRunbook(url, home)])
+    for (const mistake of [drill && !isTestDrill(drill) && checkScenarioName(drill), url && missingRunbook(url, home)])
       if (mistake) yield { severity: 'error', ...file.at(rule), message: `${rule.alert}: ${mistake}` };
   }
 }
@@ -42,12 +42,12 @@ function missingRunbook(url: string, home: string): string | undefined {
   return `its runbook ${path} does not exist${suggestion(path, beside)}`;
 }
 
-/** Whether the path of a link leads to a file, from the home or from a folder above it. */
+/** Returns whether the path of a link leads to a file, from the home or from a folder above it. */
 export function isInRepository(path: string, home: string): boolean {
   return foldersFrom(home).some((folder) => existsSync(join(folder, path)));
 }
 
-/** The folder and all its ancestors, since `runbook_base` may refer to the whole repository. */
+/** Returns the folder and all its ancestors, since `runbook_base` may refer to the whole repository. */
 function foldersFrom(folder: string): string[] {
   const above = dirname(folder);
   return above === folder ? [folder] : [folder, ...foldersFrom(above)];

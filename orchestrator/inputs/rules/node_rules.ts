@@ -1,4 +1,4 @@
-/** Binds the rules that notice a dead node to one system, for a Prometheus that has other targets, too. */
+/** Restricts the rules that detect a dead node to one system, for a Prometheus that also has other targets. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { NODE_RULES } from '../manifest/systems.ts';

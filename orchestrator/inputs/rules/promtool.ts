@@ -64,7 +64,7 @@ function refusal(file: string, output: string): Problem {
   return { severity: 'error', file, line: Number(line), column: 1, message };
 }
 
-/** The errors in expressions, labels and templates, or promtool's message if it could not read the rules at all. */
+/** Returns the errors in expressions, labels and templates, or promtool's message if it could not read the rules at all. */
 async function refusedRules(program: Promtool, files: readonly RuleFile[]): Promise<Problem[] | string> {
   const groups = files.flatMap((file) => file.groups.map((group) => ({ file, group })));
   const input = rulesJson({ groups: groups.map(({ group }, index) => numbered(group, index)) });

@@ -18,10 +18,10 @@ import {
 } from './expression.ts';
 
 /**
- * The PromQL expressions that must all have a value for the rule to be decidable: one for each branch of a top-level
- * `or` of conditions. Empty if the rule can always be decided (`absent(…)`, `… or vector(0)`).
+ * Returns the PromQL expressions that must all have a value for the rule to be decidable: one for each branch of a
+ * top-level `or` of conditions. It is empty if the rule can always be decided (`absent(…)`, `… or vector(0)`).
  */
-export function evidenceOf(expression: Expression): string[] {
+export function evidenceQueries(expression: Expression): string[] {
   const { text } = expression;
   const branches = (node: SyntaxNode): (string | null)[] => {
     if (node.name === 'ParenExpr') return operands(node).flatMap(branches);
@@ -33,11 +33,11 @@ export function evidenceOf(expression: Expression): string[] {
 }
 
 /**
- * The operands of comparisons that must be a number at some time. A quantile without observations is NaN, and so is an
- * error ratio without requests; the rule is then silent but proves nothing. Operands that filter are left out, since
- * they may have no value.
+ * Returns the operands of comparisons that must be a number at some time. A quantile without observations is NaN, and
+ * so is an error ratio without requests; the rule is then silent but proves nothing. Operands that filter are left out,
+ * since they may have no value.
  */
-export function measuredOf(expression: Expression): string[] {
+export function measuredQueries(expression: Expression): string[] {
   const { text } = expression;
   const sides = (node: SyntaxNode): string[] => {
     if (isComparison(node))
@@ -52,8 +52,8 @@ export function measuredOf(expression: Expression): string[] {
 }
 
 /**
- * The evidence expression for a node. Null if it needs no data: scalars, literals, `absent`, and anything built only
- * from them.
+ * Returns the evidence expression for a node. Returns null if it needs no data: scalars, literals, `absent`, and
+ * anything built only from them.
  */
 function evidence(node: SyntaxNode, text: string): string | null {
   switch (node.name) {
@@ -69,7 +69,7 @@ function evidence(node: SyntaxNode, text: string): string | null {
   }
 }
 
-/** The node's own text with each operand replaced by its evidence; null when no operand needs anything. */
+/** Returns the node's own text with each operand replaced by its evidence, or null when no operand needs anything. */
 function rebuilt(node: SyntaxNode, text: string): string | null {
   let result = '';
   let copied = node.from;
@@ -88,7 +88,7 @@ function binaryEvidence(node: SyntaxNode, text: string): string | null {
   const leftNeeds = evidence(left, text);
   const rightNeeds = evidence(right, text);
   if (node.getChild('Unless') !== null) return leftNeeds;
-  // Either side of `or` is enough, so one that needs nothing settles it.
+  // Either side of `or` is enough, so no data is needed if one side needs none.
   if (node.getChild('Or') !== null && (leftNeeds === null || rightNeeds === null)) return null;
   if (leftNeeds === null) return rightNeeds;
   if (rightNeeds === null) return leftNeeds;
@@ -98,7 +98,7 @@ function binaryEvidence(node: SyntaxNode, text: string): string | null {
   return `${leftNeeds} ${text.slice(operator?.from ?? left.to, operatorEnd)}${bool}${text.slice(operatorEnd, right.from)}${rightNeeds}`;
 }
 
-/** Whether a low value is the bad one: `availability < 0.999`. Decides which extreme a report shows. */
+/** Returns whether a low value is the bad one: `availability < 0.999`. This decides which extreme a report shows. */
 export function lowIsBad(expression: Expression): boolean {
   const { text } = expression;
   let node = expression.root;

@@ -7,7 +7,7 @@ import { parsePrometheusDuration } from '../../model/duration.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { type Expression, readExpression, type Selector, selectorsOf, unsupportedInRangeQuery } from './expression.ts';
 import { type FileGroup, type RuleFile, type RuleSource, readRuleFile, refuseMistakes } from './file.ts';
-import { evidenceOf, measuredOf } from './required_series.ts';
+import { evidenceQueries, measuredQueries } from './required_series.ts';
 
 export interface RuleGroup {
   /**
@@ -96,10 +96,10 @@ export function parseRules(
   return ruleSetOf(files, evaluationIntervalMs);
 }
 
-/** The valid rules of files that have been read. */
+/** Returns the valid rules of files that have been read. */
 export function ruleSetOf(files: readonly RuleFile[], evaluationIntervalMs: number): RuleSet {
   const nameOf = ({ name }: Rule) => name;
-  const rules = files.flatMap((file) => file.groups.flatMap((group) => rulesOf(group, file, evaluationIntervalMs)));
+  const rules = files.flatMap((file) => file.groups.flatMap((group) => parseGroup(group, file, evaluationIntervalMs)));
   return {
     alerts: groupBy(
       rules.filter((rule) => rule.kind === 'alerting'),
@@ -121,7 +121,7 @@ export function groupKey(file: string, group: string): string {
   return `${file.split(/[\\/]/).slice(-2).join('/')};${group}`;
 }
 
-function rulesOf(group: FileGroup, file: RuleFile, evaluationIntervalMs: number): Rule[] {
+function parseGroup(group: FileGroup, file: RuleFile, evaluationIntervalMs: number): Rule[] {
   const key = groupKey(file.name, group.name);
   const intervalMs = milliseconds(group.interval) || evaluationIntervalMs;
   const limit = Math.max(0, group.limit ?? 0);
@@ -155,8 +155,11 @@ const CHAIN_MAX = 100;
 
 type Analysis<Result> = (rule: Rule, rules: RuleSet) => Result;
 
-/** Keeps the result for each rule of a set. Where each service records the same names, every alert depends on all of them. */
-function onceForEach<Result>(analyse: Analysis<Result>): Analysis<Result> {
+/**
+ * Memoizes an analysis for each rule of a set. If many services record the same names, every alert depends on all of
+ * their rules.
+ */
+function memoize<Result>(analyse: Analysis<Result>): Analysis<Result> {
   const sets = new WeakMap<RuleSet, WeakMap<Rule, Result>>();
   return (rule, rules) => {
     if (!sets.has(rules)) sets.set(rules, new WeakMap());
@@ -166,8 +169,8 @@ function onceForEach<Result>(analyse: Analysis<Result>): Analysis<Result> {
   };
 }
 
-/** The recording rules that the rule reads, directly or indirectly, in dependency order. */
-export const dependencies = onceForEach(findDependencies);
+/** Returns the recording rules that the rule reads, directly or indirectly, in dependency order. */
+export const dependencies = memoize(findDependencies);
 
 function findDependencies(rule: Rule, rules: RuleSet): readonly RecordingRule[] {
   const ordered = new Set<RecordingRule>();
@@ -206,39 +209,39 @@ function recordingsRead(selector: Selector, rules: RuleSet): readonly RecordingR
 }
 
 /**
- * How far back the rule looks, in milliseconds: the longest chain of ranges, subqueries and offsets through its
+ * Returns how far back the rule looks, in milliseconds: the longest chain of ranges, subqueries and offsets through its
  * recording rules. After this time a change in the system no longer affects the rule.
  */
 export function ruleSpan(rule: Rule, rules: RuleSet): number {
-  // A circle is refused here.
+  // This throws if the recording rules form a cycle.
   dependencies(rule, rules);
-  return spanOf(rule, rules);
+  return longestReach(rule, rules);
 }
 
-const spanOf: Analysis<number> = onceForEach((rule, rules) => {
+const longestReach: Analysis<number> = memoize((rule, rules) => {
   const reaches = selectorsOf(rule.expression).map((selector) => {
-    const inner = recordingsRead(selector, rules).map((recording) => spanOf(recording, rules));
+    const inner = recordingsRead(selector, rules).map((recording) => longestReach(recording, rules));
     return selector.reachMs + Math.max(0, ...inner);
   });
   return Math.max(0, ...reaches);
 });
 
 /**
- * How far, in milliseconds, the recorded series that the run's Prometheus saw may lag behind the judge's. Within a
- * group, each rule sees the results of the rules before it. Groups do not wait for each other, so a rule may miss the
- * newest result of another group.
+ * Returns how far, in milliseconds, the recorded series that the run's Prometheus saw may lag behind the judge's.
+ * Within a group, each rule sees the results of the rules before it. Groups do not wait for each other, so a rule may
+ * miss the newest result of another group.
  */
 export function recordingLag(rule: Rule, rules: RuleSet): number {
-  // A circle is refused here.
+  // This throws if the recording rules form a cycle.
   dependencies(rule, rules);
-  return lagOf(rule, rules);
+  return longestLag(rule, rules);
 }
 
-const lagOf: Analysis<number> = onceForEach((rule, rules) => {
+const longestLag: Analysis<number> = memoize((rule, rules) => {
   const lags = selectorsOf(rule.expression).map((selector) => {
     const inner = recordingsRead(selector, rules).map((read) => {
       const isStoredBefore = read.group.key === rule.group.key && read.index < rule.index;
-      return lagOf(read, rules) + (isStoredBefore ? 0 : read.group.intervalMs);
+      return longestLag(read, rules) + (isStoredBefore ? 0 : read.group.intervalMs);
     });
     return Math.max(0, ...inner);
   });
@@ -246,15 +249,15 @@ const lagOf: Analysis<number> = onceForEach((rule, rules) => {
 });
 
 /**
- * The range that a run must cover for the alert to be judged. This is the rule's whole span or, if its longer ranges
- * only add further ways to fire, the value of its annotation `judged_range`.
+ * Returns the range that a run must cover for the alert to be judged. This is the rule's whole span or, if its longer
+ * ranges only add further ways to fire, the value of its annotation `judged_range`.
  */
 export function judgedSpan(rule: AlertingRule, rules: RuleSet): number {
   const whole = ruleSpan(rule, rules);
   return Math.min(whole, parsePrometheusDuration(rule.annotations.judged_range ?? '') ?? whole);
 }
 
-/** The time that the alert needs to react when its condition begins or ends: range, `for` and two evaluations. */
+/** Returns the time that the alert needs to react when its condition begins or ends: range, `for` and two evaluations. */
 export function reactionTime(rule: AlertingRule, rules: RuleSet): number {
   return ruleSpan(rule, rules) + rule.forMs + 2 * rule.group.intervalMs;
 }
@@ -268,17 +271,17 @@ export interface Needs {
   readonly measured: readonly string[];
 }
 
-/** The data without which the rule's silence proves nothing. docs/adr/0003 explains how it is derived. */
+/** Returns the data without which the rule's silence proves nothing. docs/adr/0003 explains how it is derived. */
 export function needs(rule: Rule, rules: RuleSet): Needs {
   return {
     selectors: neededSelectors(rule, rules),
-    evidence: evidenceOf(rule.expression),
-    measured: measuredOf(rule.expression),
+    evidence: evidenceQueries(rule.expression),
+    measured: measuredQueries(rule.expression),
   };
 }
 
-/** `selectors` of `needs`. */
-export const neededSelectors = onceForEach(findNeededSelectors);
+/** Returns the `selectors` of `needs`. */
+export const neededSelectors = memoize(findNeededSelectors);
 
 function findNeededSelectors(rule: Rule, rules: RuleSet): readonly Selector[] {
   const found = new Map<string, Selector>();
@@ -330,7 +333,7 @@ function unjudgeable({ name, text }: Selector, rules: RuleSet, before: RuleSet):
   return null;
 }
 
-/** A canonical text of the rule and its recording rules, for testing two rules for equality. */
+/** Returns a canonical text of the rule and its recording rules, for testing two rules for equality. */
 export function definition(rule: AlertingRule, rules: RuleSet): string {
   const parts = [...dependencies(rule, rules), rule].map((part) => ({
     name: part.name,

@@ -1,4 +1,4 @@
-/** Finds the comparisons that depend on the scrape interval although no range of theirs is too short for it. */
+/** Finds comparisons whose meaning depends on the scrape interval, even though none of their ranges is too short for it. */
 import type { SyntaxNode } from '@lezer/common';
 import { formatDuration } from '../../model/duration.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
@@ -8,7 +8,10 @@ import { SAMPLES_IN_OFFSET_MIN } from './widening.ts';
 
 const SUMS_OF_SAMPLES = new Set(['count_over_time', 'sum_over_time']);
 
-/** One clause for each. Only its author knows the interval that such a rule was written for, so it is not changed. */
+/**
+ * Describes each such comparison in one clause. The rule is not changed, because only its author knows the interval
+ * that it was written for.
+ */
 export function sampleDependences(expression: Expression, intervalMs: number): string[] {
   if (intervalMs <= SCRAPE_MS) return [];
   const interval = formatDuration(intervalMs);
@@ -28,7 +31,7 @@ export function sampleDependences(expression: Expression, intervalMs: number): s
   });
 }
 
-/** The expression within parentheses, and within the aggregations that keep its scale. */
+/** Returns the expression within parentheses, and within the aggregations that keep its scale. */
 function innermost(node: SyntaxNode, text: string): SyntaxNode {
   const aggregation = node.getChild('AggregateOp');
   const keepsScale = aggregation !== null && /^(sum|min|max|avg)$/i.test(textOf(aggregation, text));

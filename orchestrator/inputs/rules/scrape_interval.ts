@@ -6,7 +6,7 @@ import { readExpression, selectorsOf } from './expression.ts';
 import type { FileGroup, FileRule } from './file.ts';
 import { sampleDependences } from './sample_dependence.ts';
 import { SAMPLES_IN_RANGE_MIN } from './short_range.ts';
-import { type Lookback, SAMPLES_IN_OFFSET_MIN, type Stretch, widened } from './widening.ts';
+import { type DurationChange, type Lookback, SAMPLES_IN_OFFSET_MIN, widened } from './widening.ts';
 
 /** A rule that cannot be widened without changing its meaning. */
 export interface Misfit {
@@ -24,7 +24,7 @@ export interface Fitted {
   /** The names of the alerts with a longer `for`. */
   readonly slowed: readonly string[];
   readonly misfits: readonly Misfit[];
-  /** What the user must know about single rules, one sentence each: they may now miss a fault, or see one. */
+  /** Warnings about rules that may now miss a fault or report a false one, one sentence each. */
   readonly cautions: readonly string[];
 }
 
@@ -37,7 +37,7 @@ interface WideRule {
   readonly cautions: readonly string[];
 }
 
-/** Groups without an interval are evaluated as often as Prometheus scrapes. */
+/** Fits the groups to the scrape interval. Groups without an interval are evaluated as often as Prometheus scrapes. */
 export function fitToInterval(groups: readonly FileGroup[], intervalMs: number): Fitted {
   const wide = new Map(groups.flatMap(({ rules }) => rules).map((rule) => [rule, wideRule(rule, intervalMs)]));
   const rules = [...wide.values()];
@@ -50,7 +50,7 @@ export function fitToInterval(groups: readonly FileGroup[], intervalMs: number):
     if (written.alert === undefined) return { ...written, expr: rule.expr };
     const lookbacks = lookbacksBehind(rule, recordings);
     misfits.push(...collisions(rule.name, lookbacks));
-    const wait = waitOf(written, lookbacks, intervalMs);
+    const wait = fitForDuration(written, lookbacks, intervalMs);
     if (isLonger(wait)) slowed.push(rule.name);
     return fittedAlert(rule, lookbacks, wait);
   };
@@ -86,7 +86,7 @@ function raisedLimit({ limit, range, offset }: Lookback): string[] {
   return [`the limit of ${change}, which a short burst may not reach`];
 }
 
-function isLonger({ fromMs, toMs }: Stretch): boolean {
+function isLonger({ fromMs, toMs }: DurationChange): boolean {
   return toMs > fromMs;
 }
 
@@ -94,7 +94,7 @@ function isWidened({ range, offset }: Lookback): boolean {
   return isLonger(range) || isLonger(offset);
 }
 
-/** The lookbacks of a rule and of the recording rules that it reads, directly or not. */
+/** Returns the lookbacks of a rule and of the recording rules that it reads, directly or not. */
 function lookbacksBehind(rule: WideRule, recordings: ReadonlyMap<string | undefined, readonly WideRule[]>): Lookback[] {
   const reached = new Set([rule]);
   for (const { metrics } of reached)
@@ -135,21 +135,22 @@ function intervalMsMax({ range, offset }: Lookback): number {
 }
 
 /**
- * The `for` of an alert. An alert that waits at all needs two scrapes, so that one bad sample does not make it fire. It
- * also keeps its share of a widened range, in which a short event now leaves its trace for longer.
+ * Computes the new `for` of an alert. Any `for` must cover two scrapes, so that one bad sample does not make the alert
+ * fire. It also grows in proportion to a widened range, in which a short event stays visible for longer.
  */
-function waitOf(alert: FileRule, lookbacks: readonly Lookback[], intervalMs: number): Stretch {
+function fitForDuration(alert: FileRule, lookbacks: readonly Lookback[], intervalMs: number): DurationChange {
   const fromMs = parsePrometheusDuration(alert.for ?? '0') ?? 0;
   const ranges = lookbacks.map(({ range }) => range).filter(isLonger);
-  // One event shows in all but the last two intervals of a range. If that was enough to fire, it still is.
-  const shareOf = (range: Stretch) =>
+  // One event is visible for a range less two intervals. If one event could make the alert fire before, it must still
+  // be able to.
+  const shareOf = (range: DurationChange) =>
     fromMs < range.fromMs ? Math.min((fromMs / range.fromMs) * range.toMs, range.toMs - 2 * intervalMs) : range.toMs;
   const neededMs = Math.max(intervalMs, ...ranges.map(shareOf));
   const isEnough = fromMs === 0 || fromMs >= neededMs;
   return { fromMs, toMs: isEnough ? fromMs : Math.ceil(neededMs / intervalMs) * intervalMs };
 }
 
-function fittedAlert({ written, expr }: WideRule, lookbacks: readonly Lookback[], wait: Stretch): FileRule {
+function fittedAlert({ written, expr }: WideRule, lookbacks: readonly Lookback[], wait: DurationChange): FileRule {
   const alert = { ...written, expr, ...(isLonger(wait) ? { for: durationLiteral(wait.toMs) } : {}) };
   if (written.annotations === undefined) return alert;
   const stretches = lookbacks.flatMap(({ range, offset, isScaledBack }) =>
@@ -171,7 +172,7 @@ const DURATION_IN_TEXT =
   /\{\{.*?\}\}|(?<![\w.,:/=-])(\d+)( ?)(s|secs?|seconds?|m|mins?|minutes?)\b|(?<=\b(?:last|past) )minute\b/gs;
 
 /** Rewrites each duration in the text that can mean only one thing. */
-function withDurations(text: string, meanings: ReadonlyMap<number, readonly Stretch[]>): string {
+function withDurations(text: string, meanings: ReadonlyMap<number, readonly DurationChange[]>): string {
   return text.replaceAll(DURATION_IN_TEXT, (found, amount = '1', space = ' ', unit = 'm') => {
     if (found.startsWith('{{')) return found;
     const [first, ...others] = meanings.get(parseDuration(`${amount}${unit[0]}`)!) ?? [];

@@ -9,7 +9,7 @@ import type { RuleSource } from './file.ts';
 /** The name of the generated file. It is part of the group key, so it must be the same in a run and in a check. */
 export const SERIES_FILE = 'recording/metrics.series.rules.yml';
 
-/** One rule file, or none if the manifest maps no series. */
+/** Returns one rule file, or none if the manifest maps no series. */
 export function seriesRules({ metrics }: Pick<SystemManifest, 'metrics'>): RuleSource[] {
   const rules = Object.entries(metrics?.series ?? {}).map(([record, expr]) => ({ record, expr }));
   return rules.length === 0 ? [] : [{ name: SERIES_FILE, text: stringify({ groups: [{ name: 'series', rules }] }) }];

@@ -22,15 +22,15 @@ const UNITS_OF_FORMATS: Readonly<Record<string, Unit>> = { humanizeDuration: 'se
 
 /** Labels that are the same for all alerts of a rule in one run, and so are not shown. */
 const RUN_LABELS = new Set(['severity', 'system', 'route', 'job', 'run_id', 'segment']);
-/** Of more values of a label, the rest is counted. */
+/** The most values of a label that are listed. Further ones are only counted. */
 const LISTED_MAX = 16;
 
 /** Matches the metric that exposes an objective to rules. The group captures its name and unit. */
 const OBJECTIVE = /gameday_objective_(\w+)/;
 
 /**
- * The unit of a rule's value: the one that its annotations format it with, or else the one that the names of its
- * metrics give. Null if neither says.
+ * Returns the unit of a rule's value: the one that its annotations format it with, or else the one that the names of
+ * its metrics give. Returns null if neither says.
  */
 export function ruleUnit({ description = '', summary = '' }: Texts, expr: string): Unit | null {
   const formats = [...`${description} ${summary}`.matchAll(VALUE)].map(([, before, after]) => before ?? after ?? '');
@@ -53,8 +53,8 @@ export function formatApart(unit: Unit | null, value: number, limit: number): [v
 }
 
 /**
- * Whether the rule's value measures severity. That of `up == 0`, `absent(up)` or `a != b` does not, unless the
- * description uses it. Nor has `a < 1 or b > 9` a worst value.
+ * Returns whether the rule's value measures severity. That of `up == 0`, `absent(up)` or `a != b` does not, unless the
+ * description uses it. Neither does that of `a < 1 or b > 9`, which has no worst direction.
  */
 export function isMeasure(expr: string, { description = '' }: Texts): boolean {
   const comparisons = comparisonsOf(readExpression(expr));
@@ -64,13 +64,13 @@ export function isMeasure(expr: string, { description = '' }: Texts): boolean {
   return new Set(comparisons.map(({ operator }) => operator[0])).size === 1;
 }
 
-/** Whether the rule's description calls its value a duration, such as a latency. */
+/** Returns whether the rule's description calls its value a duration, such as a latency. */
 export function isDuration({ description = '' }: Texts): boolean {
   const stated = /\{\{\s*\$value\s*\|\s*(humanizeDuration|humanizePercentage|printf "%\.\df")\s*\}\}/;
   return stated.exec(description)?.[1] === 'humanizeDuration';
 }
 
-/** The objective that the expression names, if the scenario has it. Its name has spaces: `write p99`. */
+/** Returns the objective that the expression names, if the scenario has it. Its name has spaces: `write p99`. */
 export function objectiveIn(
   expr: string,
   objectives: Readonly<Record<string, Objective>>,
@@ -80,7 +80,10 @@ export function objectiveIn(
   return found === undefined ? null : { ...found[1], name: found[0].replaceAll('_', ' ') };
 }
 
-/** `write p99 100 ms`: the objective that the expression names, if the scenario has it. */
+/**
+ * Formats the objective that the expression names, as in `write p99 100 ms`. Returns null if the scenario does not have
+ * it.
+ */
 export function objectiveText(expr: string, objectives: Readonly<Record<string, Objective>>): string | null {
   const objective = objectiveIn(expr, objectives);
   return objective && `${objective.name} ${formatIn(objective.unit, objective.value)}`;
@@ -137,24 +140,24 @@ export function expandTemplate(template: string, interval: Pick<Interval, 'label
     );
 }
 
-/** Undefined for a format that is not supported. */
+/** Applies a template's format to the value. Returns undefined if the format is not supported. */
 function formatted(value: number, format: string): string | undefined {
   if (format === 'humanizeTimestamp') return undefined;
   const decimals = /\.(\d+)f/.exec(format)?.[1];
   if (decimals === undefined || Number.isInteger(value)) return formatIn(UNITS_OF_FORMATS[format] ?? null, value);
   const fixed = value.toFixed(Math.min(20, Number(decimals)));
-  // "0 requests a second are refused" would deny what the alert says.
+  // A value must not be rounded to 0: "0 requests a second are refused" would contradict the alert.
   return Number(fixed) === 0 ? short(value, 2) : fixed;
 }
 
 const BYTES = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
-/** @param digits significant ones; without them, as few as a reader needs */
+/** @param digits the number of significant digits; the default depends on the unit */
 function formatIn(unit: Unit | null, value: number, digits?: number): string {
   if (unit === null || !Number.isFinite(value)) return short(value, digits);
   if (unit === 'seconds') return formatSeconds(value, digits);
   if (unit === 'per_second') return `${short(value, digits)}/s`;
-  // A share just below 1 must not look like all.
+  // A ratio just below 1 must not be rounded to 100 %.
   if (unit === 'ratio') return `${short(value * 100, digits ?? (value > 0.999 && value < 1 ? 7 : 4))} %`;
   const step = Math.min(BYTES.length - 1, Math.floor(Math.log2(Math.max(1, Math.abs(value))) / 10));
   return `${short(value / 1024 ** step, digits)} ${BYTES[step]}${unit === 'bytes' ? '' : '/s'}`;

@@ -1,4 +1,7 @@
-/** Derives the unit of an expression from Prometheus' naming conventions. Whatever it does not know has no unit. */
+/**
+ * Derives the unit of an expression from Prometheus' naming conventions. An expression that the conventions do not
+ * cover has no unit.
+ */
 import type { SyntaxNode } from '@lezer/common';
 import { binaryOperands, calledFunction, isComparison, operands, readExpression, textOf } from './expression.ts';
 
@@ -25,26 +28,29 @@ const WRAPPERS = new Set(['ParenExpr', 'MatrixSelector', 'SubqueryExpr', 'Offset
 
 export function unitOf(promql: string): Unit | null {
   const { root, text } = readExpression(promql);
-  const kind = kindOf(root, text);
+  const kind = inferKind(root, text);
   return kind === 'instant' || kind === 'count' ? null : kind;
 }
 
-function kindOf(node: SyntaxNode, text: string): Kind {
-  if (WRAPPERS.has(node.name)) return kindOf(operands(node)[0]!, text);
-  if (node.name === 'VectorSelector') return kindOfName(nameOf(node, text));
+function inferKind(node: SyntaxNode, text: string): Kind {
+  if (WRAPPERS.has(node.name)) return inferKind(operands(node)[0]!, text);
+  if (node.name === 'VectorSelector') return kindOfName(metricName(node, text));
   if (node.name === 'FunctionCall') return kindOfCall(node, text);
   if (node.name === 'BinaryExpr') return kindOfBinary(node, text);
   if (node.name !== 'AggregateExpr') return null;
   const keeps = KEEPING_AGGREGATIONS.test(textOf(node.getChild('AggregateOp')!, text));
-  return keeps ? kindOf(operands(node).at(-1)!, text) : null;
+  return keeps ? inferKind(operands(node).at(-1)!, text) : null;
 }
 
-function nameOf(selector: SyntaxNode, text: string): string {
+function metricName(selector: SyntaxNode, text: string): string {
   const name = selector.getChild('Identifier');
   return name === null ? '' : textOf(name, text);
 }
 
-/** The name of a recording rule may end like a metric's and be its rate. */
+/**
+ * Derives the kind from a metric's suffix. Recording rules get none, because one may keep a metric's suffix and hold
+ * its rate.
+ */
 function kindOfName(name: string): Kind {
   return name.includes(':') ? null : (SUFFIXES.find(([suffix]) => suffix.test(name))?.[1] ?? null);
 }
@@ -55,23 +61,23 @@ function kindOfCall(node: SyntaxNode, text: string): Kind {
   if (name === 'time') return 'instant';
   if (name === 'histogram_quantile') return kindOfHistogram(second, text);
   if (first === undefined) return null;
-  if (KEEPING.test(name)) return kindOf(first, text);
+  if (KEEPING.test(name)) return inferKind(first, text);
   if (name !== 'rate' && name !== 'irate') return null;
-  const counted = kindOf(first, text);
+  const counted = inferKind(first, text);
   return counted === 'bytes' ? 'bytes_per_second' : counted === 'count' ? 'per_second' : null;
 }
 
-/** A quantile has the unit of the histogram's buckets, whatever is done with their counts. */
+/** Returns the unit of a histogram's buckets, which a quantile has too, whatever is done with their counts. */
 function kindOfHistogram(node: SyntaxNode | undefined, text: string): Kind {
   if (node === undefined || node.name === 'BinaryExpr') return null;
   if (node.name !== 'VectorSelector') return kindOfHistogram(operands(node)[0], text);
-  const kind = kindOfName(nameOf(node, text).replace(/_bucket$/, ''));
+  const kind = kindOfName(metricName(node, text).replace(/_bucket$/, ''));
   return kind === 'count' ? null : kind;
 }
 
 function kindOfBinary(node: SyntaxNode, text: string): Kind {
   const [left, right] = binaryOperands(node);
-  const [one, other] = [kindOf(left, text), kindOf(right, text)];
+  const [one, other] = [inferKind(left, text), inferKind(right, text)];
   if (isComparison(node)) return node.getChild('BoolModifier') === null ? one : null;
   if (node.getChild('And') !== null || node.getChild('Unless') !== null) return one;
   if (node.getChild('Or') !== null) return one === other || textOf(right, text) === 'vector(0)' ? one : null;

@@ -1,6 +1,6 @@
 /**
- * Widens the ranges and offsets of an expression, so that it works with samples that are further apart. The expression
- * keeps its pace: three events in 20 s become nine in a minute.
+ * Widens the ranges and offsets of an expression, so that it works with samples that are further apart. Thresholds keep
+ * their rate: three events in 20 s become nine in a minute.
  */
 import type { SyntaxNode } from '@lezer/common';
 import { durationLiteral } from '../../model/units.ts';
@@ -20,7 +20,7 @@ import { SAMPLES_IN_RANGE_MIN } from './short_range.ts';
 import { unitOf } from './unit.ts';
 
 /** A duration as it was written, and as it is exported. */
-export interface Stretch {
+export interface DurationChange {
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -30,10 +30,10 @@ export interface Lookback {
   readonly text: string;
   /** The function and the series. Lookbacks of one subject differ in their durations only. */
   readonly subject: string;
-  /** A range of 0 stands for none, and so does an offset of 0. */
-  readonly range: Stretch;
-  readonly offset: Stretch;
-  /** Whether the result is scaled back, so that it is still one of the written duration. */
+  /** The range and the offset are 0 if the expression has none. */
+  readonly range: DurationChange;
+  readonly offset: DurationChange;
+  /** Whether the result is scaled back, so that it still refers to the written duration. */
   readonly isScaledBack: boolean;
   /** Whether the result depends on the number of samples, so that widening changes its meaning. */
   readonly isDistorted: boolean;
@@ -59,7 +59,10 @@ const OF_SAMPLES = new Set(['changes', 'resets', 'idelta', 'count_over_time', 's
 const PROPORTIONAL = new Set(['sum', 'min', 'max', 'avg']);
 const WRAPPERS = new Set(['ParenExpr', 'OffsetExpr', 'StepInvariantExpr']);
 
-/** @param isAlert whether the expression's value is only shown. That of a recording rule is read by others. */
+/**
+ * @param isAlert true if the expression's value is only displayed; other rules compute with the value of a recording
+ * rule
+ */
 export function widened(expression: Expression, intervalMs: number, isAlert: boolean): Widened {
   const widener = new Widener(expression.text, intervalMs, isAlert);
   const visit = (node: SyntaxNode): Lookback[] => [...children(node).flatMap(visit), ...widener.widen(node)];
@@ -69,13 +72,16 @@ export function widened(expression: Expression, intervalMs: number, isAlert: boo
 
 type Outcome = Pick<Lookback, 'isScaledBack' | 'isDistorted' | 'limit'>;
 const KEPT: Outcome = { isScaledBack: false, isDistorted: false };
-const NONE: Stretch = { fromMs: 0, toMs: 0 };
+const NONE: DurationChange = { fromMs: 0, toMs: 0 };
 
 /** A comparison with a number that decides whether the rule has a result. */
 interface Threshold {
   readonly literal: SyntaxNode;
   readonly value: number;
-  /** Whether it only asks if anything has happened: `> 0` or `== 0`, and of whole things `>= 1`, `> 0.5` or `<= -1`. */
+  /**
+   * Whether it only tests if anything has happened: `> 0` or `== 0`, and for whole numbers also `>= 1`, `> 0.5` or `<=
+   * -1`.
+   */
   readonly isAny: boolean;
   /** Whether it is `==` or `!=`. */
   readonly isExact: boolean;
@@ -119,10 +125,10 @@ class Widener {
     return [{ text: textOf(call, this.#text), subject, range, offset, ...this.#adjustCall(call, name, range) }];
   }
 
-  #adjustCall(call: SyntaxNode, name: string, range: Stretch): Outcome {
+  #adjustCall(call: SyntaxNode, name: string, range: DurationChange): Outcome {
     if (range.toMs === range.fromMs) return KEPT;
     if (TOTALS.has(name)) return this.#adjustTotal(call, range);
-    return { ...KEPT, isDistorted: OF_SAMPLES.has(name) && !this.#thresholdOf(call)?.isAny };
+    return { ...KEPT, isDistorted: OF_SAMPLES.has(name) && !this.#findThreshold(call)?.isAny };
   }
 
   /** Widens `x offset 10s`. `x - x offset 10s` is a total, as `delta(x[10s])` is. */
@@ -140,8 +146,11 @@ class Widener {
     return [{ ...lookback, isDistorted: operation.getChild('Div') !== null }];
   }
 
-  /** An offset that a widened range would overlap grows with it, so that two windows in a row stay so. */
-  #offset(node: SyntaxNode, range: Stretch): Stretch {
+  /**
+   * Widens an offset. If the widened range would overlap it, it grows in proportion, so that consecutive windows stay
+   * consecutive.
+   */
+  #offset(node: SyntaxNode, range: DurationChange): DurationChange {
     const written = node.getChild('OffsetDurationExpr');
     const fromMs = written === null ? 0 : (computedDuration(written, this.#text) ?? 0);
     if (written === null || fromMs <= 0) return { fromMs, toMs: fromMs };
@@ -152,8 +161,8 @@ class Widener {
   }
 
   /** Raises the threshold of a total as much as its duration, or else scales the total back. */
-  #adjustTotal(total: SyntaxNode, { fromMs, toMs }: Stretch): Outcome {
-    const threshold = this.#thresholdOf(total);
+  #adjustTotal(total: SyntaxNode, { fromMs, toMs }: DurationChange): Outcome {
+    const threshold = this.#findThreshold(total);
     if (threshold?.isAny) return KEPT;
     if (threshold?.isExact) return { ...KEPT, isDistorted: true };
     if (threshold !== undefined) {
@@ -169,7 +178,7 @@ class Widener {
     return { ...KEPT, isScaledBack: true };
   }
 
-  #thresholdOf(node: SyntaxNode): Threshold | undefined {
+  #findThreshold(node: SyntaxNode): Threshold | undefined {
     const side = this.#proportionalTo(node);
     const comparison = side.parent;
     if (comparison === null || !isComparison(comparison) || this.#isValueRead(comparison)) return undefined;
@@ -181,38 +190,38 @@ class Widener {
     const isOneOf = (...names: string[]) => names.some((name) => comparison.getChild(name) !== null);
     const isExact = isOneOf('Eql', 'Neq');
     const isFromOne = isLeft === value > 0 ? isOneOf('Gte', 'Lss') : isOneOf('Lte', 'Gtr');
-    const partsNoneFromOne = Math.abs(value) === 1 ? isFromOne : Math.abs(value) < 1 && !isExact;
-    // Seconds and ratios are no whole things.
-    const isAny = value === 0 || (partsNoneFromOne && unitOf(textOf(side, this.#text)) === null);
+    const separatesZeroFromOne = Math.abs(value) === 1 ? isFromOne : Math.abs(value) < 1 && !isExact;
+    // A value with a unit, such as seconds or a ratio, is not a whole number.
+    const isAny = value === 0 || (separatesZeroFromOne && unitOf(textOf(side, this.#text)) === null);
     return { literal, value, isAny, isExact };
   }
 
-  /** Whether anything computes with the values that pass the comparison. */
+  /** Returns whether anything computes with the values that pass the comparison. */
   #isValueRead(comparison: SyntaxNode): boolean {
     if (comparison.getChild('BoolModifier') !== null) return false;
     for (let outer = comparison.parent; outer !== null; outer = outer.parent) {
       if (outer.type.isTop) return !this.#isAlert;
-      if (['count', 'group'].includes(this.#aggregationOf(outer))) return false;
+      if (['count', 'group'].includes(this.#aggregationOperator(outer))) return false;
       const isSetOperation = ['And', 'Or', 'Unless'].some((name) => outer.getChild(name) !== null);
       if (!isSetOperation && !['ParenExpr', 'FunctionCallBody', 'AggregateExpr'].includes(outer.name)) return true;
     }
     return true;
   }
 
-  /** The largest expression around the node whose value is proportional to the node's. */
+  /** Returns the largest expression around the node whose value is proportional to the node's. */
   #proportionalTo(node: SyntaxNode): SyntaxNode {
     const outer = node.parent?.name === 'FunctionCallBody' ? node.parent.parent : node.parent;
-    const isProportional = outer?.name === 'ParenExpr' || (outer && PROPORTIONAL.has(this.#aggregationOf(outer)));
+    const isProportional = outer?.name === 'ParenExpr' || (outer && PROPORTIONAL.has(this.#aggregationOperator(outer)));
     return outer && isProportional ? this.#proportionalTo(outer) : node;
   }
 
-  /** The operator of an aggregation, such as `sum`; empty for any other node. */
-  #aggregationOf(node: SyntaxNode): string {
+  /** Returns the operator of an aggregation, such as `sum`, or an empty string for any other node. */
+  #aggregationOperator(node: SyntaxNode): string {
     const operator = node.getChild('AggregateOp');
     return operator === null ? '' : textOf(operator, this.#text).toLowerCase();
   }
 
-  #write({ from, to }: SyntaxNode, { fromMs, toMs }: Stretch): void {
+  #write({ from, to }: SyntaxNode, { fromMs, toMs }: DurationChange): void {
     if (toMs !== fromMs) this.edits.push({ from, to, text: durationLiteral(toMs) });
   }
 }

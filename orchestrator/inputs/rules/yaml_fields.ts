@@ -17,7 +17,7 @@ interface Pair {
   readonly value: Node | undefined;
 }
 
-/** Whether the node is YAML's null, in any spelling. */
+/** Returns whether the node is YAML's null, in any spelling. */
 export function isEmpty(node: Node): boolean {
   const isPlain = isScalar(node) && node.type === 'PLAIN' && node.tag === undefined;
   return isPlain && /^(?:~|null|Null|NULL|)$/.test(String(node.value));
@@ -87,8 +87,8 @@ export class YamlFields {
   }
 
   /**
-   * The fields of a mapping by name. Its own fields override merged ones, and earlier merged mappings override later
-   * ones.
+   * Returns the fields of a mapping by name. Its own fields override merged ones, and earlier merged mappings override
+   * later ones.
    */
   #pairs(node: Node, what: string): Map<string, Pair> | undefined {
     if (!isMap(node)) return this.mistake(node, `${what} has no fields: write them as \`name: value\``);

@@ -1,6 +1,6 @@
 /**
- * The scenario files of a home, and what a name on the command line means: a suite, which is a folder (`kv`, `kv/drills`) or every system's
- * (`all`), a file's name without its ending (`kv/leader-kill`), a scenario's id, or a path.
+ * Lists the scenario files of a home, and resolves a word of the command line. The word may be a folder (`kv`,
+ * `kv/drills`), `all`, a file's name without its ending (`kv/leader-kill`), a scenario's id, or a path.
  */
 
 import { existsSync } from 'node:fs';
@@ -23,7 +23,7 @@ const ROOT_FOLDER = /\/as-root$/;
 export interface CatalogueEntry {
   /** `kv/leader-kill`. */
   readonly name: string;
-  /** Relative to the home when inside it. */
+  /** The file's path, relative to the home if it is inside it. */
   readonly file: string;
   /** The id, title and system come from the file if it is readable. They are checked when the scenario is loaded. */
   readonly id: string;
@@ -39,7 +39,7 @@ export interface CatalogueEntry {
 /** A load without a duration makes a number of operations, as fast as the system answers. */
 export type LoadLength = { readonly ms: number } | { readonly operations: number };
 
-/** What the path of a scenario's file tells. */
+/** The fields of an entry that are known without reading its file. */
 type Listed = Pick<CatalogueEntry, 'name' | 'file'>;
 
 export class ScenarioCatalogue {
@@ -60,25 +60,25 @@ export class ScenarioCatalogue {
     this.#listing = listing;
   }
 
-  /** Every scenario, drills last. */
+  /** Returns every scenario. Those in deeper folders, such as drills, come last. */
   list(): readonly CatalogueEntry[] {
     return this.#listed().map(({ file }) => this.#entry(file));
   }
 
-  /** The scenarios that the words stand for, in order, each once. Throws `SCENARIO_UNKNOWN`. */
+  /** Returns the scenarios that the words stand for, in order, each once. Throws `SCENARIO_UNKNOWN`. */
   find(words: readonly string[], workingDirectory: string): CatalogueEntry[] {
     const files = new Set(words.flatMap((word) => this.filesOf(word, workingDirectory)));
     return [...files].map((file) => this.#entry(file));
   }
 
-  /** The name that selects this file on the command line. Undefined if only its path does. */
+  /** Returns the name that selects this file on the command line. Returns undefined if only its path does. */
   nameOf(file: string): string | undefined {
     const name = this.#nameOf(file);
     const meant = this.#listed().filter((each) => folderOf(each) === name || this.#isNamed(each, name));
     return meant.length === 1 && meant[0]!.file === file ? name : undefined;
   }
 
-  /** The files that a word stands for, as `CatalogueEntry.file` has them. Throws `SCENARIO_UNKNOWN`. */
+  /** Returns the files that a word stands for, as `CatalogueEntry.file` has them. Throws `SCENARIO_UNKNOWN`. */
   filesOf(word: string, workingDirectory: string): string[] {
     const filesWith = (test: (each: Listed) => boolean) =>
       this.#listed()
@@ -114,7 +114,7 @@ export class ScenarioCatalogue {
     return this.#files;
   }
 
-  /** Whether the word is the scenario's name or id. No id has a slash, so such a word needs no file to be read. */
+  /** Returns whether the word is the scenario's name or id. No id has a slash, so such a word needs no file to be read. */
   #isNamed({ name, file }: Listed, word: string): boolean {
     if (name === word) return true;
     return !word.includes('/') && this.#entry(file).id === word;
@@ -155,8 +155,8 @@ export class ScenarioCatalogue {
       id: text(id, name),
       title: text(title, ''),
       system: text(system, name.split('/')[0]!),
-      length: lengthOf({ ...load }),
-      ciLength: lengthOf({ ...load, ...ci?.load }),
+      length: loadLength({ ...load }),
+      ciLength: loadLength({ ...load, ...ci?.load }),
       isSimulated: simulator !== undefined,
     };
   }
@@ -170,7 +170,7 @@ interface Fields extends Partial<Record<'id' | 'title' | 'system' | 'simulator',
 
 type LoadFields = Partial<Record<'duration' | 'count' | 'size' | 'bursts', unknown>>;
 
-function lengthOf({ duration, count, size, bursts }: LoadFields): LoadLength | undefined {
+function loadLength({ duration, count, size, bursts }: LoadFields): LoadLength | undefined {
   const ms = typeof duration === 'string' ? parseDuration(duration) : undefined;
   if (ms !== undefined) return { ms };
   if (duration !== undefined) return undefined;
@@ -182,7 +182,7 @@ export function isDrill(entry: Listed): boolean {
   return folderOf(entry).split('/').includes('drills');
 }
 
-/** `kv`, `kv/drills`, and `.` for a scenario in no folder. */
+/** Returns the scenario's folder, such as `kv` or `kv/drills`, or `.` if it is in none. */
 export function folderOf({ name }: Listed): string {
   return posix.dirname(name);
 }

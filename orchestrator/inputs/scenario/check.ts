@@ -44,7 +44,7 @@ export function checkScenario(input: CheckInput): Problem[] {
   return checks.flatMap((check) => [...check(input)]);
 }
 
-/** A system on remote nodes needs exactly one address for each process. */
+/** Checks that a system on remote nodes has exactly one address for each process. */
 function* addresses({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   const count = manifest.elsewhere?.targets.length;
   if (count === undefined || processesOf(scenario) === count) return;
@@ -97,9 +97,12 @@ function* loadScript({ scenario, manifest, loadScripts, at }: CheckInput): Itera
   yield at.problem(['load', 'script'], `${path} does not exist${suggestion(script, loadScripts)}`);
 }
 
-/** Operations per second. k6 needs a virtual user for each operation in flight, and no machine can start enough for a higher rate. */
+/**
+ * The highest rate, in operations per second. k6 needs a virtual user for each operation in flight, and no machine can
+ * start enough for a higher rate.
+ */
 const RATE_MAX = 100_000;
-/** Seven days. The judge keeps a value of each rule for every second in memory. */
+/** The longest load is seven days, because the judge keeps a value of each rule for every second in memory. */
 const DURATION_MAX_MS = 7 * 86_400_000;
 
 function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
@@ -131,7 +134,7 @@ function* loadSize({ scenario, source, at }: CheckInput): Iterable<Problem> {
     yield at.problem(['load'], 'the load needs a `duration`, since it has to last as long as the faults');
 }
 
-/** Operations that the checkers hold within Node's heap of 4 GB. docs/guides/soaks.md has the figures. */
+/** The most operations that the checkers can hold within Node's heap of 4 GB. docs/guides/soaks.md has the figures. */
 const HISTORY_MAX = {
   register: 5e6,
   replicated: 5e6,

@@ -27,7 +27,7 @@ export const CRITERION_CHECKS: readonly Check[] = [
   judgedObjectives,
 ];
 
-/** The criteria that are judged, each with its path in the file. */
+/** Returns the criteria that are judged, each with its path in the file. */
 function judgedCriteria({ source, scenario }: CheckInput): { readonly criterion: Criterion; readonly path: Path }[] {
   const places = (source.criteria ?? []).flatMap((each, place) => (isJudgedByName(each, source) ? [place] : []));
   return scenario.criteria.map((criterion, index) => ({ criterion, path: ['criteria', places[index]!] }));
@@ -120,7 +120,10 @@ const UNITS: Readonly<Record<Objective['unit'], string>> = {
   per_second: 'a rate such as 100/s',
 };
 
-/** A rule that compares with an objective which is not exported has no data and could never fire. */
+/**
+ * Reports criteria whose rule needs an objective that the scenario lacks. Such a rule has no data, and could never
+ * fire.
+ */
 function* objectives(input: CheckInput): Iterable<Problem> {
   const { scenario, alerts, at } = input;
   const exported = Object.entries(scenario.objectives).map(([name, objective]) => objectiveMetricName(name, objective));
@@ -172,7 +175,7 @@ function* judgeable(input: CheckInput): Iterable<Problem> {
   }
 }
 
-/** A fault that ends before a rule's `for` has passed cannot make the rule fire, however well everything works. */
+/** Reports faults that end before the `for` of the alert that they should fire has passed. */
 function* faultLongEnough(input: CheckInput): Iterable<Problem> {
   const { scenario, source, alerts, at, evaluationIntervalMs, manifest } = input;
   const { intervalMs } = scrapeTimes(manifest.metrics);
@@ -193,7 +196,10 @@ function* faultLongEnough(input: CheckInput): Iterable<Problem> {
   }
 }
 
-/** `silent` counts only where the rule could have fired: its range, its `for` and two evaluations must fit. */
+/**
+ * Warns of criteria that will be inconclusive. `silent` counts only if the rule could have fired, so its range, its
+ * `for` and two evaluations must fit into the window.
+ */
 function* conclusive(input: CheckInput): Iterable<Problem> {
   const { scenario, alerts, at } = input;
   for (const { criterion, path } of judgedCriteria(input)) {
@@ -203,7 +209,10 @@ function* conclusive(input: CheckInput): Iterable<Problem> {
   }
 }
 
-/** The time that a rule lacks to fire, as in `needs 17s of run time, but has 8s`. Undefined if it has enough. */
+/**
+ * Returns the time that a rule lacks to fire, as in `needs 17s of run time, but has 8s`. Returns undefined if it has
+ * enough.
+ */
 function lackOfTime(alert: AlertShape, criterion: Criterion, input: CheckInput): string | undefined {
   const { scenario, evaluationIntervalMs, manifest } = input;
   if (isAutomatic(criterion, alert.isOwn)) return stretchObstacle(alert, criterion, input);
@@ -221,7 +230,10 @@ function lackOfTime(alert: AlertShape, criterion: Criterion, input: CheckInput):
   return `needs ${durationLiteral(span)} ${where}, but has ${durationLiteral(window)}`;
 }
 
-/** The reason why none of the alerts can be judged, given for the quickest one. Undefined if one can be, or none has a criterion. */
+/**
+ * Explains why none of the alerts can be judged, with the quickest one as the example. Returns undefined if one can be
+ * judged, or none has a criterion.
+ */
 function whyNoneIsJudged(some: readonly AlertShape[], input: CheckInput): string | undefined {
   const { scenario, manifest } = input;
   // Without a duration, the load lasts as long as the system takes.
@@ -240,7 +252,10 @@ function whyNoneIsJudged(some: readonly AlertShape[], input: CheckInput): string
   return obstacles.includes(undefined) ? undefined : obstacles[0];
 }
 
-/** A run passes only if one of the system's own alerts, where it has any, could have fired. */
+/**
+ * Warns if none of the system's own alerts can be judged. If it has any, a run passes only if one of them could have
+ * fired.
+ */
 function* ownAlerts(input: CheckInput): Iterable<Problem> {
   const { scenario, alerts, at } = input;
   const own = [...alerts.values()].filter(({ isOwn }) => isOwn);
@@ -269,13 +284,13 @@ function* judgedObjectives(input: CheckInput): Iterable<Problem> {
   }
 }
 
-/** The time from the start of the load to the last moment that rules are evaluated for. */
+/** Returns the time from the start of the load to the last moment that rules are evaluated for. */
 function judgedMs({ scenario: { load, settleMs, simulator }, manifest }: CheckInput): number {
   if (simulator !== undefined) return load.durationMs + settleMs;
   return load.durationMs + Math.max(settleMs, RESULTS_SEEN_MS + scrapeTimes(manifest.metrics).lateMs) - QUERY_OFFSET_MS;
 }
 
-/** The longest stretch, in ms, in which the criterion counts. */
+/** Returns the length in milliseconds of the longest window in which the criterion is judged. */
 function longestWindow(scenario: Scenario, criterion: Criterion, spanMs: number, end: number): number {
   const fault = scenario.faults.find((candidate) => candidate.name === criterion.during);
   if (fault !== undefined) return Math.min(fault.healAfterMs + spanMs, end - fault.atMs);

@@ -13,7 +13,10 @@ import { plannedWindows } from './planned_faults.ts';
 
 const ALERTS_SHOWN = 5;
 
-/** What keeps a rule of the alert from being judged, as in `needs 10s of load …`. Undefined if nothing does. */
+/**
+ * Says what keeps a rule of the alert from being judged, as in `needs 10s of load …`. Returns undefined if nothing
+ * does.
+ */
 export function stretchObstacle(alert: AlertShape, criterion: Criterion, input: CheckInput): string | undefined {
   const scrapeMs = scrapeTimes(input.manifest.metrics).intervalMs;
   const plans = alert.stretchPlans?.(criterion, plannedSchedule(input.scenario, scrapeMs)) ?? [];
@@ -21,17 +24,17 @@ export function stretchObstacle(alert: AlertShape, criterion: Criterion, input: 
     if (plan.kind === 'refused') return `cannot be stretched: ${plan.because}`;
     if (plan.kind !== 'too short') return undefined;
     const { neededMs, hadMs } = plan;
-    return `needs ${durationLiteral(neededMs)} ${placeOf(criterion)} even in stretched time, but has ${durationLiteral(hadMs)}`;
+    return `needs ${durationLiteral(neededMs)} ${describeWindow(criterion)} even in stretched time, but has ${durationLiteral(hadMs)}`;
   });
   return obstacles.find((obstacle) => obstacle !== undefined);
 }
 
-function placeOf({ during, outside }: Criterion): string {
+function describeWindow({ during, outside }: Criterion): string {
   if (during !== undefined) return `during ${during}`;
   return outside === undefined ? 'of load' : `of load outside ${outside === 'faults' ? 'the faults' : outside}`;
 }
 
-/** The length of a load without a duration is unknown, so it stands as a minute. */
+/** A load without a duration is assumed to last a minute. */
 const UNKNOWN_LOAD_MS = 60_000;
 
 export function plannedSchedule(scenario: Scenario, scrapeMs: number): Schedule {
@@ -45,7 +48,7 @@ export function plannedSchedule(scenario: Scenario, scrapeMs: number): Schedule 
   };
 }
 
-/** One warning for each reason why alerts that `others` stands for will not be judged. */
+/** Warns of the alerts covered by `others` that will not be judged, once for each reason. */
 export function* unstretchableOthers(input: CheckInput): Iterable<Problem> {
   const { source, scenario, alerts, at } = input;
   const left = withOthers(scenario, alerts.keys()).criteria.flatMap((criterion) => {

@@ -17,7 +17,7 @@ import type { Check, CheckInput } from './check_input.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
 import { missingFor, supportedFaults } from './fault_support.ts';
-import { injectionsOf, lastHealMs } from './planned_faults.ts';
+import { injectionCount, lastHealMs } from './planned_faults.ts';
 
 const RECOVERY_OBJECTIVE = 'gameday_objective_recovery_seconds';
 
@@ -80,7 +80,7 @@ function* kinds({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-/** Targets other than `node:N` that a manifest allows. */
+/** Lists the targets that a manifest allows, other than `node:N`. */
 export function targetNames(manifest: SystemManifest): string[] {
   const roles = Object.keys(manifest.roles ?? {});
   const service = manifest.backing === undefined ? [] : [manifest.backing.name];
@@ -274,7 +274,7 @@ function* repetition({ scenario, source, at }: CheckInput): Iterable<Problem> {
       yield at.problem(['faults', index, 'count'], '`count` needs `every`, the time from one injection to the next');
     if (every !== undefined && count === undefined)
       yield at.problem(['faults', index, 'every'], '`every` needs `count`, the number of injections');
-    // A fault that follows each injection of another holds the next round up instead.
+    // A fault that follows each injection of another one cannot overlap itself, because the next round waits for it.
     if (
       plan.repeat !== undefined &&
       !plan.after?.isEachTime &&
@@ -289,7 +289,7 @@ function* repetition({ scenario, source, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-/** A fault's `every` and `count`, supported from the `ci` overlay if that is applied. */
+/** Returns a fault's `every` and `count`, taken from the `ci` overlay if that is applied. */
 function timing(source: ScenarioSource, scenario: Scenario, index: number): Pick<FaultSource, 'every' | 'count'> {
   const own = source.faults![index]!;
   const change = scenario.overlay === 'ci' ? source.ci?.faults?.find(({ name }) => name === own.name) : undefined;
@@ -312,7 +312,7 @@ function* windows({ scenario, source, at }: CheckInput): Iterable<Problem> {
       continue;
     }
     const verb = fault.healAfterMs === 0 ? 'start' : 'end';
-    const which = injectionsOf(fault) > 1 ? `the last injection of fault "${fault.name}"` : `fault "${fault.name}"`;
+    const which = injectionCount(fault) > 1 ? `the last injection of fault "${fault.name}"` : `fault "${fault.name}"`;
     yield at.problem(
       faultPath(source, scenario, index, 'at'),
       `${which} ${verb}s at ${durationLiteral(end)}, but the load lasts only ${durationLiteral(scenario.load.durationMs)}: faults must ${verb} before the load ${verb === 'end' ? 'does' : 'ends'}`,
@@ -341,7 +341,7 @@ function* recoveries({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-/** The path of a fault's field in the file: in the `ci` overlay if the value came from there. */
+/** Returns the path of a fault's field in the file: in the `ci` overlay if the value came from there. */
 export function faultPath(
   source: ScenarioSource,
   scenario: Scenario,

@@ -16,7 +16,7 @@ function* names({ source, manifest, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-/** A run must not claim a setting that nothing has read. */
+/** Reports parameters that cannot reach the nodes, so that a run does not record a setting that had no effect. */
 function* effects({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   if (manifest.start !== undefined) return;
   const because = 'because Gameday does not start these nodes';

@@ -37,12 +37,12 @@ function* predecessors({ scenario: { faults }, at }: CheckInput): Iterable<Probl
     const path = ['faults', index, 'after'];
     const wanted = fault.after.fault;
     const before = faults.find(({ name }) => name === wanted);
-    const circle = circleFrom(fault, faults);
+    const cycle = findCycle(fault, faults);
     const others = faults.filter((other) => other !== fault).map(({ name }) => name);
     if (before === undefined)
       yield at.problem(path, `the scenario has no fault "${wanted}"${suggestion(wanted, others)}`);
-    else if (circle !== undefined)
-      yield at.problem(path, `the faults wait for each other (${circle.join(' after ')}): give one of them \`at\``);
+    else if (cycle !== undefined)
+      yield at.problem(path, `the faults wait for each other (${cycle.join(' after ')}): give one of them \`at\``);
     else if (before.repeat !== undefined && !fault.after.isEachTime)
       yield at.problem(
         path,
@@ -51,8 +51,8 @@ function* predecessors({ scenario: { faults }, at }: CheckInput): Iterable<Probl
   }
 }
 
-/** The names on the way from a fault back to itself; undefined if its predecessors do not lead there. */
-function circleFrom(first: FaultPlan, faults: readonly FaultPlan[]): string[] | undefined {
+/** Returns the names in the cycle of `after` that leads from a fault back to itself, or undefined if there is none. */
+function findCycle(first: FaultPlan, faults: readonly FaultPlan[]): string[] | undefined {
   const names = [first.name];
   for (let next = first.after?.fault; next !== undefined && names.length <= faults.length; ) {
     names.push(next);
@@ -110,7 +110,7 @@ function* permanence({ scenario, at }: CheckInput): Iterable<Problem> {
       );
     else if (fault.repeat !== undefined)
       yield at.problem(path, 'a fault that is never healed cannot repeat: leave out `every` and `count`');
-    else if (losesNodes(fault.kind) && strikesAll(fault, processes))
+    else if (losesNodes(fault.kind) && targetsAll(fault, processes))
       yield at.problem(path, 'no node would be left to judge: give the fault a duration, or fewer nodes');
     else if (losesNodes(fault.kind) && hasOverlap(fault))
       yield at.problem(path, 'the groups overlap, so it is unknown which nodes are lost: give the fault a duration');
@@ -122,7 +122,7 @@ function hasOverlap({ groups = [] }: FaultPlan): boolean {
   return new Set(listed).size < listed.length;
 }
 
-function strikesAll(fault: FaultPlan, processes: number): boolean {
+function targetsAll(fault: FaultPlan, processes: number): boolean {
   const { target, groups } = fault;
   if (groups !== undefined) return false;
   const quorum = quorumOf(fault);

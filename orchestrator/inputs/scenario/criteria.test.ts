@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { withOthers } from '../../model/other_alerts.ts';
-import { criteriaOf } from './criteria.ts';
+import { readCriteria } from './criteria.ts';
 import type { CriterionSource, ScenarioSource } from './document.ts';
 
 const asked = (version: 1 | 2, criteria?: readonly CriterionSource[]) =>
-  withOthers(criteriaOf({ version, criteria } as ScenarioSource), ['A', 'B', 'C']);
+  withOthers(readCriteria({ version, criteria } as ScenarioSource), ['A', 'B', 'C']);
 
 const MUST_FIRE: CriterionSource = { alert: 'A', expect: 'firing', during: 'f' };
 

@@ -5,18 +5,21 @@ import { type Asked, OTHERS } from '../../model/other_alerts.ts';
 import type { AlertNotJudged, Criterion, OtherAlerts } from '../../model/scenario.ts';
 import type { CriterionSource, ScenarioSource } from './document.ts';
 
-/** Whether the criterion judges one named alert. False with `not_judged`, and for `others`. */
+/** Returns whether the criterion judges one named alert. It does not with `not_judged`, or as `others`. */
 export function isJudgedByName({ alert, not_judged }: CriterionSource, { version }: ScenarioSource): boolean {
   return not_judged === undefined && (version === 1 || alert !== OTHERS);
 }
 
-/** The criteria in the file, which has passed the schema. `withOthers` adds the alerts that the file does not name. */
-export function criteriaOf(source: ScenarioSource): Asked {
+/**
+ * Returns the criteria in the file, which has passed the schema. `withOthers` adds the alerts that the file does not
+ * name.
+ */
+export function readCriteria(source: ScenarioSource): Asked {
   const { version, criteria = [] } = source;
   const notJudged = criteria.flatMap(({ alert, not_judged: reason }): AlertNotJudged[] =>
     reason === undefined ? [] : [{ alert, reason }],
   );
-  const others = version === 1 || notJudged.some(({ alert }) => alert === OTHERS) ? undefined : othersOf(criteria);
+  const others = version === 1 || notJudged.some(({ alert }) => alert === OTHERS) ? undefined : readOthers(criteria);
   return {
     criteria: criteria.filter((each) => isJudgedByName(each, source)).map(criterion),
     ...(others === undefined ? {} : { others }),
@@ -24,7 +27,7 @@ export function criteriaOf(source: ScenarioSource): Asked {
   };
 }
 
-function othersOf(criteria: readonly CriterionSource[]): OtherAlerts {
+function readOthers(criteria: readonly CriterionSource[]): OtherAlerts {
   const { outside, stretch } = criteria.find(({ alert }) => alert === OTHERS) ?? {};
   return { expect: 'silent', outside, ...(stretch === 'auto' && { stretch }) };
 }

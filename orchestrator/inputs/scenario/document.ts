@@ -17,7 +17,7 @@ import { nearest, suggestion } from '../../model/problems.ts';
 import { Mender } from './mend.ts';
 import { ALL_ALIASES, parseYamlText, type YamlText } from './yaml_text.ts';
 
-/** A scenario file's content, durations and the like still as text. */
+/** The content of a scenario file. Durations, rates and percentages are still text. */
 export interface ScenarioSource {
   readonly version: 1 | 2;
   readonly id: string;
@@ -63,7 +63,7 @@ export interface LoadSource {
   readonly rate?: string;
   readonly of_peak?: string;
   readonly own_core?: boolean;
-  /** Absent only with the profile `count`: then nothing sets a pace. */
+  /** It may be absent only with the profile `count`. The load is then not paced. */
   readonly duration?: string;
   readonly segment?: string;
   readonly deadline: string;
@@ -145,7 +145,7 @@ export interface FaultChange {
 
 export type Path = readonly (string | number)[];
 
-/** Makes problems at the place in the file where a path of keys and indices leads. */
+/** Creates problems at the position in the file that a path of keys and indices names. */
 export interface Locator {
   problem(path: Path, message: string, severity?: Problem['severity']): Problem;
   /** Like `problem`, but points at the last key of the path instead of its value. */
@@ -259,7 +259,7 @@ class SourceLocator implements Locator {
     return { severity, file: this.#file, line: Math.max(line, 1), column: Math.max(col, 1), message };
   }
 
-  /** The offset of the nearest enclosing node that exists, so that a missing field is reported where it belongs. */
+  /** Returns the offset of the nearest enclosing node that exists, so that a missing field is reported where it belongs. */
   #offset(path: Path, part: 'key' | 'value'): number {
     for (let length = path.length; length > 0; length -= 1) {
       const parent = length === 1 ? this.#document?.contents : this.#document?.getIn(path.slice(0, length - 1), true);
@@ -281,7 +281,8 @@ function describeErrors(errors: readonly ErrorObject[], at: Locator): Problem[] 
   // A misspelt field that is required is one mistake, not two.
   const meant = new Set(all.flatMap((error) => (error.keyword === 'additionalProperties' ? [meantField(error)] : [])));
   const own = all
-    // Each branch of a `oneOf` and the name inside `propertyNames` is reported again by its parent, in words.
+    // The errors in a branch of `oneOf` and inside `propertyNames` are dropped, because their parent's error has a
+    // better message.
     .filter((error) => !/\/oneOf\/\d/.test(error.schemaPath) && error.propertyName === undefined)
     // Errors in the branch of an `if` are reported separately.
     .filter((error) => error.keyword !== 'if')

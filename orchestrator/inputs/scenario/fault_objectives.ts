@@ -17,31 +17,31 @@ export function withFaultObjectives(scenario: Scenario, alerts: Alerts): Scenari
   const names = new Set(scenario.faults.flatMap(({ objectives = {} }) => Object.keys(objectives)));
   if (names.size === 0) return scenario;
   const added = scenario.faults.flatMap((fault) =>
-    judgesOf(scenario, fault, alerts)
+    judgingAlerts(scenario, fault, alerts)
       .filter(({ name }) => !scenario.criteria.some(({ alert, during }) => alert === name && during === fault.name))
       .map(({ name }): Criterion => ({ alert: name, expect: 'silent', during: fault.name })),
   );
   const lookBackMs = [...names].map((name) => {
-    const reactions = readersOf(scenario, name, alerts).map(({ rangeMs, forMs }) => rangeMs + forMs);
+    const reactions = alertsReading(scenario, name, alerts).map(({ rangeMs, forMs }) => rangeMs + forMs);
     // An operation may fail as late as its deadline.
     return [name, Math.max(0, ...reactions) + (name === 'availability' ? scenario.load.deadlineMs : 0)];
   });
   return { ...scenario, criteria: [...scenario.criteria, ...added], lookBackMs: Object.fromEntries(lookBackMs) };
 }
 
-function readersOf({ objectives }: Scenario, name: string, alerts: Alerts): AlertShape[] {
+function alertsReading({ objectives }: Scenario, name: string, alerts: Alerts): AlertShape[] {
   const objective = objectives[name];
   if (objective === undefined) return [];
   return [...alerts.values()].filter(({ metrics }) => metrics.includes(objectiveMetricName(name, objective)));
 }
 
 /**
- * The alerts that judge a fault's objectives. Availability is left to k6's counts: its alerts need 1,000 operations,
- * or cover the whole load.
+ * Returns the alerts that judge a fault's objectives. Availability is left to k6's counts: its alerts need 1,000
+ * operations, or cover the whole load.
  */
-function judgesOf(scenario: Scenario, { objectives = {} }: FaultPlan, alerts: Alerts): AlertShape[] {
+function judgingAlerts(scenario: Scenario, { objectives = {} }: FaultPlan, alerts: Alerts): AlertShape[] {
   const names = Object.keys(objectives).filter((name) => name !== 'availability' && objectives[name] !== null);
-  const readers = new Set(names.flatMap((name) => readersOf(scenario, name, alerts)));
+  const readers = new Set(names.flatMap((name) => alertsReading(scenario, name, alerts)));
   return [...readers].filter(({ name }) => !scenario.notJudged?.some(({ alert }) => alert === name));
 }
 
@@ -65,7 +65,7 @@ function* values({ scenario, alerts, at }: CheckInput): Iterable<Problem> {
         yield at.problem(path, `objective "${name}" is more than 100%`);
       else if (
         name !== 'availability' &&
-        judgesOf(scenario, { ...fault, objectives: { [name]: objective } }, alerts).length === 0
+        judgingAlerts(scenario, { ...fault, objectives: { [name]: objective } }, alerts).length === 0
       )
         yield at.problem(path, `no alert that is judged compares with the objective "${name}"`);
     }
@@ -97,7 +97,7 @@ function overlap(one: FaultPlan, other: FaultPlan): boolean {
 function* lengths({ scenario, source, alerts, manifest, evaluationIntervalMs, at }: CheckInput): Iterable<Problem> {
   const noticedMs = noticeMs(evaluationIntervalMs, scrapeTimes(manifest.metrics).intervalMs);
   for (const [index, fault] of scenario.faults.entries()) {
-    for (const { name, rangeMs, forMs } of judgesOf(scenario, fault, alerts)) {
+    for (const { name, rangeMs, forMs } of judgingAlerts(scenario, fault, alerts)) {
       const neededMs = rangeMs + forMs + noticedMs;
       if (fault.healAfterMs < neededMs)
         yield at.problem(

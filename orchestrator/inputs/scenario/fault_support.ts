@@ -10,12 +10,12 @@ export function supportedFaults(manifest: SystemManifest): FaultKind[] {
   return FAULT_KINDS.filter((kind) => missingFor(kind, manifest) === undefined);
 }
 
-/** The hooks that remote nodes lack for the fault. Null if hooks cannot inject it. */
+/** Returns the hooks that remote nodes lack for the fault. Returns null if hooks cannot inject it. */
 export function missingHooks(kind: FaultKind, elsewhere: Elsewhere | undefined): readonly Hook[] | null {
   return FAULTS[kind].hooks?.filter((hook) => elsewhere?.[hook] === undefined) ?? null;
 }
 
-/** The fields that the manifest lacks for the fault, in words. Undefined if it supports the fault. */
+/** Returns the fields that the manifest lacks for the fault, in words. Returns undefined if it supports the fault. */
 export function missingFor(kind: FaultKind, manifest: SystemManifest): string | undefined {
   const missing = missingFields(kind, manifest);
   return missing.length === 0 ? undefined : listText(missing);

@@ -7,7 +7,10 @@ import { neverCounted } from './workload.ts';
 
 const OBJECTIVE = /^gameday_objective_(\w+?)_(seconds|ratio|per_second)$/;
 
-/** The system's own alerts are never among them: one that cannot be judged is a blind spot. */
+/**
+ * Adds the inapplicable alerts to the scenario. The system's own alerts never count as such, because one that cannot be
+ * judged is a blind spot.
+ */
 export function withInapplicable(scenario: Scenario, alerts: Iterable<AlertShape>, manifest: SystemManifest): Scenario {
   const inapplicable = [...alerts].flatMap(({ name, isOwn, metrics }): AlertNotJudged[] => {
     const reason =

@@ -13,17 +13,17 @@ export interface JudgedRule {
   readonly metrics: readonly string[];
 }
 
-/** Exported for every system whose manifest has `checkers`. */
+/** The orchestrator exports this metric for every system whose manifest has `checkers`. */
 const CHECKER_PENDING = 'gameday_checker_pending';
 
 /** Matches the metrics of the orchestrator, k6 and Prometheus itself, and recording rules, whose names have a colon. */
 const NOT_A_NODE_METRIC = /^(gameday_|k6_|up$|scrape_)|:/;
-/** Exported where nodes are scraped. */
+/** The orchestrator exports this metric if the nodes are scraped. */
 const NODES_EXPECTED = 'gameday_nodes_expected';
 
 const ALERTS_SHOWN = 6;
 
-/** Why a rule that needs these metrics can never be decided for the system; undefined when it may be. */
+/** Returns why a rule that needs these metrics can never be decided for the system, or undefined when it may be. */
 export function neverJudged(metrics: readonly string[], manifest: SystemManifest): string | undefined {
   for (const metric of metrics) {
     const reason = whyNeverExported(metric, manifest);
@@ -59,10 +59,10 @@ function isNodeMetric(metric: string): boolean {
   return metric === NODES_EXPECTED || !NOT_A_NODE_METRIC.test(metric);
 }
 
-/** One sentence for each thing that the manifest leaves out; empty when everything can be judged. */
+/** Returns one sentence for each thing that the manifest leaves out. The list is empty if everything can be judged. */
 export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>): string[] {
   const { elsewhere, paths, metrics, checkers, roles, faults, compose } = manifest;
-  // A connection tells readiness and roles, and probes by a write.
+  // With `connect`, the connection reports readiness and roles, and a write serves as the probe.
   const hasOnlyHttp = manifest.connect === undefined;
   const rules = [...alerts];
   const alertsNeeding = (isMissing: (metric: string) => boolean) =>

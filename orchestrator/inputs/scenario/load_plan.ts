@@ -7,21 +7,21 @@ import type { LoadSource, OverlaySource } from './document.ts';
 import { parsed } from './parsed.ts';
 import { WORKLOAD_SCRIPT } from './workload.ts';
 
-/** Clients of a closed load that names no number, as in `bombarder`'s `flood`. */
+/** The default number of clients of a closed load. */
 const CONCURRENCY_DEFAULT = 10;
 /** By default each operation of a burst has its own client, up to this many. */
 const BURST_CONCURRENCY_MAX = 100;
 /** A script reads back and repeats some of its writes within an iteration, and each operation has its own deadline. */
 const OPERATIONS_PER_ITERATION_MAX = 3;
 
-/** The source has passed the schema. `timeScale` shortens the load and leaves its rate as it is. */
+/** Plans a load whose source has passed the schema. `timeScale` shortens the load and leaves its rate as it is. */
 export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], timeScale: number): LoadPlan {
   const { script = WORKLOAD_SCRIPT, workload, profile } = source;
   const durationText = overlay?.duration ?? source.duration;
   const durationMs = durationText === undefined ? 0 : Math.round(parsed(durationText, parseDuration) * timeScale);
   const shared = {
     script,
-    ...(workload !== undefined && { workload, sendTo: source.send_to, ...shapeOf(source) }),
+    ...(workload !== undefined && { workload, sendTo: source.send_to, ...workloadOptions(source) }),
     profile,
     durationMs,
     deadlineMs: parsed(source.deadline, parseDuration),
@@ -46,7 +46,7 @@ export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], tim
   return { ...shared, ratePerSecond: durationMs === 0 ? 0 : closed.count / (durationMs / 1000), closed };
 }
 
-function shapeOf({ keys, value_size: size, mix }: LoadSource): Pick<LoadPlan, 'keys' | 'valueBytes' | 'mix'> {
+function workloadOptions({ keys, value_size: size, mix }: LoadSource): Pick<LoadPlan, 'keys' | 'valueBytes' | 'mix'> {
   return { keys, mix, valueBytes: typeof size === 'string' ? Math.round(parsed(size, parseSize)) : size };
 }
 
@@ -66,14 +66,14 @@ function closedLoad(source: LoadSource, overlay: OverlaySource['load'], timeScal
   };
 }
 
-/** The length of a segment. Absent if one k6 process runs the whole load. */
+/** Returns the length of a segment. It is absent if one k6 process runs the whole load. */
 function segment(text: string | undefined, durationMs: number, timeScale: number): Pick<LoadPlan, 'segmentMs'> {
   if (text === undefined) return {};
   const segmentMs = Math.round(parsed(text, parseDuration) * timeScale);
   return segmentMs > 0 && segmentMs < durationMs ? { segmentMs } : {};
 }
 
-/** How many k6 processes follow each other. */
+/** Returns the number of k6 processes that run the load one after the other. */
 export function segmentsOf({ segmentMs, durationMs }: LoadPlan): number {
   return segmentMs === undefined ? 1 : Math.ceil(durationMs / segmentMs);
 }
@@ -81,7 +81,10 @@ export function segmentsOf({ segmentMs, durationMs }: LoadPlan): number {
 /** The longest time from the end of one k6 process to the first operation of the next. */
 const HANDOVER_MS_MAX = 10_000;
 
-/** How long the load may take before something must be wrong: every operation of every client at its deadline. */
+/**
+ * Returns the longest time that the load can take, which is reached if every operation of every client runs into its
+ * deadline.
+ */
 export function loadTimeMaxMs(load: LoadPlan): number {
   const { durationMs, deadlineMs, closed, own } = load;
   if (own !== undefined) return own.limitMs;

@@ -1,6 +1,9 @@
 import type { FaultPlan } from '../../model/scenario.ts';
 
-/** Gives each fault with `after` its earliest start and the rounds of the fault that it follows, and each permanent fault the rest of the load. */
+/**
+ * Places the faults on the load's clock. A fault with `after` gets its earliest start and the repetition of the fault
+ * that it follows. A permanent fault lasts for the rest of the load.
+ */
 export function onLoadClock(faults: readonly FaultPlan[], loadMs: number): FaultPlan[] {
   const byName = new Map(faults.map((fault) => [fault.name, fault]));
   return faults.map((fault) => {
@@ -15,7 +18,7 @@ export function onLoadClock(faults: readonly FaultPlan[], loadMs: number): Fault
   });
 }
 
-/** The repetition of the nearest fault that this one follows and that has one. */
+/** Returns the repetition of the nearest fault that this one follows and that has one. */
 function repetitionBefore(fault: FaultPlan, byName: ReadonlyMap<string, FaultPlan>): FaultPlan['repeat'] {
   let link: FaultPlan | undefined = fault;
   for (let steps = 0; link?.after !== undefined && steps < byName.size; steps += 1) {
@@ -25,7 +28,10 @@ function repetitionBefore(fault: FaultPlan, byName: ReadonlyMap<string, FaultPla
   return undefined;
 }
 
-/** 0 for a fault that follows an unknown one or a circle, which the checks report. */
+/**
+ * Returns the earliest start of a fault. It is 0 if `after` names an unknown fault or forms a cycle, which the checks
+ * report.
+ */
 function earliestStart(fault: FaultPlan, byName: ReadonlyMap<string, FaultPlan>): number {
   let waitedMs = 0;
   let link: FaultPlan | undefined = fault;
@@ -37,25 +43,28 @@ function earliestStart(fault: FaultPlan, byName: ReadonlyMap<string, FaultPlan>)
   return 0;
 }
 
-/** The injections in which `outside` lets an alert fire. Unless it is named, a permanent fault excuses only the recovery. */
+/**
+ * Returns the injections in which `outside` lets an alert fire. Unless it is named, a permanent fault excuses only the
+ * recovery.
+ */
 export function excusingWindows(fault: FaultPlan, outside: string): ReturnType<typeof plannedWindows> {
   return plannedWindows(fault.isPermanent && outside !== fault.name ? { ...fault, healAfterMs: 0 } : fault);
 }
 
-/** Each injection of a fault, as planned. */
+/** Returns the planned start and length of each injection of a fault. */
 export function plannedWindows(fault: FaultPlan): { readonly atMs: number; readonly healAfterMs: number }[] {
   const { atMs, healAfterMs, repeat } = fault;
-  return Array.from({ length: injectionsOf(fault) }, (_, place) => ({
+  return Array.from({ length: injectionCount(fault) }, (_, place) => ({
     atMs: atMs + place * (repeat?.everyMs ?? 0),
     healAfterMs,
   }));
 }
 
 export function lastHealMs(fault: FaultPlan): number {
-  return fault.atMs + (injectionsOf(fault) - 1) * (fault.repeat?.everyMs ?? 0) + fault.healAfterMs;
+  return fault.atMs + (injectionCount(fault) - 1) * (fault.repeat?.everyMs ?? 0) + fault.healAfterMs;
 }
 
-/** The number of times that a fault is injected. */
-export function injectionsOf(plan: { readonly repeat?: { readonly count: number } }): number {
+/** Returns the number of times that a fault is injected. */
+export function injectionCount(plan: { readonly repeat?: { readonly count: number } }): number {
   return plan.repeat?.count ?? 1;
 }

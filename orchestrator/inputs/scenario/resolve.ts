@@ -8,7 +8,7 @@ import { FAULT_KINDS } from '../../model/fault_kinds.ts';
 import { processesOf } from '../../model/hosting.ts';
 import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/scenario.ts';
 import { parseDataRate, parseObjective, parseOffset, parsePercent } from '../../model/units.ts';
-import { criteriaOf } from './criteria.ts';
+import { readCriteria } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
 import { loadPlan } from './load_plan.ts';
 import { parsed } from './parsed.ts';
@@ -17,11 +17,11 @@ import { forSafety } from './safety.ts';
 import { inVirtualTime, type SimulatorOptions } from './virtual_time.ts';
 
 export interface ScenarioOptions {
-  /** Whether another load is judged, so that k6 does not run. */
+  /** Set if the run judges a load from elsewhere, so that k6 does not run. */
   readonly withoutLoad?: boolean;
   /** Apply the `ci` overlay. */
   readonly ci: boolean;
-  /** Factor on every length of the schedule, in (0, 1]. Objectives and rules are never scaled. */
+  /** The factor for every duration in the schedule, in (0, 1]. Objectives and rules are never scaled. */
   readonly timeScale: number;
   /** Overrides the scenario's number of nodes. */
   readonly nodes?: number;
@@ -33,13 +33,14 @@ export interface ScenarioOptions {
   readonly simulator?: SimulatorOptions | false;
   /** The most processes that the backend can start, if that is not as many as one machine can. */
   readonly processesMax?: number;
-  /** Obtains k6 for a script with its own executors; without progress when absent. */
+  /** Obtains k6 for a script with its own executors. The default shows no progress. */
   readonly obtainTools?: (names: readonly ToolName[]) => Promise<ReadonlyMap<ToolName, ObtainedTool>>;
 }
 
 /**
- * The source has passed the schema.
- * @param defaults the system's counts, for a scenario that names none, the values of its parameters, and its `ownTargets`
+ * Resolves a source that has passed the schema.
+ * @param defaults the system's counts, for a scenario that names none, the values of its parameters, and its
+ * `ownTargets`
  */
 export function resolveScenario(
   source: ScenarioSource,
@@ -70,7 +71,9 @@ export function resolveScenario(
     load,
     objectives: objectives(source),
     faults: onLoadClock(faults, load.durationMs),
-    ...(source.judge === undefined ? criteriaOf(source) : { judge: source.judge, ...forSafety(criteriaOf(source)) }),
+    ...(source.judge === undefined
+      ? readCriteria(source)
+      : { judge: source.judge, ...forSafety(readCriteria(source)) }),
     // The settle time is not scaled: it covers the last scrape and the checkers, which do not get faster.
     settleMs: duration(overlay.settle ?? source.settle),
     overlay: options.ci && source.ci !== undefined ? 'ci' : 'none',
@@ -127,7 +130,7 @@ function faultPlan(
   };
 }
 
-/** `50% | 50%`, `node:0 | node:1, node:2` */
+/** Formats groups as `50% | 50%` or `node:0 | node:1, node:2`. */
 function groupsText(groups: GroupsSource): string {
   return groups.map((group) => (typeof group === 'string' ? group : group.join(', '))).join(' | ');
 }
@@ -138,17 +141,17 @@ function faultGroups(groups: GroupsSource, nodes: number): FaultGroup[] {
   return groups.map((group, place) =>
     typeof group === 'string'
       ? { share: shares[place]!, size: sizes[place]! }
-      : { nodes: group.map((name) => positionOf(name, nodes)) },
+      : { nodes: group.map((name) => processPosition(name, nodes)) },
   );
 }
 
-/** Backing servers come after the nodes. */
-function positionOf(name: string, nodes: number): number {
+/** Returns the position of a node or a backing server. The servers come after the nodes. */
+function processPosition(name: string, nodes: number): number {
   const [kind, number] = name.split(':');
   return Number(number) + (kind === 'node' ? 0 : nodes);
 }
 
-/** Largest remainder: whole numbers that sum to `nodes`, as near to the shares as can be. */
+/** Divides the nodes among the shares by the method of the largest remainder. */
 function groupSizes(shares: readonly number[], nodes: number): number[] {
   const exact = shares.map((share) => share * nodes);
   const sizes = exact.map((size) => Math.floor(size + 1e-9));
@@ -158,7 +161,7 @@ function groupSizes(shares: readonly number[], nodes: number): number[] {
   return sizes;
 }
 
-/** A fault's parameters. The time scale changes only the schedule, so it does not apply to them. */
+/** Returns a fault's parameters. The time scale changes only the schedule, so it does not apply to them. */
 function faultParameters(fault: FaultSource, kind: FaultKind): FaultParameters {
   const { direction, delay, jitter, rate, probability, offset, as, share, file } = fault;
   return {

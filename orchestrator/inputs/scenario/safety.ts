@@ -1,4 +1,7 @@
-/** Scenarios with `judge: safety`, whose faults may be too brisk for any objective. Only the checkers' alerts decide. */
+/**
+ * Scenarios with `judge: safety`, whose faults may come too fast for any objective to hold. Only the checkers' alerts
+ * decide.
+ */
 
 import { ALL_SCOPES } from '../../../checkers/scopes.ts';
 import { type Asked, OTHERS } from '../../model/other_alerts.ts';

@@ -14,7 +14,7 @@ import { findScript } from './folders.ts';
 import type { ScenarioOptions } from './resolve.ts';
 import { scriptFile } from './script_file.ts';
 
-/** Stands for the nodes while k6 reads the script. */
+/** A placeholder for the nodes' address while k6 inspects the script. */
 const PLACEHOLDER = 'http://127.0.0.1:9';
 
 export interface ScriptLoad {
@@ -22,13 +22,13 @@ export interface ScriptLoad {
   readonly problems: readonly Problem[];
 }
 
-/** Whether the script takes its executors from the scenario, as those with Gameday's library do. */
+/** Returns whether the script takes its executors from the scenario, as those with Gameday's library do. */
 export function needsRate(script: string): boolean {
   const source = sourcesOf(script).join('\n');
   return /\bGAMEDAY_LOAD\b/.test(source) && /\bratePerSecond\b/.test(source);
 }
 
-/** A script that does not exist is left to the checks of the scenario. */
+/** Reads the load's script, and completes the plan from it. A missing script is reported by the checks of the scenario. */
 export async function readScript(
   home: string,
   manifest: SystemManifest,
@@ -41,9 +41,9 @@ export async function readScript(
   const isUsual = !written.script.includes('..') && scriptPath === join('loadtests', written.script);
   const load = isUsual ? written : { ...written, scriptPath };
   const script = scriptFile(home, load);
-  const lost = options.withoutLoad ? [] : await unresolvedImports(home, script);
-  const problems = lost.map((each): Problem => ({ severity: 'error', ...each }));
-  if (load.own === undefined || lost.length > 0) return { load, problems };
+  const unresolved = options.withoutLoad ? [] : await unresolvedImports(home, script);
+  const problems = unresolved.map((each): Problem => ({ severity: 'error', ...each }));
+  if (load.own === undefined || unresolved.length > 0) return { load, problems };
   const refusal = (message: string) => ({ load, problems: [at.problem(['load'], message)] });
   if (needsRate(script))
     return refusal(`${load.script} takes its load from the scenario: give \`rate\` and \`duration\``);

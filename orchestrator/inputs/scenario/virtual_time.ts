@@ -1,10 +1,10 @@
-/** A scenario for the simulator: its defaults, and the shorter schedule of a sampled run. */
+/** Prepares a scenario for the simulator: it applies the defaults, and shortens the schedule of a sampled run. */
 import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
 import type { FaultPlan, Scenario, SimulatorPlan } from '../../model/scenario.ts';
 import { lastHealMs, plannedWindows } from './planned_faults.ts';
 
 export interface SimulatorOptions extends Partial<Omit<SimulatorPlan, 'sampled'>> {
-  /** In (0, 1]. */
+  /** The share of the load that is simulated, in (0, 1]. */
   readonly sample?: number;
 }
 
@@ -35,15 +35,15 @@ export function inVirtualTime(whole: Scenario, options: SimulatorOptions): Scena
 }
 
 /**
- * Keeps every fault with the time around it, and the same share of each stretch between them. The load goes through its whole profile in the shorter
- * time, so each of its rates has its part.
+ * Shortens the schedule. Every fault is kept with the time around it, and each gap between faults is cut to `share`.
+ * The load runs its whole profile in the shorter time, so each of its rates still occurs.
  */
 function sampled(scenario: Scenario, share: number): Scenario {
   const { faults, load, objectives } = scenario;
   const afterMs = Math.max(AFTER_MS, 1000 * (objectives.recovery?.value ?? 0));
   // Injections stay evenly spaced only if no other fault comes between them.
   const kept = faults
-    .flatMap((fault) => spansOf(fault, faults.length === 1))
+    .flatMap((fault) => keptSpans(fault, faults.length === 1))
     .map(([from, to]) => [Math.max(0, from - BEFORE_MS), to + afterMs] as const)
     .sort((a, b) => a[0] - b[0]);
   const shortened = (atMs: number) => {
@@ -67,7 +67,7 @@ function sampled(scenario: Scenario, share: number): Scenario {
   };
 }
 
-function spansOf(fault: FaultPlan, isAlone: boolean): (readonly [number, number])[] {
+function keptSpans(fault: FaultPlan, isAlone: boolean): (readonly [number, number])[] {
   if (!isAlone) return [[fault.atMs, lastHealMs(fault)]];
   return plannedWindows(fault).map(({ atMs, healAfterMs }) => [atMs, atMs + healAfterMs]);
 }

@@ -1,4 +1,4 @@
-/** What a ready-made workload (`loadtests/workloads/`) asks of a scenario and its manifest. */
+/** Checks what a ready-made workload (`loadtests/workloads/`) needs of a scenario and its manifest. */
 import type { SystemManifest } from '../../../api/system.ts';
 import { WAYS, WORKLOADS, type Workload, workloadNamed } from '../../../loadtests/workloads/list.ts';
 import { type Problem, suggestion } from '../../model/problems.ts';
@@ -10,27 +10,30 @@ import type { CheckInput } from './check_input.ts';
 /** The script of all workloads, under Gameday's own `loadtests/`. */
 export const WORKLOAD_SCRIPT = 'workloads/main.ts';
 
-/** The manifest with the checkers of the load's workload, if it has one. */
+/** Returns the manifest with the checkers of the load's workload, if it has one. */
 export function withWorkloadCheckers(manifest: SystemManifest, name: string | undefined): SystemManifest {
   const workload = workloadNamed(name);
   if (workload === undefined || manifest.connect === undefined) return manifest;
   return { ...manifest, checkers: { ...manifest.checkers, model: workload.model, readAll: entriesAtBridge } };
 }
 
-/** What only a script can count, because it knows what it wrote last. */
+/** Only a script can count these metrics, because it knows what it wrote last. */
 const COUNTED_BY_SCRIPTS = ['k6_stale_reads_total', 'k6_duplicate_writes_total'];
 
-/** Why a rule that needs these metrics can never be decided under the load's workload; undefined when it may be. */
+/**
+ * Returns why a rule that needs these metrics can never be decided under the load's workload, or undefined when it may
+ * be.
+ */
 export function neverCounted(metrics: readonly string[], { workload }: LoadPlan): string | undefined {
   const metric = workload && metrics.find((each) => COUNTED_BY_SCRIPTS.includes(each));
   return metric && `it needs ${metric}, but the workload ${workload} leaves that to the checkers`;
 }
 
-/** The most that the bridge, with its one thread, is taken to pass on. */
+/** The assumed limit of the bridge, which has one thread, in operations per second. */
 const BRIDGE_PER_SECOND_MAX = 5000;
 const VALUE_BYTES_MAX = 1_000_000;
 
-/** The most operations that a closed loop may make; undefined for any other load. */
+/** Returns the most operations that a closed loop may make, or undefined for any other load. */
 export function loopOperationsMax({ clients, ratePerSecond, durationMs }: LoadPlan): number | undefined {
   if (clients === undefined) return undefined;
   return Math.ceil(((ratePerSecond || BRIDGE_PER_SECOND_MAX) * durationMs) / 1000);
@@ -83,7 +86,10 @@ function* sizeProblems(workload: Workload, { scenario, at }: CheckInput): Iterab
     yield at.problem(['load', 'value_size'], `a value has ${valueBytes} bytes: expected 1B to 1MB`);
 }
 
-/** Only an open connection shows its further writes and reads, so their names are checked at the start of a run. */
+/**
+ * Checks `mix`. The names of a connection's further reads and writes are known only once it is open, so they are
+ * checked at the start of a run.
+ */
 function* mixProblems(workload: Workload, { scenario, at }: CheckInput): Iterable<Problem> {
   const { mix, readShare } = scenario.load;
   if (mix === undefined) return;
@@ -100,11 +106,11 @@ function* mixProblems(workload: Workload, { scenario, at }: CheckInput): Iterabl
     );
 }
 
-/** Refuses figures on operations that the load does not make. */
+/** Refuses `read_share` and read objectives if the load makes no reads. */
 function* figureProblems(workload: Workload, { scenario, at }: CheckInput): Iterable<Problem> {
   const { mix, readShare } = scenario.load;
   const hasReads = Object.values(workload.kinds).some(({ isRead }) => isRead);
-  // A name that is no kind may be a further way to read.
+  // A name that the workload does not know may be one of the connection's further reads.
   const mayRead = ([name, weight]: [string, number]) =>
     weight > 0 && (workload.kinds[name]?.isRead ?? !Object.hasOwn(workload.kinds, name));
   if (hasReads && (mix === undefined || Object.entries(mix).some(mayRead))) return;

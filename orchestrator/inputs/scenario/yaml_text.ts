@@ -6,7 +6,7 @@ import { type ParsedYaml, parseYaml, YAML_LIMITS } from '../../files/yaml_limits
 export interface SyntaxProblem {
   readonly offset: number;
   readonly message: string;
-  /** Whether the rest of the file can be read all the same. */
+  /** Whether the rest of the file can still be read. */
   readonly isHarmless: boolean;
 }
 
@@ -20,12 +20,15 @@ export interface YamlText {
 /** Turns off the alias limit of `toJS`, since `parseYamlText` has already limited their expansion. */
 export const ALL_ALIASES = { maxAliasCount: -1 } as const;
 
-/** The text of a scenario or a price file. Throws what `readText` throws. */
+/** Returns the text of a scenario or a price file. Throws what `readText` throws. */
 export function readYamlText(path: string): string {
   return readText(path, YAML_LIMITS.scenario.bytes);
 }
 
-/** Offsets are those of the text as given. @throws INPUT_TOO_LARGE */
+/**
+ * Parses the text. Offsets refer to the text as it was given.
+ * @throws INPUT_TOO_LARGE
+ */
 export function parseYamlText(text: string): YamlText {
   const plain = normalized(text);
   const { documents, lines, aliases } = parseYaml(plain, YAML_LIMITS.scenario, { uniqueKeys: true, merge: true });
@@ -57,7 +60,7 @@ const MESSAGES: Readonly<Partial<Record<YAMLError['code'], string>>> = {
   MULTILINE_IMPLICIT_KEY: 'expected `name: value`, with a space after the colon',
 };
 
-/** The harmless syntax errors, and the first serious one. Later errors are usually its consequences. */
+/** Returns the harmless syntax errors, and the first serious one. Later errors are usually its consequences. */
 export function syntaxProblems({ errors }: Document.Parsed, text: string): SyntaxProblem[] {
   const isHarmless = ({ code }: YAMLError) => code === 'DUPLICATE_KEY';
   const first = errors.find((error) => !isHarmless(error));

@@ -19,7 +19,7 @@ export interface NativeHistogram {
   readonly buckets?: readonly HistogramBucket[];
 }
 
-/** Times in epoch milliseconds. */
+/** One series of a range query. Times are epoch milliseconds. */
 export interface MatrixSeries {
   readonly labels: Readonly<Record<string, string>>;
   readonly points: readonly (readonly [timeMs: number, value: number])[];
@@ -29,7 +29,7 @@ export interface MatrixSeries {
 export interface VectorElement {
   readonly labels: Readonly<Record<string, string>>;
   readonly timeMs: number;
-  /** NaN when the element is a native histogram. */
+  /** The value is NaN if the element is a native histogram. */
   readonly value: number;
 }
 
@@ -72,7 +72,7 @@ export interface ScrapeTarget {
   readonly labels: Readonly<Record<string, string>>;
   readonly scrapeUrl: string;
   readonly health: 'up' | 'down' | 'unknown';
-  /** Empty when the last scrape succeeded. */
+  /** The error of the last scrape, or an empty string if it succeeded. */
   readonly lastError: string;
 }
 
@@ -122,7 +122,7 @@ export class PromApi {
     return this.#agent;
   }
 
-  /** Instant query; `timeMs` defaults to now. */
+  /** Runs an instant query. `timeMs` defaults to now. */
   async query(expr: string, timeMs?: number): Promise<VectorElement[]> {
     const data = await this.#post<{ resultType: string; result: unknown }>('query', { query: expr, ...time(timeMs) });
     if (data.resultType === 'scalar') {
@@ -139,14 +139,14 @@ export class PromApi {
     });
   }
 
-  /** The stored samples of a selector in (timeMs − rangeMs, timeMs], with their own times. */
+  /** Returns the stored samples of a selector in (timeMs − rangeMs, timeMs], with their own times. */
   async samples(selector: string, timeMs: number, rangeMs: number): Promise<MatrixSeries[]> {
     const query = `${selector}[${Math.max(1, Math.ceil(rangeMs))}ms]`;
     const data = await this.#post<{ result: RawSeries[] }>('query', { query, ...time(timeMs) });
     return data.result.map(matrixSeries);
   }
 
-  /** Range query at the times of the grid. A grid that is too long for one request is queried in pieces. */
+  /** Runs a range query at the times of the grid. A grid that is too long for one request is queried in pieces. */
   async queryRange(expr: string, grid: Grid): Promise<MatrixSeries[]> {
     return this.#inPieces(expr, piecesOf(grid));
   }
@@ -157,7 +157,10 @@ export class PromApi {
     return joined(results);
   }
 
-  /** One request, or several if the expression reads so many series that Prometheus refuses all steps at once. */
+  /**
+   * Queries the grid in one request. If Prometheus refuses to load that many samples at once, each half is queried
+   * separately.
+   */
   async #range(expr: string, grid: Grid): Promise<MatrixSeries[]> {
     const { fromMs, toMs, stepMs } = grid;
     const times = { start: String(fromMs / 1000), end: String(toMs / 1000), step: String(stepMs / 1000) };
@@ -173,7 +176,7 @@ export class PromApi {
     }
   }
 
-  /** Label sets of the series that match any of the selectors in the window. */
+  /** Returns the label sets of the series that match any of the selectors in the window. */
   async series(selectors: readonly string[], fromMs: number, toMs: number): Promise<Record<string, string>[]> {
     const body = new URLSearchParams(selectors.map((selector): [string, string] => ['match[]', selector]));
     body.set('start', String(fromMs / 1000));
@@ -189,7 +192,7 @@ export class PromApi {
     return this.#call('label/__name__/values');
   }
 
-  /** The rules that this Prometheus evaluates, over all groups. */
+  /** Returns the rules that this Prometheus evaluates, over all groups. */
   async rules(): Promise<RuleStatus[]> {
     const data = await this.#call<{ groups: { rules: RuleStatus[] }[] }>('rules');
     return data.groups.flatMap((group) => group.rules);
@@ -199,7 +202,7 @@ export class PromApi {
     return (await this.#call<{ alerts: ActiveAlert[] }>('alerts')).alerts;
   }
 
-  /** The active targets, with the result of their last scrape. */
+  /** Returns the active targets, with the result of their last scrape. */
   async targets(): Promise<ScrapeTarget[]> {
     return (await this.#call<{ activeTargets: ScrapeTarget[] }>('targets?state=active')).activeTargets;
   }
@@ -216,7 +219,7 @@ export class PromApi {
     return this.#call(path, new URLSearchParams({ ...body, ...(this.#whole ? { nocache: '1' } : {}) }));
   }
 
-  /** GET without a form, POST with one. */
+  /** Calls the API with POST if there is a form, and otherwise with GET. */
   async #call<T>(path: string, form?: URLSearchParams): Promise<T> {
     const { status, text } =
       form === undefined
@@ -340,12 +343,15 @@ function matrixSeries(raw: RawSeries): MatrixSeries {
   };
 }
 
-/** With `@ start()` or `@ end()`, each point of a range query depends on the whole range. */
+/**
+ * Returns whether the expression has `@ start()` or `@ end()`, with which each point of a range query depends on the
+ * whole range.
+ */
 export function readsWholeRange(expr: string): boolean {
   return /@\s*(start|end)\b/.test(expr);
 }
 
-/** Prometheus writes the infinities as `+Inf` and `-Inf`. */
+/** Parses a sample's value. Prometheus writes the infinities as `+Inf` and `-Inf`. */
 export function parseValue(text: string): number {
   if (text === '+Inf') return Number.POSITIVE_INFINITY;
   if (text === '-Inf') return Number.NEGATIVE_INFINITY;

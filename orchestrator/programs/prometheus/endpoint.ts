@@ -29,7 +29,7 @@ export function parseEndpoint(
   const url = URL.canParse(text) ? new URL(text) : null;
   if (url === null || (url.protocol !== 'http:' && url.protocol !== 'https:') || url.hostname === '')
     throw new GamedayError('USAGE', `${flag} needs a URL such as http://127.0.0.1:9090 or https://host/prefix`);
-  const credentials = credentialsOf(url, flag) ?? credentialsFrom(environment, variable);
+  const credentials = credentialsInUrl(url, flag) ?? credentialsInEnvironment(environment, variable);
   url.username = '';
   url.password = '';
   url.hash = '';
@@ -37,7 +37,7 @@ export function parseEndpoint(
   return { url: `${url.origin}${path}${url.search}`, shown: `${url.origin}${path}`, credentials };
 }
 
-function credentialsOf({ username, password }: URL, flag: string): Credentials | null {
+function credentialsInUrl({ username, password }: URL, flag: string): Credentials | null {
   if (username === '' && password === '') return null;
   try {
     return { kind: 'basic', user: decodeURIComponent(username), password: decodeURIComponent(password) };
@@ -49,7 +49,7 @@ function credentialsOf({ username, password }: URL, flag: string): Credentials |
   }
 }
 
-function credentialsFrom(
+function credentialsInEnvironment(
   environment: Readonly<Record<string, string | undefined>>,
   variable: string,
 ): Credentials | null {
@@ -60,12 +60,12 @@ function credentialsFrom(
   return user ? { kind: 'basic', user, password: password ?? '' } : null;
 }
 
-/** The URL of a path below the endpoint, with the endpoint's query. */
+/** Returns the URL of a path below the endpoint, with the endpoint's query. */
 export function urlBelow({ url, shown }: Pick<Endpoint, 'url' | 'shown'>, path: string): string {
   return shown + path + url.slice(shown.length);
 }
 
-/** The `Authorization` header for the credentials, if there are any. */
+/** Returns the `Authorization` header for the credentials, if there are any. */
 export function authorization({ credentials }: Endpoint): Record<string, string> {
   if (credentials === null) return {};
   if (credentials.kind === 'bearer') return { authorization: `Bearer ${credentials.token}` };

@@ -1,4 +1,4 @@
-/** A read-only address for a Prometheus. It stays the same when another Prometheus takes that one's place. */
+/** A read-only proxy in front of a Prometheus. Its address stays the same when the Prometheus behind it is replaced. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -13,7 +13,7 @@ export interface Upstream {
 
 /** Routes that only read, also with POST, which carries long queries. */
 const QUERIES = /^\/api\/v1\/(query|query_range|query_exemplars|format_query|parse_query|series|labels|read)$/;
-/** Further routes that only read: of the API, and of Prometheus' own web page. */
+/** The other read-only routes, of the API and of Prometheus' own web page. */
 const PAGES = [
   /^\/api\/v1\/label\/[\w:]+\/values$/,
   /^\/api\/v1\/(metadata|rules|alerts|targets|features|status\/(buildinfo|tsdb|walreplay))$/,
@@ -24,10 +24,10 @@ const FORWARDED_HEADERS = ['accept', 'accept-encoding', 'content-encoding', 'con
 
 export class PrometheusGateway {
   readonly #server = createServer((asked, response) => this.#answer(asked, response));
-  /** The Prometheus that answers. Without one, every query gets an error. */
+  /** The Prometheus to which requests are forwarded. Without one, every query gets an error. */
   upstream: Upstream | undefined;
 
-  /** Resolves with the URL, on a free port of loopback. */
+  /** Listens on a free loopback port, and resolves with the URL. */
   async start(): Promise<string> {
     await once(this.#server.listen(0, '127.0.0.1'), 'listening');
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;

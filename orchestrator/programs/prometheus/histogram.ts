@@ -38,16 +38,16 @@ export function exponentialHistogram(histogram: NativeHistogram): ExponentialHis
   const zero = buckets.find((bucket) => bucket.zero);
   const positive = buckets.filter((bucket) => !bucket.zero && !bucket.negative);
   const negative = buckets.filter((bucket) => !bucket.zero && bucket.negative).reverse();
-  const schema = schemaOf([...positive, ...negative]);
+  const schema = inferSchema([...positive, ...negative]);
   return {
     schema,
     count: parseValue(histogram.count),
     sum: parseValue(histogram.sum),
     zeroThreshold: zero?.far ?? ZERO_THRESHOLD,
     zeroCount: zero?.count ?? 0,
-    positiveSpans: spansOf(positive, schema),
+    positiveSpans: encodeSpans(positive, schema),
     positiveCounts: positive.map((bucket) => bucket.count),
-    negativeSpans: spansOf(negative, schema),
+    negativeSpans: encodeSpans(negative, schema),
     negativeCounts: negative.map((bucket) => bucket.count),
   };
 }
@@ -71,7 +71,7 @@ function parseBucket([inclusion, leftText, rightText, countText]: HistogramBucke
   return { near: negative ? -right : left, far: negative ? -left : right, count, negative, zero: false };
 }
 
-function schemaOf(buckets: readonly Bucket[]): number {
+function inferSchema(buckets: readonly Bucket[]): number {
   const [first] = buckets;
   if (first === undefined) return SCHEMA_MAX;
   const exact = -Math.log2(Math.log2(first.far / first.near));
@@ -90,7 +90,7 @@ function isEdge(edge: number, schema: number): boolean {
 }
 
 /** Encodes buckets as spans. They must be ordered by their distance from zero. */
-function spansOf(buckets: readonly Bucket[], schema: number): BucketSpan[] {
+function encodeSpans(buckets: readonly Bucket[], schema: number): BucketSpan[] {
   const spans: { offset: number; length: number }[] = [];
   let next = 0;
   for (const bucket of buckets) {

@@ -1,4 +1,7 @@
-/** Closes the port of a Prometheus to everybody but the process that started it. Prometheus itself cannot check the header `Host`. */
+/**
+ * Protects a Prometheus with a login that only the process which started it knows. This is needed because Prometheus
+ * cannot check the header `Host`.
+ */
 import { randomBytes } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 

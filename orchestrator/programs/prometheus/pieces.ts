@@ -1,4 +1,4 @@
-/** Cuts a long time into pieces, so that the memory for one query does not grow with the length of a run. */
+/** Splits queries over a long time into pieces, so that the memory for one query does not grow with the length of a run. */
 import { groupBy } from '../../../basics/group_by.ts';
 import type { Grid, Span } from '../../model/verdict.ts';
 
@@ -9,7 +9,7 @@ import type { Grid, Span } from '../../model/verdict.ts';
 const STEPS_MAX = 1000;
 const SAMPLES_MS_MAX = 20 * 60_000;
 
-/** The grid in consecutive parts. */
+/** Splits the grid into consecutive pieces of at most `steps` steps. */
 export function piecesOf({ fromMs, toMs, stepMs }: Grid, steps = STEPS_MAX): Grid[] {
   const pieces: Grid[] = [];
   for (let first = fromMs; first <= toMs; first += steps * stepMs)
@@ -17,7 +17,10 @@ export function piecesOf({ fromMs, toMs, stepMs }: Grid, steps = STEPS_MAX): Gri
   return pieces;
 }
 
-/** The stored samples of a selector in (from, to], oldest first. A series comes once for each piece in which it has some. */
+/**
+ * Yields the stored samples of a selector in (from, to], oldest first. A series appears once for each piece in which it
+ * has samples.
+ */
 export async function* samplesInPieces<Result>(
   api: { samples(selector: string, timeMs: number, rangeMs: number): Promise<Result> },
   selector: string,
@@ -35,7 +38,7 @@ interface Series<Point, Histogram> {
   readonly histograms: readonly Histogram[];
 }
 
-/** Puts the results of consecutive pieces together. */
+/** Joins the results of consecutive pieces into whole series. */
 export function joined<Point, Histogram>(pieces: readonly Series<Point, Histogram>[][]): Series<Point, Histogram>[] {
   if (pieces.length === 1) return pieces[0]!;
   return [...groupBy(pieces.flat(), ({ labels }) => keyOf(labels)).values()].map((parts) => ({
@@ -45,7 +48,7 @@ export function joined<Point, Histogram>(pieces: readonly Series<Point, Histogra
   }));
 }
 
-/** The same text for the same labels, whatever their order. */
+/** Returns a key that is equal for equal label sets, whatever their order. */
 export function keyOf(labels: Readonly<Record<string, string>>): string {
   return JSON.stringify(Object.entries(labels).sort());
 }

@@ -61,14 +61,17 @@ const STALE: Bits = { low: 2, high: 0x7ff00000, unsigned: true };
 /** value.NormalNaN: 0x7ff8000000000001. */
 const NOT_A_NUMBER: Bits = { low: 1, high: 0x7ff80000, unsigned: true };
 
-/** @param view eight bytes to work in */
-function bitsOf(value: number, view: DataView): Bits {
+/**
+ * Returns the bits of a double.
+ * @param view a scratch buffer of eight bytes
+ */
+function toBits(value: number, view: DataView): Bits {
   if (Number.isNaN(value)) return NOT_A_NUMBER;
   view.setFloat64(0, value);
   return { high: view.getUint32(0), low: view.getUint32(4), unsigned: true };
 }
 
-/** The body of one request. */
+/** Encodes the series as the body of one request. */
 export function encodeWriteRequest(series: readonly WrittenSeries[]): Uint8Array {
   const view = new DataView(new ArrayBuffer(8));
   const timeseries = series.map(({ labels, samples }) => ({
@@ -83,7 +86,7 @@ export function encodeWriteRequest(series: readonly WrittenSeries[]): Uint8Array
 }
 
 function floatSample(sample: WrittenSample, view: DataView): { value: Bits; timestamp: number } | null {
-  if ('value' in sample) return { value: bitsOf(sample.value, view), timestamp: sample.timeMs };
+  if ('value' in sample) return { value: toBits(sample.value, view), timestamp: sample.timeMs };
   if ('stale' in sample && sample.stale === 'float') return { value: STALE, timestamp: sample.timeMs };
   return null;
 }
@@ -91,7 +94,7 @@ function floatSample(sample: WrittenSample, view: DataView): { value: Bits; time
 function histogramSample(sample: WrittenSample, view: DataView): object | null {
   if ('histogram' in sample) {
     const { count, zeroCount, sum, ...rest } = sample.histogram;
-    return { ...rest, countFloat: count, zeroCountFloat: zeroCount, sum: bitsOf(sum, view), timestamp: sample.timeMs };
+    return { ...rest, countFloat: count, zeroCountFloat: zeroCount, sum: toBits(sum, view), timestamp: sample.timeMs };
   }
   // A histogram carries the stale marker in its sum.
   if ('stale' in sample && sample.stale === 'histogram')

@@ -42,13 +42,13 @@ export interface Prometheus {
    * Sends SIGTERM, and SIGKILL after the timeout (default 10 s). Returns how it ended; calling it again is harmless.
    */
   stop(timeoutMs?: number): Promise<'clean' | 'killed'>;
-  /** Whether the process has ended, by `stop` or by itself. */
+  /** Returns whether the process has ended, by `stop` or by itself. */
   hasEnded(): boolean;
 }
 
 /**
- * The judge's configuration: no scrapes and no rules. It accepts samples of any age, since the judge writes recomputed
- * series into the past.
+ * Returns the judge's configuration: no scrapes and no rules. It accepts samples of any age, since the judge writes
+ * recomputed series into the past.
  */
 export function judgeConfiguration(): string {
   return 'global: {}\nstorage:\n  tsdb:\n    out_of_order_time_window: 3650d\n';
@@ -223,10 +223,7 @@ class PrometheusProcess {
   }
 }
 
-/**
- * The exporter-toolkit logs the address it really listens on, which is the only way to learn a port chosen by the
- * system.
- */
+/** Finds the URL in Prometheus' log, which is the only way to learn a port that the system has chosen. */
 export function listeningUrl(log: string): string | null {
   const match = /msg="Listening on".*address=(\S+)/.exec(log);
   return match === null ? null : `http://${match[1]}`;
@@ -236,7 +233,10 @@ function loginHeaders({ readOnly }: PrometheusOptions): Record<string, string> {
   return readOnly ? { authorization: readOnly.authorization } : {};
 }
 
-/** The first call of `fetch` in a process is slow. Making it here keeps that delay out of the timeouts of a manifest's functions. */
+/**
+ * Returns whether Prometheus is ready. This also makes the first, slow call of `fetch`, so that a manifest's functions
+ * do not make it within their timeouts.
+ */
 async function isReady(url: string, options: PrometheusOptions): Promise<boolean> {
   try {
     return (await fetch(`${url}/-/ready`, { headers: loginHeaders(options), signal: AbortSignal.timeout(ANSWER_MS) }))

@@ -18,13 +18,13 @@ export function samplesOf(page: string): PageSample[] {
   }));
 }
 
-/** The labels of a series, without its name. */
+/** Returns the labels of a series, without its name. */
 export function labelsOf(series: string): Record<string, string> {
   const unescaped = (text: string) => text.replaceAll(/\\(.)/g, (_, next) => (next === 'n' ? '\n' : next));
   return Object.fromEntries([...series.matchAll(LABEL)].map(([, name, value]) => [name, unescaped(value!)]));
 }
 
-/** The sum of a metric over all its series, or over those whose labels are wanted. */
+/** Returns the sum of a metric over all its series, or over those whose labels are wanted. */
 export function sumOf(
   samples: readonly PageSample[],
   name: string,

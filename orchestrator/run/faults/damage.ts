@@ -1,4 +1,4 @@
-/** Damages one file of a folder, as a bad disk would. A seed decides which file, and where. */
+/** Damages one file of a folder, as a bad disk would. A seed chooses the file and the position. */
 import { createHash } from 'node:crypto';
 import { constants, createReadStream } from 'node:fs';
 import { type FileHandle, lstat, open, realpath } from 'node:fs/promises';
@@ -11,18 +11,19 @@ import type { FileDamage } from '../../model/fault_kinds.ts';
 export interface Damage {
   /** What was done, such as `bit 3 of byte 812 of wal/1.log (4,096 bytes) was flipped`. */
   readonly description: string;
-  /** Puts the file back. Does nothing, and resolves with false, if it has changed since the damage. */
+  /** Restores the file. If it has changed since the damage, this does nothing and resolves with false. */
   undo(): Promise<boolean>;
 }
 
 const CHUNK_BYTES = 1 << 16;
-/** A cut takes at most this much of the data, as a lost last block does. */
+/** A truncation removes at most this much data, like the loss of a last block. */
 const CUT_BYTES_MAX = 4096;
 const NAMES_SHOWN = 8;
 
 /**
- * @param pattern a glob from the folder. Files do not count that are empty, all zeros, reached through a symbolic link, or that have
- * a hard link outside the folder.
+ * Damages one of the files that match. It skips files that are empty, all zeros, reached through a symbolic link, or
+ * hard-linked from outside the folder.
+ * @param pattern a glob relative to the folder
  */
 export async function damageFile(folder: string, pattern: string, how: FileDamage, random: Prng): Promise<Damage> {
   if ((await lstat(folder)).isSymbolicLink()) throw new Error(`${folder} is a symbolic link, which is not followed`);
@@ -32,12 +33,12 @@ export async function damageFile(folder: string, pattern: string, how: FileDamag
   const names = (await filesMatching(root, pattern)).filter((name) => own.has(name));
   while (names.length > 0) {
     const [name] = names.splice(random.integer(0, names.length), 1) as [string];
-    const damage = await withFile(join(root, name), (file) => strike(file, name, how, random));
+    const damage = await withFile(join(root, name), (file) => corrupt(file, name, how, random));
     if (damage === undefined) continue;
     const path = join(root, name);
-    const hash = await hashOf(path);
+    const hash = await hashFile(path);
     const undo = async () => {
-      if ((await hashOf(path).catch(() => undefined)) !== hash) return false;
+      if ((await hashFile(path).catch(() => undefined)) !== hash) return false;
       await withFile(path, damage.revert);
       return true;
     };
@@ -47,7 +48,10 @@ export async function damageFile(folder: string, pattern: string, how: FileDamag
   throw new Error(`no file with data matches "${pattern}" in ${folder}, which has ${shown || 'no files'}`);
 }
 
-/** The files that have all their names in the folder. A set-up may have linked others from their originals, as `cp -l` does. */
+/**
+ * Lists the files that have no hard link outside the folder. A set-up may have linked files to their originals, as `cp
+ * -l` does, and those must stay intact.
+ */
 async function filesOnlyIn(root: string): Promise<string[]> {
   const names = await filesMatching(root, '**');
   const stats = await Promise.all(names.map((name) => lstat(join(root, name), { bigint: true })));
@@ -73,8 +77,8 @@ async function withFile<T>(path: string, change: (file: FileHandle) => Promise<T
   }
 }
 
-/** Undefined if the file has no data. */
-async function strike(file: FileHandle, name: string, how: FileDamage, random: Prng) {
+/** Flips a bit of the file or truncates it. Returns undefined if the file has no data. */
+async function corrupt(file: FileHandle, name: string, how: FileDamage, random: Prng) {
   const { size } = await file.stat();
   const used = await usedBytes(file, size);
   if (used === 0) return undefined;
@@ -99,7 +103,10 @@ async function strike(file: FileHandle, name: string, how: FileDamage, random: P
   return { description, revert };
 }
 
-/** The length without the zeros at the end. Logs are often allocated ahead, and damage to that part would go unnoticed. */
+/**
+ * Returns the length without the zeros at the end. Logs are often allocated ahead, and damage to that part would go
+ * unnoticed.
+ */
 async function usedBytes(file: FileHandle, size: number): Promise<number> {
   const zeros = Buffer.alloc(CHUNK_BYTES);
   for (let end = size; end > 0; end -= CHUNK_BYTES) {
@@ -115,7 +122,7 @@ async function readAt(file: FileHandle, position: number, length: number): Promi
   return buffer.subarray(0, bytesRead);
 }
 
-async function hashOf(path: string): Promise<string> {
+async function hashFile(path: string): Promise<string> {
   const hash = createHash('sha256');
   for await (const chunk of createReadStream(path)) hash.update(chunk);
   return hash.digest('hex');

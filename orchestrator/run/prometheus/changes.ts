@@ -28,7 +28,7 @@ export interface SystemRules {
 
 type Api = Pick<PromApi, 'query' | 'series'>;
 
-/** The parts of the system's rule files that are ignored or not read as written. */
+/** Returns the parts of the system's rule files that are ignored or not read as written. */
 export async function changesOfFiles(home: string, files: readonly string[]): Promise<Change[]> {
   return fileChanges(await ownSources(home, files));
 }
@@ -52,7 +52,7 @@ async function seriesChanges(
   isCopied: boolean,
 ): Promise<Change[]> {
   try {
-    const readers = readersOf(rules);
+    const readers = alertReaders(rules);
     const metrics = new Set(['up', ...readers.flatMap(selectorsIn).flatMap(({ name }) => name ?? [])]);
     const series = await stored.find([...metrics].map((name) => `__name__=${JSON.stringify(name)}`));
     const hasRunId = isCopied && (await stored.find(['run_id!=""'])).length > 0;
@@ -87,8 +87,8 @@ function fileChanges(sources: readonly RuleSource[]): Change[] {
 
 function rewritings({ alerts, recordings }: RuleSet): Change[] {
   const all = [...alerts.values(), ...recordings.values()].flat();
-  const changesFor = (editsOf: (rule: Rule) => readonly unknown[], text: string): Change[] => {
-    const names = [...new Set(all.filter((rule) => editsOf(rule).length > 0).map(({ name }) => name))];
+  const changesFor = (findEdits: (rule: Rule) => readonly unknown[], text: string): Change[] => {
+    const names = [...new Set(all.filter((rule) => findEdits(rule).length > 0).map(({ name }) => name))];
     return names.length === 0 ? [] : [{ text: `${listText(names)}: ${text}` }];
   };
   return [
@@ -97,12 +97,12 @@ function rewritings({ alerts, recordings }: RuleSet): Change[] {
   ];
 }
 
-function readersOf(rules: RuleSet): Reader[] {
+function alertReaders(rules: RuleSet): Reader[] {
   const judged = [...rules.alerts.values()].flat().filter((rule) => whyUnjudged(rule, rules) === null);
   return judged.map((rule) => ({ alert: rule.name, rules: [rule, ...dependencies(rule, rules)] }));
 }
 
-/** Metrics that are stored as `exported_…`, each with the alerts that would have read it under its own name. */
+/** Finds the metrics that are stored as `exported_…`, each with the alerts that would have read it under its own name. */
 async function nameChanges(
   readers: readonly Reader[],
   rules: RuleSet,
@@ -116,7 +116,7 @@ async function nameChanges(
   const changes: Change[] = [];
   for (const name of [...names].filter((each) => isTaken(each) || rules.recordings.has(each)).sort()) {
     const text = `the metric \`${name}\` that the nodes export is stored as \`exported_${name}\`, since its name is taken`;
-    // The author of the rules knows of the new name, or has put another series in its place.
+    // No alert is affected if a rule already reads the new name, or if the manifest maps another series to the old one.
     const isKnown = read.has(`exported_${name}`) || mapped.has(name);
     const missing = new Set<string>();
     for (const reader of isKnown ? [] : readers)
@@ -145,13 +145,13 @@ class StoredSeries {
     this.#window = window;
   }
 
-  /** The label sets of the series that match any of the matchers. */
+  /** Returns the label sets of the series that match any of the matchers. */
   find(matchers: readonly string[]): Promise<Record<string, string>[]> {
     const selectors = matchers.map((matcher) => `{${this.#job}, ${matcher}}`);
     return this.#api.series(selectors, this.#window.from, this.#window.to);
   }
 
-  /** Whether the selector would have matched relevant series if the metric had not been renamed to `exported_…`. */
+  /** Returns whether the selector would have matched relevant series if the metric had not been renamed to `exported_…`. */
   async wouldSelect({ name, text }: Selector): Promise<boolean> {
     const own = labelMatchers(text);
     const matchers = [`__name__="exported_${name}"`, ...own.map((matcher) => matcher.text)].join(', ');

@@ -1,4 +1,4 @@
-/** Lets Prometheus evaluate the rules of a command on figures that the command has gathered. */
+/** Evaluates the alert rules of a command, such as `gate`, in a Prometheus that is given the command's measurements. */
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { readRules } from '../../inputs/rules/catalogue.ts';

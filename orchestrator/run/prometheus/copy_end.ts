@@ -1,4 +1,4 @@
-/** The last two steps of `--remote-write`. What goes wrong in them is a warning, and does not affect the verdict. */
+/** The last two steps of `--remote-write`. A failure in them is a warning, and does not affect the verdict. */
 import { messageOf } from '../../../basics/message_of.ts';
 import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { type StoredOptions, withStoredSeries } from '../../programs/prometheus/stored.ts';
@@ -10,7 +10,7 @@ type Run = Pick<RunOptions, 'signal' | 'emit'>;
 
 /** How long the end of a run waits for the receiver to take the queue, and then the stale markers. */
 const WAIT_MS = { queue: 30_000, markers: 10_000 };
-/** How long each step may go on once the run is interrupted, which has seven seconds in total. */
+/** How long each step may continue after an interruption. An interrupted run has seven seconds in total. */
 const INTERRUPTED_MS = { queue: 1000, markers: 2000 };
 
 /** Gives `work` a signal that is aborted `graceMs` after the interruption, which may come before or during the work. */
@@ -51,7 +51,10 @@ export async function drainCopy(
   }
 }
 
-/** Ends the series of the copy. Call after Prometheus has exited. An interrupted run ends them, too, if its series open in time. */
+/**
+ * Marks the series of the copy as stale. Call this after Prometheus has exited. An interrupted run does it too, if its
+ * stored series open in time.
+ */
 export async function endCopy(
   copy: RemoteCopy,
   stored: Omit<StoredOptions, 'name' | 'signal'>,

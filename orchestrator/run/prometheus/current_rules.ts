@@ -18,7 +18,8 @@ import { changesOfFiles, findChanges } from './changes.ts';
 import { ruleOfRun } from './run_rules.ts';
 
 /**
- * The rules of `metrics.series` still come from the run directory.
+ * Judges the run by the rule files in the working tree. The rules of `metrics.series` still come from the run
+ * directory.
  * @returns the verdict, and the changes that apply to the current rules, which replace the recorded changes
  * @throws RULES_INVALID
  */

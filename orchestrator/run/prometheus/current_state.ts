@@ -32,7 +32,7 @@ export async function currentState(
   }
 }
 
-/** The URL of the run's Prometheus during the phases `loading` and `settling`; otherwise undefined. */
+/** Returns the URL of the run's Prometheus during the phases `loading` and `settling`, and otherwise undefined. */
 export function livePrometheus(directory: RunDirectory): string | undefined {
   try {
     const phase = readRecord(directory).phases.at(-1);

@@ -72,7 +72,10 @@ function relabelling(sources: readonly RuleSource[]): object[] {
   return [...relabelNodes(recorded), ...(expectsRenamed ? [] : restoreNodeLabel())];
 }
 
-/** The last two parts of each name; where several files share them, the folder gets a number: `rules-2/alerts.yml`. */
+/**
+ * Returns the last two parts of each name; where several files share them, the folder gets a number:
+ * `rules-2/alerts.yml`.
+ */
 function copyNames(names: readonly string[]): string[] {
   const taken = new Set<string>();
   return names.map((name) => {

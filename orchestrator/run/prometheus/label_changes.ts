@@ -28,7 +28,7 @@ export function labelChanges(readers: readonly Reader[], series: readonly Labels
   const found = readers.flatMap((reader) => {
     const metrics = new Set(selectorsIn(reader).flatMap(({ name }) => name ?? []));
     return [...metrics].flatMap((metric) => {
-      const texts = changesOf(reader, metric, byMetric.get(metric) ?? [], numbers);
+      const texts = describeConflicts(reader, metric, byMetric.get(metric) ?? [], numbers);
       return texts.map((text) => ({ text, alert: reader.alert }));
     });
   });
@@ -42,7 +42,7 @@ export function labelChanges(readers: readonly Reader[], series: readonly Labels
  * Describes the label conflicts that affect one alert on one metric.
  * @param numbers each node's number, by its `instance`
  */
-function changesOf(
+function describeConflicts(
   reader: Reader,
   metric: string,
   series: readonly Labels[],
@@ -71,7 +71,7 @@ function changesOf(
   return texts;
 }
 
-/** Whether the alert appears to mean the label as the nodes export it, rather than the target label. */
+/** Returns whether the alert appears to mean the label as the nodes export it, rather than the target label. */
 function meansExported(reader: Reader, metric: string, label: string, series: readonly Labels[]): boolean {
   const renamed = `exported_${label}`;
   const pairs = series.flatMap((labels): Pair[] => {
@@ -80,8 +80,8 @@ function meansExported(reader: Reader, metric: string, label: string, series: re
   });
   if (pairs.length === 0) return false;
   // A rule that names `exported_…` was written with both labels in mind.
-  if (isGroupedBy(reader, renamed) || matchersOf(reader, metric, renamed).length > 0) return false;
-  const matchers = matchersOf(reader, metric, label);
+  if (isGroupedBy(reader, renamed) || labelMatchersIn(reader, metric, renamed).length > 0) return false;
+  const matchers = labelMatchersIn(reader, metric, label);
   const some = (test: (matcher: LabelMatcher, pair: Pair) => boolean) =>
     matchers.some((matcher) => pairs.some((pair) => test(matcher, pair)));
   if (some((matcher, { stored, exported }) => matchesValue(matcher, exported) && !matchesValue(matcher, stored)))
@@ -92,23 +92,23 @@ function meansExported(reader: Reader, metric: string, label: string, series: re
   return isGroupedBy(reader, label) && !groupsAlike(pairs);
 }
 
-/** Whether the alert treats a series differently once Gameday has added the node's number to it. */
+/** Returns whether the alert treats a series differently once Gameday has added the node's number to it. */
 function seesNodeNumbers(reader: Reader, metric: string, numbered: readonly Labels[]): boolean {
-  const matchers = matchersOf(reader, metric, 'node');
+  const matchers = labelMatchersIn(reader, metric, 'node');
   const selects = (value: string) =>
     matchers.every((each) => matchesValue(each, value) !== each.operator.startsWith('!'));
   const seen = numbered.filter((labels) => isSelectable(reader, metric, labels));
   return seen.some(({ node = '' }) => selects(node) !== selects('') || (selects(node) && isGroupedBy(reader, 'node')));
 }
 
-/** Whether any selector of the alert matches the series, ignoring the label `node`. */
+/** Returns whether any selector of the alert matches the series, ignoring the label `node`. */
 function isSelectable(reader: Reader, metric: string, labels: Labels): boolean {
   const accepts = (matcher: LabelMatcher) =>
     matcher.label === 'node' || matchesValue(matcher, labels[matcher.label] ?? '') !== matcher.operator.startsWith('!');
   return selectorsIn(reader).some(({ name, text }) => name === metric && labelMatchers(text).every(accepts));
 }
 
-/** Whether grouping by the stored values makes the same groups as by the exported ones. */
+/** Returns whether grouping by the stored values makes the same groups as by the exported ones. */
 function groupsAlike(pairs: readonly Pair[]): boolean {
   const count = (keyOf: (pair: Pair) => string) => new Set(pairs.map(keyOf)).size;
   const both = count((pair) => JSON.stringify(pair));
@@ -123,8 +123,8 @@ export function selectorsIn({ rules }: Reader): Selector[] {
   return rules.flatMap(({ expression }) => selectorsOf(expression));
 }
 
-/** The matchers on the label, in selectors of the metric and of the recording rules that the alert reads. */
-function matchersOf(reader: Reader, metric: string, label: string): LabelMatcher[] {
+/** Returns the matchers on the label, in selectors of the metric and of the recording rules that the alert reads. */
+function labelMatchersIn(reader: Reader, metric: string, label: string): LabelMatcher[] {
   const recorded = reader.rules.filter(({ kind }) => kind === 'recording').map(({ name }) => name);
   return selectorsIn(reader)
     .filter(({ name }) => name === metric || recorded.includes(name ?? ''))
@@ -132,7 +132,7 @@ function matchersOf(reader: Reader, metric: string, label: string): LabelMatcher
     .filter((matcher) => matcher.label === label);
 }
 
-/** Whether the matcher's value or pattern matches the candidate, ignoring any negation. */
+/** Returns whether the matcher's value or pattern matches the candidate, ignoring any negation. */
 function matchesValue({ operator, value }: LabelMatcher, candidate: string): boolean {
   if (!operator.endsWith('~')) return value === candidate;
   try {

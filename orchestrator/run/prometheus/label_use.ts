@@ -1,4 +1,4 @@
-/** The labels that a PromQL expression names outside its selectors. */
+/** Finds the labels that a PromQL expression names outside its selectors. */
 import type { SyntaxNode } from '@lezer/common';
 import { calledFunction, children, type Expression, operands, textOf } from '../../inputs/rules/expression.ts';
 
@@ -6,15 +6,16 @@ import { calledFunction, children, type Expression, operands, textOf } from '../
 const LABEL_FUNCTIONS = new Set(['label_replace', 'label_join', 'sort_by_label', 'sort_by_label_desc']);
 
 /**
- * The labels in `by`, `without`, `on`, `ignoring`, `group_left` and `group_right`, and in the arguments of
- * `label_replace` and its like.
+ * Returns the labels in `by`, `without`, `on`, `ignoring`, `group_left` and `group_right`, and in the arguments of
+ * `label_replace` and similar functions.
  */
 export function groupingLabels({ root, text }: Expression): Set<string> {
   const found = new Set<string>();
   const visit = (node: SyntaxNode): void => {
     if (node.name === 'GroupingLabels') for (const label of labelsIn(node, text)) found.add(label);
     if (node.name === 'FunctionCall' && LABEL_FUNCTIONS.has(calledFunction(node, text)))
-      for (const operand of operands(node)) if (operand.name === 'StringLiteral') found.add(nameOf(operand, text));
+      for (const operand of operands(node))
+        if (operand.name === 'StringLiteral') found.add(unquotedName(operand, text));
     for (const child of children(node)) visit(child);
   };
   visit(root);
@@ -22,7 +23,8 @@ export function groupingLabels({ root, text }: Expression): Set<string> {
 }
 
 /**
- * The labels in `without (…)` of an aggregation, or in `ignoring (…)` of a binary operator; none for any other node.
+ * Returns the labels in `without (…)` of an aggregation, or in `ignoring (…)` of a binary operator, or none for any
+ * other node.
  */
 export function droppedLabels(node: SyntaxNode, text: string): string[] {
   const modifier = node.getChild('AggregateModifier') ?? node.getChild('MatchingModifierClause');
@@ -34,9 +36,9 @@ export function droppedLabels(node: SyntaxNode, text: string): string[] {
 function labelsIn(list: SyntaxNode, text: string): string[] {
   return children(list)
     .filter(({ name }) => name === 'LabelName' || name === 'QuotedLabelName')
-    .map((label) => nameOf(label, text));
+    .map((label) => unquotedName(label, text));
 }
 
-function nameOf(node: SyntaxNode, text: string): string {
+function unquotedName(node: SyntaxNode, text: string): string {
   return textOf(node, text).replace(/^["'`]|["'`]$/g, '');
 }

@@ -17,7 +17,10 @@ import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { sendSeries } from '../../programs/prometheus/send.ts';
 import { samplesOf, sumOf } from '../../programs/prometheus/text_format.ts';
 
-/** The batch size. If a run ends before the queue has drained, this many samples per shard may have an unknown fate. */
+/**
+ * The batch size. If a run ends before the queue has drained, it is unknown whether the last batch of each shard
+ * arrived.
+ */
 const SAMPLES_PER_SEND = 2000;
 const POLL_MS = 50;
 
@@ -112,7 +115,7 @@ export class RemoteCopy {
     }
   }
 
-  /** The labels of a series in the copy. This must do what the relabelling in `configure` does. */
+  /** Returns the labels of a series in the copy. This must do what the relabelling in `configure` does. */
   #copied({ run_id, exported_run_id, dashboard_base: _, runbook_base: __, ...labels }: WrittenSeries['labels']) {
     const own = run_id ?? exported_run_id;
     const exported = own === undefined || own === this.#runId ? undefined : { exported_run_id: own };
@@ -125,13 +128,13 @@ export class RemoteCopy {
   }
 
   /**
-   * Sends a stale marker for each series, which a Prometheus that stops does not. Without them the receiver repeats the
-   * last values for five minutes, and the run's alerts go on firing.
+   * Sends a stale marker for each series. Prometheus does not do that when it stops. Without them the receiver repeats
+   * the last values for five minutes, and the run's alerts go on firing.
    * @param stored the run's series after its Prometheus has exited. Until then, an alert can still begin.
    */
   async end(stored: Pick<PromApi, 'queryRange'>, timeoutMs: number, late: AbortSignal): Promise<void> {
     const timeMs = Date.now();
-    // Only a range query tells a native histogram from a NaN.
+    // Only the result of a range query distinguishes a native histogram from a NaN.
     const open = await stored.queryRange('{__name__=~".+"}', { fromMs: timeMs, toMs: timeMs, stepMs: 1000 });
     const markers = open.map(
       ({ labels, histograms }): WrittenSeries => ({
@@ -144,7 +147,7 @@ export class RemoteCopy {
       await sendSeries(this.#endpoint, markers.slice(start, start + SAMPLES_PER_SEND), signal);
   }
 
-  /** The last remote-write error in Prometheus' log. */
+  /** Returns the last remote-write error in Prometheus' log. */
   async #reason(): Promise<string> {
     const log = await readFile(join(this.#runDirectory, RUN_FILES.logs, 'prometheus.log'), 'utf8').catch(() => '');
     const line = log.split('\n').findLast((text) => /level=(?:WARN|ERROR).*component=remote/.test(text)) ?? '';

@@ -29,14 +29,14 @@ interface RuleParts {
 /** Rewrites a rule for a run. Returns the same object if no change is needed. */
 export function ruleOfRun(rule: FileRule): FileRule {
   const written = { ...rule, expression: readExpression(rule.expr) };
-  // The order counts where both add text at one place.
+  // The order of the two lists matters if both insert text at the same position.
   const edits = [...orchestratorEdits(written), ...nodeNumberEdits(written)];
   return edits.length === 0 ? rule : { ...rule, expr: edited(written.expression.text, edits) };
 }
 
 /**
- * Edits that drop the node's number wherever a rule drops `instance`, so that `sum without (instance) (x)` still sums
- * over all nodes. A non-numeric `node` label belongs to the system and is kept.
+ * Returns edits that drop the node's number wherever a rule drops `instance`, so that `sum without (instance) (x)`
+ * still sums over all nodes. A non-numeric `node` label belongs to the system and is kept.
  */
 export function nodeNumberEdits(rule: RuleParts): Edit[] {
   const { root, text } = rule.expression;
@@ -55,7 +55,7 @@ export function nodeNumberEdits(rule: RuleParts): Edit[] {
   return edits.length === 0 || mentionsNodeLabel(rule) ? [] : edits;
 }
 
-/** Whether the rule mentions the label `node`. Its author has then decided where the label is kept. */
+/** Returns whether the rule mentions the label `node`. Its author has then decided where the label is kept. */
 function mentionsNodeLabel({ expression, labels, annotations }: RuleParts): boolean {
   const matchers = selectorsOf(expression).flatMap(({ text }) => labelMatchers(text));
   const templates = Object.values({ ...labels, ...annotations });
@@ -70,8 +70,8 @@ const TARGET_LABELS = ['job', 'instance', 'node'];
 const NOT_THE_ORCHESTRATOR = 'job!="gameday"';
 
 /**
- * Edits that exclude the orchestrator from aggregations of `up`: `sum(up) < 3` must not count it in place of a dead
- * node.
+ * Returns edits that exclude the orchestrator from aggregations of `up`: `sum(up) < 3` must not count it in place of a
+ * dead node.
  */
 export function orchestratorEdits({ expression: { root, text } }: RuleParts): Edit[] {
   const visit = (node: SyntaxNode, isCounted: boolean): Edit[] => {

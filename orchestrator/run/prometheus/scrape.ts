@@ -16,14 +16,14 @@ const SCRAPED_TIMEOUT_MS = 12_000;
 const DEFINITE_SCRAPES = 3;
 const POLL_MS = 20;
 
-/** The error for targets that Prometheus cannot scrape. */
+/** Returns the error for targets that Prometheus cannot scrape. */
 function missingTelemetry(
   up: number,
   expected: number,
   down: readonly ScrapeTarget[],
   timeoutMs: number,
 ): GamedayError {
-  const lacking = down.map((target) => `${nameOf(target)}: ${reasonOf(target, timeoutMs)}`);
+  const lacking = down.map((target) => `${describeTarget(target)}: ${explainFailure(target, timeoutMs)}`);
   return new GamedayError(
     'TELEMETRY_MISSING',
     [`Prometheus gets metrics from only ${up} of ${expected} targets`, ...lacking].join('\n'),
@@ -40,7 +40,10 @@ export function delayRules(configuration: Document, metrics: SystemMetrics | und
   configuration.setIn(offset, `${usualMs + scrapeTimes(metrics).timeoutMs - SCRAPE_MS}ms`);
 }
 
-/** All that a run's Prometheus scrapes. @param ownPort of the orchestrator's metrics */
+/**
+ * Returns all targets that a run's Prometheus scrapes.
+ * @param ownPort the port of the orchestrator's metrics
+ */
 export function targetsOfRun(
   ownPort: number,
   { nodes, scrapeTargets }: Cluster,
@@ -51,7 +54,10 @@ export function targetsOfRun(
   return [own, ...(scrapeTargets ?? nodes.map((node) => nodeTarget(node, metrics, name)))];
 }
 
-/** The `file_sd` entry for a node. Its `instance` names the node's first port, even if metrics are on another port. */
+/**
+ * Returns the `file_sd` entry for a node. Its `instance` names the node's first port, even if metrics are on another
+ * port.
+ */
 export function nodeTarget(
   { index, url, place }: { readonly index: number; readonly url: string; readonly place: Pick<NodePlace, 'ports'> },
   metrics: SystemMetrics,
@@ -96,7 +102,8 @@ export async function untilScraped(
   for (;;) {
     signal.throwIfAborted();
     const targets = await api.targets();
-    // The first request loads the client, which keeps this thread from answering its own scrape.
+    // The wait is timed from the first answer, because that request loads undici and so delays the scrape of the
+    // orchestrator.
     startedAt ??= performance.now();
     const down = targets.filter(({ health }) => health !== 'up');
     const up = targets.length - down.length;
@@ -110,19 +117,19 @@ export async function untilScraped(
 }
 
 /**
- * Whether the target sent an invalid page or an error status. Connection errors, timeouts and 5xx do not count, because
- * a starting node causes them too.
+ * Returns whether the target sent an invalid page or an error status. Connection errors, timeouts and 5xx do not count,
+ * because a starting node causes them too.
  */
 function hasInvalidResponse({ lastError }: ScrapeTarget): boolean {
   return lastError !== '' && !/^Get "|HTTP status 5|context (deadline|canceled)/.test(lastError);
 }
 
-function nameOf({ labels, scrapeUrl }: ScrapeTarget): string {
+function describeTarget({ labels, scrapeUrl }: ScrapeTarget): string {
   const other = labels.job === 'gameday' ? 'the orchestrator' : `the job ${labels.job}`;
   return `${labels.node === undefined ? other : `node ${labels.node}`} (${scrapeUrl})`;
 }
 
-function reasonOf(target: ScrapeTarget, timeoutMs: number): string {
+function explainFailure(target: ScrapeTarget, timeoutMs: number): string {
   const { lastError } = target;
   if (lastError === '') return 'not scraped yet';
   if (/context deadline exceeded/.test(lastError)) return tooSlow(timeoutMs);

@@ -41,7 +41,7 @@ export function scrapeWithCredentials(
   configuration.set('scrape_configs', configuration.createNode([others, ...own], { aliasDuplicateObjects: false }));
 }
 
-/** Call once Prometheus has ended. */
+/** Deletes the files with the credentials. Call this after Prometheus has exited. */
 export function removeScrapeCredentials(runDirectory: string): void {
   tidyAway(join(runDirectory, FOLDER));
 }

@@ -1,10 +1,13 @@
-/** Finds a metric whose labels have no bound, such as one series for each key. It slows scrapes down until they fail. */
+/** Finds a metric with unbounded cardinality, such as one series for each key. It slows scrapes down until they fail. */
 import type { PromApi } from '../../programs/prometheus/api.ts';
 
 /** The most series that a node may gain during the load. New routes and statuses account for far fewer. */
 const NEW_SERIES_MAX = 5000;
 
-/** A sentence that names the metric and its label; undefined when no node has gained that many series since `sinceMs`. */
+/**
+ * Returns a sentence that names the metric and its label, or undefined when no node has gained that many series since
+ * `sinceMs`.
+ */
 export async function unboundedSeries(api: Pick<PromApi, 'query'>, sinceMs: number): Promise<string | undefined> {
   const scraped = 'scrape_samples_scraped{node!=""}';
   const gained = `max_over_time(${scraped}[${Date.now() - sinceMs}ms]) - (${scraped} @ ${sinceMs / 1000} > 0)`;

@@ -15,13 +15,13 @@ const TAKEN = [
 ];
 const NODE_METRICS = 'gameday_node_.+';
 
-/** Whether Prometheus, k6 or Gameday reserves the name. */
+/** Returns whether Prometheus, k6 or Gameday reserves the name. */
 export function isTaken(name: string): boolean {
   return new RegExp(`^(?:${TAKEN.join('|')})$`).test(name);
 }
 
 /**
- * The relabelling rules that rename the nodes' metrics with reserved names.
+ * Returns the relabelling rules that rename the nodes' metrics with reserved names.
  * @param recorded the names of the run's recording rules
  */
 export function relabelNodes(recorded: readonly string[]): object[] {
@@ -39,9 +39,9 @@ export function relabelNodes(recorded: readonly string[]): object[] {
 }
 
 /**
- * The relabelling rules that restore a `node` label which a node exports itself. Prometheus has replaced it with the
- * target label, the node's number, which the user's own Prometheus does not have. These rules must follow those of
- * `relabelNodes`, which read the number.
+ * Returns the relabelling rules that restore a `node` label which a node exports itself. Prometheus has replaced it
+ * with the target label, the node's number, which the user's own Prometheus does not have. These rules must follow
+ * those of `relabelNodes`, which read the number.
  */
 export function restoreNodeLabel(): object[] {
   const own = '__tmp_own_node';
@@ -55,7 +55,7 @@ export function restoreNodeLabel(): object[] {
   ];
 }
 
-/** A warning that lists the renamed metrics; undefined if there are none. */
+/** Returns a warning that lists the renamed metrics, or undefined if there are none. */
 export async function renamedMetrics(api: Pick<PromApi, 'query'>): Promise<string | undefined> {
   const found = await api.query('count by (__name__) ({__name__=~"exported_.+", node!=""})');
   const names = found.map(({ labels }) => labels.__name__!).sort();

@@ -19,11 +19,11 @@ export interface KilledRun {
   readonly processes: readonly RegisteredProcess[];
   /** Whether its k6 still runs. */
   readonly isLoading: boolean;
-  /** The time at which Prometheus last scraped the killed orchestrator. */
+  /** Returns the time at which Prometheus last scraped the killed orchestrator. */
   lastSeen(): Promise<number>;
   prometheus(): Prometheus;
   toxiproxy(): { readonly child: NodeProcess; readonly api: ToxiproxyApi } | undefined;
-  /** Its last k6 process, which may have ended meanwhile. */
+  /** Returns the run's last k6 process, which may have ended meanwhile. */
   k6(): K6;
   /** Adopts the nodes, and undoes the faults that were in force. */
   cluster(options: ClusterOptions): Promise<Cluster>;

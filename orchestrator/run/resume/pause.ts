@@ -1,4 +1,4 @@
-/** Computes the record of a resumed run. Pure. */
+/** Computes the record of a resumed run. */
 import { FAULTS } from '../../model/fault_kinds.ts';
 import { type FaultRecord, plannedInjections, type RunRecord } from '../../model/record.ts';
 import type { Scenario } from '../../model/scenario.ts';
@@ -9,7 +9,7 @@ export const WARM_UP_MS = 20_000;
 /** The load profiles that can be resumed: their rate is the same at any point of the load. */
 const PROFILES = ['steady', 'smoke', 'soak'];
 
-/** The reason why a run of the scenario cannot be resumed after these injections; undefined if it can. */
+/** Returns the reason why a run of the scenario cannot be resumed after these injections, or undefined if it can. */
 export function whyNotResumable(
   { load, faults, startFrom }: Scenario,
   records: readonly FaultRecord[] = [],
@@ -25,7 +25,8 @@ export function whyNotResumable(
 }
 
 /**
- * Takes the record back to the last moment at which no fault was under way, and opens a pause there. Later faults are injected again.
+ * Rewinds the record to the last moment at which no fault was under way, and opens a pause there. Later faults are
+ * injected again.
  * @param lastSeen when the killed orchestrator was last scraped
  */
 export function withPause(record: RunRecord, lastSeen: number, until: number): RunRecord {

@@ -13,7 +13,7 @@ const FILE = 'resume.json';
 
 export interface ResumeState {
   readonly version: 1;
-  /** Absent if the nodes are not processes of the run. */
+  /** How the nodes were started. It is absent if they are not processes of the run. */
   readonly plan?: ClusterPlan;
   /** Set if the run has namespaces of its own. Its addresses and mounts then mean nothing to another process. */
   readonly isEnclosed?: true;

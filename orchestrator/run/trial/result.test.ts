@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { resultOf } from './result.ts';
+import { trialResult } from './result.ts';
 
 const LOSS = { durable: false, isExact: true, lostWrites: 3, writes: 100, lost: [], occurrences: { from: 1500 } };
 
 function result(more: object) {
   const checkers = { history: { operations: 100 }, durability: LOSS, problems: {} };
-  return resultOf({ checkers, faults: [], load: { from: 1000 }, ...more } as never, new Set());
+  return trialResult({ checkers, faults: [], load: { from: 1000 }, ...more } as never, new Set());
 }
 
 test('a loss counts even if the system serves nobody in the end', () => {

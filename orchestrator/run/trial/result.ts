@@ -1,4 +1,4 @@
-/** The result of a trial from its record. Pure. */
+/** Derives the result of a trial from its record. */
 import { groupBy } from '../../../basics/group_by.ts';
 import { CHECKERS, recordedResult } from '../../../checkers/list.ts';
 import { errorText } from '../../model/error.ts';
@@ -9,7 +9,7 @@ import type { Objection, TrialResult } from '../../model/trial.ts';
 type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'casualties' | 'servesNobody' | 'error'>;
 
 /** @param notAsked the checkers that had nothing to judge, such as that of equal states in a cluster of one */
-export function resultOf(
+export function trialResult(
   record: Recorded,
   notAsked: ReadonlySet<string>,
 ): Omit<TrialResult, 'seconds' | 'directory' | 'methods' | 'hasLeader'> {

@@ -21,13 +21,13 @@ import { lockDirectory, type RunDirectories, type RunDirectory } from '../direct
 import { Experiment, runEveryStep, type Watcher } from '../experiment.ts';
 import { Journal, newRecord } from '../journal.ts';
 import type { RunOptions } from '../options.ts';
-import { resultOf } from './result.ts';
+import { trialResult } from './result.ts';
 
 export interface TrialOptions {
   /** The root of Gameday's own files. */
   readonly root: string;
   readonly directories: RunDirectories;
-  /** Its scenario is treated as if it had `judge: safety`. */
+  /** The plan's scenario is treated as if it had `judge: safety`. */
   readonly plan: PlannedRun;
   readonly seed: number;
   readonly signal: AbortSignal;
@@ -37,15 +37,15 @@ export interface TrialOptions {
   readonly onDirectory?: (path: string) => void;
 }
 
-type Offers = Pick<TrialResult, 'methods' | 'hasLeader'>;
+type Capabilities = Pick<TrialResult, 'methods' | 'hasLeader'>;
 
 const METHODS_MS = 10_000;
 const nothing = () => {};
 
 /**
- * The trial's folder is a run directory, so `gameday down --all` finds what a killed trial has left. Rejects with the signal's
- * reason, or if the backend makes no trials, a tool cannot be had, or the nodes cannot be removed. Any other failure is the
- * result's `problem`.
+ * Runs one trial. Its folder is a run directory, so `gameday down --all` finds what a killed trial has left. Rejects
+ * with the signal's reason, or if the backend makes no trials, a tool cannot be had, or the nodes cannot be removed.
+ * Any other failure is the result's `problem`.
  */
 export async function runTrial(given: TrialOptions): Promise<TrialResult> {
   const { directories, plan, signal } = given;
@@ -53,7 +53,8 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
   signal.throwIfAborted();
   const began = performance.now();
   const directory = directories.create(plan.loaded.scenario.id, new Date(), false);
-  // What waits for the trial's own signal goes with the trial. The caller's signal would keep it for ever.
+  // The trial has its own signal, so that its listeners are freed when it ends. On the caller's signal they would pile
+  // up.
   const own = new AbortController();
   const abort = () => own.abort(signal.reason);
   const unlock = lockDirectory(directory.path);
@@ -65,15 +66,15 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
       throw error;
     });
     const notAsked = new Set(unavailableCheckers(plan.loaded.manifest));
-    let offers: Offers = {};
+    let capabilities: Capabilities = {};
     await plan.source.drive!(run, async (driver) => {
-      offers = await perform(run, new Experiment(run, driver, listener(notAsked)));
+      capabilities = await perform(run, new Experiment(run, driver, unaskedCheckerWatcher(notAsked)));
     });
     run.journal.enter('done');
     tidyAway(signal.aborted ? directory.path : join(directory.path, RUN_FILES.nodes));
     signal.throwIfAborted();
     const seconds = (performance.now() - began) / 1000;
-    return { ...resultOf(run.journal.record, notAsked), ...offers, seconds, directory: directory.path };
+    return { ...trialResult(run.journal.record, notAsked), ...capabilities, seconds, directory: directory.path };
   } finally {
     signal.removeEventListener('abort', abort);
     unlock();
@@ -107,29 +108,29 @@ async function prepare(given: TrialOptions, directory: RunDirectory): Promise<Ru
   return { options, journal, tools, registry: runRegistry(directory) };
 }
 
-/** The checkers that need a function which the manifest lacks. */
+/** Lists the checkers that cannot run, because the manifest lacks a function that they need. */
 function unavailableCheckers(manifest: SystemManifest): string[] {
   const expected = expectedCheckers(manifest);
   return CHECKER_NAMES.filter((name) => !expected.includes(name));
 }
 
-/** A watcher that only notes the checkers which have nothing to judge. */
-function listener(notAsked: Set<string>): Watcher {
+/** Returns a watcher that only collects the names of the checkers which have nothing to judge. */
+function unaskedCheckerWatcher(notAsked: Set<string>): Watcher {
   return {
     checkers: { concluded: nothing, gaveUp: nothing, notAsked: ({ name }) => void notAsked.add(name) },
     silence: () => async () => {},
   };
 }
 
-/** Records a failure of the experiment. Rejects only if it cannot be stopped. */
-async function perform({ options, journal }: RunContext, experiment: Experiment): Promise<Offers> {
-  let offers: Offers = {};
+/** Runs the experiment, and records its failure if it has one. Rejects only if it cannot be stopped. */
+async function perform({ options, journal }: RunContext, experiment: Experiment): Promise<Capabilities> {
+  let capabilities: Capabilities = {};
   try {
     await experiment.start();
     const { cluster } = experiment;
-    offers = await offersOf(cluster, options);
+    capabilities = await askCapabilities(cluster, options);
     await experiment.load();
-    if (journal.record.scenario.load.sendTo === 'leader') offers = { ...offers, hasLeader: true };
+    if (journal.record.scenario.load.sendTo === 'leader') capabilities = { ...capabilities, hasLeader: true };
     await experiment.recover();
     await experiment.check();
     await cluster.bridge?.verify();
@@ -138,10 +139,10 @@ async function perform({ options, journal }: RunContext, experiment: Experiment)
   } finally {
     await runEveryStep([() => experiment.enter('stopping', 0), () => experiment.heal(), () => experiment.discard()]);
   }
-  return offers;
+  return capabilities;
 }
 
-async function offersOf({ nodes, bridge }: Cluster, { loaded, signal }: RunOptions): Promise<Offers> {
+async function askCapabilities({ nodes, bridge }: Cluster, { loaded, signal }: RunOptions): Promise<Capabilities> {
   const asked = loaded.manifest.roles?.[LEADER] === undefined ? [] : nodes;
   const hasLeader = (await Promise.all(asked.map((node) => node.hasRole(LEADER)))).includes(true);
   if (bridge === undefined) return { hasLeader };

@@ -11,19 +11,19 @@ export interface Part {
   readonly text: string;
 }
 
-/** The part and all expressions within it. */
+/** Returns the part and all expressions within it. */
 export function partsIn({ node, text }: Part): Part[] {
   return [{ node, text }, ...operands(node).flatMap((operand) => partsIn({ node: operand, text }))];
 }
 
-/** All parts of a rule and of the recording rules that it reads. */
+/** Returns all parts of a rule and of the recording rules that it reads. */
 export function partsOf(rule: Rule, rules: RuleSet): Part[] {
   return [rule, ...dependencies(rule, rules)].flatMap(({ expression: { root, text } }) =>
     partsIn({ node: root, text }),
   );
 }
 
-/** The part as a message quotes it. */
+/** Returns the part as a message quotes it. */
 export function quoted({ node, text }: Part): string {
   return `\`${textOf(node, text).replaceAll(/\s+/g, ' ')}\``;
 }
@@ -32,40 +32,40 @@ export function withoutParentheses(node: SyntaxNode): SyntaxNode {
   return node.name === 'ParenExpr' ? withoutParentheses(operands(node)[0]!) : node;
 }
 
-/** The metric that the part selects; empty if it is no selector. */
-export function metricOf({ node, text }: Part): string {
+/** Returns the metric that the part selects, or an empty string if it is no selector. */
+export function selectedMetric({ node, text }: Part): string {
   return node.name === 'VectorSelector' ? (selectorsOf({ root: node, text })[0]?.name ?? '') : '';
 }
 
-/** The range of a range selector or a subquery; 0 for any other part. */
-export function rangeOf({ node, text }: Part): number {
+/** Returns the range of a range selector or a subquery, or 0 for any other part. */
+export function rangeLengthMs({ node, text }: Part): number {
   const isRange = node.name === 'MatrixSelector' || node.name === 'SubqueryExpr';
   const written = isRange ? node.getChild('DurationExpr') : null;
   return written === null ? 0 : (computedDuration(written, text) ?? 0);
 }
 
-/** The duration after `offset`; 0 for any other part. */
-export function offsetOf({ node, text }: Part): number {
+/** Returns the duration after `offset`, or 0 for any other part. */
+export function offsetLengthMs({ node, text }: Part): number {
   const written = node.name === 'OffsetExpr' ? node.getChild('OffsetDurationExpr') : null;
   return written === null ? 0 : (computedDuration(written, text) ?? 0);
 }
 
 const COUNTING = new Set(['increase', 'delta', 'changes', 'resets', 'count_over_time', 'sum_over_time']);
 
-/** Whether the part calls a function whose result grows with its range. */
+/** Returns whether the part calls a function whose result grows with its range. */
 export function isCount({ node, text }: Part): boolean {
   return COUNTING.has(calledFunction(node, text));
 }
 
-/** The time between the two sides of `x - x offset 1h`, which is a count too; 0 for any other part. */
-export function differenceOf({ node, text }: Part): number {
+/** Returns the time between the two sides of `x - x offset 1h`, which is a count too, or 0 for any other part. */
+export function differenceSpanMs({ node, text }: Part): number {
   if (node.getChild('Sub') === null || node.name !== 'BinaryExpr') return 0;
   const sides = binaryOperands(node);
   const [left, right] = sides.map((side) => textOf(side, text).replaceAll(/\soffset\s+\w+|[\s()]/gi, ''));
   const inside = partsIn({ node, text });
   // The difference of two rates or averages does not grow with the time between them.
-  if (left !== right || inside.some((part) => rangeOf(part) > 0)) return 0;
-  const offsets = inside.map(offsetOf).filter((ms) => ms > 0);
+  if (left !== right || inside.some((part) => rangeLengthMs(part) > 0)) return 0;
+  const offsets = inside.map(offsetLengthMs).filter((ms) => ms > 0);
   return new Set(offsets).size === 1 ? offsets[0]! : 0;
 }
 
@@ -76,8 +76,8 @@ const ARITHMETIC: Readonly<Record<string, (a: number, b: number) => number>> = {
   Div: (a, b) => a / b,
 };
 
-/** The value of a part such as `60 * 30`; NaN if it depends on anything but numbers. */
-export function constantOf({ node: outer, text }: Part): number {
+/** Returns the value of a part such as `60 * 30`, or NaN if it depends on anything but numbers. */
+export function evaluateConstant({ node: outer, text }: Part): number {
   const node = withoutParentheses(outer);
   if (node.name === 'NumberDurationLiteral') {
     const written = textOf(node, text);
@@ -87,5 +87,5 @@ export function constantOf({ node: outer, text }: Part): number {
   const operator = Object.keys(ARITHMETIC).find((name) => node.getChild(name) !== null);
   if (node.name !== 'BinaryExpr' || operator === undefined) return Number.NaN;
   const [left, right] = binaryOperands(node);
-  return ARITHMETIC[operator]!(constantOf({ node: left, text }), constantOf({ node: right, text }));
+  return ARITHMETIC[operator]!(evaluateConstant({ node: left, text }), evaluateConstant({ node: right, text }));
 }

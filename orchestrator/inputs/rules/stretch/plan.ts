@@ -7,9 +7,9 @@ import type { Span } from '../../../model/verdict.ts';
 import { operands, selectorsOf } from '../expression.ts';
 import { type AlertingRule, dependencies, judgedSpan, type RuleSet, ruleSpan } from '../rule_set.ts';
 import { SAMPLES_IN_RANGE_MIN } from '../short_range.ts';
-import { metricOf, offsetOf, rangeOf } from './parts.ts';
+import { offsetLengthMs, rangeLengthMs, selectedMetric } from './parts.ts';
 import { type Pace, shortenedMs, windowMs } from './shorten.ts';
-import { type Traits, traitsOf } from './traits.ts';
+import { findTraits, type Traits } from './traits.ts';
 
 /** The times of a run, on any one clock. */
 export interface Schedule {
@@ -21,7 +21,7 @@ export interface Schedule {
 /** The durations of a rule in stretched time. */
 export interface Timing {
   readonly pace: Pace;
-  /** How far back it looks, an age that it waits for included. */
+  /** How far back the rule looks, including any age that it waits for. */
   readonly spanMs: number;
   readonly forMs: number;
   readonly keepFiringForMs: number;
@@ -32,29 +32,30 @@ export interface Timing {
 export type StretchPlan =
   | { readonly kind: 'as written' }
   | ({ readonly kind: 'stretched'; readonly traits: Traits } & Timing)
-  /** No factor is enough: the rule needs `neededMs` in one piece, and the criterion gives it `hadMs`. */
+  /** No factor is large enough: the rule needs `neededMs` without a break, and the criterion gives it only `hadMs`. */
   | { readonly kind: 'too short'; readonly neededMs: number; readonly hadMs: number }
   | { readonly kind: 'refused'; readonly because: string; readonly traits: Traits };
 
-/** Round factors, so that runs of about the same length get the same one. */
+/** The factors are round numbers, so that runs of about the same length get the same one. */
 const FACTORS = Array.from({ length: 8 }, (_, power) =>
   [1, 1.5, 2, 3, 4, 5, 6, 8].map((digit) => digit * 10 ** power).filter(Number.isInteger),
 ).flat();
 
 const HEARTBEAT = 'it reads no series, like a heartbeat that always fires, so it says nothing about the system';
 
-/** A rule that waits at all needs three samples in a row, so that one bad scrape does not make it fire. */
+/** A rule with any `for` must see three samples in a row, so that one bad scrape does not make it fire. */
 const SCRAPES_IN_FOR_MIN = 2;
 
 /**
- * A rule that fits into the run stays as it is. Any other gets the smallest factor with which it reacts in half of the
- * time that the criterion looks at, or else as quickly as the scrapes allow. The rule must be judgeable.
+ * Plans how to judge a rule. A rule that fits into the run stays as it is. Any other gets the smallest factor with
+ * which it reacts in half of the time that the criterion looks at, or else as quickly as the scrapes allow. The rule
+ * must be judgeable.
  */
 export function planStretch(rule: AlertingRule, rules: RuleSet, criterion: Criterion, schedule: Schedule): StretchPlan {
   const { scrapeMs } = schedule;
-  const traits = traitsOf(rule, rules);
+  const traits = findTraits(rule, rules);
   if (selectorsOf(rule.expression).length === 0) return { kind: 'refused', because: HEARTBEAT, traits };
-  const roomFor = (shadowMs: number) => Math.max(0, ...piecesOf(criterion, schedule, shadowMs));
+  const roomFor = (afterFaultMs: number) => Math.max(0, ...judgedWindowLengths(criterion, schedule, afterFaultMs));
   const writtenMs = judgedSpan(rule, rules) + rule.forMs + noticeMs(rule.group.intervalMs, scrapeMs);
   const ageMs = traits.age?.limitMs ?? 0;
   const fits = writtenMs + ageMs <= roomFor(writtenMs + ageMs + rule.keepFiringForMs);
@@ -64,10 +65,11 @@ export function planStretch(rule: AlertingRule, rules: RuleSet, criterion: Crite
   const factorMax = fits ? 1 : (traits.comparedMs ?? Number.POSITIVE_INFINITY) / (SAMPLES_IN_RANGE_MIN * scrapeMs);
   const writtenSpanMs = ruleSpan(rule, rules);
   const timingAt = (factor: number) =>
-    timingOf(rule, rules, { factor, scrapeMs, stepMs: rules.evaluationIntervalMs }, { writtenSpanMs, ageMs });
+    stretchedTiming(rule, rules, { factor, scrapeMs, stepMs: rules.evaluationIntervalMs }, { writtenSpanMs, ageMs });
   const factors = FACTORS.filter((factor) => factor === 1 || factor <= factorMax);
   const quickest = timingAt(factors.at(-1)!);
-  // A rule that must fire needs its cause only for `for`: its ranges carry a shorter fault on.
+  // If the rule must fire, its cause has to last only as long as `for`, because a shorter fault stays visible in its
+  // ranges.
   const neededMs = quickest.reactionMs - (criterion.expect === 'firing' ? quickest.spanMs - ageMs : 0);
   // The judge counts the reaction from the end of a fault, and needs two evaluations after it.
   const hadMs = roomFor(quickest.keepFiringForMs + 2 * quickest.pace.stepMs);
@@ -76,7 +78,7 @@ export function planStretch(rule: AlertingRule, rules: RuleSet, criterion: Crite
   if (neededMs > hadMs) return { kind: 'too short', neededMs, hadMs };
 
   // After the last fault the rule should get the time to show that the system has recovered.
-  const pieces = piecesOf(criterion, schedule, 0);
+  const pieces = judgedWindowLengths(criterion, schedule, 0);
   const lastMs = criterion.outside === undefined ? 0 : pieces.at(-1)!;
   const availableMs = lastMs >= quickest.reactionMs ? lastMs : Math.max(...pieces);
   const totalMs = ({ reactionMs, keepFiringForMs }: Timing) => reactionMs + keepFiringForMs;
@@ -90,8 +92,15 @@ function ageText({ quoted, limitMs }: NonNullable<Traits['age']>): string {
   return `it compares the age ${quoted}${limit}, but no clock is stretched, and the processes of a run are new`;
 }
 
-/** The lengths of the pieces of the load that the criterion looks at, if each fault reaches `shadowMs` beyond its end. */
-function piecesOf({ during, outside }: Criterion, { loading, faults }: Schedule, shadowMs: number): number[] {
+/**
+ * Returns the lengths of the pieces of the load that the criterion looks at, if each fault reaches `afterFaultMs`
+ * beyond its end.
+ */
+function judgedWindowLengths(
+  { during, outside }: Criterion,
+  { loading, faults }: Schedule,
+  afterFaultMs: number,
+): number[] {
   const named = faults.filter(({ name }) => name === during);
   // The rule has to fit into each injection.
   if (named.length > 0) return [Math.min(...named.map(({ from, to }) => Math.min(to, loading.to) - from))];
@@ -99,12 +108,12 @@ function piecesOf({ during, outside }: Criterion, { loading, faults }: Schedule,
   let start = loading.from;
   for (const { from, to } of faults.filter((fault) => isExcused(outside, fault)).sort((a, b) => a.from - b.from)) {
     pieces.push(Math.min(from, loading.to) - start);
-    start = Math.max(start, to + shadowMs);
+    start = Math.max(start, to + afterFaultMs);
   }
   return [...pieces, loading.to - start];
 }
 
-function timingOf(
+function stretchedTiming(
   rule: AlertingRule,
   rules: RuleSet,
   pace: Pace,
@@ -112,8 +121,9 @@ function timingOf(
 ): Timing {
   const { writtenSpanMs, ageMs } = fixed;
   const { scrapeMs, stepMs } = pace;
-  const spanMs = spanOf(rule, rules, pace);
-  // `for` keeps its share of a range that could not be shortened as much, so that one event is no more likely to fire.
+  const spanMs = shortenedSpan(rule, rules, pace);
+  // If a range could not be shortened by the whole factor, `for` keeps its proportion to it, so that a single event is
+  // no more likely to fire the alert.
   const share = Math.min(1, rule.forMs / Math.max(1, writtenSpanMs));
   const leastMs = Math.max(SCRAPES_IN_FOR_MIN * scrapeMs, Math.round((share * spanMs) / stepMs) * stepMs);
   const forMs = shortenedMs(rule.forMs, pace, leastMs);
@@ -126,14 +136,14 @@ function timingOf(
   };
 }
 
-/** How far back the shortened rule looks, through its recording rules. */
-function spanOf(rule: AlertingRule, rules: RuleSet, pace: Pace): number {
+/** Returns how far back the shortened rule looks, through its recording rules. */
+function shortenedSpan(rule: AlertingRule, rules: RuleSet, pace: Pace): number {
   const recorded = new Map<string, number>();
   const reach = (node: SyntaxNode, text: string): number => {
     const part = { node, text };
     const inner = operands(node).map((operand) => reach(operand, text));
-    const own = windowMs(rangeOf(part), pace) + Math.max(0, windowMs(offsetOf(part), pace));
-    return own + Math.max(recorded.get(metricOf(part)) ?? 0, ...inner);
+    const own = windowMs(rangeLengthMs(part), pace) + Math.max(0, windowMs(offsetLengthMs(part), pace));
+    return own + Math.max(recorded.get(selectedMetric(part)) ?? 0, ...inner);
   };
   for (const { name, expression } of dependencies(rule, rules))
     recorded.set(name, Math.max(recorded.get(name) ?? 0, reach(expression.root, expression.text)));

@@ -9,7 +9,7 @@ import { computedDuration } from '../computed_duration.ts';
 import { calledFunction, children, type Expression, operands, readExpression, textOf } from '../expression.ts';
 import type { Rule, RuleSet } from '../rule_set.ts';
 import { SAMPLES_IN_RANGE_MIN } from '../short_range.ts';
-import { differenceOf, isCount, offsetOf, type Part, partsIn, rangeOf } from './parts.ts';
+import { differenceSpanMs, isCount, offsetLengthMs, type Part, partsIn, rangeLengthMs } from './parts.ts';
 import { isInHistogram } from './traits.ts';
 
 export interface Pace {
@@ -21,17 +21,18 @@ export interface Pace {
 }
 
 /**
- * How a count such as `increase(x[1h])` is read. With `paced`, all that it counted in the shortened range goes on for
- * the written one. With `steady`, only what happened between every two samples goes on, and the rest happened once.
+ * How a count such as `increase(x[1h])` is extrapolated to its written range. With `paced`, everything in the shortened
+ * range is assumed to continue at that rate. With `steady`, only the lowest rate between two samples continues, and the
+ * rest is assumed to have happened once.
  */
 export type Reading = 'paced' | 'steady';
 
-/** A duration in stretched time: whole steps, at least `leastMs`, and never longer than it was. */
+/** Returns a duration in stretched time: whole steps, at least `leastMs`, and never longer than it was. */
 export function shortenedMs(ms: number, { factor, stepMs }: Pace, leastMs: number): number {
   return Math.min(ms, Math.max(leastMs, Math.round(ms / factor / stepMs) * stepMs));
 }
 
-/** A range or an offset in stretched time. */
+/** Returns a range or an offset in stretched time. */
 export function windowMs(ms: number, pace: Pace): number {
   return Math.sign(ms) * shortenedMs(Math.abs(ms), pace, SAMPLES_IN_RANGE_MIN * pace.scrapeMs);
 }
@@ -41,17 +42,17 @@ export function shortened(expression: Expression, pace: Pace, reading: Reading):
   return readExpression(new Shortener(expression.text, pace, reading).written(expression.root));
 }
 
-/** The pace of a run with this time between two scrapes of its nodes. */
+/** Returns the pace of a run with this time between two scrapes of its nodes. */
 export function paceOf(factor: number, scrapeIntervalMs: number, { evaluationIntervalMs }: RuleSet): Pace {
   return { factor, scrapeMs: Math.max(scrapeIntervalMs, evaluationIntervalMs), stepMs: evaluationIntervalMs };
 }
 
-/** The rule with another expression, evaluated at each step of the pace. */
+/** Returns the rule with another expression, evaluated at each step of the pace. */
 export function rewritten<Kind extends Rule>(rule: Kind, rewrite: Rewrite, { stepMs }: Pace): Kind {
   return { ...rule, expression: rewrite(rule.expression), group: { ...rule.group, intervalMs: stepMs } };
 }
 
-/** The rules with all recording rules rewritten. Their results are stored under the name of the variant. */
+/** Returns the rules with all recording rules rewritten. Their results are stored under the name of the variant. */
 export function variantOf(rules: RuleSet, variant: string, rewrite: Rewrite, pace: Pace): RuleSet {
   const changed = [...rules.recordings].map(
     ([name, all]) => [name, all.map((rule) => rewritten(rule, rewrite, pace))] as const,
@@ -76,7 +77,7 @@ class Shortener {
     const part = { node, text: this.#text };
     const plain = this.#duration(node) ?? this.#withChildren(node);
     if (isCount(part) && !isInHistogram(part)) return this.#count(part, plain);
-    const apartMs = this.#reading === 'paced' ? differenceOf(part) : 0;
+    const apartMs = this.#reading === 'paced' ? differenceSpanMs(part) : 0;
     return apartMs === 0 ? plain : scaled(`(${plain})`, apartMs / windowMs(apartMs, this.#pace));
   }
 
@@ -90,7 +91,7 @@ class Shortener {
     return result + this.#text.slice(copied, node.to);
   }
 
-  /** The text for a range, a step or an offset; undefined for any other node. */
+  /** Returns the text for a range, a step or an offset, or undefined for any other node. */
   #duration(node: SyntaxNode): string | undefined {
     if (node.name !== 'DurationExpr' && node.name !== 'OffsetDurationExpr') return undefined;
     const ms = computedDuration(node, this.#text);
@@ -105,9 +106,9 @@ class Shortener {
 
   #count({ node, text }: Part, plain: string): string {
     const [argument] = operands(node);
-    const ranged = argument && partsIn({ node: argument, text }).find((part) => rangeOf(part) > 0);
+    const ranged = argument && partsIn({ node: argument, text }).find((part) => rangeLengthMs(part) > 0);
     if (ranged === undefined) return plain;
-    const fromMs = rangeOf(ranged);
+    const fromMs = rangeLengthMs(ranged);
     const toMs = windowMs(fromMs, this.#pace);
     if (toMs === fromMs) return plain;
     const name = calledFunction(node, text);
@@ -124,7 +125,7 @@ class Shortener {
     // `increase` extrapolates to the edges of its range, which in a short one adds much.
     const seen = scaled(plain, (toMs - scrapeMs) / toMs);
     if (node.name !== 'MatrixSelector') return seen;
-    const offsetMs = windowMs(offsetOf({ node: node.parent!, text }), this.#pace);
+    const offsetMs = windowMs(offsetLengthMs({ node: node.parent!, text }), this.#pace);
     const rates = `irate(${textOf(operands(node)[0]!, text)}[${literal(toMs)}])[${literal(toMs)}:${literal(stepMs)}]`;
     const lowest = `min_over_time(${rates}${offsetMs === 0 ? '' : ` offset ${literal(offsetMs)}`})`;
     return `(${seen} + ${lowest} * ${(fromMs - toMs + scrapeMs) / 1000} or ${seen})`;

@@ -78,7 +78,7 @@ export async function load(
   return loader.check(parsed, 'x.yaml', { ci: false, timeScale: 1, ...options });
 }
 
-/** The problems, one a line, as a person sees them. */
+/** Returns the problems, one a line, as a person sees them. */
 export async function mistakes(...scenario: Parameters<typeof load>): Promise<string> {
   return load(...scenario).then(
     () => 'no mistake',
