@@ -7,7 +7,6 @@ import { commandsPage } from './commands.ts';
 import { environmentPage } from './environment.ts';
 import { jsonSchemaFile } from './json_schema.ts';
 import { SCENARIO_SCHEMA, scenarioSchema } from './scenario_schema.ts';
-import { SCENARIO_VALIDATOR, scenarioValidator } from './scenario_validator.ts';
 
 export interface GeneratedFile {
   /** Relative to the project's root. */
@@ -23,7 +22,6 @@ export const GENERATED: readonly GeneratedFile[] = [
   { path: 'docs/reference/backends.md', render: backendsPage },
   { path: 'docs/reference/faults.md', render: faultsPage },
   { path: SCENARIO_SCHEMA, render: scenarioSchema },
-  { path: SCENARIO_VALIDATOR, render: scenarioValidator },
 ];
 
 /** The files that are missing or differ from what the code gives, each with the text that it should have. */

@@ -7,14 +7,11 @@ import { groupBy } from '../../basics/group_by.ts';
 import { type Selector, selectorsOf } from '../inputs/rules/expression.ts';
 import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../inputs/rules/rule_set.ts';
 import { shortRange } from '../inputs/rules/short_range.ts';
+import { SCRAPES, slowestCadenceMs } from '../model/observed.ts';
 import type { Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
-import { slowestCadenceMs } from './cadence.ts';
 import type { RuleData, RunFacts } from './inputs.ts';
 import { gaps, INTERVALS_MAX } from './scrapes.ts';
-
-/** The name under which a target's `up` is copied, so that no rule reads a series that it did not ask for. */
-export const SCRAPES = 'gameday_observed_up';
 
 export interface ExistingSystemOptions {
   readonly api: PromApi;

@@ -11,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { prometheus as prometheusBackend } from '../../orchestrator/backends/prometheus/backend.ts';
 import type { ExistingSystem } from '../../orchestrator/backends/prometheus/existing.ts';
 import { existingSystem } from '../../orchestrator/backends/prometheus/existing.ts';
+import { parseMatch } from '../../orchestrator/backends/prometheus/selectors.ts';
 import { exitCodeOfRun } from '../../orchestrator/commands/cli/exit_code.ts';
 import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
 import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/inputs/project.ts';
@@ -21,7 +22,6 @@ import { judgeConfiguration, type Prometheus, startPrometheus } from '../../orch
 import { conduct } from '../../orchestrator/run/conductor.ts';
 import { RunDirectories } from '../../orchestrator/run/directory.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
-import { parseMatch } from '../../orchestrator/verdict/foreign.ts';
 import { store } from '../../orchestrator/verdict/materialise.ts';
 import { obtain } from '../../tools/obtain.ts';
 

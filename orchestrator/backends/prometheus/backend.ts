@@ -8,8 +8,8 @@ import type { Span } from '../../model/verdict.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 import type { Backend, Host } from '../../run/backend.ts';
-import { parseMatch } from '../../verdict/foreign.ts';
 import { duration } from '../flag_values.ts';
+import { parseMatch } from './selectors.ts';
 
 export interface PrometheusFlags {
   readonly prometheus?: string;

@@ -6,13 +6,12 @@
 import type { LabelMatcher, Selector } from '../../inputs/rules/expression.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
+import { cadenceMs, SCRAPES } from '../../model/observed.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { MatrixSeries, NativeHistogram, PromApi } from '../../programs/prometheus/api.ts';
 import { type ExponentialHistogram, exponentialHistogram } from '../../programs/prometheus/histogram.ts';
 import type { WrittenSample, WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import { cadenceMs } from '../../verdict/cadence.ts';
-import { SCRAPES } from '../../verdict/existing_queries.ts';
-import { type ForeignSelector, foreignSelector } from '../../verdict/foreign.ts';
+import { type ForeignSelector, foreignSelector } from './selectors.ts';
 
 /** The most samples to copy. Each takes about 100 bytes of memory. */
 export const SAMPLES_MAX = 2_000_000;

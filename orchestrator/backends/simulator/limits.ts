@@ -9,11 +9,11 @@ import { CLUSTER_MODELS } from '../../../simulator/cluster_models.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { lastHealMs } from '../../inputs/scenario/planned_faults.ts';
 import { GamedayError } from '../../model/error.ts';
+import { formatValue } from '../../model/format.ts';
 import { processesOf } from '../../model/hosting.ts';
 import { processesIn } from '../../model/process_share.ts';
 import type { FaultPlan, Scenario } from '../../model/scenario.ts';
 import { meansSame, quorumOf, quorumSize } from '../../model/targets.ts';
-import { formatValue } from '../../report/format.ts';
 import { sizeOf } from './load.ts';
 import { networkOf } from './network.ts';
 

@@ -1,9 +1,9 @@
 /** The systems that a command can put under test, their home, and the rule files and load scripts that belong to each. */
 
 import { dirname, join, relative } from 'node:path';
+import { globSync } from 'tinyglobby';
 import type { SystemManifest } from '../../../api/system.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
-import { filesBelow } from '../../files/files_below.ts';
 import { readText } from '../../files/read_text.ts';
 import { GamedayError } from '../../model/error.ts';
 import { type Asked, NODE_ALERT } from '../../model/other_alerts.ts';
@@ -137,8 +137,7 @@ export function toolPaths(
 /** Scripts that can be run, as a scenario names them: by their path below the folder of the scripts. */
 export function loadScripts(home: string, manifest: SystemManifest): string[] {
   const folder = join(home, manifest.files.loadtests ?? 'loadtests');
-  return filesBelow(folder)
-    .filter((file) => /\.(ts|js|mjs)$/.test(file))
+  return globSync('**/*.{ts,js,mjs}', { cwd: folder, ignore: '**/node_modules/**' })
     .map((file) => relative(join(home, scriptFolder(manifest.files)), join(folder, file)).replaceAll('\\', '/'))
     .filter((file) => !/\.test\.[a-z]+$/.test(file))
     .sort();

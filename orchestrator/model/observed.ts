@@ -1,10 +1,16 @@
-/** Estimates the interval between the samples of a series, since an external Prometheus may not reveal its own. */
+/**
+ * What the backend that copies series from an external Prometheus and the judge of the copy must agree on. The interval
+ * between samples is estimated, because such a Prometheus may not reveal its own.
+ */
+
+/** The name under which a target's `up` is copied, so that no rule reads a series that it did not ask for. */
+export const SCRAPES = 'gameday_observed_up';
 
 /** A series with fewer samples than this is ignored if another series has enough. */
 const RELIABLE_SAMPLES_MIN = 5;
 
 /**
- * The median time between two samples in milliseconds, rounded to a likely setting: whole seconds, or tenths below one
+ * Returns the median time between two samples in milliseconds, rounded to a likely setting: whole seconds, or tenths below one
  * second. Null for fewer than two samples. `times` must be ascending.
  */
 export function cadenceMs(times: readonly number[]): number | null {
@@ -17,7 +23,7 @@ export function cadenceMs(times: readonly number[]): number | null {
   return median < 950 ? Math.max(100, Math.round(median / 100) * 100) : Math.round(median / 1000) * 1000;
 }
 
-/** The longest sample interval among the series; null if none has two samples. */
+/** Returns the longest sample interval among the series; null if none has two samples. */
 export function slowestCadenceMs(series: readonly (readonly number[])[]): number | null {
   const sure = series.filter((times) => times.length >= RELIABLE_SAMPLES_MIN);
   const known = (sure.length > 0 ? sure : series).flatMap((times) => cadenceMs(times) ?? []);

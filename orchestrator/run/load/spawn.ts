@@ -1,1 +1,0 @@
-export { pidsExceptK6 } from '../../programs/k6/own_core.ts';
