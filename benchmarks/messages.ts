@@ -6,7 +6,6 @@ import { grouped } from '../basics/counted.ts';
 import { checkLog } from '../checkers/messages/log.ts';
 import { checkQueue } from '../checkers/messages/queue.ts';
 import { append, take } from '../checkers/messages/testing/histories.ts';
-import { messagesText } from '../checkers/messages/words.ts';
 import type { MessagesResult } from '../checkers/types/messages.ts';
 
 const CLIENTS = 50;
@@ -16,7 +15,7 @@ function measure(what: string, check: () => MessagesResult): void {
   const before = process.cpuUsage();
   const result = check();
   const { user, system } = process.cpuUsage(before);
-  console.log(`${what}: ${((user + system) / 1e6).toFixed(2)} s; ${messagesText(result)}`);
+  console.log(`${what}: ${((user + system) / 1e6).toFixed(2)} s; valid: ${result.valid}`);
 }
 
 for (const count of [100_000, 1_000_000]) {

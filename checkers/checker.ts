@@ -1,109 +1,63 @@
-/** The interface of a checker. A new one is a file in `kinds/`, an entry in `scopes.ts`, a line in `list.ts` and an alert rule. */
-import type { Model, SystemCheckers } from '../api/checkers.ts';
+/** The interface of a checker. A new one is a file in `kinds/` and a line in `kinds/list.ts`. */
+import type { Model } from '../api/checkers.ts';
 import type { Claims } from '../api/claims.ts';
-import type { Result } from '../orchestrator/model/verdict.ts';
 import type { History } from './history/history.ts';
-import type { Settled } from './replicas/watch.ts';
-import type { Scope } from './scopes.ts';
-import type { NodeEntries } from './types/convergence.ts';
-import type { NodeState, Occurrences, Operation, Violation } from './types/findings.ts';
-import type { OwnCheckersSource } from './types/own_checkers.ts';
+import type { NodeEntries, Occurrences, Operation, Violation } from './types/findings.ts';
 import type { TitledAnomaly } from './types/transactions.ts';
 
-export type { EntryModel, Model } from '../api/checkers.ts';
-export type { NodeEntries } from './types/convergence.ts';
-
-/** The time that nodes get to catch up after the last heal. No scenario's objective allows a longer recovery. */
-export const EQUAL_WITHIN_MS = 30_000;
-
-/** @typeParam R the result, which `run.json` holds as `checkers.<name>` */
-export type Checker<R = unknown> = HistoryChecker<R> | NodesChecker<R>;
-
-interface CheckerBase<R> extends Scope {
-  /** The name in the report. */
+/** Puts the results of one checker into words. @typeParam R the result, which survives a round trip through JSON */
+export interface Explainer<R = unknown> {
+  readonly name: string;
+  /** The name for people. */
   readonly title: string;
-  /** The terminal's status line while the checker runs. */
-  readonly progress: string;
-  /** The gauges that it exports once it has a result, by name. */
-  readonly metrics: Readonly<Record<string, { readonly help: string; value(result: R): number }>>;
+  /** The models that the checker applies to. Default: all. */
+  readonly models?: readonly Model[];
   summary(result: R): Summary;
-  /** The reason of a criterion whose alert fired because of this result. Null if nothing is wrong. */
+  /** Says what is wrong. Returns null if nothing is. */
   finding(result: R): Finding | null;
-  /** The first things that are wrong. The terminal shows one of them, and the report all. */
+  /** Describes the first cases that are wrong. */
   examples?(result: R): Examples;
 }
 
-/** A checker of recorded operations. `gameday recheck` runs it again on the stored files. */
-export interface HistoryChecker<R = unknown> extends CheckerBase<R> {
-  /** With `final reads` it has no result unless the nodes could be read after the load. */
+export interface HistoryChecker<R = unknown, Input extends HistoryInput = HistoryInput> extends Explainer<R> {
+  /** A checker of `final reads` can only judge a history that shows what the nodes held in the end. */
   readonly input: 'history' | 'final reads';
-  check(input: HistoryInput): R | Promise<R>;
+  check(input: Input): R | Promise<R>;
   tally(result: R): Tally;
-  /** Says why finding nothing in this history proves nothing, such as that no write was acknowledged. */
-  whyVacuous?(input: HistoryInput): NoResult | undefined;
-  /** All operations that it found wrong, where it knows each. A run writes them to a file in its directory. */
-  cases?(input: HistoryInput): Cases | undefined;
-}
-
-export interface Cases {
-  readonly file: string;
-  readonly operations: readonly Operation[];
-}
-
-/** A checker that asks the running nodes. It cannot be repeated later. */
-export interface NodesChecker<R = unknown> extends CheckerBase<R> {
-  readonly input: 'nodes';
-  /** Default: it runs before the final reads. */
-  readonly isAfterFinalReads?: true;
-  check(input: NodesInput): Promise<{ readonly result: R } | NoResult>;
+  /** Says why finding nothing in this history proves nothing, for example because no write was acknowledged. */
+  whyVacuous?(input: Input): NoResult | undefined;
+  /** Lists every operation that is wrong, if the checker knows each one. */
+  cases?(input: Input): readonly Operation[] | undefined;
 }
 
 export interface HistoryInput {
   readonly model: Model;
-  /** The manifest's `claims` for the run's parameters. */
   readonly claims: Claims;
-  /** The operations of all clients, followed by the final reads, whose process is `FINAL_READER`. */
+  /** The operations of all clients, followed by the final reads. */
   readonly history: History;
-  /**
-   * The entries after the load: one state if the nodes agree, otherwise each that differs. Empty if they could not be
-   * read, and in a model that has no entries.
-   */
+  /** The entries that the final reads found, for each node that differs. It is empty in a model without entries. */
   readonly finalStates: readonly NodeEntries[];
-  /** Set if the final reads failed. */
+  /** Why the history has no final reads, if they were tried and failed. */
   readonly finalProblem?: NoResult;
-  /** Absent if the manifest has no `ownCheckers`. */
-  readonly own?: OwnCheckersSource | undefined;
-  /** With fewer acknowledged writes, a clean result proves nothing. Default: 1. */
-  readonly writesMin?: number;
-  readonly signal: AbortSignal;
+  /** The number of operations that the clients began. If it is given, a share of their writes must be acknowledged. */
+  readonly attempted?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
 }
 
-export interface NodesInput {
-  /** The manifest's `checkers`. */
-  readonly hooks: SystemCheckers;
-  readonly nodes: readonly { readonly index: number; readonly url: string }[];
-  readonly replicas: Replicas;
-  /** Whether every operation of the load failed. False also if the load script does not count its operations. */
-  hasNothingSucceeded(): boolean;
-}
-
-/** How the nodes settled after the load. Each function waits for that, and gives undefined if the run has no such view of them. */
-export interface Replicas {
-  byState(): Promise<Settled<NodeState> | undefined>;
-  /** Only after the final reads. */
-  byEntries(): Promise<Settled<NodeEntries> | NoResult | undefined>;
-  /** Why they are not expected to converge in this run; undefined if they are. */
-  readonly unpromised: string | undefined;
-}
-
-/** The reason why a checker has no result. It goes into `checkers.problems` of `run.json`. */
+/** The reason why a checker has no result. */
 export interface NoResult {
   readonly problem: string;
-  /** True if the scenario gives the checker nothing to judge. The alert CheckersMissing then stays silent. */
+  /** True if the checker had nothing to judge, so that no result is missing. */
   readonly isNotAsked?: boolean;
+  /** What the history has too little of, so that the caller can say how to get more. */
+  readonly lacks?: 'writes' | 'contention' | 'answered takes';
 }
 
-/** The counts of a result, by which `recheck` compares it with the recorded one. */
+export function appliesTo({ models }: Pick<Explainer, 'models'>, model: Model): boolean {
+  return models?.includes(model) ?? true;
+}
+
+/** The counts of a result, by which two results can be compared. */
 export interface Tally {
   /** The things that `found` counts: `impossible reads`. */
   readonly noun: string;
@@ -117,7 +71,7 @@ export interface Tally {
 }
 
 export interface Summary {
-  readonly result: Result;
+  readonly result: 'pass' | 'fail' | 'inconclusive';
   /** One line for the terminal. */
   readonly line: string;
   /** One sentence for the report. Default: `line`. */
@@ -166,3 +120,6 @@ export function summaryOf(
   if (holds === 'unknown') return { result: 'inconclusive', line: words.line, sentence: reason ?? words.sentence };
   return { result: holds ? 'pass' : 'fail', ...words, seconds };
 }
+
+// Forwards to the new place until the importers have followed.
+export type { Checker } from '../orchestrator/inputs/checkers/list.ts';

@@ -1,6 +1,6 @@
 /** Finds when the entries that are not linearizable went wrong, without the search for a smallest window. */
 
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { type History, mayHaveWritten, NONE, operationAt } from '../history/history.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
 import type { LinearizabilityResult, Operation, Violation } from '../types/findings.ts';

@@ -1,6 +1,6 @@
 /** The loop shared by the checkers that judge each read separately against the other operations on its key. */
 
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { clockReason, type History, NONE, operationAt, READ, UNKNOWN } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
 import type { ImpossibleRead, ReadsResult } from '../types/findings.ts';

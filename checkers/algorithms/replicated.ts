@@ -3,7 +3,7 @@
  * return a value whose write has not begun, or one that is older than a write that its own node acknowledged.
  */
 
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { DELETE, type History, mayHaveWritten, NONE, OK, operationAt } from '../history/history.ts';
 import type { ReadsResult } from '../types/findings.ts';
 import { checkReads } from './reads.ts';

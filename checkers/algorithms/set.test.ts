@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
-import type { NodeEntries } from '../checker.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
+import type { NodeEntries } from '../types/findings.ts';
 import { historyOf } from '../history/history.ts';
 import { durability } from '../kinds/durability.ts';
 import { reads } from '../kinds/reads.ts';

@@ -1,6 +1,6 @@
 /** Entries that each have one write, which nothing replaces. So every lost write shows, and they are counted exactly. */
 import { listText } from '../../basics/list_text.ts';
-import type { NodeEntries } from '../checker.ts';
+import type { NodeEntries } from '../types/findings.ts';
 import { type History, NONE, OK, operationAt, READ, UNKNOWN } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
 import type { DurabilityResult, LostWrite, ReadsResult } from '../types/findings.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { historyOf } from '../history/history.ts';
 import type { Operation } from '../types/findings.ts';
 import { checkCounted, checkSums } from './sums.ts';

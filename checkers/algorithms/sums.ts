@@ -3,7 +3,7 @@
  * acknowledged, and no amount whose operation has not begun.
  */
 import { groupBy } from '../../basics/group_by.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { ADD, clockReason, type History, OK, operationAt } from '../history/history.ts';
 import type { DurabilityResult, LostWrite, ReadsResult } from '../types/findings.ts';
 import { checkReads, DESCRIBED_MAX, rowsByKey } from './reads.ts';

@@ -1,15 +1,15 @@
 /** Finds histories that prove nothing: without an acknowledged write none can be lost, and no read can be stale. */
 import { counted } from '../../basics/counted.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
-import type { NoResult } from '../checker.ts';
+import { FINAL_READER } from './final_reads.ts';
+import type { HistoryInput, NoResult } from '../checker.ts';
 import { ABSENT, type History, OK, READ, REFUSED, TAKE, TRANSACTION } from './history.ts';
 
 /** Of the writes that a workload sets out to make, so many and this share have to be acknowledged. */
 const WORKLOAD_WRITES_MIN = 20;
 const WORKLOAD_SHARE_MIN = 0.05;
 
-/** The fewest acknowledged writes with which a workload of so many operations can show that none is lost. */
-export function workloadWritesMin(clients: History, operations: number): number {
+/** Returns how many writes must be acknowledged if the clients began this many operations. */
+function requiredWrites(clients: History, operations: number): number {
   // A write that is refused was served: under contention, most are.
   let others = 0;
   for (let row = 0; row < clients.length; row++)
@@ -19,13 +19,15 @@ export function workloadWritesMin(clients: History, operations: number): number 
 }
 
 /** The problem of a history in which too few writes were acknowledged; undefined if there are enough. */
-export function withoutWrites(history: History, writesMin = 1): NoResult | undefined {
+export function withoutWrites({ history, attempted }: HistoryInput): NoResult | undefined {
+  const writesMin = attempted === undefined ? 1 : requiredWrites(history, attempted);
   const outcomes = clientOutcomes(history, 'writes');
   const acknowledged = outcomes.get(OK) ?? 0;
   if (acknowledged >= writesMin) return undefined;
   if (acknowledged > 0)
     return {
-      problem: `only ${counted(acknowledged, 'write was', 'writes were')} acknowledged, and a pass needs ${writesMin}: let the system serve more of the load, or make that longer`,
+      problem: `only ${counted(acknowledged, 'write was', 'writes were')} acknowledged, and a pass needs ${writesMin}`,
+      lacks: 'writes',
     };
   if (outcomes.size === 0) return { problem: 'the load writes nothing', isNotAsked: true };
   return { problem: 'no write of the load was acknowledged, so none could be lost or overlooked' };

@@ -85,7 +85,12 @@ export function operationAt(history: History, row: number): Operation {
   };
 }
 
-/** The history of the given operations, in their order. Throws a RangeError for an operation that makes no sense. */
+/** Yields the operations of a history in their order. */
+export function* eachOperation(history: History): Iterable<Operation> {
+  for (let row = 0; row < history.length; row++) yield operationAt(history, row);
+}
+
+/** Builds a history from operations, in their order. Throws a RangeError for an invalid operation. */
 export function historyOf(operations: Iterable<Operation>): History {
   const builder = new HistoryBuilder();
   for (const operation of operations) builder.add(operation);
@@ -113,10 +118,6 @@ export class HistoryBuilder {
   readonly #steps = new StepsBuilder((key) => this.#keyNumber(key), this.#valueNumbers);
   /** Rows of creates without a key. */
   readonly #keyless: number[] = [];
-
-  get length(): number {
-    return this.#length;
-  }
 
   add(operation: Operation): void {
     const problem = problemOf(operation);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from './final_reads.ts';
 import { checkDurability } from '../algorithms/durability.ts';
 import { checkLedger } from '../algorithms/ledger.ts';
 import { checkLinearizabilityAtOnce } from '../algorithms/linearizability.ts';

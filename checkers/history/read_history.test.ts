@@ -1,8 +1,8 @@
+import { HistoryError } from './read_history.ts';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { GamedayError } from '../../orchestrator/model/error.ts';
 import { operation as op } from '../algorithms/testing/operation.ts';
 import type { Operation } from '../types/findings.ts';
 import { type History, operationAt } from './history.ts';
@@ -30,8 +30,8 @@ describe('readHistory', () => {
 
   async function complaint(text: string): Promise<string> {
     const error = await readHistory(await written(text)).catch((reason: unknown) => reason);
-    expect(error).toBeInstanceOf(GamedayError);
-    return (error as GamedayError).message.replace(`${directory}/`, '').replace(/^\d+\.ndjson/, 'file');
+    expect(error).toBeInstanceOf(HistoryError);
+    return (error as HistoryError).message.replace(`${directory}/`, '').replace(/^\d+\.ndjson/, 'file');
   }
 
   test('gives back every operation as it was written', async () => {

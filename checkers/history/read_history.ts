@@ -1,24 +1,24 @@
-/** Reads `history/*.ndjson`: a header, then one operation a line. */
-
+/** Reads histories in NDJSON: a header such as `{"header":{"version":1}}`, then one operation on each line. */
 import { open } from 'node:fs/promises';
-import { GamedayError } from '../../orchestrator/model/error.ts';
 import type { ClockStep, Operation } from '../types/findings.ts';
 import { type History, HistoryBuilder } from './history.ts';
-import { isTimedLine } from './timings.ts';
 
-export const HISTORY_VERSION = 1;
+const HISTORY_VERSION = 1;
 
-/** First line of a file: `{"header":{"version":1,"segment":0,"runId":"…"}}`. */
-export interface HistoryHeader {
-  readonly version: number;
-  readonly segment: number;
-  readonly runId: string;
+/** A file cannot be read as a history. The message names the file, and the line if one is wrong. */
+export class HistoryError extends Error {
+  override name = 'HistoryError';
+  readonly code: 'HISTORY_UNREADABLE' | 'HISTORY_MALFORMED' | 'HISTORY_VERSION';
+
+  constructor(code: HistoryError['code'], message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
 }
 
 /**
- * Reads one or several files as one history. A last line without its end was cut off when its writer was killed: it is left out and counted. What
- * the script itself prints with `console.log` is passed over. A recorded step of the clock is kept, and voids every judgement by time. Throws
- * {@link GamedayError}.
+ * Reads one or several files as one history. An incomplete last line, which a killed writer leaves, is counted and left
+ * out. Lines that are no part of the format, such as a script's own output, are skipped. Rejects with a {@link HistoryError}.
  */
 export function readHistory(files: string | readonly string[], signal?: AbortSignal): Promise<History> {
   return new HistoryReader().read(typeof files === 'string' ? [files] : files, signal);
@@ -70,8 +70,8 @@ class FileReader {
       }
     } catch (error) {
       signal?.throwIfAborted();
-      if (error instanceof GamedayError) throw error;
-      throw new GamedayError('HISTORY_UNREADABLE', `${this.#file}: ${(error as Error).message}`, { cause: error });
+      if (error instanceof HistoryError) throw error;
+      throw new HistoryError('HISTORY_UNREADABLE', `${this.#file}: ${(error as Error).message}`, { cause: error });
     }
     if (rest.trim() === '') {
       if (!this.#hasHeader) throw this.#malformed('the file has no header');
@@ -94,8 +94,8 @@ class FileReader {
 
   #take(line: string): void {
     this.#line++;
-    // Skip the script's own output and the report's timings. A line that is lost this way shows in the run's count of lines.
-    if (!line.startsWith('{') || isTimedLine(line)) return;
+    // The writer's own output and its lines of latencies are no operations.
+    if (!line.startsWith('{') || line.startsWith('{"timed":')) return;
     const parsed = this.#parse(line);
     if (!OWN_KEYS.some((key) => key in parsed)) return;
     if (!this.#hasHeader) this.#takeHeader(parsed);
@@ -112,11 +112,11 @@ class FileReader {
   }
 
   #takeHeader(parsed: Readonly<Record<string, unknown>>): void {
-    const version = (parsed.header as Partial<HistoryHeader> | undefined)?.version;
+    const version = (parsed.header as { readonly version?: number } | undefined)?.version;
     if (version === undefined) throw this.#malformed('no header before the first operation');
     this.#hasHeader = true;
     if (version === HISTORY_VERSION) return;
-    throw new GamedayError(
+    throw new HistoryError(
       'HISTORY_VERSION',
       `${this.#file}:1: history of version ${version}, and this Gameday reads version ${HISTORY_VERSION}: check it with the Gameday that recorded it`,
     );
@@ -130,8 +130,8 @@ class FileReader {
     }
   }
 
-  #malformed(problem: string): GamedayError {
-    return new GamedayError(
+  #malformed(problem: string): HistoryError {
+    return new HistoryError(
       'HISTORY_MALFORMED',
       `${this.#file}:${Math.max(1, this.#line)}: ${problem}. Nothing can be concluded from a history with a bad line: repeat the run, or remove the line if you know what it was`,
     );

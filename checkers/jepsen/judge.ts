@@ -75,10 +75,9 @@ async function judgeRecording(
   if (mistake !== undefined) return unjudged(null, mistake);
   separateKeys(known);
   const obstacle = settings.run?.doubt ?? whyNotJudged(recording, model, foreign);
-  const check = await MODELS[model].load();
   const answer =
     obstacle === undefined
-      ? await check({ calls: known, unit: recording.unit, isWhole: cut === undefined, settings, limits })
+      ? await MODELS[model].check({ calls: known, unit: recording.unit, isWhole: cut === undefined, settings, limits })
       : { findings: [], doubt: obstacle, notes: [] };
   const notes = [
     ...(settings.model === undefined ? ['the model is taken from the operations'] : []),

@@ -1,4 +1,5 @@
 /** What the models of `history check` have in common. */
+import { groupBy } from '../../basics/group_by.ts';
 import { counted } from '../../basics/counted.ts';
 import type { Call, Paired } from './reading/calls.ts';
 import { SyntaxProblem } from './reading/edn.ts';
@@ -77,13 +78,7 @@ export function misfit(call: Call, value: Value, wanted: string): SyntaxProblem 
 }
 
 export function byKey(calls: readonly Call[]): Map<string, Call[]> {
-  const groups = new Map<string, Call[]>();
-  for (const call of calls) {
-    const group = groups.get(call.key);
-    if (group === undefined) groups.set(call.key, [call]);
-    else group.push(call);
-  }
-  return groups;
+  return groupBy(calls, ({ key }) => key);
 }
 
 /** One wrong thing among several of a kind. */

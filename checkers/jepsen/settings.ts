@@ -50,7 +50,9 @@ export const DEFAULTS = {
   failedCas: 'ignored',
   nilRead: 'empty',
   delivery: 'at-least-once',
-} as const satisfies Settings;
+  timeLimitMs: 60_000,
+  memoryLimitBytes: 2 ** 31,
+} as const satisfies Settings & Partial<Limits>;
 
 export interface Limits {
   readonly timeLimitMs: number;

@@ -1,23 +1,20 @@
 /** Checks that no acknowledged write is missing from the entries that the nodes hold after the load. */
-import type { EntryModel } from '../../api/checkers.ts';
+import { ENTRY_MODELS, type EntryModel } from '../../api/checkers.ts';
 import { counted, grouped } from '../../basics/counted.ts';
 import { checkDurability } from '../algorithms/durability.ts';
 import { checkLedger } from '../algorithms/ledger.ts';
 import { checkSet, lostRows } from '../algorithms/set.ts';
 import { checkCounted } from '../algorithms/sums.ts';
-import { type Checker, type NodeEntries, summaryOf } from '../checker.ts';
+import { type HistoryChecker, summaryOf } from '../checker.ts';
+import { type NodeEntries } from '../types/findings.ts';
 import { withoutWrites } from '../history/answered.ts';
 import { type History, operationAt } from '../history/history.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
-import { SCOPES } from '../scopes.ts';
 import type { DurabilityResult } from '../types/findings.ts';
-
-/** The file in the run directory that has every lost write of a set. */
-const LOST_WRITES_FILE = 'lost-writes.ndjson';
 
 type CheckStates = (history: History, finalStates: readonly NodeEntries[]) => DurabilityResult;
 
-export const DURABILITY_BY_MODEL: Readonly<Record<EntryModel, CheckStates>> = {
+const DURABILITY_BY_MODEL: Readonly<Record<EntryModel, CheckStates>> = {
   register: atWorstNode(checkDurability),
   replicated: atWorstNode(checkDurability),
   counter: atWorstNode(checkCounted),
@@ -25,17 +22,16 @@ export const DURABILITY_BY_MODEL: Readonly<Record<EntryModel, CheckStates>> = {
   set: checkSet,
 };
 
-export const durability: Checker<DurabilityResult> = {
-  ...SCOPES.durability,
+export const durability: HistoryChecker<DurabilityResult> = {
+  name: 'durability',
+models: ENTRY_MODELS,
   title: 'Durability',
-  progress: 'checking that no acknowledged write is lost',
   input: 'final reads',
   check: ({ model, history, finalStates }) => DURABILITY_BY_MODEL[model as EntryModel](history, finalStates),
-  whyVacuous: ({ history, writesMin }) => withoutWrites(history, writesMin),
+  whyVacuous: withoutWrites,
   cases({ model, history, finalStates }) {
     if (model !== 'set') return undefined;
-    const operations = lostRows(history, finalStates).map((row) => operationAt(history, row));
-    return { file: LOST_WRITES_FILE, operations };
+    return lostRows(history, finalStates).map((row) => operationAt(history, row));
   },
   tally: ({ lostWrites, writes, reason, isExact }) => ({
     noun: 'acknowledged writes lost',
@@ -44,16 +40,6 @@ export const durability: Checker<DurabilityResult> = {
     checked: writes,
     undecided: reason,
   }),
-  metrics: {
-    gameday_acknowledged_writes_lost: {
-      help: 'Acknowledged writes that are lost: exact for a set, and otherwise a lower bound.',
-      value: ({ lostWrites }) => lostWrites,
-    },
-    gameday_acknowledged_writes_checked: {
-      help: 'Acknowledged writes that were checked.',
-      value: ({ writes }) => writes,
-    },
-  },
   summary(result) {
     const { durable, writes, keys, lostWrites } = result;
     if (isOfSet(result)) return summaryOf(durable, result, { line: lossText(result) + unknownText(result) });
@@ -89,10 +75,14 @@ export const durability: Checker<DurabilityResult> = {
     title: 'Lost writes',
     items: result.lost.map(({ reason }) => reason),
     total: result.lostWrites,
-    more: (count) =>
-      isOfSet(result) ? `${grouped(count)} more, in ${LOST_WRITES_FILE}` : `at least ${grouped(count)} more`,
+    ...(!isOfSet(result) && { more: (count: number) => `at least ${grouped(count)} more` }),
   }),
 };
+
+/** Whether an acknowledged write is missing from the entries of one node. */
+export function lacksWrites(model: EntryModel, history: History, state: NodeEntries): boolean {
+  return DURABILITY_BY_MODEL[model](history, [state]).lostWrites > 0;
+}
 
 function isOfSet({ isExact }: DurabilityResult): boolean {
   return isExact !== undefined;

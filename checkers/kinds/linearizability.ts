@@ -2,37 +2,25 @@
 import { counted, grouped } from '../../basics/counted.ts';
 import { seenByClient } from '../algorithms/dating.ts';
 import { checkLinearizability } from '../algorithms/linearizability.ts';
-import { type Checker, summaryOf } from '../checker.ts';
+import { type HistoryChecker, summaryOf } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
-import { SCOPES } from '../scopes.ts';
 import type { LinearizabilityResult } from '../types/findings.ts';
 
-export const linearizability: Checker<LinearizabilityResult> = {
-  ...SCOPES.linearizability,
+export const linearizability: HistoryChecker<LinearizabilityResult> = {
+  name: 'linearizability',
+models: ['register'],
   title: 'Linearizability',
-  progress: 'checking linearizability',
   input: 'history',
   check: ({ history, signal }) => checkLinearizability(history, { signal }),
   // Without any reads every order is possible. The final reads are enough.
-  whyVacuous: ({ history, finalStates, writesMin }) =>
-    withoutWrites(history, writesMin) ?? (finalStates.length === 0 ? withoutReads(history) : undefined),
+  whyVacuous: (input) => withoutWrites(input) ?? (input.finalStates.length === 0 ? withoutReads(input.history) : undefined),
   tally: ({ violatingKeys, operations, reason }) => ({
     noun: 'entries that are not linearizable',
     found: violatingKeys,
     checked: operations,
     undecided: reason,
   }),
-  metrics: {
-    gameday_linearizability_violations: {
-      help: 'Entries whose operations are not linearizable.',
-      value: ({ violatingKeys }) => violatingKeys,
-    },
-    gameday_linearizability_operations_checked: {
-      help: 'Operations in the history that was checked.',
-      value: ({ operations }) => operations,
-    },
-  },
   summary(result) {
     const { linearizable, operations, keys, violatingKeys } = result;
     const wrong = `${grouped(violatingKeys)} not linearizable`;

@@ -1,23 +1,20 @@
 /** The checkers of logs and queues. Each reports its own kinds of mistake, so that each has an alert of its own. */
 import { counted, grouped } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { type HistoryChecker, type HistoryInput, type NoResult, summaryOf } from '../checker.ts';
 import { withoutWrites } from '../history/answered.ts';
 import { READ, UNKNOWN } from '../history/history.ts';
 import { inspectRecorded } from '../messages/recorded.ts';
 import { excusedText, mistakeText } from '../messages/words.ts';
-import type { Scope } from '../scopes.ts';
-import { SCOPES } from '../scopes.ts';
 import type { MessageMistake, MessagesRecord } from '../types/messages.ts';
 
-const LOST_MESSAGES_FILE = 'lost-messages.ndjson';
 /** Takes with an unknown outcome hide a loss. A pass needs them to explain at most this share of the messages. */
 const EXCUSED_SHARE_MAX = 0.05;
 
 type MessageChecker = HistoryChecker<MessagesRecord>;
 
-interface Aspect extends Scope, Pick<MessageChecker, 'title' | 'progress' | 'metrics' | 'cases'> {
+interface Aspect extends Pick<MessageChecker, 'name' | 'models' | 'title' | 'cases'> {
   readonly mistakes: readonly MessageMistake[];
   /** What it counts: `lost messages`. */
   readonly noun: string;
@@ -30,7 +27,7 @@ interface Aspect extends Scope, Pick<MessageChecker, 'title' | 'progress' | 'met
   whyVacuous?(input: HistoryInput): NoResult | undefined;
 }
 
-function checkerOf({ mistakes, noun, verb, cleanText, wrongText, whyVacuous, ...members }: Aspect): MessageChecker {
+function messageChecker({ mistakes, noun, verb, cleanText, wrongText, whyVacuous, ...members }: Aspect): MessageChecker {
   const text =
     wrongText ??
     ((result: MessagesRecord) =>
@@ -40,7 +37,7 @@ function checkerOf({ mistakes, noun, verb, cleanText, wrongText, whyVacuous, ...
     ...members,
     input: 'final reads',
     check: (input) => inspectRecorded(input).record(mistakes),
-    whyVacuous: (input) => withoutWrites(input.history, input.writesMin) ?? whyVacuous?.(input),
+    whyVacuous: (input) => withoutWrites(input) ?? whyVacuous?.(input),
     tally: (result) => ({ noun, found: found(result), checked: result.operations, undecided: result.reason }),
     summary(result) {
       const isClean = found(result) === 0;
@@ -56,13 +53,8 @@ function checkerOf({ mistakes, noun, verb, cleanText, wrongText, whyVacuous, ...
       title: `${noun[0]!.toUpperCase()}${noun.slice(1)}`,
       items: mistakes.flatMap((each) => result[each]?.examples ?? []),
       total: found(result),
-      more: (count) => `${grouped(count)} more${members.cases ? `, in ${LOST_MESSAGES_FILE}` : ''}`,
     }),
   };
-}
-
-function gauge(mistake: MessageMistake, help: string) {
-  return { help, value: (result: MessagesRecord) => result[mistake]!.count };
 }
 
 /** `150 of 900 acknowledged messages are lost` */
@@ -77,13 +69,14 @@ function whyLossIsHidden(input: HistoryInput): NoResult | undefined {
   const { excused, acknowledged } = inspectRecorded(input).counts;
   if (excused <= EXCUSED_SHARE_MAX * acknowledged) return undefined;
   return {
-    problem: `${excusedText(excused)}, or be lost, and a pass allows that for ${EXCUSED_SHARE_MAX * 100} % of the ${grouped(acknowledged)} acknowledged ones: make the load longer, or its \`deadline\``,
+    problem: `${excusedText(excused)}, or be lost, and a pass allows that for ${EXCUSED_SHARE_MAX * 100} % of the ${grouped(acknowledged)} acknowledged ones`,
+    lacks: 'answered takes',
   };
 }
 
 function whyNothingCompared({ history, claims }: HistoryInput): NoResult | undefined {
   if (claims.convergesWithinSeconds === 'never')
-    return { problem: 'the manifest does not claim that the nodes converge', isNotAsked: true };
+    return { problem: 'the nodes are not claimed to converge', isNotAsked: true };
   const { length, processes, kinds, outcomes, nodes } = history;
   const read = new Set<number>();
   for (let row = 0; row < length; row++) {
@@ -94,64 +87,52 @@ function whyNothingCompared({ history, claims }: HistoryInput): NoResult | undef
   return read.size > 1 ? undefined : { problem: 'one node alone has nothing to differ from', isNotAsked: true };
 }
 
-export const MESSAGE_CHECKERS: readonly MessageChecker[] = [
-  checkerOf({
-    ...SCOPES.message_delivery,
+
+export const messageDelivery = messageChecker({
+    name: 'message_delivery',
+models: ['log', 'queue'],
     title: 'Delivery of messages',
-    progress: 'checking that no acknowledged message is lost',
     mistakes: ['lost'],
     noun: 'lost messages',
     verb: 'acknowledged',
-    metrics: {
-      gameday_messages_lost: gauge('lost', 'Acknowledged messages that no log holds, or that a queue never gave.'),
-    },
     cleanText: (result) => [lossText(result), excusedText(result.excused)].filter(Boolean).join('; '),
     wrongText: lossText,
     whyVacuous: whyLossIsHidden,
-    cases: (input) => ({ file: LOST_MESSAGES_FILE, operations: inspectRecorded(input).appendsOf('lost') }),
-  }),
-  checkerOf({
-    ...SCOPES.message_integrity,
+    cases: (input) => inspectRecorded(input).appendsOf('lost'),
+});
+
+export const messageIntegrity = messageChecker({
+    name: 'message_integrity',
+models: ['log', 'queue'],
     title: 'Integrity of messages',
-    progress: 'checking that no message is duplicated or made up',
     mistakes: ['duplicated', 'neverSent'],
     noun: 'unexpected messages',
     verb: 'sent',
-    metrics: {
-      gameday_messages_duplicated: gauge('duplicated', 'Messages that came more often than the manifest allows.'),
-      gameday_messages_never_sent: gauge(
-        'neverSent',
-        'Messages that came from a log or a queue, and that nobody sent.',
-      ),
-    },
     cleanText: ({ repeated }) =>
       repeated === 0
         ? 'every message that came was sent, and none came twice'
         : `every message that came was sent; ${grouped(repeated)} came again, which at-least-once allows`,
-  }),
-  checkerOf({
-    ...SCOPES.message_order,
+});
+
+export const messageOrder = messageChecker({
+    name: 'message_order',
+models: ['log', 'queue'],
     title: 'Order of messages',
-    progress: 'checking the order of the messages',
     mistakes: ['reordered'],
     noun: 'messages out of order',
     verb: 'sent',
-    metrics: {
-      gameday_messages_reordered: gauge('reordered', 'Messages that came after one that was sent later.'),
-    },
     cleanText: () => 'no message is out of order',
     whyVacuous: ({ claims }) =>
-      claims.ordered === false ? { problem: 'the manifest claims no order', isNotAsked: true } : undefined,
-  }),
-  checkerOf({
-    ...SCOPES.log_agreement,
+      claims.ordered === false ? { problem: 'no order is claimed', isNotAsked: true } : undefined,
+});
+
+export const logAgreement = messageChecker({
+    name: 'log_agreement',
+models: ['log'],
     title: 'Agreement of logs',
-    progress: "comparing the nodes' logs",
     mistakes: ['disagreeing'],
     noun: 'logs that differ',
     verb: 'sent',
-    metrics: { gameday_logs_disagreeing: gauge('disagreeing', 'Logs of which the nodes keep different copies.') },
     cleanText: ({ names }) => `the nodes agree on ${counted(names, 'log')}`,
     whyVacuous: whyNothingCompared,
-  }),
-];
+  });

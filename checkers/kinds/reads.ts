@@ -1,40 +1,31 @@
 /** Checks that each read was possible at its time. It replaces linearizability for systems whose reads may lag. */
 import { counted, grouped } from '../../basics/counted.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { checkReplicated } from '../algorithms/replicated.ts';
 import { checkSetValues } from '../algorithms/set.ts';
 import { checkSums } from '../algorithms/sums.ts';
-import { type Checker, type Model, summaryOf } from '../checker.ts';
+import { type HistoryChecker, summaryOf } from '../checker.ts';
+import { type Model } from '../../api/checkers.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
-import { SCOPES } from '../scopes.ts';
 import type { ReadsResult } from '../types/findings.ts';
 
 const CHECK_BY_MODEL: Partial<Record<Model, typeof checkSums>> = { counter: checkSums, set: checkSetValues };
 
-export const reads: Checker<ReadsResult> = {
-  ...SCOPES.reads,
+export const reads: HistoryChecker<ReadsResult> = {
+  name: 'reads',
+models: ['counter', 'replicated', 'set'],
   title: 'Possible reads',
-  progress: 'checking that every read was possible',
   input: 'history',
   check: ({ model, history }) => (CHECK_BY_MODEL[model] ?? checkReplicated)(history),
   // The final reads are all that a set has.
-  whyVacuous: ({ model, history, finalStates, writesMin }) =>
-    withoutWrites(history, writesMin) ??
-    (model === 'set' && finalStates.length > 0 ? undefined : withoutReads(history)),
+  whyVacuous: (input) => withoutWrites(input) ?? (input.model === 'set' && input.finalStates.length > 0 ? undefined : withoutReads(input.history)),
   tally: ({ impossibleReads, operations, reason }) => ({
     noun: 'impossible reads',
     found: impossibleReads,
     checked: operations,
     undecided: reason,
   }),
-  metrics: {
-    gameday_impossible_reads: {
-      help: 'Reads of values that the node cannot have had.',
-      value: ({ impossibleReads }) => impossibleReads,
-    },
-    gameday_reads_checked: { help: 'Reads that were compared with the operations.', value: (result) => result.reads },
-  },
   summary(result) {
     const { possible, keys, impossibleReads } = result;
     if (result.unwritten !== undefined) return summaryOf(possible, result, { line: storedText(result) });

@@ -1,14 +1,12 @@
 import { expect, test } from '@jest/globals';
 import type { Claims } from '../../api/claims.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
-import type { HistoryChecker, HistoryInput } from '../checker.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
+import type { HistoryInput } from '../checker.ts';
 import { historyOf } from '../history/history.ts';
 import { transaction as t } from '../transactions/testing/notation.ts';
 import type { Operation } from '../types/findings.ts';
-import type { TransactionsResult } from '../types/transactions.ts';
-import { transactions } from './transactions.ts';
+import { transactions as checker } from './transactions.ts';
 
-const checker = transactions as HistoryChecker<TransactionsResult>;
 const FINAL = t('x=', { process: FINAL_READER, start: 9000, end: 9001 });
 
 function inputOf(operations: Operation[], claims: Claims = { isolation: 'serializable' }): HistoryInput {
@@ -43,7 +41,7 @@ test('an anomaly that the level allows is mentioned, and one that it forbids is 
   expect([checker.finding(allowed), checker.examples!(allowed).items]).toEqual([null, []]);
   const forbidden = await checker.check(inputOf(skew));
   expect(checker.finding(forbidden)).toMatchObject({ text: 'serializable is violated by 1 case of G2-item', count: 1 });
-  expect(checker.metrics.gameday_isolation_anomalies!.value(forbidden)).toBe(1);
+  expect(checker.tally(forbidden).found).toBe(1);
 });
 
 test('without a claimed level nothing is judged', () => {

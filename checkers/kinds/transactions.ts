@@ -1,10 +1,9 @@
-/** Checks that transactions were isolated as the manifest claims, and that no acknowledged append is lost. */
+/** Checks that transactions were isolated as claimed, and that no acknowledged append is lost. */
 import { counted, grouped } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
-import { type Checker, type HistoryInput, type NoResult, summaryOf } from '../checker.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
+import { type HistoryChecker, type HistoryInput, type NoResult, summaryOf } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
-import { SCOPES } from '../scopes.ts';
 import { checkListAppend } from '../transactions/check.ts';
 import { countContended } from '../transactions/contention.ts';
 import { ANOMALIES } from '../transactions/levels.ts';
@@ -14,18 +13,18 @@ import type { Anomaly, TransactionsResult } from '../types/transactions.ts';
 /** With fewer transactions that met another, finding no anomaly says nothing about isolation. */
 const CONTENDED_MIN = 20;
 
-export const transactions: Checker<TransactionsResult> = {
-  ...SCOPES.transactions,
+export const transactions: HistoryChecker<TransactionsResult> = {
+  name: 'transactions',
+models: ['list-append'],
   title: 'Isolation',
-  progress: 'checking the isolation of transactions',
   // An anomaly among the clients' transactions counts also if the final reads have failed.
   input: 'history',
   check({ history, claims: { isolation } }) {
-    if (isolation === undefined) throw new Error('the manifest claims no isolation level: add `claims.isolation`');
+    if (isolation === undefined) throw new Error('no isolation level is claimed: add `claims.isolation`');
     return checkListAppend(transactionsOf(history), isolation);
   },
   whyVacuous: (input) =>
-    withoutWrites(input.history, input.writesMin) ??
+    withoutWrites(input) ??
     withoutReads(input.history) ??
     withoutFinalReads(input) ??
     withoutContention(input),
@@ -36,12 +35,6 @@ export const transactions: Checker<TransactionsResult> = {
     checked: result.transactions,
     undecided: result.reason,
   }),
-  metrics: {
-    gameday_isolation_anomalies: {
-      help: 'Anomalies of transactions that the claimed isolation level forbids: a lower bound.',
-      value: (result) => countOf(forbiddenOf(result)),
-    },
-  },
   summary(result) {
     const { valid, isolation, committed, aborted, unknown, anomalies } = result;
     const outcomes = `${grouped(committed)} committed, ${grouped(aborted)} aborted, ${grouped(unknown)} unknown`;
@@ -100,6 +93,7 @@ function withoutContention({ history }: HistoryInput): NoResult | undefined {
   const contended = countContended(transactionsOf(history));
   if (contended >= CONTENDED_MIN) return undefined;
   return {
-    problem: `${counted(contended, 'transaction')} met another on a list, and a pass needs ${CONTENDED_MIN}: give the load \`concurrency: 10\` and no \`rate\`, or fewer \`keys\``,
+    problem: `${counted(contended, 'transaction')} met another on a list, and a pass needs ${CONTENDED_MIN}`,
+    lacks: 'contention',
   };
 }

@@ -2,13 +2,7 @@
 import type { Claims } from '../../api/claims.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
 import type { Operation } from '../types/findings.ts';
-import {
-  MESSAGE_MISTAKES,
-  type MessageFindings,
-  type MessageMistake,
-  type MessagesRecord,
-  type MessagesResult,
-} from '../types/messages.ts';
+import { MESSAGE_MISTAKES, type MessageFindings, type MessageMistake, type MessagesRecord, type MessagesResult } from '../types/messages.ts';
 
 const DESCRIBED_MAX = 20;
 

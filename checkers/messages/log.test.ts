@@ -5,7 +5,6 @@ import { MESSAGE_MISTAKES } from '../types/messages.ts';
 import type { MessageClaims } from './inspection.ts';
 import { checkLog, type LogCopy } from './log.ts';
 import { append, precedes, randomOperations } from './testing/histories.ts';
-import { messagesText } from './words.ts';
 
 /** Each letter is a message, and each text the copy of one node. */
 const copiesOf = (...logs: string[]): LogCopy[] => logs.map((log, node) => ({ node, name: 'q', messages: [...log] }));
@@ -35,11 +34,9 @@ test('an append with an unknown outcome may be missing or late, but a refused on
   ]);
 });
 
-test('the claims allow repeats and any order, and the line says so', () => {
+test('the claims allow repeats and any order, and the repeats are counted', () => {
   const result = checkLog(abc, copiesOf('cabb', 'abc'), { delivery: 'at-least-once', ordered: false });
-  expect(messagesText(result)).toBe(
-    '3 acknowledged messages: none is lost; 1 message came again, which at-least-once allows',
-  );
+  expect(result).toMatchObject({ valid: true, acknowledged: 3, repeated: 1, isOrdered: false });
 });
 
 test('a log that was not read is not valid', () => {

@@ -4,7 +4,6 @@ import type { Operation } from '../types/findings.ts';
 import { MESSAGE_MISTAKES } from '../types/messages.ts';
 import { checkQueue, type QueueOptions } from './queue.ts';
 import { append, precedes, randomOperations, take } from './testing/histories.ts';
-import { messagesText } from './words.ts';
 
 const ab = [append('a', 0), append('b', 10)];
 const check = (takes: readonly Operation[], options: Partial<QueueOptions> = {}) =>
@@ -33,10 +32,8 @@ test('concurrent takes have no order', () => {
   expect(check([take('b', 20), take('a', 21)]).valid).toBe(true);
 });
 
-test('a take with an unknown outcome explains one message of its own queue, and the line says so', () => {
-  expect(messagesText(check([take(null, 5), take('b', 20)]))).toBe(
-    '2 acknowledged messages: none is lost or out of order; 1 missing message may have gone to takes with an unknown outcome',
-  );
+test('a take with an unknown outcome explains one message of its own queue', () => {
+  expect(check([take(null, 5), take('b', 20)])).toMatchObject({ valid: true, acknowledged: 2, excused: 1 });
   expect(check([take(null, 5, { key: 'other' }), take('b', 20)]).lost.count).toBe(1);
 });
 

@@ -4,31 +4,13 @@
  * last finds nothing.
  */
 
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import type { HistoryInput } from '../checker.ts';
-import { type History, operationAt } from '../history/history.ts';
+import { eachOperation } from '../history/history.ts';
 import type { Operation } from '../types/findings.ts';
 import type { Inspection } from './inspection.ts';
 import { inspectLogs, type LogCopy } from './log.ts';
 import { inspectQueues } from './queue.ts';
-
-/** One attempt to read a log at one node. */
-export interface LogRead extends Omit<LogCopy, 'messages'> {
-  /** Absent if it failed. */
-  readonly messages?: readonly string[];
-  readonly start: number;
-  readonly end: number;
-}
-
-export function operationsOf(history: History): Operation[] {
-  return Array.from({ length: history.length }, (_, row) => operationAt(history, row));
-}
-
-export function* linesOfRead({ node, name, messages, start, end }: LogRead): Iterable<Operation> {
-  const line = { process: FINAL_READER, operation: 'read', key: name, value: null, start, end, node } as const;
-  for (const value of messages ?? []) yield { ...line, value, outcome: 'ok' };
-  yield messages === undefined ? { ...line, end: null, outcome: 'unknown' } : { ...line, outcome: 'absent' };
-}
 
 /** The copies that were read to their end. */
 function recordedCopies(operations: readonly Operation[]): LogCopy[] {
@@ -59,9 +41,9 @@ function asOptional(operation: Operation): Operation {
   return isMarker ? { ...operation, outcome: 'unknown', end: null } : operation;
 }
 
-/** Judges the history of a run in the model `log` or `queue`. */
+/** Judges a history in the model `log` or `queue`. */
 export function inspectRecorded({ model, history, claims }: HistoryInput): Inspection {
-  const operations = operationsOf(history);
+  const operations = [...eachOperation(history)];
   if (model === 'log') return inspectLogs(operations.map(asOptional), recordedCopies(operations), claims);
   return inspectQueues(operations, { ...claims, isDrained: areDrained(operations) });
 }

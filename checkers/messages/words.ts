@@ -1,8 +1,7 @@
 /** The words for what the checkers of logs and queues find. */
 import { counted, grouped } from '../../basics/counted.ts';
-import { listText } from '../../basics/list_text.ts';
-import { processName } from '../../orchestrator/model/record.ts';
-import { MESSAGE_MISTAKES, type MessageMistake, type MessagesResult } from '../types/messages.ts';
+import { processName } from '../history/final_reads.ts';
+import type { MessageMistake } from '../types/messages.ts';
 import type { Late } from './sent.ts';
 
 const QUOTED_MAX = 100;
@@ -39,15 +38,4 @@ export function mistakeText(mistake: MessageMistake, count: number): string {
 /** `3 missing messages may have gone to takes with an unknown outcome`; empty for none. */
 export function excusedText(excused: number): string {
   return excused === 0 ? '' : `${counted(excused, 'missing message')} may have gone to takes with an unknown outcome`;
-}
-
-/** The whole result in one line. */
-export function messagesText(result: MessagesResult): string {
-  const { reason, acknowledged, excused, repeated, isOrdered } = result;
-  const mistakes = MESSAGE_MISTAKES.filter((mistake) => result[mistake].count > 0);
-  const wrong = listText(mistakes.map((mistake) => mistakeText(mistake, result[mistake].count)));
-  const right = `none is lost${isOrdered ? ' or out of order' : ''}`;
-  const allowed = repeated > 0 && `${counted(repeated, 'message')} came again, which at-least-once allows`;
-  const parts = [reason ?? (wrong || right), allowed, excusedText(excused)];
-  return `${counted(acknowledged, 'acknowledged message')}: ${parts.filter(Boolean).join('; ')}`;
 }

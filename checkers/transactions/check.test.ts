@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { ISOLATION_LEVELS, type IsolationLevel } from '../../api/claims.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import type { AnomalyType, Transaction } from '../types/transactions.ts';
 import { checkListAppend } from './check.ts';
 import { withoutRepeats } from './cycles.ts';

@@ -3,7 +3,7 @@
  * Isolation Anomalies from Experimental Observations" (VLDB 2020), against the levels of Adya's thesis (1999).
  */
 import type { IsolationLevel } from '../../api/claims.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
 import type { Anomaly, AnomalyType, Transaction, TransactionsResult } from '../types/transactions.ts';
 import { Cases } from './cases.ts';

@@ -1,5 +1,5 @@
 /** Counts the transactions that put isolation to the test. Those that run one after the other pass at every level. */
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import type { ListItem, Transaction } from '../types/transactions.ts';
 
 /** A recorded end is rounded up, and a start down, by up to so many milliseconds. */

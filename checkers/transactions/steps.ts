@@ -1,6 +1,6 @@
 /** Numbers all steps of a history, so that the checker's tables are columns of numbers. */
 
-import { groupByKey, type RowsByKey } from '../algorithms/order.ts';
+import { groupByKey, type RowsByKey, rowsOf } from '../algorithms/order.ts';
 import type { ListItem, ListStep, Transaction } from '../types/transactions.ts';
 
 /** No step, or no transaction. */
@@ -39,8 +39,7 @@ export class Steps {
 
   /** The appends to a key and its reads by acknowledged transactions. Those of one transaction are next to each other. */
   ofKey(key: number): Int32Array {
-    const { offsets, rows } = this.#byKey;
-    return rows.subarray(offsets[key]!, offsets[key + 1]!);
+    return rowsOf(this.#byKey, key);
   }
 
   transactionOf(step: number): Transaction {

@@ -2,7 +2,7 @@
  * Recovers from the reads in which order the appends to each list happened (Elle, section 4), and finds the anomalies
  * that one list shows. Every element has one writer, and every read has to be a prefix of the list's one order.
  */
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import type { AnomalyExample, AnomalyType, ListItem } from '../types/transactions.ts';
 import type { Cases } from './cases.ts';
 import { NONE, type Steps } from './steps.ts';

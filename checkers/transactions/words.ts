@@ -1,6 +1,6 @@
 /** Says each anomaly in words. A step is given by its number. */
 import { counted } from '../../basics/counted.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import type { AnomalyExample, CycleLink, ListItem } from '../types/transactions.ts';
 import { type Hop, RW, WR, WW } from './graph.ts';
 import { NONE, type Steps } from './steps.ts';

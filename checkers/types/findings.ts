@@ -1,8 +1,5 @@
-import type { Claims, SystemCheckers } from '../../api/system.ts';
-import type { ConvergenceResult } from './convergence.ts';
-import type { OwnCheckersResult } from './own_checkers.ts';
-
-/** The operations of a history and the checkers' results. Times are epoch milliseconds unless a name says otherwise. */
+/** The operations of a history, and the results of the checkers of entries. Times are milliseconds on one clock. */
+import type { RecordedOperation } from '../../api/checkers.ts';
 
 /**
  * `add` applies to counters; its value is a signed integer. `append` and `take` apply to logs and queues: the key is
@@ -27,38 +24,21 @@ export type OperationKind = (typeof OPERATION_KINDS)[number];
  * if the entry did not hold the expected value, and a transaction if it was aborted.
  */
 export const OPERATION_OUTCOMES = ['ok', 'absent', 'unknown', 'refused'] as const;
-export type OperationOutcome = (typeof OPERATION_OUTCOMES)[number];
-
-/** A step of a transaction on lists. The list of a read is null if the transaction got no answer. */
-export type Step =
-  | readonly [kind: 'append', key: string, value: string]
-  | readonly [kind: 'read', key: string, list: readonly string[] | null];
 
 /**
- * One client operation, as a line of `history/*.ndjson`. Requests that certainly did not arrive are not recorded.
- * Intervals are closed: an operation that ends at `t` and one that starts at `t` are concurrent.
+ * One operation of a client. Requests that certainly did not arrive are not recorded. Intervals are closed: an operation
+ * that ends at `t` and one that starts at `t` are concurrent.
  */
-export interface Operation {
-  /** The number of the sequential client that issued the operation. */
-  readonly process: number;
-  readonly operation: OperationKind;
-  /** The id of the entry; null for a transaction, and for a create that got no response and therefore no id. */
-  readonly key: string | null;
-  /**
-   * The value that was read, or written, or was to be written. Null for `delete` and `transaction`, for the outcome
-   * `absent`, and for an unknown `read` or `take`.
-   */
-  readonly value: string | null;
-  /** Only of a `compare_and_set`: the value that the entry has to hold; null if there has to be no entry. */
-  readonly expected?: string | null;
-  /** Only of a `transaction`. */
-  readonly steps?: readonly Step[];
-  readonly start: number;
-  /** Null exactly when the outcome is unknown: such an operation stays open for ever. */
-  readonly end: number | null;
-  readonly outcome: OperationOutcome;
-  /** Index of the node that answered, or was asked last. */
+export type Operation = RecordedOperation;
+
+/** A step of a transaction on lists. The list of a read is null if the transaction got no answer. */
+export type Step = NonNullable<Operation['steps']>[number];
+
+/** The entries that one node holds after the clients have finished. */
+export interface NodeEntries {
   readonly node: number;
+  /** The value of each key. */
+  readonly entries: ReadonlyMap<string, string>;
 }
 
 /** A jump of the wall clock that timed the operations. The order of operations in such a history is unknown. */
@@ -175,52 +155,6 @@ export interface DurabilityResult {
   readonly occurrences?: Occurrences;
 }
 
-export interface NodeState {
-  /** Index of the node. */
-  readonly node: number;
-  /** Index of the last applied entry of the log. */
-  readonly index: number;
-  readonly hash: string;
-}
 
-export interface StateComparison {
-  readonly result: 'equal' | 'different' | 'not comparable';
-  /** The log index at which all nodes were compared; null if their indices differ. */
-  readonly index: number | null;
-  /** Number of different hashes at that index; null when they are not comparable. */
-  readonly distinct: number | null;
-  /** Nodes that differ from the most common hash; all of them when no hash is the most common. */
-  readonly odd: readonly number[];
-  readonly states: readonly NodeState[];
-  /** One sentence that explains the result. */
-  readonly reason: string;
-}
-
-/** `record.checkers` in run.json: null for a checker that did not run. */
-export interface CheckersRecord {
-  /** The consistency model from the system's manifest, which selects the checkers. */
-  readonly model: SystemCheckers['model'];
-  /** The manifest's `claims` for the run's parameters. Absent if it has none. */
-  readonly claims?: Claims;
-  readonly history: {
-    readonly operations: number;
-    readonly files: number;
-    /** The number of files whose last line was cut off because the writer was killed. */
-    readonly truncatedLines: number;
-    readonly clockSteps: readonly ClockStep[];
-  };
-  /** For a system with `connect`: a clause that says whose entries were judged, and what the other nodes held. */
-  readonly finalReads?: string;
-  readonly linearizability: LinearizabilityResult | null;
-  /** Absent where reads are linearizable. */
-  readonly reads?: ReadsResult | null;
-  readonly durability: DurabilityResult | null;
-  readonly states: StateComparison | null;
-  /** Absent in models without entries, and in the records of older versions. */
-  readonly convergence?: ConvergenceResult | null;
-  /** Absent unless the manifest has `ownCheckers`. */
-  readonly own?: OwnCheckersResult | null;
-}
-
-/** The name of a checker in `home/checkers/list.ts`. */
-export type CheckerName = string;
+// Forwards to the new place until the importers have followed.
+export type { CheckerName, CheckersRecord } from '../../orchestrator/model/checkers.ts';

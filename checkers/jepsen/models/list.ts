@@ -1,4 +1,10 @@
-/** The models, and which of them a history's operations show. A model's code is loaded when it is needed. */
+/** The models, and which of them a history's operations show. */
+import { checkFullSet, checkSet } from './set.ts';
+import { checkMutex, checkRegister } from './register.ts';
+import { checkMessages } from './queue.ts';
+import { checkFinalSums } from './pn_counter.ts';
+import { checkTransactions } from './list_append.ts';
+import { checkCounter } from './counter.ts';
 import type { CheckModel } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { elementsOf, isVector, nameOf } from '../reading/value.ts';
@@ -7,24 +13,22 @@ import type { ModelName } from '../settings.ts';
 interface Model {
   /** The values of `:f`. */
   readonly functions: readonly string[];
-  load(): Promise<CheckModel>;
+  readonly check: CheckModel;
 }
 
 export const MODELS: Readonly<Record<ModelName, Model>> = {
-  'cas-register': {
-    functions: ['read', 'write', 'cas'],
-    load: async () => (await import('./register.ts')).checkRegister,
+  'cas-register': { functions: ['read', 'write', 'cas'],
+    check: checkRegister,
   },
-  register: { functions: ['read', 'write'], load: async () => (await import('./register.ts')).checkRegister },
-  mutex: { functions: ['acquire', 'release'], load: async () => (await import('./register.ts')).checkMutex },
-  'list-append': { functions: ['txn'], load: async () => (await import('./list_append.ts')).checkTransactions },
-  set: { functions: ['add', 'read'], load: async () => (await import('./set.ts')).checkSet },
-  'set-full': { functions: ['add', 'read'], load: async () => (await import('./set.ts')).checkFullSet },
-  counter: { functions: ['add', 'read'], load: async () => (await import('./counter.ts')).checkCounter },
-  'pn-counter': { functions: ['add', 'read'], load: async () => (await import('./pn_counter.ts')).checkFinalSums },
-  queue: {
-    functions: ['enqueue', 'dequeue', 'drain'],
-    load: async () => (await import('./queue.ts')).checkMessages,
+  register: { functions: ['read', 'write'], check: checkRegister },
+  mutex: { functions: ['acquire', 'release'], check: checkMutex },
+  'list-append': { functions: ['txn'], check: checkTransactions },
+  set: { functions: ['add', 'read'], check: checkSet },
+  'set-full': { functions: ['add', 'read'], check: checkFullSet },
+  counter: { functions: ['add', 'read'], check: checkCounter },
+  'pn-counter': { functions: ['add', 'read'], check: checkFinalSums },
+  queue: { functions: ['enqueue', 'dequeue', 'drain'],
+    check: checkMessages,
   },
 };
 

@@ -1,14 +1,12 @@
 /** How the history of each of Gameday's models is said in Jepsen's terms. */
 import type { Claims } from '../../../api/claims.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import { FINAL_READER } from '../../../orchestrator/model/record.ts';
-import type { Model } from '../../checker.ts';
-import type { CheckerName, Operation } from '../../types/findings.ts';
+import { FINAL_READER } from '../../history/final_reads.ts';
+import type { Model } from '../../../api/checkers.ts';
+import type { Operation } from '../../types/findings.ts';
 import { type Exported, type Fields, Keyword } from './entries.ts';
 
 export interface Form {
-  /** The checker without whose result the run says nothing about its history. */
-  readonly checker: CheckerName;
   settings(claims: Claims): Fields;
   /** @param operations those of the clients, and the final reads */
   convert(operations: readonly Operation[]): Exported[];
@@ -17,17 +15,14 @@ export interface Form {
 /** The form of each model, or why it has none. */
 export const FORMS: Readonly<Record<Model, Form | string>> = {
   register: {
-    checker: 'linearizability',
     settings: () => ({ model: new Keyword('cas-register'), 'failed-cas': new Keyword('mismatch') }),
     convert: (operations) => operations.filter(hasKey).map(ofRegister),
   },
   set: {
-    checker: 'durability',
     settings: () => ({ model: new Keyword('set') }),
     convert: ofSet,
   },
   'list-append': {
-    checker: 'transactions',
     settings: ({ isolation }) => ({
       model: new Keyword('list-append'),
       isolation: isolation && new Keyword(isolation),
@@ -35,7 +30,6 @@ export const FORMS: Readonly<Record<Model, Form | string>> = {
     convert: (operations) => operations.filter(({ steps }) => steps !== undefined).map(ofTransaction),
   },
   queue: {
-    checker: 'message_delivery',
     settings: ({ delivery = 'exactly-once', ordered = true }) => ({
       model: new Keyword('queue'),
       delivery: new Keyword(delivery),

@@ -1,12 +1,12 @@
 /** `history check`: judges each file, and prints the answers. */
+import { resolve } from 'node:path';
 import { counted, grouped } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
-import { type Judgement, judge } from '../../../checkers/jepsen/judge.ts';
+import { type Judgement, checkJepsen } from '../../../checkers/index.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
 import type { Colors, Terminal } from '../cli/terminal.ts';
-import type { CheckFlags } from './check_flags.ts';
-import { MEGABYTE, readInput } from './input.ts';
+import { type CheckFlags, MEGABYTE } from './check_flags.ts';
 
 export interface CheckPlace {
   readonly terminal: Terminal;
@@ -18,8 +18,6 @@ export interface FileJudgement extends Judgement {
   readonly file: string;
 }
 
-/** Up to this size only a search can take long or much memory, and that keeps to the limits by itself. */
-const BYTES_WITHOUT_THREAD = MEGABYTE;
 /** From this size on, a terminal is told that work has begun. */
 const BYTES_ANNOUNCED = 20 * MEGABYTE;
 
@@ -45,19 +43,18 @@ export async function checkCommand(place: CheckPlace, files: readonly string[], 
   return exitCode;
 }
 
-async function judgeFile(place: CheckPlace, file: string, flags: CheckFlags): Promise<Judgement> {
+function judgeFile(place: CheckPlace, file: string, flags: CheckFlags): Promise<Judgement> {
   const { timeLimit, memoryLimit, json: _, ...settings } = flags;
-  const memoryLimitBytes = memoryLimit * MEGABYTE;
-  const input = await readInput(file, place.workingDirectory, memoryLimitBytes);
-  if ('valid' in input) return input;
-  const { length } = input.bytes;
-  const limits = { timeLimitMs: timeLimit * 1000, memoryLimitBytes, usesThreads: length > BYTES_WITHOUT_THREAD };
-  if (!limits.usesThreads) return judge(input, settings, limits);
   const { stderr } = place.terminal;
-  if (stderr.isTTY && length > BYTES_ANNOUNCED)
-    stderr.write(`checking ${Math.round(length / MEGABYTE)} MB of ${file}, for at most ${timeLimit} s\n`);
-  const { judgeOnThread } = await import('./thread.ts');
-  return judgeOnThread(input, settings, limits);
+  return checkJepsen(file === '-' ? process.stdin : resolve(place.workingDirectory, file), {
+    ...settings,
+    timeLimitMs: timeLimit * 1000,
+    memoryLimitBytes: memoryLimit * MEGABYTE,
+    onRead(bytes) {
+      if (stderr.isTTY && bytes > BYTES_ANNOUNCED)
+        stderr.write(`checking ${Math.round(bytes / MEGABYTE)} MB of ${file}, for at most ${timeLimit} s\n`);
+    },
+  });
 }
 
 function answerOf({ valid }: Judgement): (typeof ANSWERS)[number] {

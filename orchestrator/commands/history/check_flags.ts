@@ -1,12 +1,10 @@
 /** The arguments and flags of `history check`. */
+import { canonicalEdn, JEPSEN_CHOICES as CHOICES, JEPSEN_DEFAULTS as DEFAULTS, type JepsenOptions } from '../../../checkers/index.ts';
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { EdnReader, END, SyntaxProblem } from '../../../checkers/jepsen/reading/edn.ts';
-import { nameOf, textOf } from '../../../checkers/jepsen/reading/value.ts';
-import { CHOICES, DEFAULTS, type Settings } from '../../../checkers/jepsen/settings.ts';
 import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
 import { secondsFrom } from '../cli/duration_flags.ts';
 
-export interface CheckFlags extends Settings {
+export interface CheckFlags extends JepsenOptions {
   /** In seconds. */
   readonly timeLimit: number;
   /** In megabytes. */
@@ -14,8 +12,9 @@ export interface CheckFlags extends Settings {
   readonly json: boolean;
 }
 
-const TIME_LIMIT_SECONDS = 60;
-const MEMORY_LIMIT_MEGABYTES = 2048;
+export const MEGABYTE = 1 << 20;
+const TIME_LIMIT_SECONDS = DEFAULTS.timeLimitMs / 1000;
+const MEMORY_LIMIT_MEGABYTES = DEFAULTS.memoryLimitBytes / MEGABYTE;
 const DAY_SECONDS = 86_400;
 
 /** The settings have no defaults here, since an exported run brings its own. */
@@ -51,23 +50,14 @@ export function withCheckFlags(command: Command): Command {
     .addOption(choice('--delivery <promise>', 'delivery', 'For queue: how often a message may be delivered'))
     .option('--ordered', 'For queue: messages must keep their order')
     .option('--drained', 'For queue: it was emptied at the end, though the history has no :drain')
-    .option('--ignore <functions>', 'Leave out the operations with these :f, separated by commas', functionNames)
+    .option('--ignore <functions>', 'Leave out the operations with these :f, separated by commas', commaSeparated)
     .option('--time-limit <seconds>', 'Time for each file', secondsFrom(0.1, DAY_SECONDS), TIME_LIMIT_SECONDS)
     .option('--memory-limit <megabytes>', 'Memory for each file', integerFrom(16), MEMORY_LIMIT_MEGABYTES)
     .option('--json', 'Print JSON', false);
 }
 
-function functionNames(text: string): string[] {
-  return commaSeparated(text).map(nameOf);
-}
-
 function ednValue(text: string): string {
-  const reader = new EdnReader(Buffer.from(text), 'edn');
-  try {
-    const value = reader.read();
-    if (reader.peek() === END) return textOf(value);
-  } catch (error) {
-    if (!(error instanceof SyntaxProblem)) throw error;
-  }
-  throw new InvalidArgumentError('Expected one value in EDN, such as 0 or \'"text"\'.');
+  const value = canonicalEdn(text);
+  if (value === undefined) throw new InvalidArgumentError('Expected one value in EDN, such as 0 or \'"text"\'.');
+  return value;
 }

@@ -6,8 +6,7 @@ import { examples, section } from '../cli/help.ts';
 import { type CheckFlags, withCheckFlags } from './check_flags.ts';
 import type { ExportFlags } from './export.ts';
 
-export function declareHistory(command: Command, cli: Cli): void {
-  const history = command;
+export function declareHistory(history: Command, cli: Cli): void {
   withCheckFlags(history.command('check').description('Say whether histories of Jepsen are valid, and why not'))
     .addHelpText(
       'after',

@@ -1,8 +1,8 @@
 /** The final reads of the models whose data are values by key. */
 import type { EntryModel } from '../../../api/checkers.ts';
-import type { History } from '../../../checkers/history/history.ts';
-import { DURABILITY_BY_MODEL } from '../../../checkers/kinds/durability.ts';
-import { ReplicaWatch } from '../../../checkers/replicas/watch.ts';
+import type { History } from '../../../checkers/index.ts';
+import { lacksWrites } from '../../../checkers/index.ts';
+import { ReplicaWatch } from './replicas/watch.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 import { earlierKeys } from './earlier_keys.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
@@ -22,7 +22,7 @@ export async function readEntries(input: FinalReaderInput): Promise<FinalReads> 
   const atBridge: LeaderReadsOptions = {
     ...options,
     roles: () => rolesAtBridge(nodes[0]!.bridgeUrl!, signal),
-    lacksWrites: (state) => DURABILITY_BY_MODEL[checkers.model as EntryModel](history, [state]).lostWrites > 0,
+    lacksWrites: (state) => lacksWrites(checkers.model as EntryModel, history, state),
   };
   const watch = watchEntries(() => readRunning(atBridge), input);
   const { states, text } = await readAtLeader({ ...atBridge, onLook: (look) => watch.note(look) });

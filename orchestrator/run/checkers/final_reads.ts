@@ -9,15 +9,14 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemCheckers } from '../../../api/system.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { within } from '../../../basics/within.ts';
-import { withValue } from '../../../checkers/algorithms/ledger.ts';
-import type { NodeEntries } from '../../../checkers/checker.ts';
-import { operationAt } from '../../../checkers/history/history.ts';
-import { readHistory } from '../../../checkers/history/read_history.ts';
-import { isSame } from '../../../checkers/replicas/watch.ts';
-import type { Operation } from '../../../checkers/types/findings.ts';
+import { withValue } from '../../../checkers/index.ts';
+import type { NodeEntries } from '../../../checkers/index.ts';
+import { isSame } from './replicas/watch.ts';
+import type { Operation } from '../../../checkers/index.ts';
 import { wrongAnswer } from '../../inputs/manifest/answer.ts';
 import { hasCode } from '../../model/error.ts';
-import { FINAL_READER, RUN_FILES } from '../../model/record.ts';
+import { FINAL_READER } from '../../../checkers/index.ts';
+import { RUN_FILES } from '../../model/record.ts';
 import type { NodeState } from '../cluster/types.ts';
 
 /** Relative to the run directory. */
@@ -159,20 +158,4 @@ export function writeFinalReads(file: string, runId: string, reads: Iterable<Ope
   for (const read of reads)
     if (lines.push(`${JSON.stringify(read)}\n`) === LINES_AT_ONCE) appendFileSync(file, lines.splice(0).join(''));
   appendFileSync(file, lines.join(''));
-}
-
-/** Reads the final states back from a file that `writeFinalReads` wrote. */
-export async function storedFinalStates(file: string, signal: AbortSignal): Promise<NodeEntries[]> {
-  const history = await readHistory(file, signal);
-  const states = new Map<number, Map<string, string>>();
-  for (let row = 0; row < history.length; row++) {
-    const { operation, node, key, value } = operationAt(history, row);
-    if (operation !== 'read') continue;
-    if (!states.has(node)) states.set(node, new Map());
-    if (key !== null && value !== null) states.get(node)!.set(key, value);
-  }
-  // A file without reads means that the final state was empty.
-  return states.size === 0
-    ? [{ node: 0, entries: new Map() }]
-    : [...states].map(([node, entries]) => ({ node, entries }));
 }

@@ -6,7 +6,7 @@ import { afterEach, expect, test } from '@jest/globals';
 import { historyOf } from '../../../checkers/history/history.ts';
 import { transaction as t } from '../../../checkers/transactions/testing/notation.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
-import { termsOf } from './convergence_terms.ts';
+import { convergenceTerms } from './replicas/terms.ts';
 import { readLists } from './list_reads.ts';
 
 interface FakeNode {
@@ -33,7 +33,7 @@ async function read(...nodes: FakeNode[]) {
     history: historyOf([t('x+1 x+2 z='), t('y+3', { outcome: 'unknown', end: null })]),
     checkers: { model: 'list-append', readAll: entriesAtBridge },
     nodes: places,
-    terms: termsOf({ nodes: places, claims: {}, equalWithinMs: 1 }),
+    terms: convergenceTerms({ nodes: places, claims: {}, equalWithinMs: 1 }),
     equalWithinMs: 0,
     signal: new AbortController().signal,
   });

@@ -1,7 +1,7 @@
 /** The final reads of the model `list-append`: every list that a client appended to, read by `transaction`. */
-import { transactionsOf } from '../../../checkers/transactions/recorded.ts';
-import type { Operation } from '../../../checkers/types/findings.ts';
-import { FINAL_READER } from '../../model/record.ts';
+import { eachOperation } from '../../../checkers/index.ts';
+import type { Operation } from '../../../checkers/index.ts';
+import { FINAL_READER } from '../../../checkers/index.ts';
 import { callAtBridge } from '../../programs/bridge_api.ts';
 import { watchEntries } from './entry_reads.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
@@ -42,11 +42,11 @@ export async function readLists(input: Input): Promise<FinalReads> {
 /** The acknowledged elements of each list to which anybody tried to append. */
 function acknowledgedAppends({ history }: Input): Map<string, string[]> {
   const lists = new Map<string, string[]>();
-  for (const { outcome, steps } of transactionsOf(history))
+  for (const { outcome, steps = [] } of eachOperation(history))
     for (const [kind, key, element] of steps) {
       if (kind === 'read') continue;
-      if (!lists.has(String(key))) lists.set(String(key), []);
-      if (outcome === 'ok') lists.get(String(key))!.push(String(element));
+      if (!lists.has(key)) lists.set(key, []);
+      if (outcome === 'ok') lists.get(key)!.push(element);
     }
   return lists;
 }

@@ -1,6 +1,6 @@
 /** The load script's own counts, from k6's summaries. They show whether the history is complete. */
 import { readFileSync } from 'node:fs';
-import type { History } from '../../../checkers/history/history.ts';
+import type { History } from '../../../checkers/index.ts';
 
 const COUNTERS = ['iterations_begun', 'iterations_ended', 'operations_succeeded', 'history_lines'] as const;
 type Counts = Readonly<Record<(typeof COUNTERS)[number], number>>;

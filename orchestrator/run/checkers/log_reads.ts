@@ -8,10 +8,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { inspectLogs, type LogCopy } from '../../../checkers/messages/log.ts';
-import { type LogRead, linesOfRead, operationsOf } from '../../../checkers/messages/recorded.ts';
-import { quoted } from '../../../checkers/messages/words.ts';
-import type { Operation } from '../../../checkers/types/findings.ts';
+import { checkLog, type LogCopy } from '../../../checkers/index.ts';
+import { eachOperation, FINAL_READER } from '../../../checkers/index.ts';
+import type { Operation } from '../../../checkers/index.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { readTimeoutMs } from './final_reads.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
@@ -22,7 +21,14 @@ const WAITS_MAX = 4;
 
 type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'terms' | 'signal'>;
 
-type Read = LogRead & { readonly problem?: string };
+/** One attempt to read a log at one node. */
+interface Read extends Omit<LogCopy, 'messages'> {
+  /** Absent if it failed. */
+  readonly messages?: readonly string[];
+  readonly problem?: string;
+  readonly start: number;
+  readonly end: number;
+}
 
 export function readLogs(input: FinalReaderInput): Promise<FinalReads> {
   return readLogsAt(nodesAtBridge(input), input);
@@ -31,7 +37,7 @@ export function readLogs(input: FinalReaderInput): Promise<FinalReads> {
 /** Rejects if a node that is behind cannot be told from one that has lost messages. */
 export async function readLogsAt(nodes: MessageNodes, input: Input, pollMs = POLL_MS): Promise<FinalReads> {
   const { history, signal } = input;
-  const appendsByName = groupBy(operationsOf(history), ({ key }) => key!);
+  const appendsByName = groupBy(eachOperation(history), ({ key }) => key!);
   const logs = [...appendsByName].map(([name, appends]) => new WatchedLog(name, appends, nodes, input));
   for (let open = logs; ; ) {
     await forEachFew(open, (log) => log.look());
@@ -91,16 +97,16 @@ class WatchedLog {
     const { claims, terms } = this.#input;
     const copies = this.reads.filter((read): read is Read & LogCopy => read.messages !== undefined);
     const unread = this.reads.filter(({ messages }) => messages === undefined);
-    const inspection = inspectLogs([...this.#appends, ...this.markers], copies, claims);
+    const { isOrdered, lost, disagreeing } = checkLog([...this.#appends, ...this.markers], copies, claims);
     const marker = this.#marker();
     const hasCaughtUp =
-      inspection.isOrdered && marker !== undefined && copies.some(({ messages }) => messages.includes(marker));
-    const isLossOpen = inspection.has(['lost']) && !hasCaughtUp;
-    const differs = inspection.has(['disagreeing']);
+      isOrdered && marker !== undefined && copies.some(({ messages }) => messages.includes(marker));
+    const isLossOpen = lost.count > 0 && !hasCaughtUp;
+    const differs = disagreeing.count > 0;
     if (unread.length === 0 && !isLossOpen && !differs) return true;
-    const log = `the log ${quoted(this.name)}`;
-    if (this.#waited.stillMs < terms.patienceMs) {
-      if (this.#waited.totalMs > WAITS_MAX * terms.patienceMs) throw new Error(`the copies of ${log} keep changing`);
+    const log = `the log ${JSON.stringify(this.name)}`;
+    if (this.#waited.stillMs < terms.stuckAfterMs) {
+      if (this.#waited.totalMs > WAITS_MAX * terms.stuckAfterMs) throw new Error(`the copies of ${log} keep changing`);
       return false;
     }
     if (copies.length === 0 || (isLossOpen && unread.length > 0)) throw new Error(unread.map(whyUnread).join('; '));
@@ -138,6 +144,13 @@ function* linesOf(logs: readonly WatchedLog[]): Iterable<Operation> {
     yield* markers;
     for (const read of reads) yield* linesOfRead(read);
   }
+}
+
+/** Converts one read of a log into operations of the final reader, in the form that the checkers take. */
+export function* linesOfRead({ node, name, messages, start, end }: Read): Iterable<Operation> {
+  const line = { process: FINAL_READER, operation: 'read', key: name, value: null, start, end, node } as const;
+  for (const value of messages ?? []) yield { ...line, value, outcome: 'ok' };
+  yield messages === undefined ? { ...line, end: null, outcome: 'unknown' } : { ...line, outcome: 'absent' };
 }
 
 function whyUnread({ node, problem }: Read): string {

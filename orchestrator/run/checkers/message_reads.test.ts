@@ -1,11 +1,11 @@
 /** The final reads of logs and queues, judged by their checkers. */
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import type { Claims } from '../../../api/claims.ts';
-import type { HistoryInput } from '../../../checkers/checker.ts';
+import type { HistoryInput } from '../../../checkers/index.ts';
 import { historyOf } from '../../../checkers/history/history.ts';
-import { MESSAGE_CHECKERS } from '../../../checkers/kinds/messages.ts';
+import { CHECKERS } from '../../inputs/checkers/list.ts';
 import { append, take } from '../../../checkers/messages/testing/histories.ts';
-import type { Operation } from '../../../checkers/types/findings.ts';
+import type { Operation } from '../../../checkers/index.ts';
 import { BridgeCallError } from '../../programs/bridge_api.ts';
 import { readLogsAt } from './log_reads.ts';
 import type { MessageNodes } from './message_nodes.ts';
@@ -42,14 +42,15 @@ async function judge(model: 'log' | 'queue', nodes: MessageNodes, load: Operatio
   const { signal } = new AbortController();
   const read = model === 'log' ? readLogsAt : drainQueuesAt;
   const { convergesWithinSeconds: seconds } = claims;
-  const patienceMs = typeof seconds === 'number' ? seconds * 1000 : WAIT_MS;
-  const terms = { patienceMs, leaders: async () => [0], excuse: () => excuse };
+  const stuckAfterMs = typeof seconds === 'number' ? seconds * 1000 : WAIT_MS;
+  const terms = { stuckAfterMs, leaders: async () => [0], excuse: () => excuse };
   const { operations } = await read(nodes, { history: historyOf(load), claims, terms, signal }, 0);
   const input: HistoryInput = { model, claims, history: historyOf([...load, ...operations]), finalStates: [], signal };
   const said: Record<string, string> = {};
-  for (const checker of MESSAGE_CHECKERS.filter(({ models }) => models!.includes(model))) {
+  for (const checker of CHECKERS) {
+    if (checker.input === 'nodes' || !checker.models?.includes(model)) continue;
     const result = await checker.check(input);
-    const text = checker.finding(result)?.text ?? result.reason ?? checker.whyVacuous!(input)?.problem;
+    const text = checker.finding(result)?.text ?? checker.tally(result).undecided ?? checker.whyVacuous!(input)?.problem;
     if (text !== undefined) said[checker.alert] = text;
   }
   return said;
@@ -91,7 +92,7 @@ test('a node that stays behind disagrees', async () => {
 test('a node may stay behind under a lasting fault, or if the manifest says so', async () => {
   const stuck = () => logs((node, markers) => (node === 0 ? [...'abc', ...markers] : []));
   expect(await judge('log', stuck(), abc, { convergesWithinSeconds: 'never' })).toEqual({
-    LogsDisagree: 'the manifest does not claim that the nodes converge',
+    LogsDisagree: 'the nodes are not claimed to converge',
   });
   excuse = 'the fault slow is never healed';
   await expect(judge('log', stuck())).rejects.toThrow(`the log "q" differs between the nodes, but ${excuse}`);

@@ -4,8 +4,8 @@
  */
 
 import type { Metrics } from '../../../basics/metrics.ts';
-import type { Checker } from '../../../checkers/checker.ts';
-import type { CheckerName } from '../../../checkers/types/findings.ts';
+import type { Checker } from '../../inputs/checkers/list.ts';
+import type { CheckerName } from '../../model/checkers.ts';
 
 export interface CheckerMetrics {
   /** Exports the checker's own metrics and its duration. */

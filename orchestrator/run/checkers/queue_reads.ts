@@ -2,10 +2,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import { EQUAL_WITHIN_MS } from '../../../checkers/checker.ts';
-import { inspectQueues } from '../../../checkers/messages/queue.ts';
-import { operationsOf } from '../../../checkers/messages/recorded.ts';
-import type { Operation } from '../../../checkers/types/findings.ts';
+import { EQUAL_WITHIN_MS } from './replicas/terms.ts';
+import { checkQueue } from '../../../checkers/index.ts';
+import { eachOperation } from '../../../checkers/index.ts';
+import type { Operation } from '../../../checkers/index.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
 import { Waited } from './waited.ts';
@@ -23,7 +23,7 @@ export function drainQueues(input: FinalReaderInput): Promise<FinalReads> {
 
 /** A queue that could not be emptied does not end with a take that finds nothing, so none of its messages counts as lost. */
 export async function drainQueuesAt(nodes: MessageNodes, input: Input, pollMs = POLL_MS): Promise<FinalReads> {
-  const byName = groupBy(operationsOf(input.history), ({ key }) => key!);
+  const byName = groupBy(eachOperation(input.history), ({ key }) => key!);
   const drains = [...byName].map(([name, operations]) => new Drain(name, operations, nodes, input));
   for (let open = drains; ; ) {
     await forEachFew(open, (drain) => drain.takeAll());
@@ -81,13 +81,13 @@ class Drain {
   /** A queue may hold a message back for a while, such as one that it gave to a client whose connection broke. */
   isOver(): boolean {
     const { claims, terms } = this.#input;
-    const patienceMs = Math.max(terms.patienceMs, EQUAL_WITHIN_MS);
+    const stuckAfterMs = Math.max(terms.stuckAfterMs, EQUAL_WITHIN_MS);
     const stillMs = Math.min(this.#waited.stillMs, this.#answered.stillMs);
-    if (this.#takesLeft === 0 || stillMs >= patienceMs) return true;
-    if (this.problem !== undefined) return this.#waited.stillMs >= patienceMs;
-    const inspection = inspectQueues([...this.#ofLoad, ...this.takes], { ...claims, ordered: false, isDrained: true });
-    if (inspection.has(['lost'])) return false;
-    return inspection.counts.excused === 0 || stillMs >= EXCUSED_WAIT_SHARE * patienceMs;
+    if (this.#takesLeft === 0 || stillMs >= stuckAfterMs) return true;
+    if (this.problem !== undefined) return this.#waited.stillMs >= stuckAfterMs;
+    const { lost, excused } = checkQueue([...this.#ofLoad, ...this.takes], { ...claims, ordered: false, isDrained: true });
+    if (lost.count > 0) return false;
+    return excused === 0 || stillMs >= EXCUSED_WAIT_SHARE * stuckAfterMs;
   }
 
   /** @returns the take that found nothing, or why there is none */

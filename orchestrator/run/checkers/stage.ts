@@ -8,31 +8,24 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Claims, SystemCheckers, SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import {
-  type Cases,
-  type Checker,
-  EQUAL_WITHIN_MS,
-  type HistoryChecker,
-  type HistoryInput,
-  type NodesChecker,
-  type NoResult,
-  type Replicas,
-} from '../../../checkers/checker.ts';
-import { workloadWritesMin } from '../../../checkers/history/answered.ts';
-import type { History } from '../../../checkers/history/history.ts';
-import { HistoryReader } from '../../../checkers/history/read_history.ts';
-import { CHECKERS, runsBeforeFinalReads } from '../../../checkers/list.ts';
-import { appliesTo, missingHook } from '../../../checkers/scopes.ts';
-import type { CheckerName, CheckersRecord } from '../../../checkers/types/findings.ts';
-import type { OwnCheckersSource } from '../../../checkers/types/own_checkers.ts';
+import { appliesTo, type History, HistoryReader, type NoResult } from '../../../checkers/index.ts';
+import { CHECKERS, CHECKERS_IN_RUN_ORDER, type Checker, type CheckerOfHistory, missingHook } from '../../inputs/checkers/list.ts';
+import type { OwnInput } from '../../inputs/checkers/own/checker.ts';
+import type { CheckerName, CheckersRecord, OwnCheckersSource } from '../../model/checkers.ts';
+import { checkConvergence } from './replicas/check_convergence.ts';
+import { checkStates } from './replicas/check_states.ts';
+import type { NodesInput } from './replicas/input.ts';
 import type { FaultRecord, RunRecord } from '../../model/record.ts';
-import { type RunTerms, termsOf } from './convergence_terms.ts';
-import type { FinalReads } from './final_reader.ts';
-import { FINAL_READERS } from './final_readers.ts';
+import { EQUAL_WITHIN_MS, type RunTerms, convergenceTerms } from './replicas/terms.ts';
+import type { FinalReader, FinalReads } from './final_reader.ts';
+import { readEntries } from './entry_reads.ts';
+import { readLists } from './list_reads.ts';
+import { readLogs } from './log_reads.ts';
+import { drainQueues } from './queue_reads.ts';
 import { FINAL_FILE, type ReadNode, writeFinalReads } from './final_reads.ts';
 import { hasNothingSucceeded, readCounts, whyIncomplete } from './load_counts.ts';
 import type { CheckerMetrics } from './metrics.ts';
-import { offersState, watchStates } from './state_watch.ts';
+import { offersState, watchStates } from './replicas/state_watch.ts';
 
 export interface CheckersStageOptions {
   readonly checkers: SystemCheckers;
@@ -65,6 +58,17 @@ export interface CheckersStageOptions {
   readonly onProgress: (what: string) => void;
 }
 
+const FINAL_READERS: Readonly<Record<SystemCheckers['model'], FinalReader>> = {
+  register: readEntries,
+  replicated: readEntries,
+  counter: readEntries,
+  ledger: readEntries,
+  set: readEntries,
+  'list-append': readLists,
+  log: readLogs,
+  queue: drainQueues,
+};
+
 /** The fields that `run.json` has for every model. Any other checker has a field only where it applies. */
 const ALWAYS_RECORDED = { linearizability: null, durability: null, states: null };
 
@@ -72,45 +76,47 @@ export type CheckersResult = NonNullable<RunRecord['checkers']>;
 
 type Outcome = { readonly result: unknown } | NoResult;
 
-/** The names of the checkers that will have a result, if all goes well. */
-export function expectedCheckers({ checkers: hooks, ownCheckers }: SystemManifest): readonly CheckerName[] {
-  if (hooks === undefined) return [];
-  const expected = checkersFor(hooks, ownCheckers !== undefined).filter((checker) => !missingHook(checker, hooks));
-  return expected.map(({ name }) => name);
-}
-
-function checkersFor({ model }: SystemCheckers, hasOwn: boolean): Checker[] {
-  return CHECKERS.filter((checker) => appliesTo(checker, model) && (checker.field === undefined || hasOwn));
-}
-
-/** Rejects only when aborted. */
-export async function runCheckers(options: CheckersStageOptions): Promise<CheckersResult> {
-  const { claims, runDirectory } = options;
-  const { model } = options.checkers;
-  const stage = new CheckersStage(options);
-  const checkers = checkersFor(options.checkers, options.own !== undefined);
-  for (const checker of checkers)
-    if (checker.input === 'nodes' && runsBeforeFinalReads(checker))
-      await stage.run(checker, () => stage.checkNodes(checker));
-  const recorded = await stage.collect();
-  for (const checker of checkers.filter((each) => !runsBeforeFinalReads(each)))
-    await stage.run(checker, () =>
-      checker.input === 'nodes' ? stage.checkNodes(checker, recorded) : checkHistory(checker, recorded, runDirectory),
-    );
-  const { results, problems, finalReads } = stage;
-  return { model, claims, history: historyRecord(recorded), finalReads, ...ALWAYS_RECORDED, ...results, problems };
-}
-
 /** The input of the checkers of the history. */
-interface Recorded extends HistoryInput {
+interface Recorded extends OwnInput {
   readonly watch?: FinalReads['watch'];
 }
 
-async function checkHistory(
-  checker: HistoryChecker,
-  input: HistoryInput | NoResult,
-  runDirectory: string,
-): Promise<Outcome> {
+/** The next step for a load whose history has too little of something. */
+const REMEDIES: Readonly<Record<NonNullable<NoResult['lacks']>, string>> = {
+  writes: 'let the system serve more of the load, or make that longer',
+  contention: 'give the load `concurrency: 10` and no `rate`, or fewer `keys`',
+  'answered takes': 'make the load longer, or its `deadline`',
+};
+
+/** Names the checkers that will have a result if all goes well. */
+export function expectedCheckers({ checkers: hooks, ownCheckers }: SystemManifest): readonly CheckerName[] {
+  if (hooks === undefined) return [];
+  const applicable = CHECKERS.filter((checker) => isApplicable(checker, hooks, ownCheckers !== undefined));
+  return applicable.filter((checker) => !missingHook(checker, hooks)).map(({ name }) => name);
+}
+
+function isApplicable(checker: Checker, { model }: SystemCheckers, hasOwn: boolean): boolean {
+  return appliesTo(checker, model) && (checker.field === undefined || hasOwn);
+}
+
+/** Runs the stage, and returns `checkers` of `run.json`. Rejects only when it is aborted. */
+export async function runCheckers(options: CheckersStageOptions): Promise<CheckersResult> {
+  const { checkers: hooks, claims, own, runDirectory } = options;
+  const stage = new CheckersStage(options);
+  const checkers = CHECKERS_IN_RUN_ORDER.filter((checker) => isApplicable(checker, hooks, own !== undefined));
+  const states = checkers.find(({ name }) => name === 'states');
+  if (states !== undefined) await stage.run(states, () => stage.checkNodes(checkStates));
+  const recorded = await stage.collect();
+  for (const checker of checkers.filter((each) => each !== states))
+    await stage.run(checker, () =>
+      checker.input === 'nodes' ? stage.checkNodes(checkConvergence, recorded) : checkHistory(checker, recorded, runDirectory),
+    );
+  const { results, problems, finalReads } = stage;
+  const history = historyRecord(recorded);
+  return { model: hooks.model, claims, history, finalReads, ...ALWAYS_RECORDED, ...results, problems };
+}
+
+async function checkHistory(checker: CheckerOfHistory, input: Recorded | NoResult, runDirectory: string): Promise<Outcome> {
   if ('problem' in input) return input;
   if (checker.input === 'final reads' && input.finalProblem !== undefined) return input.finalProblem;
   const result = await checker.check(input);
@@ -118,17 +124,15 @@ async function checkHistory(
   if (undecided != null) return { problem: undecided };
   // A violation always counts. Finding none counts only if there could have been one.
   const vacuous = found > 0 ? undefined : checker.whyVacuous?.(input);
+  if (vacuous?.lacks !== undefined) return { problem: `${vacuous.problem}: ${REMEDIES[vacuous.lacks]}` };
   if (vacuous !== undefined) return vacuous;
-  const cases = checker.cases?.(input);
-  if (cases !== undefined) await writeCases(runDirectory, cases);
+  const lines = checker.cases?.(input)?.map((operation) => `${JSON.stringify(operation)}\n`);
+  if (lines !== undefined && checker.casesFile !== undefined)
+    await writeFile(join(runDirectory, checker.casesFile), lines.join(''));
   return { result };
 }
 
-function writeCases(runDirectory: string, { file, operations }: Cases): Promise<void> {
-  return writeFile(join(runDirectory, file), operations.map((operation) => `${JSON.stringify(operation)}\n`).join(''));
-}
-
-function historyRecord(input: HistoryInput | NoResult): CheckersRecord['history'] {
+function historyRecord(input: Recorded | NoResult): CheckersRecord['history'] {
   if ('problem' in input) return { operations: 0, files: 0, truncatedLines: 0, clockSteps: [] };
   const { length, files, truncatedLines, clockSteps } = input.history;
   return { operations: length, files, truncatedLines, clockSteps };
@@ -138,7 +142,7 @@ class CheckersStage {
   readonly #options: CheckersStageOptions;
   readonly #reader = new HistoryReader();
   readonly #terms: RunTerms;
-  #byState: ReturnType<Replicas['byState']> | undefined;
+  #byState: ReturnType<NodesInput['byState']> | undefined;
   readonly results: Record<CheckerName, unknown> = {};
   readonly problems: Record<CheckerName, string> = {};
   /** See `CheckersRecord.finalReads`. */
@@ -147,16 +151,19 @@ class CheckersStage {
   constructor(options: CheckersStageOptions) {
     const { claims = {}, equalWithinMs = EQUAL_WITHIN_MS } = options;
     this.#options = options;
-    this.#terms = termsOf({ ...options, claims, equalWithinMs });
+    this.#terms = convergenceTerms({ ...options, claims, equalWithinMs });
   }
 
   /** @param recorded absent before the final reads */
-  async checkNodes(checker: NodesChecker, recorded?: Recorded | NoResult): Promise<Outcome> {
+  async checkNodes(check: (input: NodesInput) => Promise<Outcome>, recorded?: Recorded | NoResult): Promise<Outcome> {
     const { checkers: hooks, nodes, unreadable, summaryFiles, signal } = this.#options;
     if (unreadable !== undefined) return { problem: unreadable };
     const { unpromised } = this.#terms;
-    const replicas: Replicas = {
+    return check({
+      hooks,
+      nodes,
       unpromised,
+      hasNothingSucceeded: () => hasNothingSucceeded(this.#paths(summaryFiles)),
       byState: () => (this.#byState ??= watchStates(hooks, nodes, this.#terms, signal)),
       async byEntries() {
         if (recorded === undefined) return undefined;
@@ -165,9 +172,7 @@ class CheckersStage {
         if (recorded.finalProblem !== undefined) return { ...recorded.finalProblem, isNotAsked: true };
         return recorded.watch?.settle(unpromised === undefined);
       },
-    };
-    const summaries = this.#paths(summaryFiles);
-    return checker.check({ hooks, nodes, replicas, hasNothingSucceeded: () => hasNothingSucceeded(summaries) });
+    });
   }
 
   /** Runs one checker, and records and exports its result or the reason why it has none. */
@@ -199,7 +204,7 @@ class CheckersStage {
     const { checkers, claims = {}, own, runDirectory, runId, signal } = this.#options;
     const clients = await this.#orProblem(() => this.#readClientHistory());
     if ('problem' in clients) return clients;
-    const common = { model: checkers.model, claims, own, writesMin: this.#writesMin(clients), signal };
+    const common = { model: checkers.model, claims, own, attempted: this.#attempted(), signal };
     const { unreadable: problem } = this.#options;
     const final = problem === undefined ? await this.#orProblem(() => this.#readFinal(clients)) : { problem };
     if ('problem' in final) {
@@ -235,19 +240,18 @@ class CheckersStage {
     };
   }
 
-  #writesMin(clients: History): number | undefined {
+  /** Counts the operations that a ready-made workload began. Each of its iterations is one operation. */
+  #attempted(): number | undefined {
     const { workload, summaryFiles } = this.#options;
     if (workload === undefined) return undefined;
     const counts = readCounts(this.#paths(summaryFiles));
-    return 'problem' in counts ? undefined : workloadWritesMin(clients, counts.iterations_begun);
+    return 'problem' in counts ? undefined : counts.iterations_begun;
   }
 
   #readFinal(history: History): Promise<FinalReads> {
     const { checkers, claims = {}, onProgress, equalWithinMs = EQUAL_WITHIN_MS, ...rest } = this.#options;
-    const read = FINAL_READERS[checkers.model];
-    if (read === undefined) throw new Error(`the model ${checkers.model} has no final reads`);
     onProgress('reading all entries');
-    return read({ ...rest, checkers, claims, equalWithinMs, history, terms: this.#terms });
+    return FINAL_READERS[checkers.model]({ ...rest, checkers, claims, equalWithinMs, history, terms: this.#terms });
   }
 
   #paths(files: readonly string[]): string[] {

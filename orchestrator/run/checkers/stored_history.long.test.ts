@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { linesOfRead } from '../../../checkers/messages/recorded.ts';
+import { linesOfRead } from './log_reads.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { FINAL_FILE, writeFinalReads } from './final_reads.ts';
 import { recheckHistory } from './stored_history.ts';

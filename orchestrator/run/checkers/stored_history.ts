@@ -1,16 +1,16 @@
 /** Checks the stored history of a run again, and compares the results with those that the run recorded. */
+import { readRunHistory } from '../../inputs/history/files.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { ENTRY_MODELS } from '../../../api/checkers.ts';
-import type { Tally } from '../../../checkers/checker.ts';
-import { readHistory } from '../../../checkers/history/read_history.ts';
-import { CHECKERS, recordedResult } from '../../../checkers/list.ts';
-import type { CheckerName } from '../../../checkers/types/findings.ts';
-import type { OwnCheckersSource } from '../../../checkers/types/own_checkers.ts';
-import { RUN_FILES, type RunRecord } from '../../model/record.ts';
+import type { Tally } from '../../../checkers/index.ts';
+import { finalEntries, type History, type NodeEntries } from '../../../checkers/index.ts';
+import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
+import type { CheckerName } from '../../model/checkers.ts';
+import type { OwnCheckersSource } from '../../model/checkers.ts';
+import { type RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
-import { FINAL_FILE, storedFinalStates } from './final_reads.ts';
+import { FINAL_FILE } from './final_reads.ts';
 
 export interface StoredHistoryResult {
   /** One sentence that describes the result. */
@@ -67,19 +67,14 @@ export async function recheckHistory(
     (checker) => recordedResult(record.checkers, checker) != null,
   );
   if (checkers.length === 0) return [];
-  const files = globSync(join(RUN_FILES.history, '*.ndjson'), { cwd: runDirectory })
-    // The final reads come last.
-    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
-    .map((file) => join(runDirectory, file));
-  if (files.length === 0)
+  const history = await readRunHistory(runDirectory, signal);
+  if (history.files === 0)
     return [{ text: 'the operations of this run cannot be checked again: its history was deleted', same: false }];
-  const history = await readHistory(files, signal);
-  const finalFile = join(runDirectory, FINAL_FILE);
-  const hasFinalReads = existsSync(finalFile);
+  const hasFinalReads = existsSync(join(runDirectory, FINAL_FILE));
   // The oldest records name no model.
   const { model = 'register', claims = {} } = record.checkers ?? {};
   const hasEntries = ENTRY_MODELS.some((each) => each === model);
-  const finalStates = hasFinalReads && hasEntries ? await storedFinalStates(finalFile, signal) : [];
+  const finalStates = hasFinalReads && hasEntries ? storedFinalStates(history) : [];
   const results: StoredHistoryResult[] = [];
   for (const checker of checkers) {
     if (checker.input === 'final reads' && !hasFinalReads) continue;
@@ -98,6 +93,12 @@ export async function recheckHistory(
     results.push(compared.same && found > 0 ? { ...compared, completed } : compared);
   }
   return results;
+}
+
+/** A file of final reads without any read means that the final state was empty. */
+function storedFinalStates(history: History): NodeEntries[] {
+  const states = finalEntries(history);
+  return states.length === 0 ? [{ node: 0, entries: new Map() }] : states;
 }
 
 /** A violation counts however much of the history is left. Finding none counts only if the history is complete. */

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import type { TransactionsResult } from '../../../checkers/types/transactions.ts';
+import type { TransactionsResult } from '../../../checkers/index.ts';
 import { Playground } from '../../testing/cli.ts';
 import { linesHome } from '../../testing/lines/home.ts';
 

@@ -1,6 +1,6 @@
 /** The thread that `thread.ts` starts. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { judge } from '../../../checkers/jepsen/judge.ts';
+import { judge } from './judge.ts';
 import type { Task } from './thread.ts';
 
 const { bytes, isCutOff, settings, limits } = workerData as Task;

@@ -1,13 +1,13 @@
 /** A thread that imports the manifest, and runs one of its `ownCheckers`. An exception ends it with an error. */
 import { inspect } from 'node:util';
 import { parentPort, workerData } from 'node:worker_threads';
-import type { ParameterValues, System } from '../../api/system.ts';
-import { printable } from '../../basics/printable.ts';
-import { importUserModule } from '../../orchestrator/inputs/manifest/user_module.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
-import type { NodeEntries } from '../checker.ts';
-import { type History, operationAt } from '../history/history.ts';
-import type { OwnCheck } from '../types/own_checkers.ts';
+import type { ParameterValues, System } from '../../../../api/system.ts';
+import { printable } from '../../../../basics/printable.ts';
+import { importUserModule } from '../../manifest/user_module.ts';
+import { FINAL_READER } from '../../../../checkers/index.ts';
+import type { NodeEntries } from '../../../../checkers/index.ts';
+import { type History, eachOperation } from '../../../../checkers/index.ts';
+import type { OwnCheck } from '../../../model/checkers.ts';
 
 export interface OwnTask {
   readonly file: string;
@@ -25,8 +25,7 @@ const FINDING_LENGTH_MAX = 500;
 async function work({ file, name, parameters, history, finalStates }: OwnTask): Promise<OwnAnswer> {
   const checker = ((await importUserModule(file)).default as System).ownCheckers?.[name];
   if (checker === undefined) return { problem: 'is no longer in the manifest' };
-  const all = Array.from({ length: history.length }, (_, row) => operationAt(history, row));
-  all.sort((one, other) => one.start - other.start);
+  const all = [...eachOperation(history)].sort((one, other) => one.start - other.start);
   const findings = new Set<string>();
   let count = 0;
   // Nodes that differ are judged one by one, and the one with the most findings is counted.

@@ -1,11 +1,14 @@
 /** When the replicas of a run must converge, and how long they may take. A fault that is still there excuses them. */
-import type { Claims } from '../../../api/system.ts';
-import type { Terms } from '../../../checkers/replicas/watch.ts';
-import { LEADER } from '../../model/bridge.ts';
-import { FAULTS } from '../../model/fault_kinds.ts';
-import { lostNodes } from '../../model/permanent_faults.ts';
-import type { FaultRecord } from '../../model/record.ts';
-import type { ReadNode } from './final_reads.ts';
+import type { Claims } from '../../../../api/system.ts';
+import type { Terms } from './watch.ts';
+import { LEADER } from '../../../model/bridge.ts';
+import { FAULTS } from '../../../model/fault_kinds.ts';
+import { lostNodes } from '../../../model/permanent_faults.ts';
+import type { FaultRecord } from '../../../model/record.ts';
+import type { ReadNode } from '../final_reads.ts';
+
+/** The time that nodes get to catch up after the last fault is healed. No scenario's objective allows a longer recovery. */
+export const EQUAL_WITHIN_MS = 30_000;
 
 /** TCP waits twice as long after each lost packet, and at most this long. */
 const RETRANSMISSION_MS_MAX = 120_000;
@@ -26,11 +29,11 @@ export interface RunTerms extends Terms {
   readonly unpromised: string | undefined;
 }
 
-export function termsOf(input: TermsInput): RunTerms {
+export function convergenceTerms(input: TermsInput): RunTerms {
   const { nodes, clusterSize = nodes.length } = input;
   const unpromised = whyUnpromised(input);
   return {
-    patienceMs: patienceOf(input),
+    stuckAfterMs: stuckAfter(input),
     unpromised,
     async leaders() {
       const leads = await Promise.all(nodes.map((node) => node.hasRole?.(LEADER).catch(() => false)));
@@ -57,7 +60,7 @@ function whyUnpromised({ claims, faults = [], nodes, clusterSize = nodes.length 
 }
 
 /** After the network was disturbed for a long time, a connection may stay silent for as long again. */
-function patienceOf({ claims: { convergesWithinSeconds }, faults = [], equalWithinMs }: TermsInput): number {
+function stuckAfter({ claims: { convergesWithinSeconds }, faults = [], equalWithinMs }: TermsInput): number {
   if (equalWithinMs === 0) return 0;
   const ofNetwork = faults.filter(({ kind }) => ['link', 'network'].includes(FAULTS[kind].family));
   const times = ofNetwork.flatMap(({ injectedAt, healedAt }) => (injectedAt && healedAt ? [injectedAt, healedAt] : []));

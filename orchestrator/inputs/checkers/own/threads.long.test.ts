@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
-import { historyOf } from '../history/history.ts';
-import { own } from '../kinds/own.ts';
+import { FINAL_READER } from '../../../../checkers/index.ts';
+import { historyOf } from '../../../../checkers/history/history.ts';
+import { own } from './checker.ts';
 import { runOwnCheckers } from './threads.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'own-'));

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { compareStates } from './states.ts';
+import { compareStates } from './compare.ts';
 
 const states = (...hashes: string[]) => hashes.map((hash, node) => ({ node, index: 7, hash }));
 

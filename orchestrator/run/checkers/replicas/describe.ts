@@ -1,9 +1,9 @@
 /** Says which replicas are stuck, and how they differ. */
-import { counted } from '../../basics/counted.ts';
-import { listText } from '../../basics/list_text.ts';
-import type { NodeEntries } from '../checker.ts';
-import type { ConvergenceResult } from '../types/convergence.ts';
-import type { NodeState } from '../types/findings.ts';
+import { counted } from '../../../../basics/counted.ts';
+import { listText } from '../../../../basics/list_text.ts';
+import type { NodeEntries } from '../../../../checkers/index.ts';
+import type { ConvergenceResult } from '../../../model/checkers.ts';
+import type { NodeState } from '../../../model/checkers.ts';
 import { haveMet, type Replica } from './watch.ts';
 
 const DIFFERENCES_SHOWN = 10;

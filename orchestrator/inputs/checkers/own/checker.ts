@@ -1,17 +1,20 @@
 /** Runs the checkers that the manifest brings in `ownCheckers`. */
-import { counted, grouped } from '../../basics/counted.ts';
-import { listText } from '../../basics/list_text.ts';
-import { FINAL_READER } from '../../orchestrator/model/record.ts';
-import type { HistoryChecker } from '../checker.ts';
-import { type History, UNKNOWN } from '../history/history.ts';
-import { runOwnCheckers } from '../own/threads.ts';
-import { SCOPES } from '../scopes.ts';
-import type { OwnCheck, OwnCheckersResult } from '../types/own_checkers.ts';
+import { counted, grouped } from '../../../../basics/counted.ts';
+import { listText } from '../../../../basics/list_text.ts';
+import { FINAL_READER } from '../../../../checkers/index.ts';
+import type { HistoryChecker } from '../../../../checkers/index.ts';
+import { type History, eachOperation, type HistoryInput } from '../../../../checkers/index.ts';
+import { runOwnCheckers } from './threads.ts';
+import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../../../model/checkers.ts';
 
-export const own: HistoryChecker<OwnCheckersResult> = {
-  ...SCOPES.own,
+export interface OwnInput extends HistoryInput {
+  /** Absent if the manifest has no `ownCheckers`. */
+  readonly own?: OwnCheckersSource | undefined;
+}
+
+export const own: HistoryChecker<OwnCheckersResult, OwnInput> = {
+  name: 'own',
   title: "The manifest's checkers",
-  progress: "running the manifest's checkers",
   input: 'final reads',
   check: (input) => runOwnCheckers(input.own!, input),
   whyVacuous: ({ history }) =>
@@ -23,12 +26,6 @@ export const own: HistoryChecker<OwnCheckersResult> = {
     // A finding counts even if another checker has no result.
     undecided: total(checks) > 0 ? null : problems(checks).join('; ') || null,
   }),
-  metrics: {
-    gameday_own_checker_findings: {
-      help: 'Findings of the checkers that the manifest brings.',
-      value: ({ checks }) => total(checks),
-    },
-  },
   summary({ checks, operations, seconds }) {
     const clean = checks.filter(({ count, problem }) => count === 0 && problem === undefined);
     const parts = [
@@ -61,6 +58,8 @@ function problems(checks: readonly OwnCheck[]): string[] {
   return checks.flatMap(({ name, problem }) => (problem === undefined ? [] : [`\`ownCheckers.${name}\` ${problem}`]));
 }
 
-function hasAnswer({ outcomes, processes, length }: History): boolean {
-  return outcomes.subarray(0, length).some((outcome, row) => outcome !== UNKNOWN && processes[row] !== FINAL_READER);
+function hasAnswer(history: History): boolean {
+  for (const { process, outcome } of eachOperation(history))
+    if (outcome !== 'unknown' && process !== FINAL_READER) return true;
+  return false;
 }

@@ -1,9 +1,9 @@
 /** Runs each checker of a manifest in a thread of its own, which can be ended even in an endless loop. */
 import { Worker } from 'node:worker_threads';
-import { MODULE_ENDING } from '../../basics/installation.ts';
-import { within } from '../../basics/within.ts';
-import type { HistoryInput } from '../checker.ts';
-import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../types/own_checkers.ts';
+import { MODULE_ENDING } from '../../../../basics/installation.ts';
+import { within } from '../../../../basics/within.ts';
+import type { HistoryInput } from '../../../../checkers/index.ts';
+import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../../../model/checkers.ts';
 import type { OwnAnswer, OwnTask } from './worker.ts';
 
 const WORKER = new URL(`./worker${MODULE_ENDING}`, import.meta.url);
@@ -12,7 +12,7 @@ const WITHIN_MS = 60_000;
 /** Rejects only when aborted. No thread is left then. */
 export async function runOwnCheckers(
   { file, names, parameters, withinMs = WITHIN_MS }: OwnCheckersSource,
-  { history, finalStates, signal }: Pick<HistoryInput, 'history' | 'finalStates' | 'signal'>,
+  { history, finalStates, signal = new AbortController().signal }: Pick<HistoryInput, 'history' | 'finalStates' | 'signal'>,
 ): Promise<OwnCheckersResult> {
   const began = performance.now();
   const checks: OwnCheck[] = [];

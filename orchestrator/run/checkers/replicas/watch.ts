@@ -3,8 +3,8 @@
  * Only replicas that keep answering, and of which none changes for the whole of a long time, are stuck.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { NodeEntries } from '../types/convergence.ts';
-import type { NodeState } from '../types/findings.ts';
+import type { NodeEntries } from '../../../../checkers/index.ts';
+import type { NodeState } from '../../../model/checkers.ts';
 
 /** What one node showed at one look: its index and hash, or its entries. */
 export type Replica = NodeState | NodeEntries;
@@ -12,7 +12,7 @@ export type Replica = NodeState | NodeEntries;
 /** The terms on which the replicas of a run must converge. */
 export interface Terms {
   /** How long nothing may change before they count as stuck. With 0 they are looked at once, and never are. */
-  readonly patienceMs: number;
+  readonly stuckAfterMs: number;
   /** The nodes that say they lead. */
   leaders(): Promise<readonly number[]>;
   /** Why these nodes, with these leaders, cannot be expected to converge; undefined if they can. */
@@ -79,7 +79,7 @@ export class ReplicaWatch<Seen extends Replica> {
   /** @param isWaiting false ends the watch after one look at most */
   async settle(isWaiting = true): Promise<Settled<Seen>> {
     const { see, pollMs, terms } = this.#options;
-    const patienceMs = isWaiting ? terms.patienceMs : 0;
+    const stuckAfterMs = isWaiting ? terms.stuckAfterMs : 0;
     if (this.#latest === undefined) this.note(await see());
     for (;;) {
       const replicas = this.#latest!;
@@ -89,8 +89,8 @@ export class ReplicaWatch<Seen extends Replica> {
       const common = { replicas, seconds: Math.round(watchedMs / 1000) };
       if (!differ && silent.length === 0) return { ...common, outcome: 'met' };
       const isStill = differ && this.#stillMs > 0 && isWaiting;
-      if (isStill && this.#stillMs >= patienceMs) return this.#stuck(replicas);
-      if (watchedMs >= patienceMs * (isStill ? OVERRUN_MAX : 1)) return { ...common, outcome: 'open', silent };
+      if (isStill && this.#stillMs >= stuckAfterMs) return this.#stuck(replicas);
+      if (watchedMs >= stuckAfterMs * (isStill ? OVERRUN_MAX : 1)) return { ...common, outcome: 'open', silent };
       await this.#clock.wait(pollMs);
       this.note(await see());
     }

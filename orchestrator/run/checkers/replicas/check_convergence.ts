@@ -1,13 +1,13 @@
 /** Checks that the replicas come to hold the same once the load is over and the faults are healed. */
-import { counted } from '../../basics/counted.ts';
-import { compareStates } from '../algorithms/states.ts';
-import type { Checker, NodesInput, NoResult } from '../checker.ts';
-import { describeStuck, nodesText } from '../replicas/describe.ts';
-import type { Settled } from '../replicas/watch.ts';
-import { SCOPES } from '../scopes.ts';
-import type { ConvergenceResult } from '../types/convergence.ts';
-import type { NodeState } from '../types/findings.ts';
-import { NOTHING_SUCCEEDED, ONE_NODE, states } from './states.ts';
+import { states } from '../../../inputs/checkers/replicas.ts';
+import { counted } from '../../../../basics/counted.ts';
+import { compareStates } from './compare.ts';
+import type { NoResult } from '../../../../checkers/index.ts';
+import { describeStuck, nodesText } from './describe.ts';
+import type { Settled } from './watch.ts';
+import type { ConvergenceResult } from '../../../model/checkers.ts';
+import type { NodeState } from '../../../model/checkers.ts';
+import { NOTHING_SUCCEEDED, type NodesInput, ONE_NODE } from './input.ts';
 
 type Outcome = { readonly result: ConvergenceResult } | NoResult;
 
@@ -17,36 +17,12 @@ const NO_VIEW: NoResult = {
   isNotAsked: true,
 };
 
-export const convergence: Checker<ConvergenceResult> = {
-  ...SCOPES.convergence,
-  title: 'Convergence',
-  progress: 'waiting until the replicas hold the same',
-  input: 'nodes',
-  isAfterFinalReads: true,
-  check,
-  metrics: {
-    gameday_replicas_not_converged: {
-      help: 'Replicas that stay different from the others after the load.',
-      value: ({ odd }) => odd.length,
-    },
-  },
-  summary: ({ converged, reason }) => ({ result: converged ? 'pass' : 'fail', line: reason }),
-  finding: ({ converged, odd, reason }) =>
-    converged ? null : { text: `after the load, ${reason}`, count: odd.length },
-  examples: ({ differences, differentEntries }) => ({
-    title: 'Entries in which the replicas differ',
-    items: differences,
-    total: differentEntries,
-  }),
-};
-
-async function check(input: NodesInput): Promise<Outcome> {
-  const { nodes, replicas } = input;
-  if (nodes.length === 1) return ONE_NODE;
-  const byState = await replicas.byState();
+export async function checkConvergence(input: NodesInput): Promise<Outcome> {
+  if (input.nodes.length === 1) return ONE_NODE;
+  const byState = await input.byState();
   const ofStates = byState && (differentHashes(byState, input) ?? outcomeOf(byState, input));
   if (ofStates !== undefined && 'result' in ofStates && !ofStates.result.converged) return ofStates;
-  const byEntries = await replicas.byEntries();
+  const byEntries = await input.byEntries();
   const ofEntries = byEntries && ('problem' in byEntries ? byEntries : outcomeOf(byEntries, input));
   if (ofEntries !== undefined && 'result' in ofEntries && !ofEntries.result.converged) return ofEntries;
   const outcome = ofStates ?? ofEntries ?? NO_VIEW;
@@ -61,7 +37,7 @@ function differentHashes({ outcome, replicas }: Settled<NodeState>, { hooks }: N
   return { result: { converged: false, nodes: replicas.map(({ node }) => node), odd, reason, ...NO_DIFFERENCES } };
 }
 
-function outcomeOf(settled: Settled, { nodes: all, replicas: { unpromised } }: NodesInput): Outcome {
+function outcomeOf(settled: Settled, { nodes: all, unpromised }: NodesInput): Outcome {
   const { replicas, seconds } = settled;
   const nodes = replicas.map(({ node }) => node);
   if (settled.outcome === 'stuck') return { result: describeStuck(replicas, settled.leaders, seconds) };

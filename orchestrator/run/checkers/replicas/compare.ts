@@ -1,7 +1,7 @@
 /** Whether nodes that applied the same entries of the log hold the same data. */
-import { groupBy } from '../../basics/group_by.ts';
-import { listText } from '../../basics/list_text.ts';
-import type { NodeState, StateComparison } from '../types/findings.ts';
+import { groupBy } from '../../../../basics/group_by.ts';
+import { listText } from '../../../../basics/list_text.ts';
+import type { NodeState, StateComparison } from '../../../model/checkers.ts';
 
 /** Compares the nodes' hashes. If their applied indices differ, the result is `not comparable`, and the caller has to ask again. */
 export function compareStates(states: readonly NodeState[]): StateComparison {

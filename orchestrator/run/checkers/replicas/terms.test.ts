@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
-import type { FaultRecord } from '../../model/record.ts';
-import { type TermsInput, termsOf } from './convergence_terms.ts';
+import type { FaultRecord } from '../../../model/record.ts';
+import { type TermsInput, convergenceTerms } from './terms.ts';
 
 const nodes = [0, 1, 2].map((index) => ({ index, url: '', isReady: async () => true }));
-const terms = (change: Partial<TermsInput>) => termsOf({ nodes, claims: {}, equalWithinMs: 30_000, ...change });
+const terms = (change: Partial<TermsInput>) => convergenceTerms({ nodes, claims: {}, equalWithinMs: 30_000, ...change });
 const fault = (kind: FaultRecord['kind'], more: Partial<FaultRecord>) =>
   ({ name: 'it', kind, target: 'any', injectedAt: 1000, ...more }) as FaultRecord;
 
@@ -15,7 +15,7 @@ test.each<[Partial<TermsInput>, number]>([
   [{ faults: [fault('partition', { healedAt: 61_000 })] }, 70],
   [{ faults: [fault('packet_loss', { healedAt: 900_000 })] }, 130],
 ])('with %j nothing may change for %d s', (change, seconds) => {
-  expect(terms(change).patienceMs).toBe(seconds * 1000);
+  expect(terms(change).stuckAfterMs).toBe(seconds * 1000);
 });
 
 test('a fault that still holds the replicas up excuses them, and a node that misbehaves does not', () => {

@@ -1,10 +1,9 @@
 /** Judges a large history on a thread, which is ended when it has used up its time or its memory. */
 import { Worker } from 'node:worker_threads';
-import { MODULE_ENDING } from '../../../basics/installation.ts';
-import { type Input, type Judgement, unjudged } from '../../../checkers/jepsen/judge.ts';
-import type { Limits, Settings } from '../../../checkers/jepsen/settings.ts';
-import { formatDuration } from '../../model/duration.ts';
-import { MEGABYTE } from './input.ts';
+import { MODULE_ENDING } from '../../basics/installation.ts';
+import { type Input, type Judgement, unjudged } from './judge.ts';
+import type { Limits, Settings } from './settings.ts';
+import { MEGABYTE } from './reading/source.ts';
 
 export interface Task {
   readonly bytes: Uint8Array;
@@ -31,7 +30,7 @@ export async function judgeOnThread(
   const residentMax = process.memoryUsage.rss() - bytes.length + memoryLimitBytes;
   const deadline = performance.now() + timeLimitMs;
   const outOfMemory = unjudged('unknown', `not decided within ${megabytes} MB: raise --memory-limit`);
-  const outOfTime = unjudged('unknown', `not decided within ${formatDuration(timeLimitMs)}: raise --time-limit`);
+  const outOfTime = unjudged('unknown', `not decided within ${timeLimitMs / 1000} s: raise --time-limit`);
   const task: Task = { bytes, isCutOff, settings, limits: { ...limits, timeLimitMs: timeLimitMs * SEARCH_SHARE } };
   const thread = new Worker(WORKER, {
     workerData: task,

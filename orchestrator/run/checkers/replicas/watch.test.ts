@@ -11,7 +11,7 @@ async function watch(indicesAt: (seconds: number) => (number | null)[], { lookMs
       return indicesAt(now / 1000).flatMap((index, node) => (index === null ? [] : [{ node, index, hash: 'h' }]));
     },
     required: [0, 1, 2],
-    terms: { patienceMs: 30_000, leaders: async () => [0], excuse: () => excuse },
+    terms: { stuckAfterMs: 30_000, leaders: async () => [0], excuse: () => excuse },
     pollMs: 1000,
     signal: new AbortController().signal,
     clock: { now: () => now, wait: async (ms) => (now += ms) },

@@ -1,9 +1,12 @@
-/** Gets the text of a history from a file, a folder of Jepsen's store or stdin, whatever its packing and encoding. */
+/** Gets the text of a history from a file, a folder of Jepsen's store or a stream, in any compression and encoding. */
+import { constants, gunzipSync } from 'node:zlib';
 import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { type Input, type Judgement, unjudged } from '../../../checkers/jepsen/judge.ts';
+import { join } from 'node:path';
+import { type Input, type Judgement, unjudged } from '../judge.ts';
 
-export const STDIN = '-';
+/** The path of a file or of a folder in Jepsen's store, or a stream of bytes. */
+export type Source = string | AsyncIterable<Uint8Array>;
+
 export const MEGABYTE = 1 << 20;
 
 /** What a test leaves in its folder, the most exact first. */
@@ -18,14 +21,14 @@ const NEWLINE = 0x0a;
 const RETURN = 0x0d;
 
 /** @returns a judgement if there is no text to judge */
-export async function readInput(word: string, directory: string, memoryBytes: number): Promise<Input | Judgement> {
+export async function readInput(source: Source, memoryBytes: number): Promise<Input | Judgement> {
   const bytesMax = Math.min(memoryBytes, FILE_BYTES_MAX);
   try {
-    const file = word === STDIN ? undefined : historyAt(resolve(directory, word));
+    const file = typeof source === 'string' ? historyAt(source) : source;
     if (file === null) return unjudged(null, 'the folder has no history.edn, history.txt or jepsen.log');
-    const bytes = file === undefined ? await readStream(process.stdin, bytesMax) : await readFile(file, bytesMax);
+    const bytes = await (typeof file === 'string' ? readFile(file, bytesMax) : readStream(file, bytesMax));
     const isPacked = bytes?.[0] === 0x1f && bytes[1] === 0x8b;
-    const input = isPacked ? await unpacked(bytes, bytesMax) : bytes && { bytes, isCutOff: false };
+    const input = isPacked ? unpacked(bytes, bytesMax) : bytes && { bytes, isCutOff: false };
     if (input === undefined) return tooLarge(bytesMax);
     const text = asUtf8(input.bytes);
     if (text.subarray(0, HEAD_BYTES).includes(0))
@@ -57,8 +60,8 @@ function readFile(file: string, bytesMax: number): Buffer | undefined | Promise<
   return status.size > bytesMax ? undefined : readFileSync(file);
 }
 
-async function readStream(stream: AsyncIterable<Buffer>, bytesMax: number): Promise<Buffer | undefined> {
-  const pieces: Buffer[] = [];
+async function readStream(stream: AsyncIterable<Uint8Array>, bytesMax: number): Promise<Buffer | undefined> {
+  const pieces: Uint8Array[] = [];
   let length = 0;
   for await (const piece of stream) {
     length += piece.length;
@@ -68,8 +71,7 @@ async function readStream(stream: AsyncIterable<Buffer>, bytesMax: number): Prom
   return Buffer.concat(pieces);
 }
 
-async function unpacked(packed: Buffer, maxOutputLength: number): Promise<Input | undefined> {
-  const { constants, gunzipSync } = await import('node:zlib');
+function unpacked(packed: Buffer, maxOutputLength: number): Input | undefined {
   const unpack = (isCutOff: boolean): Input | undefined => {
     try {
       const finishFlush = isCutOff ? constants.Z_SYNC_FLUSH : constants.Z_FINISH;

@@ -1,0 +1,61 @@
+/** `gameday/checkers`: histories in, findings out. README.md says how to use it. */
+
+// The public interface, which keeps working from release to release.
+export type { Model } from '../api/checkers.ts';
+export type { Claims, IsolationLevel } from '../api/claims.ts';
+export { type CheckFinding, type CheckOptions, type CheckResult, check, type Results } from './check.ts';
+export type { Example } from './checker.ts';
+export { FINAL_READER } from './history/final_reads.ts';
+export type { History } from './history/history.ts';
+export { HistoryError, readHistory } from './history/read_history.ts';
+export { checkJepsen, type JepsenOptions } from './jepsen/check.ts';
+export type { Judgement } from './jepsen/judge.ts';
+export type {
+  ClockStep,
+  DurabilityResult,
+  LinearizabilityResult,
+  Moment,
+  Occurrences,
+  Operation,
+  ReadsResult,
+  Violation,
+} from './types/findings.ts';
+export type { MessagesRecord } from './types/messages.ts';
+export type {
+  AnomalyExample,
+  CycleLink,
+  DependencyKind,
+  TitledAnomaly,
+  TransactionsResult,
+} from './types/transactions.ts';
+
+// The names below serve Gameday's orchestrator, and may change in any release.
+
+// A run calls the checkers one by one, and explains their stored results.
+export {
+  appliesTo,
+  type Dated,
+  type Examples,
+  type Explainer,
+  type Finding,
+  type HistoryChecker,
+  type HistoryInput,
+  type NoResult,
+  type Tally,
+} from './checker.ts';
+export { finalEntries, processName } from './history/final_reads.ts';
+export { eachOperation } from './history/history.ts';
+export { HistoryReader } from './history/read_history.ts';
+export { HISTORY_CHECKERS } from './kinds/list.ts';
+export type { NodeEntries } from './types/findings.ts';
+
+// The final reads of a run go on for as long as something is missing.
+export { withValue } from './algorithms/ledger.ts';
+export { lacksWrites } from './kinds/durability.ts';
+export { checkLog, type LogCopy } from './messages/log.ts';
+export { checkQueue } from './messages/queue.ts';
+
+// `gameday history` validates its flags, and exports a run.
+export { canonicalEdn } from './jepsen/check.ts';
+export { CHOICES as JEPSEN_CHOICES, DEFAULTS as JEPSEN_DEFAULTS } from './jepsen/settings.ts';
+export { toJepsen } from './jepsen/writing/export.ts';

@@ -1,0 +1,36 @@
+/** Explains the results of the two checkers that ask the running nodes. `run/checkers/replicas/` obtains those results. */
+import { ENTRY_MODELS } from '../../../api/checkers.ts';
+import type { Explainer } from '../../../checkers/index.ts';
+import type { ConvergenceResult, StateComparison } from '../../model/checkers.ts';
+
+/** A checker that asks the running nodes. It cannot be repeated after the run. */
+export interface NodesChecker<R = unknown> extends Explainer<R> {
+  readonly input: 'nodes';
+}
+
+const RESULTS = { equal: 'pass', different: 'fail', 'not comparable': 'inconclusive' } as const;
+
+export const states: NodesChecker<StateComparison> = {
+  name: 'states',
+  title: 'Equal states',
+  models: ['register', 'replicated', 'counter', 'ledger'],
+  input: 'nodes',
+  summary: ({ result, reason }) => ({ result: RESULTS[result], line: reason }),
+  finding: ({ result, reason }) => (result === 'different' ? { text: `after the load, ${reason}`, count: 1 } : null),
+};
+
+export const convergence: NodesChecker<ConvergenceResult> = {
+  name: 'convergence',
+  title: 'Convergence',
+  // The copies of logs have a checker of their own.
+  models: [...ENTRY_MODELS, 'list-append', 'queue'],
+  input: 'nodes',
+  summary: ({ converged, reason }) => ({ result: converged ? 'pass' : 'fail', line: reason }),
+  finding: ({ converged, odd, reason }) =>
+    converged ? null : { text: `after the load, ${reason}`, count: odd.length },
+  examples: ({ differences, differentEntries }) => ({
+    title: 'Entries in which the replicas differ',
+    items: differences,
+    total: differentEntries,
+  }),
+};

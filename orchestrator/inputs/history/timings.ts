@@ -1,0 +1,107 @@
+/** Streams the start, latency and outcome of each operation from `history/*.ndjson`, in constant memory. */
+import { createReadStream } from 'node:fs';
+import { basename } from 'node:path';
+import { historyFiles } from './files.ts';
+import type { Operation } from '../../../checkers/index.ts';
+
+export interface Timing {
+  readonly kind: 'write' | 'read';
+  /** Epoch milliseconds. */
+  readonly start: number;
+  /** The latency, retries included. Null for an unanswered write in a history without `timed` lines. */
+  readonly ms: number | null;
+  /** `unknown`: a write that failed, and may still take effect. */
+  readonly outcome: 'ok' | 'failed' | 'unknown';
+}
+
+/** A request that failed, whether or not a retry succeeded. */
+export interface FailedAttempt {
+  readonly end: number;
+  readonly node: number;
+  /** Such as `timeout` or `refused`. */
+  readonly outcome: string;
+}
+
+/**
+ * `all`: the history has a `timed` line for each operation of the load. `answered`: it has only the checkers' lines, as
+ * those of older versions do. They lack refused operations and unanswered reads, and include verification requests.
+ */
+export type Coverage = 'all' | 'answered';
+
+/** The first `timed` line is in the first piece of a file: only setup() writes before it. */
+const PIECE_BYTES = 1 << 20;
+
+/** A `timed` line, as `loadtests/lib/history.ts` writes it. */
+export function timedLine(kind: Timing['kind'], start: number, seconds: number, outcome: Timing['outcome']): string {
+  return JSON.stringify({ timed: kind, start: Math.round(start), ms: Math.round(seconds * 1e6) / 1000, outcome });
+}
+
+export function isTimedLine(line: string): boolean {
+  return line.startsWith('{"timed":');
+}
+
+/**
+ * Calls `take` for each operation, in the order in which they ended. Damaged lines are skipped: the checkers name them.
+ * @returns null if the run has no history, or no operation in it
+ */
+export async function readTimings(
+  runDirectory: string,
+  take: (timing: Timing) => void,
+  takeAttempt?: (attempt: FailedAttempt) => void,
+): Promise<Coverage | null> {
+  let coverage: Coverage | null = null;
+  for (const file of await historyFiles(runDirectory)) {
+    // The final reads are no part of the load.
+    if (!/^\d+\.ndjson$/.test(basename(file))) continue;
+    let rest = '';
+    for await (const piece of createReadStream(file, { encoding: 'utf8', highWaterMark: PIECE_BYTES })) {
+      const lines = (rest + piece).split('\n');
+      rest = lines.pop()!;
+      coverage ??= coverageOf(lines);
+      for (const line of lines) {
+        const timing = coverage === 'all' ? ofTimedLine(line) : ofOperationLine(line);
+        if (timing !== undefined) take(timing);
+        const attempt = takeAttempt && ofAttemptLine(line);
+        if (attempt !== undefined) takeAttempt!(attempt);
+      }
+    }
+  }
+  return coverage;
+}
+
+function coverageOf(lines: readonly string[]): Coverage | null {
+  if (lines.some(isTimedLine)) return 'all';
+  return lines.some((line) => ofOperationLine(line) !== undefined) ? 'answered' : null;
+}
+
+function ofTimedLine(line: string): Timing | undefined {
+  if (!isTimedLine(line)) return undefined;
+  const { timed, start, ms, outcome } = parsed<Timing & { timed: Timing['kind'] }>(line);
+  if (typeof start !== 'number' || !Number.isFinite(ms) || outcome === undefined) return undefined;
+  return { kind: timed === 'read' ? 'read' : 'write', start, ms: ms!, outcome };
+}
+
+function ofAttemptLine(line: string): FailedAttempt | undefined {
+  if (!line.startsWith('{"timed":"attempt"')) return undefined;
+  const { end, node, outcome } = parsed<FailedAttempt>(line);
+  return typeof end === 'number' && typeof node === 'number' && outcome ? { end, node, outcome } : undefined;
+}
+
+function ofOperationLine(line: string): Timing | undefined {
+  if (!line.includes('"operation":')) return undefined;
+  const { process, operation, start, end } = parsed<Operation>(line);
+  // Process 0 is setup().
+  if (typeof start !== 'number' || !process) return undefined;
+  const kind = operation === 'read' || operation === 'take' ? 'read' : 'write';
+  if (end == null || !Number.isFinite(end - start)) return { kind, start, ms: null, outcome: 'unknown' };
+  // A recorded end is a millisecond later than the measured one.
+  return { kind, start, ms: Math.max(0, end - start - 1), outcome: 'ok' };
+}
+
+function parsed<T>(line: string): Partial<T> {
+  try {
+    return (JSON.parse(line) ?? {}) as Partial<T>;
+  } catch {
+    return {};
+  }
+}

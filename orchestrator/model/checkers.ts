@@ -1,0 +1,93 @@
+/** The checkers' results in `run.json`. The results of the checkers of histories have the types of their library. */
+import type { Claims, ParameterValues, SystemCheckers } from '../../api/system.ts';
+import type { ClockStep, DurabilityResult, LinearizabilityResult, ReadsResult } from '../../checkers/index.ts';
+
+/** The name of a checker in `inputs/checkers/list.ts`. */
+export type CheckerName = string;
+
+/** `record.checkers` in run.json: null for a checker that did not run. */
+export interface CheckersRecord {
+  /** The consistency model from the system's manifest, which selects the checkers. */
+  readonly model: SystemCheckers['model'];
+  /** The manifest's `claims` for the run's parameters. Absent if it has none. */
+  readonly claims?: Claims;
+  readonly history: {
+    readonly operations: number;
+    readonly files: number;
+    /** The number of files whose last line was cut off because the writer was killed. */
+    readonly truncatedLines: number;
+    readonly clockSteps: readonly ClockStep[];
+  };
+  /** For a system with `connect`: a clause that says whose entries were judged, and what the other nodes held. */
+  readonly finalReads?: string;
+  readonly linearizability: LinearizabilityResult | null;
+  /** Absent where reads are linearizable. */
+  readonly reads?: ReadsResult | null;
+  readonly durability: DurabilityResult | null;
+  readonly states: StateComparison | null;
+  /** Absent in models without entries, and in the records of older versions. */
+  readonly convergence?: ConvergenceResult | null;
+  /** Absent unless the manifest has `ownCheckers`. */
+  readonly own?: OwnCheckersResult | null;
+}
+
+export interface NodeState {
+  /** Index of the node. */
+  readonly node: number;
+  /** Index of the last applied entry of the log. */
+  readonly index: number;
+  readonly hash: string;
+}
+
+export interface StateComparison {
+  readonly result: 'equal' | 'different' | 'not comparable';
+  /** The log index at which all nodes were compared; null if their indices differ. */
+  readonly index: number | null;
+  /** Number of different hashes at that index; null when they are not comparable. */
+  readonly distinct: number | null;
+  /** Nodes that differ from the most common hash; all of them when no hash is the most common. */
+  readonly odd: readonly number[];
+  readonly states: readonly NodeState[];
+  /** One sentence that explains the result. */
+  readonly reason: string;
+}
+
+/** `checkers.convergence` in run.json: whether the replicas came to hold the same after the load. */
+export interface ConvergenceResult {
+  readonly converged: boolean;
+  /** The nodes that were compared. */
+  readonly nodes: readonly number[];
+  /** Those that differ from the leader, or else from the largest group; all of them if there is neither. */
+  readonly odd: readonly number[];
+  /** One sentence that explains the result. */
+  readonly reason: string;
+  /** The number of entries in which they differ, if entries were compared. `differences` describes the first. */
+  readonly differentEntries: number;
+  readonly differences: readonly string[];
+}
+
+/** Where a thread finds them. */
+export interface OwnCheckersSource {
+  /** The manifest's file, absolute. */
+  readonly file: string;
+  readonly names: readonly string[];
+  readonly parameters: ParameterValues;
+  /** The time limit of each. Default: 60 s. */
+  readonly withinMs?: number;
+}
+
+export interface OwnCheck {
+  readonly name: string;
+  /** The number of its findings, of which `findings` are the first. */
+  readonly count: number;
+  readonly findings: readonly string[];
+  /** Why it has no result. */
+  readonly problem?: string;
+}
+
+/** `checkers.own` in run.json. */
+export interface OwnCheckersResult {
+  readonly operations: number;
+  readonly seconds: number;
+  readonly checks: readonly OwnCheck[];
+}
