@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { Operation } from '../checkers/types/findings.ts';
+import type { Operation } from '../checkers/index.ts';
 import { buildGoModule } from './go_module.ts';
 
 export const PORCUPINE = 'Porcupine 1.3.1';

@@ -31,6 +31,8 @@ export type {
 
 // The names below serve Gameday's orchestrator, and may change in any release.
 
+// The final reads of a run go on for as long as something is missing.
+export { withValue } from './algorithms/ledger.ts';
 // A run calls the checkers one by one, and explains their stored results.
 export {
   appliesTo,
@@ -46,16 +48,12 @@ export {
 export { finalEntries, processName } from './history/final_reads.ts';
 export { eachOperation } from './history/history.ts';
 export { HistoryReader } from './history/read_history.ts';
-export { HISTORY_CHECKERS } from './kinds/list.ts';
-export type { NodeEntries } from './types/findings.ts';
-
-// The final reads of a run go on for as long as something is missing.
-export { withValue } from './algorithms/ledger.ts';
-export { lacksWrites } from './kinds/durability.ts';
-export { checkLog, type LogCopy } from './messages/log.ts';
-export { checkQueue } from './messages/queue.ts';
-
 // `gameday history` validates its flags, and exports a run.
 export { canonicalEdn } from './jepsen/check.ts';
 export { CHOICES as JEPSEN_CHOICES, DEFAULTS as JEPSEN_DEFAULTS } from './jepsen/settings.ts';
 export { toJepsen } from './jepsen/writing/export.ts';
+export { lacksWrites } from './kinds/durability.ts';
+export { HISTORY_CHECKERS } from './kinds/list.ts';
+export { checkLog, type LogCopy } from './messages/log.ts';
+export { checkQueue } from './messages/queue.ts';
+export type { NodeEntries } from './types/findings.ts';

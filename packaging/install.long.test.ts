@@ -145,9 +145,12 @@ test("what a user's own files import is there, with types", async () => {
   writeFileSync(
     file,
     `import type { SystemManifest } from 'gameday';
+import { check } from 'gameday/checkers';
 import { GraphClient } from 'gameday/graph';
 import { nodeUrls } from 'gameday/script';
 export const name: SystemManifest['name'] = new GraphClient(nodeUrls()[0]!).url;
+const read = { process: 0, operation: 'read', key: 'x', value: 'a', start: 0, end: 1, outcome: 'ok', node: 0 } as const;
+console.log((await check([read], { model: 'register' })).results.linearizability?.violatingKeys);
 // @ts-expect-error a number is no name
 export const wrong: SystemManifest['name'] = 1;
 `,
@@ -158,7 +161,7 @@ export const wrong: SystemManifest['name'] = 1;
   await run(tsc, ['--ignoreConfig', ...options, ...types, '--outDir', project, file], project);
   env.GAMEDAY_NODES = 'http://127.0.0.1:1';
   const { stdout } = await run('node', ['-e', `import('./uses.mjs').then(({ name }) => console.log(name))`], project);
-  expect(stdout).toBe('http://127.0.0.1:1\n');
+  expect(stdout).toBe('1\nhttp://127.0.0.1:1\n');
 });
 
 /** Runs one of `MANAGERS`. npm 12 needs a later Node than the oldest. */

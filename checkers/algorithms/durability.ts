@@ -1,6 +1,17 @@
 /** Checks that every acknowledged write is still there, or was replaced by a write that may have come after it. */
 
-import { COMPARE_AND_SET, CREATE, clockReason, DELETE, type History, mayHaveWritten, NONE, OK, operationAt, READ } from '../history/history.ts';
+import {
+  COMPARE_AND_SET,
+  CREATE,
+  clockReason,
+  DELETE,
+  type History,
+  mayHaveWritten,
+  NONE,
+  OK,
+  operationAt,
+  READ,
+} from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
 import type { DurabilityResult, LostWrite } from '../types/findings.ts';
 

@@ -1,10 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { FINAL_READER } from '../history/final_reads.ts';
-import type { NodeEntries } from '../types/findings.ts';
 import { historyOf } from '../history/history.ts';
 import { durability } from '../kinds/durability.ts';
 import { reads } from '../kinds/reads.ts';
-import type { Operation } from '../types/findings.ts';
+import type { NodeEntries, Operation } from '../types/findings.ts';
 import { checkSet, checkSetValues } from './set.ts';
 import { operation } from './testing/operation.ts';
 

@@ -1,9 +1,8 @@
 /** Entries that each have one write, which nothing replaces. So every lost write shows, and they are counted exactly. */
 import { listText } from '../../basics/list_text.ts';
-import type { NodeEntries } from '../types/findings.ts';
 import { type History, NONE, OK, operationAt, READ, UNKNOWN } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
-import type { DurabilityResult, LostWrite, ReadsResult } from '../types/findings.ts';
+import type { DurabilityResult, LostWrite, NodeEntries, ReadsResult } from '../types/findings.ts';
 import { valuesText } from './ledger.ts';
 import { checkReads, DESCRIBED_MAX } from './reads.ts';
 

@@ -1,5 +1,15 @@
 /** The operations on one register in one form: a guard on the state that each finds, and the state that it leaves. */
-import { ABSENT, COMPARE_AND_SET, type Columns, CREATE, DELETE, NONE, READ, REFUSED, UNKNOWN } from '../history/history.ts';
+import {
+  ABSENT,
+  COMPARE_AND_SET,
+  type Columns,
+  CREATE,
+  DELETE,
+  NONE,
+  READ,
+  REFUSED,
+  UNKNOWN,
+} from '../history/history.ts';
 import { ascending } from './order.ts';
 
 /** The state of an absent register. */

@@ -1,6 +1,18 @@
 /** Says in one sentence why the operations of a window have no order. */
 import { processName } from '../history/final_reads.ts';
-import { ABSENT, COMPARE_AND_SET, CREATE, DELETE, type History, mayHaveWritten, NONE, OK, READ, REFUSED, UNKNOWN } from '../history/history.ts';
+import {
+  ABSENT,
+  COMPARE_AND_SET,
+  CREATE,
+  DELETE,
+  type History,
+  mayHaveWritten,
+  NONE,
+  OK,
+  READ,
+  REFUSED,
+  UNKNOWN,
+} from '../history/history.ts';
 
 /** The verb for each kind of operation up to `read`, indexed by its number. */
 const PAST_TENSE = ['wrote', 'wrote', 'deleted', 'read'];

@@ -40,7 +40,19 @@
  * Ties: intervals are closed, hence the strict `<`. Reads of what nobody wrote, and a second delete that found the entry, have
  * no order at all. `chains.ts` extends the proof to compare-and-set.
  */
-import { ABSENT, COMPARE_AND_SET, type Columns, CREATE, DELETE, NONE, OK, READ, REFUSED, UNKNOWN, UPDATE } from '../history/history.ts';
+import {
+  ABSENT,
+  COMPARE_AND_SET,
+  type Columns,
+  CREATE,
+  DELETE,
+  NONE,
+  OK,
+  READ,
+  REFUSED,
+  UNKNOWN,
+  UPDATE,
+} from '../history/history.ts';
 import { joinChains } from './chains.ts';
 import { sortBy } from './order.ts';
 

@@ -1,7 +1,7 @@
 /** Finds histories that prove nothing: without an acknowledged write none can be lost, and no read can be stale. */
 import { counted } from '../../basics/counted.ts';
-import { FINAL_READER } from './final_reads.ts';
 import type { HistoryInput, NoResult } from '../checker.ts';
+import { FINAL_READER } from './final_reads.ts';
 import { ABSENT, type History, OK, READ, REFUSED, TAKE, TRANSACTION } from './history.ts';
 
 /** Of the writes that a workload sets out to make, so many and this share have to be acknowledged. */

@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
-import { FINAL_READER } from './final_reads.ts';
 import { checkDurability } from '../algorithms/durability.ts';
 import { checkLedger } from '../algorithms/ledger.ts';
 import { checkLinearizabilityAtOnce } from '../algorithms/linearizability.ts';
 import { checkReplicated } from '../algorithms/replicated.ts';
 import { operation } from '../algorithms/testing/operation.ts';
 import type { Operation } from '../types/findings.ts';
+import { FINAL_READER } from './final_reads.ts';
 import { historyOf } from './history.ts';
 import { occurrencesOf } from './occurrences.ts';
 

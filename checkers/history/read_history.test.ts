@@ -1,4 +1,3 @@
-import { HistoryError } from './read_history.ts';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { operation as op } from '../algorithms/testing/operation.ts';
 import type { Operation } from '../types/findings.ts';
 import { type History, operationAt } from './history.ts';
-import { readHistory } from './read_history.ts';
+import { HistoryError, readHistory } from './read_history.ts';
 
 const HEADER = '{"header":{"version":1,"segment":0,"runId":"r"}}';
 const line = (operation: Operation) => JSON.stringify(operation);

@@ -23,7 +23,12 @@ const BYTES_WITHOUT_THREAD = MEGABYTE;
  * `valid: null` and a reason. Rejects with a RangeError if an option is wrong.
  */
 export async function checkJepsen(source: Source, options: JepsenOptions = {}): Promise<Judgement> {
-  const { timeLimitMs = DEFAULTS.timeLimitMs, memoryLimitBytes = DEFAULTS.memoryLimitBytes, onRead, ...given } = options;
+  const {
+    timeLimitMs = DEFAULTS.timeLimitMs,
+    memoryLimitBytes = DEFAULTS.memoryLimitBytes,
+    onRead,
+    ...given
+  } = options;
   const settings = normalized(given);
   const input = await readInput(source, memoryLimitBytes);
   if ('valid' in input) return input;

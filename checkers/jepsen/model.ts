@@ -1,6 +1,7 @@
 /** What the models of `history check` have in common. */
-import { groupBy } from '../../basics/group_by.ts';
+
 import { counted } from '../../basics/counted.ts';
+import { groupBy } from '../../basics/group_by.ts';
 import type { Call, Paired } from './reading/calls.ts';
 import { SyntaxProblem } from './reading/edn.ts';
 import { shownValue, textOf, type Value } from './reading/value.ts';

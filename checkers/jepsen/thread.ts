@@ -2,8 +2,8 @@
 import { Worker } from 'node:worker_threads';
 import { MODULE_ENDING } from '../../basics/installation.ts';
 import { type Input, type Judgement, unjudged } from './judge.ts';
-import type { Limits, Settings } from './settings.ts';
 import { MEGABYTE } from './reading/source.ts';
+import type { Limits, Settings } from './settings.ts';
 
 export interface Task {
   readonly bytes: Uint8Array;

@@ -6,11 +6,10 @@ import { checkLedger } from '../algorithms/ledger.ts';
 import { checkSet, lostRows } from '../algorithms/set.ts';
 import { checkCounted } from '../algorithms/sums.ts';
 import { type HistoryChecker, summaryOf } from '../checker.ts';
-import { type NodeEntries } from '../types/findings.ts';
 import { withoutWrites } from '../history/answered.ts';
 import { type History, operationAt } from '../history/history.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
-import type { DurabilityResult } from '../types/findings.ts';
+import type { DurabilityResult, NodeEntries } from '../types/findings.ts';
 
 type CheckStates = (history: History, finalStates: readonly NodeEntries[]) => DurabilityResult;
 
@@ -24,7 +23,7 @@ const DURABILITY_BY_MODEL: Readonly<Record<EntryModel, CheckStates>> = {
 
 export const durability: HistoryChecker<DurabilityResult> = {
   name: 'durability',
-models: ENTRY_MODELS,
+  models: ENTRY_MODELS,
   title: 'Durability',
   input: 'final reads',
   check: ({ model, history, finalStates }) => DURABILITY_BY_MODEL[model as EntryModel](history, finalStates),

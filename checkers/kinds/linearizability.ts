@@ -9,12 +9,13 @@ import type { LinearizabilityResult } from '../types/findings.ts';
 
 export const linearizability: HistoryChecker<LinearizabilityResult> = {
   name: 'linearizability',
-models: ['register'],
+  models: ['register'],
   title: 'Linearizability',
   input: 'history',
   check: ({ history, signal }) => checkLinearizability(history, { signal }),
   // Without any reads every order is possible. The final reads are enough.
-  whyVacuous: (input) => withoutWrites(input) ?? (input.finalStates.length === 0 ? withoutReads(input.history) : undefined),
+  whyVacuous: (input) =>
+    withoutWrites(input) ?? (input.finalStates.length === 0 ? withoutReads(input.history) : undefined),
   tally: ({ violatingKeys, operations, reason }) => ({
     noun: 'entries that are not linearizable',
     found: violatingKeys,

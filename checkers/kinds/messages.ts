@@ -1,9 +1,9 @@
 /** The checkers of logs and queues. Each reports its own kinds of mistake, so that each has an alert of its own. */
 import { counted, grouped } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { FINAL_READER } from '../history/final_reads.ts';
 import { type HistoryChecker, type HistoryInput, type NoResult, summaryOf } from '../checker.ts';
 import { withoutWrites } from '../history/answered.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { READ, UNKNOWN } from '../history/history.ts';
 import { inspectRecorded } from '../messages/recorded.ts';
 import { excusedText, mistakeText } from '../messages/words.ts';
@@ -27,7 +27,15 @@ interface Aspect extends Pick<MessageChecker, 'name' | 'models' | 'title' | 'cas
   whyVacuous?(input: HistoryInput): NoResult | undefined;
 }
 
-function messageChecker({ mistakes, noun, verb, cleanText, wrongText, whyVacuous, ...members }: Aspect): MessageChecker {
+function messageChecker({
+  mistakes,
+  noun,
+  verb,
+  cleanText,
+  wrongText,
+  whyVacuous,
+  ...members
+}: Aspect): MessageChecker {
   const text =
     wrongText ??
     ((result: MessagesRecord) =>
@@ -87,52 +95,51 @@ function whyNothingCompared({ history, claims }: HistoryInput): NoResult | undef
   return read.size > 1 ? undefined : { problem: 'one node alone has nothing to differ from', isNotAsked: true };
 }
 
-
 export const messageDelivery = messageChecker({
-    name: 'message_delivery',
-models: ['log', 'queue'],
-    title: 'Delivery of messages',
-    mistakes: ['lost'],
-    noun: 'lost messages',
-    verb: 'acknowledged',
-    cleanText: (result) => [lossText(result), excusedText(result.excused)].filter(Boolean).join('; '),
-    wrongText: lossText,
-    whyVacuous: whyLossIsHidden,
-    cases: (input) => inspectRecorded(input).appendsOf('lost'),
+  name: 'message_delivery',
+  models: ['log', 'queue'],
+  title: 'Delivery of messages',
+  mistakes: ['lost'],
+  noun: 'lost messages',
+  verb: 'acknowledged',
+  cleanText: (result) => [lossText(result), excusedText(result.excused)].filter(Boolean).join('; '),
+  wrongText: lossText,
+  whyVacuous: whyLossIsHidden,
+  cases: (input) => inspectRecorded(input).appendsOf('lost'),
 });
 
 export const messageIntegrity = messageChecker({
-    name: 'message_integrity',
-models: ['log', 'queue'],
-    title: 'Integrity of messages',
-    mistakes: ['duplicated', 'neverSent'],
-    noun: 'unexpected messages',
-    verb: 'sent',
-    cleanText: ({ repeated }) =>
-      repeated === 0
-        ? 'every message that came was sent, and none came twice'
-        : `every message that came was sent; ${grouped(repeated)} came again, which at-least-once allows`,
+  name: 'message_integrity',
+  models: ['log', 'queue'],
+  title: 'Integrity of messages',
+  mistakes: ['duplicated', 'neverSent'],
+  noun: 'unexpected messages',
+  verb: 'sent',
+  cleanText: ({ repeated }) =>
+    repeated === 0
+      ? 'every message that came was sent, and none came twice'
+      : `every message that came was sent; ${grouped(repeated)} came again, which at-least-once allows`,
 });
 
 export const messageOrder = messageChecker({
-    name: 'message_order',
-models: ['log', 'queue'],
-    title: 'Order of messages',
-    mistakes: ['reordered'],
-    noun: 'messages out of order',
-    verb: 'sent',
-    cleanText: () => 'no message is out of order',
-    whyVacuous: ({ claims }) =>
-      claims.ordered === false ? { problem: 'no order is claimed', isNotAsked: true } : undefined,
+  name: 'message_order',
+  models: ['log', 'queue'],
+  title: 'Order of messages',
+  mistakes: ['reordered'],
+  noun: 'messages out of order',
+  verb: 'sent',
+  cleanText: () => 'no message is out of order',
+  whyVacuous: ({ claims }) =>
+    claims.ordered === false ? { problem: 'no order is claimed', isNotAsked: true } : undefined,
 });
 
 export const logAgreement = messageChecker({
-    name: 'log_agreement',
-models: ['log'],
-    title: 'Agreement of logs',
-    mistakes: ['disagreeing'],
-    noun: 'logs that differ',
-    verb: 'sent',
-    cleanText: ({ names }) => `the nodes agree on ${counted(names, 'log')}`,
-    whyVacuous: whyNothingCompared,
-  });
+  name: 'log_agreement',
+  models: ['log'],
+  title: 'Agreement of logs',
+  mistakes: ['disagreeing'],
+  noun: 'logs that differ',
+  verb: 'sent',
+  cleanText: ({ names }) => `the nodes agree on ${counted(names, 'log')}`,
+  whyVacuous: whyNothingCompared,
+});

@@ -1,12 +1,13 @@
 /** Checks that each read was possible at its time. It replaces linearizability for systems whose reads may lag. */
+
+import type { Model } from '../../api/checkers.ts';
 import { counted, grouped } from '../../basics/counted.ts';
-import { FINAL_READER } from '../history/final_reads.ts';
 import { checkReplicated } from '../algorithms/replicated.ts';
 import { checkSetValues } from '../algorithms/set.ts';
 import { checkSums } from '../algorithms/sums.ts';
 import { type HistoryChecker, summaryOf } from '../checker.ts';
-import { type Model } from '../../api/checkers.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
 import type { ReadsResult } from '../types/findings.ts';
 
@@ -14,12 +15,14 @@ const CHECK_BY_MODEL: Partial<Record<Model, typeof checkSums>> = { counter: chec
 
 export const reads: HistoryChecker<ReadsResult> = {
   name: 'reads',
-models: ['counter', 'replicated', 'set'],
+  models: ['counter', 'replicated', 'set'],
   title: 'Possible reads',
   input: 'history',
   check: ({ model, history }) => (CHECK_BY_MODEL[model] ?? checkReplicated)(history),
   // The final reads are all that a set has.
-  whyVacuous: (input) => withoutWrites(input) ?? (input.model === 'set' && input.finalStates.length > 0 ? undefined : withoutReads(input.history)),
+  whyVacuous: (input) =>
+    withoutWrites(input) ??
+    (input.model === 'set' && input.finalStates.length > 0 ? undefined : withoutReads(input.history)),
   tally: ({ impossibleReads, operations, reason }) => ({
     noun: 'impossible reads',
     found: impossibleReads,

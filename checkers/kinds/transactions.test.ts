@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Claims } from '../../api/claims.ts';
-import { FINAL_READER } from '../history/final_reads.ts';
 import type { HistoryInput } from '../checker.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { historyOf } from '../history/history.ts';
 import { transaction as t } from '../transactions/testing/notation.ts';
 import type { Operation } from '../types/findings.ts';

@@ -1,9 +1,9 @@
 /** Checks that transactions were isolated as claimed, and that no acknowledged append is lost. */
 import { counted, grouped } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { FINAL_READER } from '../history/final_reads.ts';
 import { type HistoryChecker, type HistoryInput, type NoResult, summaryOf } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { checkListAppend } from '../transactions/check.ts';
 import { countContended } from '../transactions/contention.ts';
 import { ANOMALIES } from '../transactions/levels.ts';
@@ -15,7 +15,7 @@ const CONTENDED_MIN = 20;
 
 export const transactions: HistoryChecker<TransactionsResult> = {
   name: 'transactions',
-models: ['list-append'],
+  models: ['list-append'],
   title: 'Isolation',
   // An anomaly among the clients' transactions counts also if the final reads have failed.
   input: 'history',
@@ -24,10 +24,7 @@ models: ['list-append'],
     return checkListAppend(transactionsOf(history), isolation);
   },
   whyVacuous: (input) =>
-    withoutWrites(input) ??
-    withoutReads(input.history) ??
-    withoutFinalReads(input) ??
-    withoutContention(input),
+    withoutWrites(input) ?? withoutReads(input.history) ?? withoutFinalReads(input) ?? withoutContention(input),
   tally: (result) => ({
     noun: 'forbidden anomalies',
     found: countOf(forbiddenOf(result)),

@@ -2,7 +2,13 @@
 import type { Claims } from '../../api/claims.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
 import type { Operation } from '../types/findings.ts';
-import { MESSAGE_MISTAKES, type MessageFindings, type MessageMistake, type MessagesRecord, type MessagesResult } from '../types/messages.ts';
+import {
+  MESSAGE_MISTAKES,
+  type MessageFindings,
+  type MessageMistake,
+  type MessagesRecord,
+  type MessagesResult,
+} from '../types/messages.ts';
 
 const DESCRIBED_MAX = 20;
 

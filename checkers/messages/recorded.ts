@@ -4,8 +4,8 @@
  * last finds nothing.
  */
 
-import { FINAL_READER } from '../history/final_reads.ts';
 import type { HistoryInput } from '../checker.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { eachOperation } from '../history/history.ts';
 import type { Operation } from '../types/findings.ts';
 import type { Inspection } from './inspection.ts';

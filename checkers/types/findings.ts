@@ -155,6 +155,5 @@ export interface DurabilityResult {
   readonly occurrences?: Occurrences;
 }
 
-
 // Forwards to the new place until the importers have followed.
 export type { CheckerName, CheckersRecord } from '../../orchestrator/model/checkers.ts';

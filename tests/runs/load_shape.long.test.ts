@@ -4,7 +4,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import type { Operation } from '../../checkers/types/findings.ts';
+import type { Operation } from '../../checkers/index.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 import { linesHome } from '../../orchestrator/testing/lines/home.ts';
 

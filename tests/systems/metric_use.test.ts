@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { globSync } from 'tinyglobby';
 import { createMetrics } from '../../basics/metrics.ts';
-import { CHECKERS } from '../../checkers/list.ts';
+import { CHECKERS } from '../../orchestrator/inputs/checkers/list.ts';
 import { parseExpression, selectorsOf } from '../../orchestrator/inputs/rules/expression.ts';
 import { readRuleFile } from '../../orchestrator/inputs/rules/file.ts';
 import { LEADER_METRIC } from '../../orchestrator/model/bridge.ts';

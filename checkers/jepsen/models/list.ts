@@ -1,14 +1,15 @@
 /** The models, and which of them a history's operations show. */
-import { checkFullSet, checkSet } from './set.ts';
-import { checkMutex, checkRegister } from './register.ts';
-import { checkMessages } from './queue.ts';
-import { checkFinalSums } from './pn_counter.ts';
-import { checkTransactions } from './list_append.ts';
-import { checkCounter } from './counter.ts';
+
 import type { CheckModel } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { elementsOf, isVector, nameOf } from '../reading/value.ts';
 import type { ModelName } from '../settings.ts';
+import { checkCounter } from './counter.ts';
+import { checkTransactions } from './list_append.ts';
+import { checkFinalSums } from './pn_counter.ts';
+import { checkMessages } from './queue.ts';
+import { checkMutex, checkRegister } from './register.ts';
+import { checkFullSet, checkSet } from './set.ts';
 
 interface Model {
   /** The values of `:f`. */
@@ -17,9 +18,7 @@ interface Model {
 }
 
 export const MODELS: Readonly<Record<ModelName, Model>> = {
-  'cas-register': { functions: ['read', 'write', 'cas'],
-    check: checkRegister,
-  },
+  'cas-register': { functions: ['read', 'write', 'cas'], check: checkRegister },
   register: { functions: ['read', 'write'], check: checkRegister },
   mutex: { functions: ['acquire', 'release'], check: checkMutex },
   'list-append': { functions: ['txn'], check: checkTransactions },
@@ -27,9 +26,7 @@ export const MODELS: Readonly<Record<ModelName, Model>> = {
   'set-full': { functions: ['add', 'read'], check: checkFullSet },
   counter: { functions: ['add', 'read'], check: checkCounter },
   'pn-counter': { functions: ['add', 'read'], check: checkFinalSums },
-  queue: { functions: ['enqueue', 'dequeue', 'drain'],
-    check: checkMessages,
-  },
+  queue: { functions: ['enqueue', 'dequeue', 'drain'], check: checkMessages },
 };
 
 /** The function of a call. Elle passes over `:f`, so whatever has steps such as `[:append k v]` is a transaction. */

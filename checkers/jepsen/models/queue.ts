@@ -4,7 +4,18 @@ import type { Inspection } from '../../messages/inspection.ts';
 import { inspectQueues } from '../../messages/queue.ts';
 import type { Operation } from '../../types/findings.ts';
 import type { MessageMistake } from '../../types/messages.ts';
-import { type Answer, byKey, byWhom, type Case, findingOf, type ModelInput, misfit, noteOn, ofKey, placeOf } from '../model.ts';
+import {
+  type Answer,
+  byKey,
+  byWhom,
+  type Case,
+  findingOf,
+  type ModelInput,
+  misfit,
+  noteOn,
+  ofKey,
+  placeOf,
+} from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { elementsOf, textOf, type Value } from '../reading/value.ts';
 import { DEFAULTS } from '../settings.ts';

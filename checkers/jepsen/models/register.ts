@@ -3,7 +3,18 @@ import { counted } from '../../../basics/counted.ts';
 import { checkLinearizability, checkLinearizabilityAtOnce } from '../../algorithms/linearizability.ts';
 import { type History, HistoryBuilder } from '../../history/history.ts';
 import type { LinearizabilityResult, Operation, Violation } from '../../types/findings.ts';
-import { type Answer, byWhom, type Finding, linesOf, type ModelInput, misfit, noteOn, ofKey, placeOf, writtenBy } from '../model.ts';
+import {
+  type Answer,
+  byWhom,
+  type Finding,
+  linesOf,
+  type ModelInput,
+  misfit,
+  noteOn,
+  ofKey,
+  placeOf,
+  writtenBy,
+} from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { isPair, shownValue, textOf, type Value } from '../reading/value.ts';
 import { DEFAULTS } from '../settings.ts';

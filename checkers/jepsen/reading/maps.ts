@@ -1,5 +1,15 @@
 /** Reads a history of maps in EDN or JSON: one after the other, in a vector or a list, or under the key `history`. */
-import { CLOSE_LIST, CLOSE_MAP, CLOSE_VECTOR, EdnReader, END, OPEN_LIST, OPEN_MAP, OPEN_VECTOR, SyntaxProblem } from './edn.ts';
+import {
+  CLOSE_LIST,
+  CLOSE_MAP,
+  CLOSE_VECTOR,
+  EdnReader,
+  END,
+  OPEN_LIST,
+  OPEN_MAP,
+  OPEN_VECTOR,
+  SyntaxProblem,
+} from './edn.ts';
 import { EVENT_TYPES, isEventType, type TakeEvent } from './event.ts';
 import { eventInMessage } from './log_lines.ts';
 import { nameOf, shownValue, type Value } from './value.ts';

@@ -1,7 +1,8 @@
 /** Gets the text of a history from a file, a folder of Jepsen's store or a stream, in any compression and encoding. */
-import { constants, gunzipSync } from 'node:zlib';
+
 import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { constants, gunzipSync } from 'node:zlib';
 import { type Input, type Judgement, unjudged } from '../judge.ts';
 
 /** The path of a file or of a folder in Jepsen's store, or a stream of bytes. */

@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
+import type { Model } from '../../../api/checkers.ts';
 import type { Claims } from '../../../api/claims.ts';
 import { Prng } from '../../../basics/prng.ts';
-import { FINAL_READER } from '../../history/final_reads.ts';
 import { checkLinearizabilityAtOnce } from '../../algorithms/linearizability.ts';
 import { mutate, simulate } from '../../algorithms/testing/simulated_register.ts';
-import type { Model } from '../../../api/checkers.ts';
+import { FINAL_READER } from '../../history/final_reads.ts';
 import { historyOf } from '../../history/history.ts';
 import type { Operation } from '../../types/findings.ts';
 import { judged } from '../testing/judged.ts';

@@ -1,8 +1,9 @@
 /** How the history of each of Gameday's models is said in Jepsen's terms. */
+
+import type { Model } from '../../../api/checkers.ts';
 import type { Claims } from '../../../api/claims.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { FINAL_READER } from '../../history/final_reads.ts';
-import type { Model } from '../../../api/checkers.ts';
 import type { Operation } from '../../types/findings.ts';
 import { type Exported, type Fields, Keyword } from './entries.ts';
 

@@ -1,6 +1,12 @@
 /** The arguments and flags of `history check`. */
-import { canonicalEdn, JEPSEN_CHOICES as CHOICES, JEPSEN_DEFAULTS as DEFAULTS, type JepsenOptions } from '../../../checkers/index.ts';
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import {
+  JEPSEN_CHOICES as CHOICES,
+  canonicalEdn,
+  JEPSEN_DEFAULTS as DEFAULTS,
+  type JepsenOptions,
+} from '../../../checkers/index.ts';
 import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
 import { secondsFrom } from '../cli/duration_flags.ts';
 

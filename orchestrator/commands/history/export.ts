@@ -1,8 +1,9 @@
 /** `history export`: prints a run's history such that `history check` gives the answer of the run's checkers. */
-import { exportHistory } from '../../run/checkers/export_history.ts';
+
 import { setImmediate } from 'node:timers/promises';
 import { counted } from '../../../basics/counted.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { exportHistory } from '../../run/checkers/export_history.ts';
 import { readConfinedRecord } from '../../run/confinement.ts';
 import { type Context, note, print } from '../cli/context.ts';
 

@@ -1,8 +1,8 @@
 /** Streams the start, latency and outcome of each operation from `history/*.ndjson`, in constant memory. */
 import { createReadStream } from 'node:fs';
 import { basename } from 'node:path';
-import { historyFiles } from './files.ts';
 import type { Operation } from '../../../checkers/index.ts';
+import { historyFiles } from './files.ts';
 
 export interface Timing {
   readonly kind: 'write' | 'read';

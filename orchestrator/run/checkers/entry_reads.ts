@@ -2,12 +2,12 @@
 import type { EntryModel } from '../../../api/checkers.ts';
 import type { History } from '../../../checkers/index.ts';
 import { lacksWrites } from '../../../checkers/index.ts';
-import { ReplicaWatch } from './replicas/watch.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 import { earlierKeys } from './earlier_keys.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { type FinalReadsOptions, type FinalState, readFinalStates, readNow, readsOf } from './final_reads.ts';
 import { type LeaderReadsOptions, readAtLeader, readRunning, rolesAtBridge } from './leader_reads.ts';
+import { ReplicaWatch } from './replicas/watch.ts';
 
 const WATCH_POLL_MS = 500;
 

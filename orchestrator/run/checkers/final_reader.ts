@@ -1,10 +1,8 @@
 /** The interface of a model's final reads. A new one is a file beside this one and a line in `stage.ts`. */
 import type { Claims, SystemCheckers } from '../../../api/system.ts';
-import type { NodeEntries } from '../../../checkers/index.ts';
-import type { History } from '../../../checkers/index.ts';
-import type { ReplicaWatch, Terms } from './replicas/watch.ts';
-import type { Operation } from '../../../checkers/index.ts';
+import type { History, NodeEntries, Operation } from '../../../checkers/index.ts';
 import type { ReadNode } from './final_reads.ts';
+import type { ReplicaWatch, Terms } from './replicas/watch.ts';
 
 /** Reads what the system holds after the load. Rejects, with the reason, if that cannot be told. */
 export type FinalReader = (input: FinalReaderInput) => Promise<FinalReads>;

@@ -9,15 +9,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemCheckers } from '../../../api/system.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { within } from '../../../basics/within.ts';
-import { withValue } from '../../../checkers/index.ts';
-import type { NodeEntries } from '../../../checkers/index.ts';
-import { isSame } from './replicas/watch.ts';
-import type { Operation } from '../../../checkers/index.ts';
+import type { NodeEntries, Operation } from '../../../checkers/index.ts';
+import { FINAL_READER, withValue } from '../../../checkers/index.ts';
 import { wrongAnswer } from '../../inputs/manifest/answer.ts';
 import { hasCode } from '../../model/error.ts';
-import { FINAL_READER } from '../../../checkers/index.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import type { NodeState } from '../cluster/types.ts';
+import { isSame } from './replicas/watch.ts';
 
 /** Relative to the run directory. */
 export const FINAL_FILE = join(RUN_FILES.history, 'final.ndjson');

@@ -5,10 +5,18 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { isSame } from './replicas/watch.ts';
 import { LEADER } from '../../model/bridge.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
-import { distinctStates, type FinalReadsOptions, type FinalState, isRunning, type ReadNode, readOne, readTimeoutMs } from './final_reads.ts';
+import {
+  distinctStates,
+  type FinalReadsOptions,
+  type FinalState,
+  isRunning,
+  type ReadNode,
+  readOne,
+  readTimeoutMs,
+} from './final_reads.ts';
+import { isSame } from './replicas/watch.ts';
 
 export interface LeaderReadsOptions extends FinalReadsOptions {
   /** The word of each node, by its index; null for one that does not answer. */

@@ -6,8 +6,8 @@ import { afterEach, expect, test } from '@jest/globals';
 import { historyOf } from '../../../checkers/history/history.ts';
 import { transaction as t } from '../../../checkers/transactions/testing/notation.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
-import { convergenceTerms } from './replicas/terms.ts';
 import { readLists } from './list_reads.ts';
+import { convergenceTerms } from './replicas/terms.ts';
 
 interface FakeNode {
   readonly role: string;

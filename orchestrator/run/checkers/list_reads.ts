@@ -1,7 +1,7 @@
 /** The final reads of the model `list-append`: every list that a client appended to, read by `transaction`. */
-import { eachOperation } from '../../../checkers/index.ts';
+
 import type { Operation } from '../../../checkers/index.ts';
-import { FINAL_READER } from '../../../checkers/index.ts';
+import { eachOperation, FINAL_READER } from '../../../checkers/index.ts';
 import { callAtBridge } from '../../programs/bridge_api.ts';
 import { watchEntries } from './entry_reads.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';

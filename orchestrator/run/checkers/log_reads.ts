@@ -8,9 +8,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { checkLog, type LogCopy } from '../../../checkers/index.ts';
-import { eachOperation, FINAL_READER } from '../../../checkers/index.ts';
 import type { Operation } from '../../../checkers/index.ts';
+import { checkLog, eachOperation, FINAL_READER, type LogCopy } from '../../../checkers/index.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { readTimeoutMs } from './final_reads.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
@@ -99,8 +98,7 @@ class WatchedLog {
     const unread = this.reads.filter(({ messages }) => messages === undefined);
     const { isOrdered, lost, disagreeing } = checkLog([...this.#appends, ...this.markers], copies, claims);
     const marker = this.#marker();
-    const hasCaughtUp =
-      isOrdered && marker !== undefined && copies.some(({ messages }) => messages.includes(marker));
+    const hasCaughtUp = isOrdered && marker !== undefined && copies.some(({ messages }) => messages.includes(marker));
     const isLossOpen = lost.count > 0 && !hasCaughtUp;
     const differs = disagreeing.count > 0;
     if (unread.length === 0 && !isLossOpen && !differs) return true;

@@ -1,11 +1,10 @@
 /** The final reads of logs and queues, judged by their checkers. */
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import type { Claims } from '../../../api/claims.ts';
-import type { HistoryInput } from '../../../checkers/index.ts';
 import { historyOf } from '../../../checkers/history/history.ts';
-import { CHECKERS } from '../../inputs/checkers/list.ts';
+import type { HistoryInput, Operation } from '../../../checkers/index.ts';
 import { append, take } from '../../../checkers/messages/testing/histories.ts';
-import type { Operation } from '../../../checkers/index.ts';
+import { CHECKERS } from '../../inputs/checkers/list.ts';
 import { BridgeCallError } from '../../programs/bridge_api.ts';
 import { readLogsAt } from './log_reads.ts';
 import type { MessageNodes } from './message_nodes.ts';
@@ -50,7 +49,8 @@ async function judge(model: 'log' | 'queue', nodes: MessageNodes, load: Operatio
   for (const checker of CHECKERS) {
     if (checker.input === 'nodes' || !checker.models?.includes(model)) continue;
     const result = await checker.check(input);
-    const text = checker.finding(result)?.text ?? checker.tally(result).undecided ?? checker.whyVacuous!(input)?.problem;
+    const text =
+      checker.finding(result)?.text ?? checker.tally(result).undecided ?? checker.whyVacuous!(input)?.problem;
     if (text !== undefined) said[checker.alert] = text;
   }
   return said;

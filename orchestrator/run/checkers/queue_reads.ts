@@ -2,12 +2,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import { EQUAL_WITHIN_MS } from './replicas/terms.ts';
-import { checkQueue } from '../../../checkers/index.ts';
-import { eachOperation } from '../../../checkers/index.ts';
 import type { Operation } from '../../../checkers/index.ts';
+import { checkQueue, eachOperation } from '../../../checkers/index.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
+import { EQUAL_WITHIN_MS } from './replicas/terms.ts';
 import { Waited } from './waited.ts';
 
 /** The share of the wait that messages get which a take with an unknown outcome may have removed. */
@@ -85,7 +84,11 @@ class Drain {
     const stillMs = Math.min(this.#waited.stillMs, this.#answered.stillMs);
     if (this.#takesLeft === 0 || stillMs >= stuckAfterMs) return true;
     if (this.problem !== undefined) return this.#waited.stillMs >= stuckAfterMs;
-    const { lost, excused } = checkQueue([...this.#ofLoad, ...this.takes], { ...claims, ordered: false, isDrained: true });
+    const { lost, excused } = checkQueue([...this.#ofLoad, ...this.takes], {
+      ...claims,
+      ordered: false,
+      isDrained: true,
+    });
     if (lost.count > 0) return false;
     return excused === 0 || stillMs >= EXCUSED_WAIT_SHARE * stuckAfterMs;
   }

@@ -9,23 +9,29 @@ import { join } from 'node:path';
 import type { Claims, SystemCheckers, SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { appliesTo, type History, HistoryReader, type NoResult } from '../../../checkers/index.ts';
-import { CHECKERS, CHECKERS_IN_RUN_ORDER, type Checker, type CheckerOfHistory, missingHook } from '../../inputs/checkers/list.ts';
+import {
+  CHECKERS,
+  CHECKERS_IN_RUN_ORDER,
+  type Checker,
+  type CheckerOfHistory,
+  missingHook,
+} from '../../inputs/checkers/list.ts';
 import type { OwnInput } from '../../inputs/checkers/own/checker.ts';
 import type { CheckerName, CheckersRecord, OwnCheckersSource } from '../../model/checkers.ts';
+import type { FaultRecord, RunRecord } from '../../model/record.ts';
+import { readEntries } from './entry_reads.ts';
+import type { FinalReader, FinalReads } from './final_reader.ts';
+import { FINAL_FILE, type ReadNode, writeFinalReads } from './final_reads.ts';
+import { readLists } from './list_reads.ts';
+import { hasNothingSucceeded, readCounts, whyIncomplete } from './load_counts.ts';
+import { readLogs } from './log_reads.ts';
+import type { CheckerMetrics } from './metrics.ts';
+import { drainQueues } from './queue_reads.ts';
 import { checkConvergence } from './replicas/check_convergence.ts';
 import { checkStates } from './replicas/check_states.ts';
 import type { NodesInput } from './replicas/input.ts';
-import type { FaultRecord, RunRecord } from '../../model/record.ts';
-import { EQUAL_WITHIN_MS, type RunTerms, convergenceTerms } from './replicas/terms.ts';
-import type { FinalReader, FinalReads } from './final_reader.ts';
-import { readEntries } from './entry_reads.ts';
-import { readLists } from './list_reads.ts';
-import { readLogs } from './log_reads.ts';
-import { drainQueues } from './queue_reads.ts';
-import { FINAL_FILE, type ReadNode, writeFinalReads } from './final_reads.ts';
-import { hasNothingSucceeded, readCounts, whyIncomplete } from './load_counts.ts';
-import type { CheckerMetrics } from './metrics.ts';
 import { offersState, watchStates } from './replicas/state_watch.ts';
+import { convergenceTerms, EQUAL_WITHIN_MS, type RunTerms } from './replicas/terms.ts';
 
 export interface CheckersStageOptions {
   readonly checkers: SystemCheckers;
@@ -109,14 +115,20 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
   const recorded = await stage.collect();
   for (const checker of checkers.filter((each) => each !== states))
     await stage.run(checker, () =>
-      checker.input === 'nodes' ? stage.checkNodes(checkConvergence, recorded) : checkHistory(checker, recorded, runDirectory),
+      checker.input === 'nodes'
+        ? stage.checkNodes(checkConvergence, recorded)
+        : checkHistory(checker, recorded, runDirectory),
     );
   const { results, problems, finalReads } = stage;
   const history = historyRecord(recorded);
   return { model: hooks.model, claims, history, finalReads, ...ALWAYS_RECORDED, ...results, problems };
 }
 
-async function checkHistory(checker: CheckerOfHistory, input: Recorded | NoResult, runDirectory: string): Promise<Outcome> {
+async function checkHistory(
+  checker: CheckerOfHistory,
+  input: Recorded | NoResult,
+  runDirectory: string,
+): Promise<Outcome> {
   if ('problem' in input) return input;
   if (checker.input === 'final reads' && input.finalProblem !== undefined) return input.finalProblem;
   const result = await checker.check(input);

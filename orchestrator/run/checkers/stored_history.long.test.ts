@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { linesOfRead } from './log_reads.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { FINAL_FILE, writeFinalReads } from './final_reads.ts';
+import { linesOfRead } from './log_reads.ts';
 import { recheckHistory } from './stored_history.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'stored-history-'));

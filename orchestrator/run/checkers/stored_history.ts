@@ -1,14 +1,14 @@
 /** Checks the stored history of a run again, and compares the results with those that the run recorded. */
-import { readRunHistory } from '../../inputs/history/files.ts';
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ENTRY_MODELS } from '../../../api/checkers.ts';
 import type { Tally } from '../../../checkers/index.ts';
 import { finalEntries, type History, type NodeEntries } from '../../../checkers/index.ts';
 import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
-import type { CheckerName } from '../../model/checkers.ts';
-import type { OwnCheckersSource } from '../../model/checkers.ts';
-import { type RunRecord } from '../../model/record.ts';
+import { readRunHistory } from '../../inputs/history/files.ts';
+import type { CheckerName, OwnCheckersSource } from '../../model/checkers.ts';
+import type { RunRecord } from '../../model/record.ts';
 import type { Verdict } from '../../model/verdict.ts';
 import { FINAL_FILE } from './final_reads.ts';
 

@@ -1,11 +1,10 @@
 /** Runs the checkers that the manifest brings in `ownCheckers`. */
 import { counted, grouped } from '../../../../basics/counted.ts';
 import { listText } from '../../../../basics/list_text.ts';
-import { FINAL_READER } from '../../../../checkers/index.ts';
 import type { HistoryChecker } from '../../../../checkers/index.ts';
-import { type History, eachOperation, type HistoryInput } from '../../../../checkers/index.ts';
-import { runOwnCheckers } from './threads.ts';
+import { eachOperation, FINAL_READER, type History, type HistoryInput } from '../../../../checkers/index.ts';
 import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../../../model/checkers.ts';
+import { runOwnCheckers } from './threads.ts';
 
 export interface OwnInput extends HistoryInput {
   /** Absent if the manifest has no `ownCheckers`. */

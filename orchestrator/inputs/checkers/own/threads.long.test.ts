@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { FINAL_READER } from '../../../../checkers/index.ts';
 import { historyOf } from '../../../../checkers/history/history.ts';
+import { FINAL_READER } from '../../../../checkers/index.ts';
 import { own } from './checker.ts';
 import { runOwnCheckers } from './threads.ts';
 

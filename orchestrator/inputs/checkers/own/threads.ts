@@ -12,7 +12,11 @@ const WITHIN_MS = 60_000;
 /** Rejects only when aborted. No thread is left then. */
 export async function runOwnCheckers(
   { file, names, parameters, withinMs = WITHIN_MS }: OwnCheckersSource,
-  { history, finalStates, signal = new AbortController().signal }: Pick<HistoryInput, 'history' | 'finalStates' | 'signal'>,
+  {
+    history,
+    finalStates,
+    signal = new AbortController().signal,
+  }: Pick<HistoryInput, 'history' | 'finalStates' | 'signal'>,
 ): Promise<OwnCheckersResult> {
   const began = performance.now();
   const checks: OwnCheck[] = [];

@@ -3,11 +3,10 @@ import { inspect } from 'node:util';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { ParameterValues, System } from '../../../../api/system.ts';
 import { printable } from '../../../../basics/printable.ts';
-import { importUserModule } from '../../manifest/user_module.ts';
-import { FINAL_READER } from '../../../../checkers/index.ts';
 import type { NodeEntries } from '../../../../checkers/index.ts';
-import { type History, eachOperation } from '../../../../checkers/index.ts';
+import { eachOperation, FINAL_READER, type History } from '../../../../checkers/index.ts';
 import type { OwnCheck } from '../../../model/checkers.ts';
+import { importUserModule } from '../../manifest/user_module.ts';
 
 export interface OwnTask {
   readonly file: string;

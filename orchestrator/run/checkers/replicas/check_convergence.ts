@@ -1,13 +1,13 @@
 /** Checks that the replicas come to hold the same once the load is over and the faults are healed. */
-import { states } from '../../../inputs/checkers/replicas.ts';
+
 import { counted } from '../../../../basics/counted.ts';
-import { compareStates } from './compare.ts';
 import type { NoResult } from '../../../../checkers/index.ts';
+import { states } from '../../../inputs/checkers/replicas.ts';
+import type { ConvergenceResult, NodeState } from '../../../model/checkers.ts';
+import { compareStates } from './compare.ts';
 import { describeStuck, nodesText } from './describe.ts';
-import type { Settled } from './watch.ts';
-import type { ConvergenceResult } from '../../../model/checkers.ts';
-import type { NodeState } from '../../../model/checkers.ts';
 import { NOTHING_SUCCEEDED, type NodesInput, ONE_NODE } from './input.ts';
+import type { Settled } from './watch.ts';
 
 type Outcome = { readonly result: ConvergenceResult } | NoResult;
 

@@ -2,7 +2,7 @@
 import type { NoResult } from '../../../../checkers/index.ts';
 import type { StateComparison } from '../../../model/checkers.ts';
 import { compareStates } from './compare.ts';
-import { type NodesInput, NOTHING_SUCCEEDED, ONE_NODE } from './input.ts';
+import { NOTHING_SUCCEEDED, type NodesInput, ONE_NODE } from './input.ts';
 
 /** Waits until all nodes are at one applied index, then compares their hashes. */
 export async function checkStates(input: NodesInput): Promise<{ result: StateComparison } | NoResult> {

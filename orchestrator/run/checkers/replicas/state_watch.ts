@@ -1,13 +1,13 @@
 /** Watches the index and hash of each node: by the manifest's `checkers.state`, or else by `state()` of its connection. */
 import type { ReportedState, SystemCheckers } from '../../../../api/system.ts';
 import { within } from '../../../../basics/within.ts';
-import { ReplicaWatch, type Settled } from './watch.ts';
-import type { NodeState } from '../../../model/checkers.ts';
 import { wrongAnswer } from '../../../inputs/manifest/answer.ts';
+import type { NodeState } from '../../../model/checkers.ts';
 import { hasCode } from '../../../model/error.ts';
 import { askBridge, methodsAtBridge } from '../../../programs/bridge_api.ts';
-import type { RunTerms } from './terms.ts';
 import { isRunning, type ReadNode } from '../final_reads.ts';
+import type { RunTerms } from './terms.ts';
+import { ReplicaWatch, type Settled } from './watch.ts';
 
 const POLL_MS = 100;
 /** The time limit for reading one node's state. */

@@ -1,9 +1,10 @@
 import { expect, test } from '@jest/globals';
 import type { FaultRecord } from '../../../model/record.ts';
-import { type TermsInput, convergenceTerms } from './terms.ts';
+import { convergenceTerms, type TermsInput } from './terms.ts';
 
 const nodes = [0, 1, 2].map((index) => ({ index, url: '', isReady: async () => true }));
-const terms = (change: Partial<TermsInput>) => convergenceTerms({ nodes, claims: {}, equalWithinMs: 30_000, ...change });
+const terms = (change: Partial<TermsInput>) =>
+  convergenceTerms({ nodes, claims: {}, equalWithinMs: 30_000, ...change });
 const fault = (kind: FaultRecord['kind'], more: Partial<FaultRecord>) =>
   ({ name: 'it', kind, target: 'any', injectedAt: 1000, ...more }) as FaultRecord;
 

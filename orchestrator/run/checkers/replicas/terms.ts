@@ -1,11 +1,11 @@
 /** When the replicas of a run must converge, and how long they may take. A fault that is still there excuses them. */
 import type { Claims } from '../../../../api/system.ts';
-import type { Terms } from './watch.ts';
 import { LEADER } from '../../../model/bridge.ts';
 import { FAULTS } from '../../../model/fault_kinds.ts';
 import { lostNodes } from '../../../model/permanent_faults.ts';
 import type { FaultRecord } from '../../../model/record.ts';
 import type { ReadNode } from '../final_reads.ts';
+import type { Terms } from './watch.ts';
 
 /** The time that nodes get to catch up after the last fault is healed. No scenario's objective allows a longer recovery. */
 export const EQUAL_WITHIN_MS = 30_000;
