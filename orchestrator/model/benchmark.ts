@@ -1,6 +1,6 @@
 /** The interface between `gameday bench` and the benchmarks in `benchmarks/`. A benchmark measures; it gives no verdict. */
 
-/** One figure, beside the peer's where there is one. */
+/** One measured figure, with that of a comparable system if there is one. */
 export interface Metric {
   readonly name: string;
   readonly value: number;
@@ -22,17 +22,17 @@ export interface BenchResult {
 
 /** Options from the command line. Only a benchmark with `selectable` takes them. */
 export interface BenchSettings {
-  /** Names of metrics, to measure only those; everything when absent. */
+  /** The names of the metrics to measure. If absent, all are measured. */
   readonly only?: readonly string[];
-  /** How many pairs of measurements each comparison is the median of. */
+  /** The number of pairs of measurements. A comparison reports their median. */
   readonly pairs?: number;
-  /** Length of one measurement under load. */
+  /** The duration of one measurement under load. */
   readonly seconds?: number;
   /** How many seeds are simulated. */
   readonly seeds?: number;
-  /** A directory for CPU profiles: they are made instead of measuring. */
+  /** If set, the benchmark writes CPU profiles into this directory and measures nothing. */
   readonly profile?: string;
-  /** Another checkout of Gameday, which is measured by turns with this one. Absolute. */
+  /** The absolute path of another checkout of Gameday. It and this one are measured in turns. */
   readonly against?: string;
 }
 
@@ -53,7 +53,7 @@ export interface Bench {
   readonly summary: string;
   /** The metrics that `only` can name; a benchmark without them takes no settings. */
   readonly selectable?: readonly string[];
-  /** Whether it takes `against`. */
+  /** Whether the benchmark accepts the setting `against`. */
   readonly takesCheckout?: boolean;
   run(context: BenchContext): Promise<BenchResult>;
 }

@@ -1,16 +1,16 @@
-/** What the orchestrator and the bridge say to each other. The bridge serves a manifest's `connect` over HTTP. */
+/** The protocol between the orchestrator and the bridge, the process that serves a manifest's `connect` over HTTP. */
 import type { TransactionStep } from '../../api/connection.ts';
 import type { ClusterPlan } from '../../api/system.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { Span } from './verdict.ts';
 
-/** The name of its process. */
+/** The name of the bridge's process. */
 export const BRIDGE = 'bridge';
 
 /** The role of a node that takes writes. */
 export const LEADER = 'leader';
 
-/** 1 for each node that says it is the leader. */
+/** The metric that is 1 for each node that says it is the leader. */
 export const LEADER_METRIC = 'gameday_role_leader';
 
 /** The keys of Gameday's own writes begin with this. They are left out of the final reads. */
@@ -31,7 +31,7 @@ export const TIMEOUT_HEADER = 'gameday-timeout-ms';
 /** The environment variable that limits the load's connections to each node. */
 export const CONNECTIONS_VARIABLE = 'GAMEDAY_BRIDGE_CONNECTIONS';
 
-/** What the bridge is started with. */
+/** The settings with which the bridge is started. */
 export interface BridgeOrder {
   readonly manifestFile: string;
   readonly plan: ClusterPlan;
@@ -45,7 +45,10 @@ export interface BridgeOrder {
 
 /** The answer to `GET /state`. */
 export interface BridgeState {
-  /** The word of each node's `role()`; null if it does not answer. Empty without `?watch`, or if no connection has a `role`. */
+  /**
+   * What each node's `role()` returned, or null if it does not answer. The list is empty without `?watch`, and if no
+   * connection has a `role`.
+   */
   readonly roles: readonly (string | null)[];
   /** The first mistake that was found in the manifest's `connect`. */
   readonly mistake?: string | undefined;
@@ -67,7 +70,7 @@ export interface Calls {
 
 /** What a connection offers: the answer to `GET /nodes/N/methods`. */
 export interface ConnectionMethods {
-  /** Those of `Calls` that it has, such as `write` and `writes.batch`, and `readAll`. */
+  /** The methods that the connection has: those of `Calls`, such as `write` and `writes.batch`, and `readAll`. */
   readonly calls: readonly string[];
   readonly role: boolean;
   readonly state: boolean;
@@ -76,17 +79,17 @@ export interface ConnectionMethods {
 
 /** The times at which the bridge held calls up, in epoch milliseconds: the answer to `GET /strain`. */
 export interface Strain {
-  /** Its event loop stood still. */
+  /** The times at which the bridge's event loop was blocked. */
   readonly stalls: readonly Span[];
-  /** Its event loop was never idle. */
+  /** The times at which the bridge's event loop was never idle. */
   readonly busy: readonly Span[];
-  /** Calls waited for a connection to a node that kept answering. */
+  /** The times at which calls waited for a free connection, although the node kept answering. */
   readonly crowded: readonly Span[];
   /** The limit of connections to each node. */
   readonly connections: number;
 }
 
-/** `bridge` in run.json. */
+/** The process that served the manifest's `connect`, and how it held the load up. */
 export interface BridgeRecord {
   readonly url: string;
   /** Why the bridge kept clients from being served. The run then does not pass, nor fail by its speed or availability. */
@@ -97,7 +100,7 @@ export interface BridgeRecord {
   readonly delay?: string | undefined;
 }
 
-/** `node 0 and node 2 each say they lead`. */
+/** Returns a clause such as `node 0 and node 2 each say they lead`. */
 export function rivalsText(leaders: readonly number[]): string {
   return `${listText(leaders.map((index) => `node ${index}`))} each say they lead`;
 }

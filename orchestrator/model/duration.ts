@@ -23,13 +23,13 @@ const WHOLE_DURATION = new RegExp(`^${DURATION}$`);
 /** Prometheus is stricter: whole numbers, each unit once, the largest first. */
 const PROMETHEUS_DURATION = /^(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?$/;
 
-/** `1m30s` → 90000 (whole milliseconds). */
+/** Parses a duration into whole milliseconds: `1m30s` is 90000. Returns undefined for invalid text. */
 export function parseDuration(text: string): number | undefined {
   const duration = milliseconds(text);
   return duration === undefined ? undefined : Math.round(duration);
 }
 
-/** As `parseDuration`, but not rounded. */
+/** Parses a duration like `parseDuration`, but does not round it. */
 export function milliseconds(text: string): number | undefined {
   if (!WHOLE_DURATION.test(text)) return undefined;
   const parts = text.toLowerCase().matchAll(/([\d.]+)\s*([a-zµμ]+)/g);

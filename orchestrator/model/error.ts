@@ -3,7 +3,7 @@ import { EXIT, type ExitCode } from './exit_code.ts';
 import { formatProblem, type Problem } from './problems.ts';
 
 interface ErrorKind {
-  /** `EXIT.couldNotRun` unless given. */
+  /** The default is `EXIT.couldNotRun`. */
   readonly exitCode?: ExitCode;
   /** The next step, unless the error has its own. */
   readonly hint?: string;
@@ -129,16 +129,16 @@ export function hasCode(error: unknown, ...codes: readonly ErrorCode[]): error i
   return error instanceof GamedayError && codes.includes(error.code);
 }
 
-/** The error for mistakes in a user's file, one line for each. */
+/** Returns an error that lists the mistakes in a user's file, one line for each. */
 export function problemsError(code: ErrorCode, problems: readonly Problem[]): GamedayError {
   return new GamedayError(code, problems.map(formatProblem).join('\n'), { problems });
 }
 
 /** An error as `run.json` and `--json` hold it. */
 export interface ErrorRecord {
-  /** An `ErrorCode`, or the code of a failed system call, such as `ENOSPC`. */
+  /** One of Gameday's error codes, such as `USAGE`, or that of a failed system call, such as `ENOSPC`. */
   readonly code: string;
-  /** For a bug this is its stack. */
+  /** What went wrong. For the code `INTERNAL` this is the stack. */
   readonly message: string;
   readonly hint?: string | undefined;
 }
@@ -157,7 +157,7 @@ export function recordedError({ code, message, hint }: ErrorRecord): Error {
   return Object.assign(new Error(message), { code, syscall: 'unknown' });
 }
 
-/** The message, and below it the hint. */
+/** Returns the message, with the hint on a line below it. */
 export function errorText({ message, hint }: ErrorRecord): string {
   return hint === undefined ? message : `${message}\nhint: ${hint}`;
 }

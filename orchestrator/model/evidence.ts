@@ -1,6 +1,6 @@
 /** The evidence that a run needs in order to pass. */
 
-/** Each kind with its heading, in the order in which they are shown. */
+/** The heading of each kind of evidence, in the order in which they are shown. */
 export const EVIDENCE_TITLES = {
   load: 'The load reached these nodes and was served',
   faults: 'Each fault had its effect',
@@ -21,6 +21,6 @@ export interface Evidence {
   readonly kind: EvidenceKind;
   /** The worst result among the findings. */
   readonly result: Finding['result'];
-  /** Never empty. */
+  /** There is at least one finding. */
   readonly findings: readonly Finding[];
 }

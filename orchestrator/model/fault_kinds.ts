@@ -18,7 +18,7 @@ export const PARAMETER_NAMES = [
 ] as const;
 export type ParameterName = (typeof PARAMETER_NAMES)[number];
 
-/** A manifest's hook that acts on one remote node. */
+/** The name of a manifest's hook that acts on one remote node. */
 export type Hook = Exclude<keyof Elsewhere, 'targets' | 'backing' | 'up' | 'down'>;
 
 /**
@@ -38,13 +38,13 @@ const FILE_DAMAGES = ['flip-bit', 'truncate'] as const;
 export type FileDamage = (typeof FILE_DAMAGES)[number];
 
 export interface FaultSpec {
-  /** See `familyOf`. */
+  /** The usual means of injection. `familyOf` gives the one for a particular system. */
   readonly family: FaultFamily;
-  /** The nodes inject it themselves if the manifest lists it in `nodeFaults.kinds`. */
+  /** The nodes inject the fault themselves if the manifest lists it in `nodeFaults.kinds`. */
   readonly yieldsToNode?: true;
-  /** In the family `disk`: each node's data must lie on a file system of their own, which needs root. */
+  /** The fault needs each node's data on a file system of their own, which needs root. */
   readonly needsOwnDisk?: true;
-  /** For the schema and the manual. */
+  /** The text that the scenario schema and the manual show. */
   readonly description: string;
   /** Required parameters. */
   readonly needs?: readonly ParameterName[];
@@ -68,11 +68,14 @@ export interface FaultSpec {
   readonly singleNodeBecause?: string;
   /** The node is down while the fault lasts, and a new process starts when it is healed. */
   readonly restartsNode?: true;
-  /** It takes `heal_after: never`, which leaves its targets not running, of no use to the cluster, or still serving. */
+  /**
+   * Set if the fault allows `heal_after: never`. The value is the state in which it then leaves its targets: not
+   * running, running but of no use to the cluster, or still serving.
+   */
   readonly unhealed?: 'stopped' | 'useless' | 'serving';
-  /** `gameday resume` can undo it without the orchestrator that injected it. */
+  /** `gameday resume` can undo the fault without the orchestrator that injected it. */
   readonly isResumable?: true;
-  /** `gameday fault inject` can inject it: until it is healed, or only while that command runs. */
+  /** `gameday fault inject` can inject the fault: until it is healed, or only while that command runs. */
   readonly byHand?: 'until healed' | 'with --for';
 }
 
@@ -266,7 +269,7 @@ export function familyOf(kind: FaultKind, { nodeFaults }: Pick<SystemManifest, '
   return yieldsToNode && nodeFaults?.kinds.some((listed) => listed === kind) ? 'node' : family;
 }
 
-/** The first fault for which each node needs a disk of its own. */
+/** Returns the first fault that needs a separate disk for each node. */
 export function faultOfOwnDisks<Plan extends { readonly kind: FaultKind }>(
   faults: readonly Plan[],
   manifest: Pick<SystemManifest, 'nodeFaults'>,

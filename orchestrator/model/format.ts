@@ -1,4 +1,6 @@
-/** Numbers, times and durations as a person reads them. The page's script uses the same functions. */
+/**
+ * Formats numbers, times and durations for display. The report's script includes this file, so it must import nothing.
+ */
 
 const SI = ['', ' K', ' M', ' G', ' T', ' P'];
 const IEC = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
@@ -24,7 +26,7 @@ function scaled(value: number, base: number, names: readonly string[], decimals?
   return `${plain(rest, step === 0 && base === 1024 ? 0 : decimals)}${names[step]}`;
 }
 
-/** Seconds with the unit that suits them: `850 µs`, `12.3 ms`, `1.25 s`, `4 min 10 s`. */
+/** Formats seconds with a suitable unit: `850 µs`, `12.3 ms`, `1.25 s`, `4 min 10 s`. */
 export function formatSeconds(seconds: number, decimals?: number): string {
   const magnitude = Math.abs(seconds);
   if (magnitude === 0) return '0 s';
@@ -67,7 +69,9 @@ const UNITS: Readonly<Record<string, Formatter>> = {
 /** The units that {@link formatValue} knows. */
 export const KNOWN_UNITS: readonly string[] = Object.keys(UNITS);
 
-/** A value with its unit; `–` where there is none. An unknown unit is printed after the number. */
+/**
+ * Formats a value with one of Grafana's units, and a missing value as `–`. An unknown unit is printed after the number.
+ */
 export function formatValue(value: number | null | undefined, unit: string, decimals?: number): string {
   if (value === null || value === undefined || Number.isNaN(value)) return '–';
   if (!Number.isFinite(value)) return value > 0 ? '∞' : '-∞';
@@ -75,7 +79,7 @@ export function formatValue(value: number | null | undefined, unit: string, deci
   return format === undefined ? `${plain(value, decimals)} ${unit}` : format(value, decimals);
 }
 
-/** Time since the start of the run, as in `+0:25` or `+1:02:03`; `ms` is a difference in milliseconds. */
+/** Formats the milliseconds since the start of the load, as in `+0:25` or `+1:02:03`. */
 export function formatOffset(ms: number): string {
   const total = Math.round(Math.abs(ms) / 1000);
   const two = (value: number) => String(value).padStart(2, '0');
@@ -85,12 +89,12 @@ export function formatOffset(ms: number): string {
   return `${ms < 0 && total > 0 ? '-' : '+'}${clock}`;
 }
 
-/** An instant in UTC to the second, e.g. `2026-03-04 03:00:25 UTC`; `ms` since the epoch. */
+/** Formats epoch milliseconds as in `2026-03-04 03:00:25 UTC`. */
 export function formatInstant(ms: number): string {
   return `${new Date(ms).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }
 
-/** The time of day in UTC, e.g. `03:00:25`; `ms` since the epoch. */
+/** Formats epoch milliseconds as the time of day in UTC, such as `03:00:25`. */
 export function formatClock(ms: number): string {
   return new Date(ms).toISOString().slice(11, 19);
 }

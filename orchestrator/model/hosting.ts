@@ -12,7 +12,7 @@ export function processesOf({ nodes, hostNodes = 1 }: Size): number {
   return Math.ceil(nodes / hostNodes);
 }
 
-/** The reason why the system cannot be started at this size; undefined if it can. */
+/** Returns why the system cannot be started at this size, or undefined if it can. */
 export function hostingMistake(
   { nodes, hostNodes, simulator }: Size,
   manifest: SystemManifest,

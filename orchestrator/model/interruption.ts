@@ -5,12 +5,12 @@ import { EXIT } from './exit_code.ts';
 export const INTERRUPTIONS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 export type InterruptionSignal = (typeof INTERRUPTIONS)[number];
 
-/** The reason with which a signal aborts a command. */
+/** Returns the abort reason for a command that a signal ends. */
 export function interruption(signal: InterruptionSignal): GamedayError {
   return new GamedayError('INTERRUPTED', `ended by ${signal}`, { exitCode: EXIT[signal], reason: signal });
 }
 
-/** The signal that caused the abort, if one did. */
+/** Returns the process signal that caused the abort, if one did. */
 export function interruptedBy({ reason }: AbortSignal): InterruptionSignal | undefined {
   return hasCode(reason, 'INTERRUPTED') ? (reason.details.reason as InterruptionSignal) : undefined;
 }

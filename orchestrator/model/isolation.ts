@@ -17,7 +17,10 @@ export function canBeIsolated(manifest: SystemManifest): boolean {
   return manifest.start !== undefined && (manifest.network === 'isolated' || !hasLinks(manifest));
 }
 
-/** Whether only namespaces can drop its packets: its nodes talk through backing servers, and so have no port for peers. */
+/**
+ * Whether packet loss needs namespaces. It does if the nodes talk only through backing servers, and so have no port for
+ * peers.
+ */
 export function losesPacketsOnlyIfIsolated(manifest: SystemManifest): boolean {
   return manifest.start !== undefined && manifest.links === undefined && hasLinks(manifest);
 }
@@ -37,7 +40,10 @@ export function assertFitsLoopback(manifest: SystemManifest): void {
   );
 }
 
-/** `preferred`: on a machine without namespaces, the run uses loopback and the proxies of `links`. */
+/**
+ * Returns whether a run needs network namespaces. With `preferred`, a machine without them uses loopback and the
+ * proxies of `links`.
+ */
 export function isolationOf(
   manifest: SystemManifest,
   faults: readonly { readonly kind: FaultKind }[],

@@ -10,7 +10,7 @@ export function baseUrl(text: string): string {
   return origin + pathname.replace(/\/+$/, '');
 }
 
-/** The label `instance` of the node. Nodes behind one proxy differ by their paths. */
+/** Returns the label `instance` of a node. It includes the path, which tells nodes behind one proxy apart. */
 export function instanceOf(url: string): string {
   return baseUrl(url).replace(/^\w+:\/\//, '');
 }
@@ -30,7 +30,7 @@ export function withoutPassword(text: string): string {
   return text.replaceAll(/(?<=https?:).*@|\/\/.*@/gis, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
 }
 
-/** The URL of a target as it is written. */
+/** Returns the URL of a target as the manifest writes it. */
 export function urlOf(target: ElsewhereTarget): string {
   return typeof target === 'string' ? target : target.url;
 }

@@ -4,7 +4,7 @@
  */
 import type { Criterion, Scenario } from './scenario.ts';
 
-/** Stands in a criterion, in place of an alert's name, for all alerts that have no criterion. */
+/** The name that a criterion uses in place of an alert's, to mean all alerts without a criterion. */
 export const OTHERS = 'others';
 
 /** The alert for a dead node outside a run. A run has TargetMissing for that, and this one only if a criterion names it. */
@@ -37,7 +37,10 @@ export function isOwnRule({ labels }: { readonly labels: Readonly<Record<string,
   return labels.system !== 'gameday';
 }
 
-/** Whether the judge chooses a factor. On `others`, `stretch: auto` leaves out the shared rules, which are made for short runs. */
+/**
+ * Whether the judge chooses a stretch factor for the alert. `stretch: auto` on `others` does not apply to the shared
+ * rules, which are made for short runs.
+ */
 export function isAutomatic({ stretch, byDefault }: Criterion, isOwnAlert: boolean): boolean {
   return stretch === 'auto' && (isOwnAlert || byDefault === undefined);
 }

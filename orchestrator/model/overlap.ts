@@ -1,21 +1,27 @@
-/** Says which faults can strike a node that another fault holds. The checks of a scenario and the scheduler both ask here. */
+/**
+ * Decides which faults can be injected into a node that is already under another fault. Both the validation of a
+ * scenario and the scheduler use it.
+ */
 import type { SystemManifest } from '../../api/system.ts';
 import { FAULTS, type FaultKind, familyOf } from './fault_kinds.ts';
 import { stopsNodes } from './permanent_faults.ts';
 
 export type DiskFault = 'without power' | 'stalled' | 'full';
 
-/** What the faults in force have made of a node. */
+/** The state of a node under the faults that are in force. */
 export interface Condition {
   readonly state: 'running' | 'paused' | 'stopped';
   readonly diskFault?: DiskFault | undefined;
-  /** Whether that is meant to last to the end of the run. */
+  /** Whether that state lasts to the end of the run. */
   readonly isLost?: boolean;
 }
 
 const DISK_FAULTS: Readonly<Partial<Record<FaultKind, DiskFault>>> = { disk_stall: 'stalled', disk_full: 'full' };
 
-/** Why a fault cannot strike such nodes, to follow "the nodes". Undefined if it can. */
+/**
+ * Returns why the fault cannot be injected into nodes in this condition, or undefined if it can. The text continues a
+ * sentence that begins with "the nodes".
+ */
 export function whyUnstrikable(kind: FaultKind, { state, diskFault, isLost }: Condition): string | undefined {
   const { family, restartsNode, needsOwnDisk } = FAULTS[kind];
   // Such a fault ends the processes from outside, and with them a pause or a stall.
@@ -29,7 +35,7 @@ export function whyUnstrikable(kind: FaultKind, { state, diskFault, isLost }: Co
   return needsOwnDisk ? `have disks that are ${diskFault} then, and those take one fault at a time` : undefined;
 }
 
-/** Why `second` cannot strike the nodes of `first` while that is in force, to follow "the nodes". Undefined if it can. */
+/** Like `whyUnstrikable`, for injecting `second` into the targets of `first` while that is in force. */
 export function whyNotDuring(
   first: FaultKind,
   second: FaultKind,

@@ -6,7 +6,8 @@ import { suggestion } from './problems.ts';
 type Declaring = Pick<SystemManifest, 'name' | 'parameters'>;
 
 /**
- * The value of each of the manifest's parameters; undefined if it has none. Unknown names in `ofScenario` are left out.
+ * Returns the value of each of the manifest's parameters, or undefined if it has none. Unknown names in `ofScenario`
+ * are left out.
  * @throws USAGE if `set` has a name that the manifest lacks
  */
 export function parameterValues(
@@ -23,7 +24,7 @@ export function parameterValues(
   return names.length === 0 ? undefined : Object.fromEntries(names.map((name) => [name, all[name]!]));
 }
 
-/** A sentence if the manifest has no parameter of that name. */
+/** Returns an error message if the manifest has no parameter of that name. */
 export function unknownParameter(name: string, { name: system, parameters = {} }: Declaring): string | undefined {
   const names = Object.keys(parameters);
   if (names.includes(name)) return undefined;
@@ -32,17 +33,17 @@ export function unknownParameter(name: string, { name: system, parameters = {} }
   return `unknown parameter "${name}": ${system} has ${names.join(', ')}${suggestion(name, names)}`;
 }
 
-/** The values that differ from the manifest's defaults. */
+/** Returns the values that differ from the manifest's defaults. */
 export function changedParameters({ parameters = {} }: Declaring, values: ParameterValues = {}): ParameterValues {
   return Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== parameters[name]));
 }
 
-/** `sync=on, version=16.4`; empty if there are no parameters. */
+/** Formats the values as in `sync=on, version=16.4`. The text is empty if there are none. */
 export function describeValues(values: ParameterValues = {}): string {
   return assignments(values).join(', ');
 }
 
-/** The flags that set these values: `['--set', 'sync=on']`. */
+/** Returns the flags that set these values: `['--set', 'sync=on']`. */
 export function setWords(values: ParameterValues = {}): string[] {
   return assignments(values).flatMap((assignment) => ['--set', assignment]);
 }

@@ -19,7 +19,10 @@ export function losesNodes(kind: FaultKind): boolean {
   return stopsNodes(kind) || FAULTS[kind].unhealed === 'useless';
 }
 
-/** The positions that a permanent fault loses: its targets, or all that are outside the largest of its groups. */
+/**
+ * Returns the positions of the nodes that a permanent fault takes out: its targets, or all nodes outside its largest
+ * group.
+ */
 export function lostBy(kind: FaultKind, targets: readonly number[], groups?: readonly (readonly number[])[]): number[] {
   if (!losesNodes(kind)) return [];
   if (groups === undefined) return [...targets];
@@ -27,12 +30,11 @@ export function lostBy(kind: FaultKind, targets: readonly number[], groups?: rea
   return [...new Set(groups.flat())].filter((position) => !largest.includes(position));
 }
 
-/** The positions that the faults have lost so far. */
+/** Returns the positions of the nodes that are lost so far. */
 export function lostNodes(faults: readonly FaultRecord[]): Set<number> {
   return new Set(faults.flatMap(({ lost = [] }) => lost));
 }
 
-/** The nodes that are not lost. */
 export function remainingNodes<Node extends { readonly index: number }>(
   nodes: readonly Node[],
   faults: readonly FaultRecord[],

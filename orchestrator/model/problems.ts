@@ -4,7 +4,7 @@ import { distance } from 'fastest-levenshtein';
 export interface Problem {
   readonly severity: 'error' | 'warning';
   readonly file: string;
-  /** 1-based. */
+  /** Lines and columns count from 1. */
   readonly line: number;
   readonly column: number;
   readonly message: string;
@@ -15,7 +15,7 @@ export function formatProblem(problem: Problem): string {
   return `${problem.file}:${problem.line}:${problem.column}: ${prefix}${problem.message}`;
 }
 
-/** The candidate with the smallest edit distance, if it is near enough to be what was meant. */
+/** Returns the candidate with the smallest edit distance, if it is near enough to be what was meant. */
 export function nearest(word: string, candidates: Iterable<string>): string | undefined {
   let best: { name: string; edits: number } | undefined;
   for (const name of candidates) {
@@ -26,7 +26,7 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
   return best.edits <= Math.max(2, Math.ceil(Math.max(word.length, best.name.length) / 2)) ? best.name : undefined;
 }
 
-/** ` — did you mean "leader"?`, or nothing. */
+/** Returns a suffix such as ` — did you mean "leader"?`, or an empty string if no candidate is near. */
 export function suggestion(word: string, candidates: Iterable<string>): string {
   const name = nearest(word, candidates);
   return name === undefined ? '' : ` — did you mean "${name}"?`;

@@ -1,7 +1,7 @@
 /** Resolves a fault target such as `30%` to whole processes. */
 import { percent } from './scenario.ts';
 
-/** The target as a ratio; undefined if it is not a percentage. */
+/** Returns the target as a ratio, or undefined if it is not a percentage. */
 export function shareOf(target: string): number | undefined {
   return /^\d+(\.\d+)?\s*%$/.test(target) ? Number.parseFloat(target) / 100 : undefined;
 }

@@ -29,7 +29,7 @@ export function reasonsOf({ result, reasons, criteria, failures }: Verdict): Rea
   });
 }
 
-/** The reasons for people: one cause that leaves several alerts inconclusive, such as a missed scrape, is given once. */
+/** Merges the reasons of alerts that are inconclusive for the same cause, such as a missed scrape. */
 export function withCausesOnce(reasons: readonly Reason[]): Reason[] {
   const causeOf = ({ result, criterion, text }: Reason) =>
     result === 'inconclusive' && criterion !== undefined ? criterion.reason : text;
@@ -48,18 +48,18 @@ export function sentenceOf({ alert, reason }: CriterionResult): string {
 
 /** Compares two reasons that have the same result; the one to read first sorts first. */
 export function compareReasons(a: Reason, b: Reason): number {
-  return rankOf(a) - rankOf(b) || startOf(a) - startOf(b);
+  return severityRank(a) - severityRank(b) || problemStart(a) - problemStart(b);
 }
 
 /** The time at which the alert's problem began. A reason without such a time sorts last. */
-function startOf({ criterion }: Reason): number {
+function problemStart({ criterion }: Reason): number {
   return criterion?.provenBy?.from ?? criterion?.firing[0]?.from ?? Number.MAX_SAFE_INTEGER;
 }
 
 /** Matches the reasons that `verdict/thresholds.ts` writes. */
 const THRESHOLD = /^k6 crossed (?:a threshold|the threshold `([^`]*)` on (\S+?)[,:]?(?:\s|$))/;
 
-/** The metric of a crossed threshold that a reason is about. */
+/** Returns the k6 metric if the reason is about a crossed threshold. */
 export function thresholdMetric({ text }: Reason): string | undefined {
   return THRESHOLD.exec(text)?.[2];
 }
@@ -68,7 +68,7 @@ export function thresholdMetric({ text }: Reason): string | undefined {
  * The rank of a reason; the lowest is the most severe. Among inconclusive reasons, those of the run come first, because they
  * cause those of the criteria.
  */
-function rankOf({ text, result, criterion }: Reason): number {
+function severityRank({ text, result, criterion }: Reason): number {
   if (result === 'inconclusive') return criterion === undefined ? 0 : 1;
   if (criterion !== undefined) return rankOfAlert(criterion);
   const [, expression, metric = ''] = THRESHOLD.exec(text) ?? [];
@@ -79,7 +79,7 @@ function rankOf({ text, result, criterion }: Reason): number {
 
 /**
  * The rank of an alert, from its rule. A critical alert with the annotation `stays` reports permanent damage, unless it
- * compares with an objective. In that case it ranks with the other critical alerts, as clients that were not served.
+ * compares with an objective. Then it reports unavailability, like the other critical alerts.
  */
 function rankOfAlert({ labels, annotations, expr, firing }: CriterionResult): number {
   if (firing.length === 0) return 3;

@@ -45,7 +45,7 @@ export const RUN_FILES = {
 /** The process number of the orchestrator's final reads after the load. Clients' numbers are never negative. */
 export const FINAL_READER = -1;
 
-/** The name of a history's process, for use in a sentence. */
+/** Returns the name of a history's process, for use in a sentence. */
 export function processName(process: number): string {
   return process === FINAL_READER ? 'the final reader' : `process ${process}`;
 }
@@ -96,7 +96,9 @@ export interface KubernetesRecord {
   readonly version: string;
   /** The command that deletes the run's objects; absent once they are all gone. */
   readonly cleanUp?: string;
-  /** The value of the run's label, and the resources that carry it. Present while `down --all` may remove them. */
+  /**
+   * The value of the run's label, and the kinds of resources that carry it. Present while `down --all` may remove them.
+   */
   readonly owned?: { readonly mark: string; readonly resources: string };
 }
 
@@ -108,12 +110,12 @@ export interface Change {
   readonly alerts?: readonly string[];
 }
 
-/** All times are epoch milliseconds. */
+/** The record of one run. All times are milliseconds since 1970, UTC. */
 export interface RunRecord {
   readonly version: 1;
   readonly id: string;
   readonly scenario: Scenario;
-  /** Path of the scenario file, relative to the system's home when it is inside. */
+  /** The path of the scenario file, relative to the system's home when it is inside. */
   readonly scenarioPath: string;
   readonly system: string;
   /** The system's home, absolute; `files` are relative to it. Absent, like `files`, in the records of older versions. */
@@ -121,14 +123,14 @@ export interface RunRecord {
   readonly files?: SystemManifest['files'];
   /** The file that `--system` named, absolute; absent for the project's own systems. */
   readonly manifestFile?: string;
-  /** The name of the backend. Absent in older records: see `backendOf`. */
+  /** The name of the backend on which the nodes ran. Absent in older records. */
   readonly backend?: string;
   /**
    * The flags of `gameday run` that repeat the run, apart from `--system` and `--seed`. Paths are absolute, and passwords
    * are left out. Absent in older records.
    */
   readonly arguments?: readonly string[];
-  /** The whole command that repeats the run, with paths from the folder in which it was started. See `repeatCommand`. */
+  /** The whole command that repeats the run, with paths relative to the folder in which it was started. */
   readonly repeat?: string;
   /** The values of the label `job` under which the system was scraped; its name when absent. */
   readonly jobs?: readonly string[];
@@ -146,7 +148,7 @@ export interface RunRecord {
   readonly changes?: readonly Change[];
   readonly seed: number;
   readonly gamedayVersion: string;
-  /** Versions of the tools that took part, by name. */
+  /** The versions of the tools that took part, by name. */
   readonly tools: Readonly<Record<string, string>>;
   /** The manifest's `programs`, with the versions that were found; absent if there are none. */
   readonly programs?: readonly Program[];
@@ -154,7 +156,7 @@ export interface RunRecord {
     readonly node: string;
     readonly platform: string;
     readonly cpus: number;
-    /** Those that the run may use. Absent in older records. */
+    /** The number of cores that the run may use. Absent in older records. */
     readonly cores?: number;
     readonly memoryBytes: number;
   };
@@ -165,7 +167,10 @@ export interface RunRecord {
   /** The pauses of a resumed run. They are not judged, and they extend the load by their length. */
   readonly pauses?: readonly Pause[];
   readonly nodes: readonly NodeRecord[];
-  /** Set if the run has a network of its own. No other process may then dial `nodes`: `watch` asks here. */
+  /**
+   * Set if the run has a network of its own. Other processes then cannot reach the nodes, and `watch` asks this URL
+   * instead.
+   */
   readonly nodeStatusUrl?: string;
   readonly faults: readonly FaultRecord[];
   /** The measured peak, for a load with `of_peak`. `scenario.load` then has the rate derived from the peak. */
@@ -187,9 +192,12 @@ export interface RunRecord {
   readonly paging?: PagingRecord;
   /** Reasons found during the run that make it inconclusive, such as a jump of the clock. */
   readonly inconclusive: readonly string[];
-  /** With `judge: safety`: a sentence for each node that ended by itself or was not ready again; absent if there is none. */
+  /**
+   * Only with `judge: safety`: a sentence for each node that exited by itself or did not become ready again. Absent if
+   * there is none.
+   */
   readonly casualties?: readonly string[];
-  /** With `judge: safety`: set if all nodes were ready in the end, and none served a client. */
+  /** Only with `judge: safety`: set if all nodes were ready in the end, but none served a client. */
   readonly servesNobody?: true;
   /** The checkers' results; absent if the checkers did not run. */
   readonly checkers?: CheckersRecord & {
@@ -203,7 +211,7 @@ export interface RunRecord {
   readonly verdict?: Verdict;
 }
 
-/** `sampled 2 %`, for a run that simulated a part of its load. */
+/** Returns a text such as `sampled 2 %` if the run simulated only a part of its load. */
 export function sampledText({ simulator, load }: Scenario): string | undefined {
   if (simulator?.sampled === undefined) return undefined;
   return `sampled ${Number(((100 * load.durationMs) / simulator.sampled.fullMs).toPrecision(2))} %`;
@@ -231,7 +239,7 @@ export interface Phase {
 
 export interface NodeRecord {
   readonly index: number;
-  /** Base URL of the first port, e.g. `http://127.0.0.1:40123`. */
+  /** The base URL of the first port, such as `http://127.0.0.1:40123`. */
   readonly url: string;
   readonly ports: Readonly<Record<string, number>>;
   /** The process id at the last start. Absent, like `log`, for a node that runs elsewhere. */
@@ -262,7 +270,7 @@ export interface FaultRecord {
   readonly parameters?: FaultParameters;
   /** Set for `heal_after: never`. Such a fault has `undoneAt` instead of `healedAt`. */
   readonly isPermanent?: true;
-  /** The positions of the nodes that a permanent fault took out of the cluster. See `permanent_faults.ts`. */
+  /** The positions of the nodes that a permanent fault took out of the cluster. */
   readonly lost?: readonly number[];
   /** When a permanent fault was undone, after the judged time. */
   readonly undoneAt?: number;
@@ -288,7 +296,7 @@ export interface FaultRecord {
   readonly deviation?: string;
 }
 
-/** `leader-dies`, or `leader-dies-2` for the second injection of several. */
+/** Returns the name of an injection: `leader-dies`, or `leader-dies-2` for the second of several. */
 export function injectionName({ name, injection }: Pick<FaultRecord, 'name' | 'injection'>): string {
   return injection === undefined ? name : `${name}-${injection}`;
 }

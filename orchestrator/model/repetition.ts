@@ -10,7 +10,7 @@ export function backendOf(record: RunRecord): string {
   return record.nodes.some(({ pid }) => pid === undefined) ? 'elsewhere' : 'processes';
 }
 
-/** `gameday run` and words as `shellWord` writes them, so that a shell runs nothing else. */
+/** Matches `gameday run` followed only by words that `shellWord` has quoted, so that a shell runs nothing else. */
 const RUN_COMMAND = /^(npx )?gameday run( (?!=)([\w./@:,+=-]|'[^'\p{Cc}\\]*'|\\')+)+$/u;
 
 /**
@@ -21,7 +21,7 @@ export function repeatCommand(record: RunRecord, program = 'gameday'): string | 
   if (record.observed !== undefined) return undefined;
   const { scenarioPath, manifestFile, seed } = record;
   const flags = record.arguments ?? inferredArguments(record);
-  // The record of a download is a stranger's, and users paste this text into a shell.
+  // A downloaded record cannot be trusted, and users paste this text into a shell.
   if (record.repeat !== undefined && RUN_COMMAND.test(record.repeat)) return record.repeat;
   return runCommandText({ program, scenario: scenarioPath, system: manifestFile, seed, flags });
 }
@@ -35,7 +35,7 @@ interface RunCommandParts {
   readonly flags: readonly string[];
 }
 
-/** `gameday run kv/smoke --seed 7 --ci`, quoted for a shell. */
+/** Returns a command such as `gameday run kv/smoke --seed 7 --ci`, quoted for a shell. */
 export function runCommandText({ program, scenario, system, seed, flags }: RunCommandParts): string {
   const words = [scenario, ...flagWords({ system, seed }), ...flags];
   return `${program} run ${words.map(shellWord).join(' ')}`;

@@ -1,9 +1,12 @@
-/** What the faults and nodes of a scenario with `judge: safety` have to show. Single injections may find no target, or come too late. */
+/**
+ * What a run with `judge: safety` must show about its faults and nodes. A single injection may find no target or come
+ * too late without spoiling the run.
+ */
 import { rivalsText } from './bridge.ts';
 import { recoveryStart } from './permanent_faults.ts';
 import { type FaultRecord, injectionName, type RunRecord } from './record.ts';
 
-/** The start of the error of an injection whose heal has failed. */
+/** The error of an injection starts with this text if the fault could not be healed. */
 export const NOT_HEALED = 'could not be healed';
 
 export function hasFailedToHeal({ error }: FaultRecord): boolean {
@@ -15,7 +18,10 @@ export function tookEffect({ effect, noEffect, healedAt, undoneAt }: FaultRecord
   return effect !== undefined && noEffect === undefined && (healedAt ?? undoneAt) !== undefined;
 }
 
-/** Sentences on what has not come back after the faults: nodes, or else the service. Such a system was hardly tested. */
+/**
+ * Returns a sentence for each node that did not come back after the faults, or else one if the service did not. Such a
+ * run has hardly tested the system.
+ */
 export function lastingDamage(record: Pick<RunRecord, 'casualties' | 'servesNobody' | 'faults'>): readonly string[] {
   const { casualties, servesNobody, faults } = record;
   if (casualties !== undefined) return casualties;

@@ -8,7 +8,7 @@ import type { FaultKind } from './fault_kinds.ts';
 export interface Scenario {
   /** The version of the scenario file's format. */
   readonly version: 1 | 2;
-  /** Unique, without slashes: it is part of the run's id, e.g. `kv-leader-kill`. */
+  /** The unique name of the scenario, such as `kv-leader-kill`. It has no slashes, since it is part of the run's id. */
   readonly id: string;
   readonly title: string;
   readonly system: string;
@@ -32,7 +32,8 @@ export interface Scenario {
   /** The objectives by their names in the file, such as `availability`, `write_p99` or `recovery`. */
   readonly objectives: Readonly<Record<string, Objective>>;
   /**
-   * For each objective that a fault overrides: how long after the recovery the rules that use it still see the fault.
+   * For each objective that a fault overrides, this is how long after the recovery the rules that use it still see the
+   * fault.
    */
   readonly lookBackMs?: Readonly<Record<string, number>>;
   readonly faults: readonly FaultPlan[];
@@ -57,7 +58,7 @@ export interface SimulatorPlan {
   /** The name of a profile, or the path of a table of round trips. */
   readonly network: string;
   readonly mode: 'exact' | 'scaled';
-  /** This and the next three fields override the simulator's default hardware: see `simulator/cluster/hardware.ts`. */
+  /** This field and the next three override the default hardware of `simulator/cluster/hardware.ts`. */
   readonly cores?: number;
   readonly isShared?: boolean;
   readonly costFactor?: number;
@@ -72,30 +73,30 @@ export interface SimulatorPlan {
 }
 
 export interface LoadPlan {
-  /** Path under `loadtests/`, e.g. `kv/steady.ts`. */
+  /** The path of the script under `loadtests/`, such as `kv/steady.ts`. */
   readonly script: string;
   /** The name of a ready-made workload. `script` is then a path under Gameday's own `loadtests/`. */
   readonly workload?: string;
   /** The nodes to which a workload's clients send. If absent, a run chooses before its load, and records the choice. */
   readonly sendTo?: 'leader' | 'any';
-  /** The number of keys that a workload's clients share. If absent, the workload's own applies. */
+  /** The number of keys that a workload's clients share. If absent, the workload's default applies. */
   readonly keys?: number;
   /** The size to which the bridge pads a workload's values. */
   readonly valueBytes?: number;
-  /** The weights of a workload's kinds of operation, by name. If absent, the workload's own apply. */
+  /** The weights of a workload's kinds of operation, by name. If absent, the workload's defaults apply. */
   readonly mix?: Readonly<Record<string, number>>;
   /**
-   * Set with the profile `loop`: so many clients, each with one operation at a time, go on for `durationMs`.
-   * `ratePerSecond` is then their cap, or 0.
+   * The number of clients of the profile `loop`. Each has one operation in flight at a time, until `durationMs` is
+   * over. `ratePerSecond` then limits their total rate, unless it is 0.
    */
   readonly clients?: number;
   /** The script's path from the home, if `script` is not simply a path under `loadtests/`. */
   readonly scriptPath?: string;
-  /** Name of a load profile in `loadtests/`, or `script` with `own`. */
+  /** The name of a load profile, or `script` if `own` is set. */
   readonly profile: string;
   /** Set if the script's own executors make the load. `durationMs` is then 0 if they make a number of iterations. */
   readonly own?: {
-    /** The longest that k6 lets the load last. */
+    /** The longest time that k6 lets the load last. */
     readonly limitMs: number;
     /** k6's `scenarios` as they were fitted to the run's length; absent if the script runs as it is. */
     readonly scenarios?: Readonly<Record<string, object>>;
@@ -165,15 +166,19 @@ export function objectiveMetricName(name: string, objective: Objective): string 
 }
 
 export interface FaultPlan {
-  /** Unique in the scenario. A criterion's `during` and `outside` refer to this name. */
+  /** The name of the fault, which is unique in the scenario. A criterion's `during` and `outside` refer to it. */
   readonly name: string;
   readonly kind: FaultKind;
   /**
-   * A role of the manifest (`leader`), `follower` (a node without the role `leader`), `followers` (all of those), `any`, `all`,
-   * `minority`, `majority`, `same`, `node:N`, or a share of the processes (`30%`). With groups, their text: `node:0 | node:1, node:2`.
+   * A role of the manifest (`leader`), `follower` (a node without the role `leader`), `followers` (all of those),
+   * `any`, `all`, `minority`, `majority`, `same`, `node:N`, or a share of the processes (`30%`). With `groups` it is
+   * their text: `node:0 | node:1, node:2`.
    */
   readonly target: string;
-  /** Set if `same`, `minority` or `majority` is the name of a role or of the backing service, and so means that. */
+  /**
+   * Set if the target `same`, `minority` or `majority` names a role or the backing service, and so loses its usual
+   * meaning.
+   */
   readonly isOwnTarget?: true;
   /** The groups that a partition or a latency separates. Each node and each backing server is in at least one. */
   readonly groups?: readonly FaultGroup[];
@@ -187,7 +192,7 @@ export interface FaultPlan {
    * and has its `repeat`.
    */
   readonly after?: { readonly fault: string; readonly waitMs: number; readonly isEachTime?: true };
-  /** For a permanent fault, the rest of the load. */
+  /** The time from the injection until the fault is healed. For a permanent fault it is the rest of the load. */
   readonly healAfterMs: number;
   /** Set for `heal_after: never`: the fault is undone only after the judged time. */
   readonly isPermanent?: true;
@@ -204,7 +209,7 @@ export interface FaultParameters {
   readonly delayMs?: number;
   readonly jitterMs?: number;
   readonly bytesPerSecond?: number;
-  /** In (0, 1]. */
+  /** A probability above 0 and at most 1. */
   readonly probability?: number;
   /** The jump of a skewed clock; negative means backwards. */
   readonly offsetMs?: number;
@@ -214,7 +219,7 @@ export interface FaultParameters {
   readonly as?: string;
   /** The share of a process's nodes that misbehave, in (0, 1]. */
   readonly share?: number;
-  /** A glob from the node's data directory. */
+  /** A glob pattern, relative to the node's data directory. */
   readonly file?: string;
 }
 
@@ -232,7 +237,7 @@ export interface AlertNotJudged {
 }
 
 export interface Criterion {
-  /** Name of an alerting rule of this system or of the rules that all systems share. */
+  /** The name of an alerting rule of this system or of the rules that all systems share. */
   readonly alert: string;
   readonly expect: 'silent' | 'firing';
   /**

@@ -1,4 +1,7 @@
-/** The secret of a cluster. It has a form of its own, so that it can be hidden in any text without being known. */
+/**
+ * The secret of a cluster. It has a recognisable form, so that it can be redacted from any text without knowing its
+ * value.
+ */
 import { createHmac, randomBytes } from 'node:crypto';
 
 /** `ci/copy_run.mjs` has the same pattern. */
@@ -10,12 +13,12 @@ export const COMPOSE_SECRET = {
   placeholder: 'gameday-run-secret-placeholder',
 } as const;
 
-/** Letters and digits only, so it needs no quoting in a URL or a configuration file. */
+/** Returns a new secret. It has only letters and digits, so it needs no quoting in a URL or a configuration file. */
 export function newSecret(): string {
   return `gdsecret${randomBytes(16).toString('hex')}`;
 }
 
-/** The same secret for all who know the key, as the pods of a cluster do. */
+/** Derives a secret from a key. The pods of a cluster share the key, and so get the same secret. */
 export function secretFrom(key: string): string {
   return `gdsecret${createHmac('sha256', key).update('plan.secret').digest('hex').slice(0, 32)}`;
 }

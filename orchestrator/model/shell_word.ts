@@ -6,7 +6,7 @@ export function shellWord(text: string): string {
   return /^=|[^\w./@:,+=-]/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : text;
 }
 
-/** The path relative to the working directory, if that is shorter. */
+/** Returns the path relative to the working directory, if that is shorter. */
 export function pathFrom(workingDirectory: string, path: string): string {
   const inside = relative(workingDirectory, path) || '.';
   return inside.length < path.length ? inside : path;

@@ -3,7 +3,7 @@ import type { Span } from './verdict.ts';
 
 export class Overlaps {
   readonly #spans: readonly Span[];
-  /** The places of the spans, ordered by their start. */
+  /** The indices of the spans, ordered by their start. */
   readonly #byStart: readonly number[];
   /** For each entry of `#byStart`, the latest end of it and of all before it. */
   readonly #ends: number[] = [];
@@ -15,8 +15,8 @@ export class Overlaps {
       this.#ends.push(Math.max(this.#ends.at(-1) ?? Number.NEGATIVE_INFINITY, spans[place]!.to));
   }
 
-  /** The places of the spans that begin before `to` and end after `from`, ascending. */
-  placesIn({ from, to }: Span): number[] {
+  /** Returns the indices of the spans that begin before `to` and end after `from`, in ascending order. */
+  indicesIn({ from, to }: Span): number[] {
     const found: number[] = [];
     for (let next = firstWhere(this.#ends, (end) => end > from); next < this.#byStart.length; next++) {
       const place = this.#byStart[next]!;
@@ -28,7 +28,10 @@ export class Overlaps {
   }
 }
 
-/** The place of the first item that passes a test which all later ones pass, too. The length if there is none. */
+/**
+ * Returns the index of the first item that passes the test, or the length if none does. It is a binary search, so all
+ * later items must pass too.
+ */
 export function firstWhere<Item>(items: readonly Item[], test: (item: Item) => boolean): number {
   let low = 0;
   let high = items.length;

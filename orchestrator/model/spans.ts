@@ -23,7 +23,7 @@ export function intersect(left: readonly Span[], right: readonly Span[]): Span[]
   const overlaps = new Overlaps(others);
   return union(left).flatMap(({ from, to }) =>
     overlaps
-      .placesIn({ from, to })
+      .indicesIn({ from, to })
       .map((place) => ({ from: Math.max(from, others[place]!.from), to: Math.min(to, others[place]!.to) })),
   );
 }

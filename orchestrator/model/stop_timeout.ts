@@ -1,7 +1,7 @@
 /** How long the processes of a node may take to end after SIGTERM. */
 import type { SystemManifest } from '../../api/system.ts';
 
-/** The grace period for processes that outlive their node's command, before the node is started again. */
+/** How long to wait for processes that outlive their node's main process, before the node is started again. */
 export const REMAINS_GRACE_MS = 5000;
 /** The default for `stopWithinSeconds`, which is also Kubernetes' default grace period. */
 const STOP_SECONDS = 30;

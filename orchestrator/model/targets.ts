@@ -2,7 +2,7 @@
 import type { SystemManifest } from '../../api/system.ts';
 import type { FaultPlan } from './scenario.ts';
 
-/** In a fault with `after`: the nodes that the other fault struck. */
+/** In a fault with `after`, this target means the nodes of the earlier fault. */
 const SAME = 'same';
 
 export const QUORUM_TARGETS = ['minority', 'majority'] as const;
@@ -10,7 +10,7 @@ export type QuorumTarget = (typeof QUORUM_TARGETS)[number];
 
 export type Targeted = Pick<FaultPlan, 'target' | 'isOwnTarget'>;
 
-/** Those of these targets that the manifest gives a meaning of its own. */
+/** Returns the common target names that the manifest uses for a role or for its backing service. */
 export function ownTargets({ roles = {}, backing }: SystemManifest): string[] {
   return [SAME, ...QUORUM_TARGETS].filter((name) => name in roles || name === backing?.name);
 }
@@ -19,7 +19,7 @@ export function meansSame({ target, isOwnTarget }: Targeted): boolean {
   return target === SAME && !isOwnTarget;
 }
 
-/** Undefined if the fault has another target. */
+/** Returns `minority` or `majority` if that is the fault's target. */
 export function quorumOf({ target, isOwnTarget }: Targeted): QuorumTarget | undefined {
   return isOwnTarget ? undefined : QUORUM_TARGETS.find((name) => name === target);
 }

@@ -20,7 +20,7 @@ export interface Waterfall {
   readonly to: number;
   /** Each span is followed by its children. */
   readonly spans: readonly (Omit<TraceSpan, 'trace' | 'id' | 'parent'> & { readonly depth: number })[];
-  /** Number of spans that are left out. */
+  /** The number of spans that are left out. */
   readonly omitted: number;
 }
 

@@ -7,13 +7,13 @@ const NUMBER = '(\\d+(?:\\.\\d+)?)';
 const RATE = new RegExp(`^${NUMBER}/(s|m|h)$`);
 const PERCENT = new RegExp(`^${NUMBER}\\s*%$`);
 
-/** `120/m` → 2 (a second). */
+/** Parses a rate into events per second: `120/m` is 2. */
 export function parseRate(text: string): number | undefined {
   const match = RATE.exec(text);
   return match ? (Number(match[1]) * 1000) / milliseconds(`1${match[2]}`)! : undefined;
 }
 
-/** `99.9%` → 0.999. Rounded to twelve digits, so that the ratio is the decimal number that was meant. */
+/** Parses a percentage into a ratio: `99.9%` is 0.999. Rounding to twelve digits removes the error of the division. */
 export function parsePercent(text: string): number | undefined {
   const match = PERCENT.exec(text);
   return match ? Number((Number(match[1]) / 100).toPrecision(12)) : undefined;
@@ -22,18 +22,18 @@ export function parsePercent(text: string): number | undefined {
 const DATA_RATE = new RegExp(`^${NUMBER}\\s*(B|[kK]B|MB)/s$`);
 const BYTES: Readonly<Record<string, number>> = { B: 1, kB: 1000, KB: 1000, MB: 1_000_000 };
 
-/** `100KB/s` → 100000 (bytes a second). */
+/** Parses a data rate into bytes per second: `100KB/s` is 100000. */
 export function parseDataRate(text: string): number | undefined {
   const match = DATA_RATE.exec(text);
   return match ? Number(match[1]) * BYTES[match[2]!]! : undefined;
 }
 
-/** `4KB` → 4000 (bytes). */
+/** Parses a size into bytes: `4KB` is 4000. */
 export function parseSize(text: string): number | undefined {
   return parseDataRate(`${text}/s`);
 }
 
-/** `-1.5s` → -1500 (milliseconds). */
+/** Parses a signed duration into milliseconds: `-1.5s` is -1500. */
 export function parseOffset(text: string): number | undefined {
   const size = parseDuration(text.replace(/^[+-]/, ''));
   if (size === undefined) return undefined;

@@ -39,9 +39,12 @@ export interface Verdict {
   readonly reasons: readonly string[];
   /** How many of the reasons make the run fail. Absent in the records of older versions. */
   readonly failures?: number;
-  /** Absent when no criterion about latency or errors failed, or the run has no traces. */
+  /**
+   * The slowest traces behind failed criteria. Absent when no criterion about latency or errors failed, or the run has
+   * no traces.
+   */
   readonly slowTraces?: readonly SlowTraces[];
-  /** Epoch milliseconds. The only field in which two judgements of one run may differ. */
+  /** When the run was judged. It is the only field in which two judgements of one run may differ. */
   readonly judgedAt: number;
 }
 
@@ -50,7 +53,7 @@ export interface AlertLeftOut extends AlertNotJudged {
   readonly applies?: false;
 }
 
-/** The alerts that were not judged, although they apply to the scenario. */
+/** Returns the alerts that were not judged, although they apply to the scenario. */
 export function blindSpotsOf(verdict: Verdict | undefined): readonly AlertLeftOut[] {
   return verdict?.notJudged?.filter(({ applies }) => applies !== false) ?? [];
 }
@@ -77,7 +80,7 @@ export interface CriterionResult {
   readonly reason: string;
   /** The label sets of the firings that `reason` is about; absent if it is about none, and in older records. */
   readonly subjects?: readonly Interval['labels'][];
-  /** From the start of the load to the end of settling. */
+  /** The judged time, from the start of the load to the end of settling. */
   readonly window: Span;
   readonly pending: readonly Interval[];
   readonly firing: readonly Interval[];
@@ -103,7 +106,7 @@ export interface StretchedRule {
   readonly factor: number;
   /** The rule's labels, which tell it from others of its name. */
   readonly labels: Readonly<Record<string, string>>;
-  /** With shortened ranges and offsets. */
+  /** The expression, with shortened ranges and offsets. */
   readonly expr: string;
   /** The shortened `for`, in milliseconds. */
   readonly for: number;

@@ -1,4 +1,4 @@
-/** A checker's example as text, for the terminal and for Markdown. */
+/** Describes a checker's example as text, for the terminal and for Markdown. */
 import type { Example } from '../../checkers/checker.ts';
 import type { TitledAnomaly } from '../../checkers/types/transactions.ts';
 import { describeViolation } from './violation.ts';

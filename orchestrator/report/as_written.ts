@@ -1,4 +1,7 @@
-/** Text of users and nodes in Markdown: shown as it was written, also on GitHub, where it may not mention people or issues. */
+/**
+ * Escapes text from users and nodes for Markdown. It then appears as it was written, and on GitHub it mentions no
+ * person or issue.
+ */
 import { printable, withoutColors } from '../../basics/printable.ts';
 
 /**
@@ -24,7 +27,7 @@ export function asCode(text: string): string {
     .replace(/[^\p{L}\p{N}\p{M}\s,()=/-]/gu, entity)}</code>`;
 }
 
-/** The lines of an indented code block. Unlike a fenced one, no text of the run can end it. */
+/** Returns the lines of an indented code block. Unlike a fenced one, no text of the run can end it. */
 export function asCodeBlock(text: string): string[] {
   return text.split(/[\r\n]+/).map((line) => `    ${printable(withoutColors(line))}`);
 }
@@ -43,7 +46,7 @@ function entity(character: string): string {
   return `&#${character.codePointAt(0)};`;
 }
 
-/** Removes colours, and writes control characters as text. Those that are white space stay so. */
+/** Removes colours, and writes control characters as text. Tabs and line breaks become spaces. */
 function visible(text: string): string {
   return printable(withoutColors(text).replace(/\s/g, ' ')).replace(/\p{Cs}/gu, '\ufffd');
 }

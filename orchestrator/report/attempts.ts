@@ -25,7 +25,7 @@ export const OUTCOME_TEXTS: Readonly<Record<string, string>> = {
   rejected: 'the node answered that the request is wrong (4xx)',
 };
 
-/** The failures of one outcome at one node. */
+/** The count and the time range of the failures with one outcome at one node. */
 interface Count {
   readonly outcome: string;
   readonly node: string;
@@ -52,7 +52,9 @@ export class AttemptTally {
   }
 }
 
-/** The failed requests from k6's series, for a run whose history has none. Their times are up to two seconds late. */
+/**
+ * Reads the failed requests from k6's series, for a run whose history has none. Their times are up to two seconds late.
+ */
 export async function collectFailedAttempts(api: RangeQueries, window: QueryWindow): Promise<FailedAttempts[]> {
   const range = promDuration(Math.ceil((window.to - window.from) / 1000) * 1000);
   // A script without Gameday's library has only what k6 itself counts.
@@ -76,7 +78,7 @@ export async function collectFailedAttempts(api: RangeQueries, window: QueryWind
   return byOutcome(counts);
 }
 
-/** The most frequent outcome comes first. */
+/** Adds up the counts by outcome. The most frequent outcome comes first. */
 function byOutcome(counts: readonly Count[]): FailedAttempts[] {
   return [...groupBy(counts, ({ outcome }) => outcome)]
     .map(([outcome, nodes]) => ({

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { CriterionResult, Result } from '../model/verdict.ts';
-import { baselineOf } from './baseline.ts';
+import { compareWithPublished } from './baseline.ts';
 import type { PanelData, Panels } from './panels.ts';
 import type { Reference } from './reference.ts';
 import { syntheticRecord } from './testdata/synthetic.ts';
@@ -24,7 +24,7 @@ function compare(
   );
   const panel = { title: 'Sync', unit: 's', reduce: 'max', thresholds: [], series: [{ name: '', values: [0.0003] }] };
   const panels = { dashboards: [{ rows: [{ panels: [panel as unknown as PanelData] }] }] } as unknown as Panels;
-  const baseline = baselineOf({
+  const baseline = compareWithPublished({
     record: { ...record, verdict: { ...record.verdict!, criteria } },
     panels,
     load: null,

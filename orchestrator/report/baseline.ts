@@ -37,25 +37,28 @@ const WORDING = {
   unstated: { title: 'Published baseline', column: 'Published baseline', figures: 'figures' },
 };
 
-/** Null if the system has no reference, or the run judged none of its rows. */
-export function baselineOf({ record, panels, reference }: ReportInput): Baseline | null {
+/**
+ * Compares the run with its system's published figures. Returns null if there are none, or if the run judged none of
+ * them.
+ */
+export function compareWithPublished({ record, panels, reference }: ReportInput): Baseline | null {
   if (!reference?.rows.some(({ alerts }) => criteriaOn(alerts, record).length > 0)) return null;
   const all = panels?.dashboards.flatMap(({ rows }) => rows.flatMap((row) => row.panels)) ?? [];
   const { title, column, figures } = WORDING[reference.kind ?? 'unstated'] ?? WORDING.unstated;
   return {
     title,
-    lead: leadOf(reference, figures),
+    lead: introduction(reference, figures),
     columns: ['Test', 'Result', 'Target', 'Status', column, 'Ratio'],
     rows: reference.rows.map((row) => compare(row, all, record)),
   };
 }
 
 /** The texts of a row, in the order of the columns. */
-export function cellsOf({ test, result, target, status, published, ratio }: BaselineRow): string[] {
+export function baselineCells({ test, result, target, status, published, ratio }: BaselineRow): string[] {
   return [test, result, target, status, published, ratio];
 }
 
-function leadOf({ source, kind, note }: Reference, figures: string): string {
+function introduction({ source, kind, note }: Reference, figures: string): string {
   const sentences = [
     `This run next to the ${figures} that ${source === undefined ? 'were published for such a system' : `${source} published`}.`,
     kind === 'limits' && 'They are not measurements.',
@@ -79,14 +82,14 @@ function compare(row: ReferenceRow, panels: readonly PanelData[], record: RunRec
   return {
     test: row.test,
     result: isMeasured ? tileText(panel, record) : isVerified ? 'verified' : NONE,
-    target: row.target ?? targetOf(record.scenario.objectives[row.objective ?? '']),
+    target: row.target ?? targetText(record.scenario.objectives[row.objective ?? '']),
     status: outcome === null ? 'not in this run' : `${OUTCOMES[outcome].word}${scope}`,
     published: bound === undefined ? figure : `${bound} ${figure}`,
     ratio: isMeasured && typeof documented === 'number' ? formatRatio(value / documented) : NONE,
   };
 }
 
-/** The criteria that expect these alerts to be silent. Empty unless each alert has one. */
+/** Returns the criteria that expect these alerts to be silent. The list is empty unless each alert has one. */
 function criteriaOn(alerts: readonly string[], { verdict }: RunRecord): readonly CriterionResult[] {
   const silent = (verdict?.criteria ?? []).filter(({ expect }) => expect === 'silent');
   const found = alerts.flatMap((name) => silent.find(({ alert }) => alert === name) ?? []);
@@ -97,7 +100,7 @@ function worst(criteria: readonly CriterionResult[]): Result | null {
   return (['fail', 'inconclusive', 'pass'] as const).find((it) => criteria.some(({ result }) => result === it)) ?? null;
 }
 
-function targetOf(objective: Objective | undefined): string {
+function targetText(objective: Objective | undefined): string {
   if (objective === undefined) return NONE;
   return `${objective.unit === 'seconds' ? '<' : '≥'} ${formatObjective(objective)}`;
 }

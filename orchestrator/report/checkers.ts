@@ -11,7 +11,7 @@ type Checkers = NonNullable<RunRecord['checkers']>;
 export interface CheckerRow {
   readonly name: string;
   readonly result: Result;
-  /** One sentence. */
+  /** One sentence that says what the checker found. */
   readonly text: string;
 }
 
@@ -20,7 +20,7 @@ export function withShortValues(checkers: Checkers, runId: string): Checkers {
   return JSON.parse(JSON.stringify(checkers).replaceAll(runId, '…')) as Checkers;
 }
 
-/** One row for each checker of the run. A checker without a result is inconclusive, and its row says why. */
+/** Returns one row for each checker of the run. A checker without a result is inconclusive, and its row says why. */
 export function checkerRows(record: Checkers): CheckerRow[] {
   // The oldest records name no model.
   const { model = 'register', problems } = record;
@@ -36,7 +36,7 @@ export function checkerRows(record: Checkers): CheckerRow[] {
   });
 }
 
-/** The examples of each checker that found something wrong. */
+/** Returns the examples of each checker that found something wrong. */
 export function checkerExamples(record: Checkers): Examples[] {
   return CHECKERS.flatMap((checker) => {
     const recorded = recordedResult(record, checker);

@@ -9,11 +9,11 @@ import { expectationText } from './criteria_table.ts';
 import { type ReportInput, sortedCriteria } from './input.ts';
 import { formatLoad, loadName } from './load_sentence.ts';
 import { formatObjective } from './objectives.ts';
-import { objectiveOf, type TileValue, tileText, tileValue } from './page/tiles.ts';
+import { type TileValue, tileObjective, tileText, tileValue } from './page/tiles.ts';
 import { hasData, type PanelData } from './panels.ts';
 import { environmentFacts, setupFacts } from './setup_facts.ts';
 
-/** One text for each run; `–` where a run has none. */
+/** A fact with its value in each run. The value is `–` for a run that has none. */
 export interface ComparedText {
   readonly name: string;
   readonly a: string;
@@ -23,7 +23,7 @@ export interface ComparedText {
 export interface ComparedCriterion {
   readonly alert: string;
   readonly expected: string;
-  /** Null where the run did not judge it. */
+  /** The result in each run. It is null if that run did not judge the criterion. */
   readonly a: Result | null;
   readonly b: Result | null;
   /** The run that did worse, and the reason. Null if both results are equal, or if only one run judged the criterion and passed. */
@@ -57,21 +57,21 @@ export function compareRuns(a: ReportInput, b: ReportInput): Comparison {
   return {
     a,
     b,
-    setup: setupOf(a.record, b.record),
-    criteria: criteriaOf(a.record, b.record),
+    setup: compareSetups(a.record, b.record),
+    criteria: compareCriteria(a.record, b.record),
     figures: [...tileFigures(a, b), ...recoveries(a.record, b.record)],
   };
 }
 
-function setupOf(a: RunRecord, b: RunRecord): ComparedText[] {
-  const texts = [a, b].map((record) => new Map(factsOf(record)));
+function compareSetups(a: RunRecord, b: RunRecord): ComparedText[] {
+  const texts = [a, b].map((record) => new Map(describeSetup(record)));
   const names = new Set(texts.flatMap((facts) => [...facts.keys()]));
   return [...names]
     .map((name) => ({ name, a: texts[0]!.get(name) ?? NONE, b: texts[1]!.get(name) ?? NONE }))
     .filter((row) => row.a !== row.b);
 }
 
-function factsOf(record: RunRecord): (readonly [string, string])[] {
+function describeSetup(record: RunRecord): (readonly [string, string])[] {
   const { scenario } = record;
   const planned = scenario.faults.map(
     (fault) =>
@@ -107,7 +107,7 @@ function factsOf(record: RunRecord): (readonly [string, string])[] {
 
 const BADNESS: Readonly<Record<Result, number>> = { pass: 0, inconclusive: 1, fail: 2 };
 
-function criteriaOf(a: RunRecord, b: RunRecord): ComparedCriterion[] {
+function compareCriteria(a: RunRecord, b: RunRecord): ComparedCriterion[] {
   const byExpectation = (record: RunRecord) =>
     new Map(sortedCriteria(record).map((it) => [`${it.alert} ${expectationText(it)}`, it]));
   const ofA = byExpectation(a);
@@ -149,19 +149,19 @@ function tileFigures(a: ReportInput, b: ReportInput): ComparedFigure[] {
       name: `${name}${objectiveText(one, a.record)}`,
       a: one ? tileText(one, a.record) : NONE,
       b: other ? tileText(other, b.record) : NONE,
-      ...differenceOf(values[0], values[1], (one ?? other)!.unit),
+      ...describeDifference(values[0], values[1], (one ?? other)!.unit),
     };
   });
 }
 
 function objectiveText(tile: PanelData | undefined, record: RunRecord): string {
-  const objective = tile && objectiveOf(tile, record);
+  const objective = tile && tileObjective(tile, record);
   return objective === undefined ? '' : ` (objective ${formatObjective(objective)})`;
 }
 
 type Value = Pick<TileValue, 'value' | 'state'> | undefined;
 
-function differenceOf(a: Value, b: Value, unit: string): Pick<ComparedFigure, 'difference' | 'trend'> {
+function describeDifference(a: Value, b: Value, unit: string): Pick<ComparedFigure, 'difference' | 'trend'> {
   if (a?.value == null || b?.value == null) return { difference: NONE, trend: null };
   if (a.value === b.value) return { difference: 'same', trend: null };
   const distance = Math.abs(a.value - b.value);
@@ -172,11 +172,11 @@ function differenceOf(a: Value, b: Value, unit: string): Pick<ComparedFigure, 'd
       : b.value === 0 || unit === 'none'
         ? formatValue(distance, unit)
         : formatValue(relative, 'percentunit', relative < 0.1 ? 1 : 0);
-  return { difference: `${a.value > b.value ? '+' : '−'}${text}`, trend: trendOf(a, b, unit, relative) };
+  return { difference: `${a.value > b.value ? '+' : '−'}${text}`, trend: judgeTrend(a, b, unit, relative) };
 }
 
 /** A figure with thresholds is judged by them. Otherwise shorter times are better, and so are higher rates and shares. */
-function trendOf(
+function judgeTrend(
   a: NonNullable<Value>,
   b: NonNullable<Value>,
   unit: string,
@@ -185,7 +185,7 @@ function trendOf(
   if (a.state !== b.state) return a.state === 'bad' ? 'worse' : b.state === 'bad' ? 'better' : null;
   const isTime = unit === 's';
   if (a.state !== 'plain' || !(isTime || unit === 'ops' || unit === 'percentunit')) return null;
-  // A time of 0 means that there was nothing to be timed.
+  // A value of 0 means that nothing was measured.
   if (unit !== 'percentunit' && (relative <= USUAL_DIFFERENCE || a.value === 0 || b.value === 0)) return null;
   return a.value! < b.value! === isTime ? 'better' : 'worse';
 }
@@ -214,7 +214,7 @@ function recoveries(a: RunRecord, b: RunRecord): ComparedFigure[] {
       name,
       a: text(one),
       b: text(other),
-      ...differenceOf({ value: one, state: 'plain' }, { value: other, state: 'plain' }, 's'),
+      ...describeDifference({ value: one, state: 'plain' }, { value: other, state: 'plain' }, 's'),
     };
   });
 }

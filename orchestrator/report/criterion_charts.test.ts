@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { collectCriterionCharts } from './criterion_charts.ts';
-import { firingSpansOf } from './input.ts';
+import { firingSpans } from './input.ts';
 import { criterionChartData, renderCriterionCharts } from './page/criterion_charts.ts';
 import type { RangeQueries } from './panels.ts';
 import { START, syntheticRecord } from './testdata/synthetic.ts';
@@ -102,7 +102,7 @@ test('the charts mark what fired in stretched time, which `ALERTS` lacks', () =>
   const base = syntheticRecord('fail');
   const criterion = { ...base.verdict!.criteria[0]!, alert: 'Errors', provenBy: undefined, stretch: 150, firing };
   const record = { ...base, verdict: { ...base.verdict!, criteria: [criterion] } };
-  expect(firingSpansOf({ record, panels: null, load: null, runbooks: new Map() })).toEqual([
+  expect(firingSpans({ record, panels: null, load: null, runbooks: new Map() })).toEqual([
     { alert: 'Errors', from: START + 20_400, to: START + 22_400 },
   ]);
 });

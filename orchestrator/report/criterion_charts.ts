@@ -1,4 +1,4 @@
-/** The series behind each criterion that was not met: the values that its rule compares, and their limits. */
+/** Queries the series behind each criterion that was not met: the values that its rule compares, and their limits. */
 
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -14,23 +14,23 @@ import { type MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { keyOf, piecesOf } from '../programs/prometheus/pieces.ts';
 import { readConfiguredRules } from '../verdict/configuration.ts';
 import { judgedExpression, materialise } from '../verdict/materialise.ts';
-import { shownWindowOf } from './input.ts';
+import { reportWindow } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
-import { gridOf, promGrid, type RangeQueries, windowOf } from './panels.ts';
+import { gridTimes, promGrid, type RangeQueries, windowOf } from './panels.ts';
 
-/** The most conditions of one rule that are drawn, and the most lines in one chart. */
+/** The most lines in one chart. */
 const LINES_MAX = 8;
 
 export interface LabelledSeries {
   readonly labels: Readonly<Record<string, string>>;
-  /** One for each of the chart's times; null where there is no sample. */
+  /** One value for each of the chart's times, or null where there is no sample. */
   readonly values: readonly (number | null)[];
 }
 
 export interface ConditionChart extends Condition {
-  /** Epoch milliseconds. */
+  /** The times of the points, in epoch milliseconds. */
   readonly times: readonly number[];
-  /** The worst series first. */
+  /** The series that are drawn, worst first. */
   readonly lines: readonly LabelledSeries[];
   readonly limits: readonly LabelledSeries[];
   /** The number of series that are not among `lines`. */
@@ -42,7 +42,7 @@ export interface ConditionChart extends Condition {
 /** The charts of a criterion, or why it has none. */
 export type CriterionCharts = readonly ConditionChart[] | { readonly because: string };
 
-/** Never rejects. The keys are the criteria of `record`. */
+/** Returns the charts of each criterion of the record that was not met. It never rejects. */
 export async function collectCriterionCharts(
   api: RangeQueries,
   record: RunRecord,
@@ -55,7 +55,7 @@ export async function collectCriterionCharts(
   const stored = await readConfiguredRules(configFile).catch(() => undefined);
   const queries = new RuleQueries(api, record, stored?.rules);
   for (const criterion of criteria)
-    charts.set(criterion, await queries.chartsOf(criterion).catch((error) => ({ because: messageOf(error) })));
+    charts.set(criterion, await queries.queryCharts(criterion).catch((error) => ({ because: messageOf(error) })));
   return charts;
 }
 
@@ -69,7 +69,7 @@ class RuleQueries {
   readonly #record: RunRecord;
   readonly #rules: RuleSet | undefined;
   readonly #computed = new Set<RecordingRule>();
-  /** The shortened rules of `stretch: auto`. */
+  /** The shortened rules of `stretch: auto`, by their factor. */
   readonly #byFactor = new Map<number, RuleSet>();
 
   constructor(api: RangeQueries, record: RunRecord, rules: RuleSet | undefined) {
@@ -78,7 +78,7 @@ class RuleQueries {
     this.#rules = rules;
   }
 
-  async chartsOf(criterion: CriterionResult): Promise<CriterionCharts> {
+  async queryCharts(criterion: CriterionResult): Promise<CriterionCharts> {
     const rule = this.#rules?.alerts.get(criterion.alert)?.find(({ expression }) => expression.text === criterion.expr);
     const stretched = criterion.stretched?.find(({ labels }) => isDeepStrictEqual(labels, criterion.labels));
     if (criterion.stretched === undefined && (criterion.stretch ?? 1) !== 1)
@@ -87,7 +87,7 @@ class RuleQueries {
     if (rule !== undefined && computed !== undefined) await this.#compute(dependencies(rule, computed), computed);
     const window = this.#windowOf(criterion, (stretched === undefined && rule?.group.intervalMs) || 1000);
     const conditions = conditionsOf(readExpression(stretched?.expr ?? criterion.expr));
-    return Promise.all(conditions.map((condition) => this.#chartOf(condition, window, computed)));
+    return Promise.all(conditions.map((condition) => this.#queryChart(condition, window, computed)));
   }
 
   /** The rules whose recordings a chart has to compute; undefined if a Prometheus recorded them during the run. */
@@ -108,7 +108,7 @@ class RuleQueries {
     const from = this.#record.observed?.dataFrom ?? this.#record.startedAt;
     for (const rule of recordings.filter((each) => !this.#computed.has(each))) {
       const stepMs = rule.group.intervalMs;
-      const grid = { fromMs: Math.ceil(from / stepMs) * stepMs, toMs: shownWindowOf(this.#record).to, stepMs };
+      const grid = { fromMs: Math.ceil(from / stepMs) * stepMs, toMs: reportWindow(this.#record).to, stepMs };
       await materialise(rule, rules, grid, this.#api);
       this.#computed.add(rule);
     }
@@ -116,15 +116,15 @@ class RuleQueries {
 
   /** The times are those of the rule's evaluations, so that the chart has the values that the reason names. */
   #windowOf({ firing, pending }: CriterionResult, intervalMs: number): ChartWindow {
-    const { from, to } = shownWindowOf(this.#record);
+    const { from, to } = reportWindow(this.#record);
     const evaluatedAt = (firing[0] ?? pending[0])?.from ?? from;
     const first = evaluatedAt - Math.floor((evaluatedAt - from) / intervalMs) * intervalMs;
     return { ...windowOf(first, to, intervalMs), intervalMs };
   }
 
-  async #chartOf(condition: Condition, window: ChartWindow, computed: RuleSet | undefined): Promise<ConditionChart> {
+  async #queryChart(condition: Condition, window: ChartWindow, computed: RuleSet | undefined): Promise<ConditionChart> {
     const { value, comparison } = condition;
-    const badness = badnessOf(condition);
+    const badness = badnessFunction(condition);
     const [found, limits] = await Promise.all([
       this.#series(value, window, badness, computed),
       comparison === undefined ? [] : this.#series(comparison.limit, window, badness, computed),
@@ -138,13 +138,13 @@ class RuleQueries {
       .sort((a, b) => b.severity - a.severity)
       .slice(0, LINES_MAX)
       .map(({ line }) => line);
-    // Of many limits, such as one for each node, only those of the drawn lines are of use.
+    // If there are several limits, such as one for each node, keep only those of the drawn lines.
     const fitting = limits.length <= 1 ? limits : limits.filter((limit) => worst.some((line) => agree(line, limit)));
     const omitted = lines.length - worst.length;
     const values = worst.flatMap((line) => line.values.filter((each) => each !== null));
     const isLowBad =
       comparison?.operator.startsWith('<') || badness(Math.min(...values)) > badness(Math.max(...values));
-    const times = gridOf(window);
+    const times = gridTimes(window);
     return { ...condition, times, lines: worst, limits: fitting.slice(0, LINES_MAX), omitted, isLowBad };
   }
 
@@ -159,7 +159,7 @@ class RuleQueries {
       computed !== undefined
         ? judgedExpression(expression, computed)
         : forRangeQuery(expression, { rename: () => null, subqueryStepMs: this.#rules?.evaluationIntervalMs ?? 1000 });
-    const points = gridOf(window).length;
+    const points = gridTimes(window).length;
     const lines = new Map<string, Pick<LabelledSeries, 'labels'> & { readonly values: (number | null)[] }>();
     for (const piece of piecesOf({ ...promGrid(window), stepMs: window.intervalMs })) {
       for (const matrix of await this.#api.queryRange(query, piece)) {
@@ -175,7 +175,7 @@ class RuleQueries {
 /** Orders the values of a condition: the higher its result, the closer a value is to making the condition hold. */
 type Badness = (value: number) => number;
 
-function badnessOf({ comparison }: Condition): Badness {
+function badnessFunction({ comparison }: Condition): Badness {
   const limit = Number(comparison?.limit);
   if (comparison?.operator === '==' && !Number.isNaN(limit)) return (value) => -Math.abs(value - limit);
   if (comparison?.operator === '!=' && !Number.isNaN(limit)) return (value) => Math.abs(value - limit);

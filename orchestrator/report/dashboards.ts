@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 
-/** Kinds of panel that the report draws. */
+/** The kinds of panel that the report draws. */
 const DRAWN_KINDS = ['timeseries', 'stat', 'heatmap'] as const;
 export type PanelKind = (typeof DRAWN_KINDS)[number];
 
@@ -78,7 +78,7 @@ function isDrawn(kind: string | undefined): kind is PanelKind {
   return DRAWN_KINDS.some((drawn) => drawn === kind);
 }
 
-function panelOf(json: PanelJson, kind: PanelKind): PanelModel {
+function parsePanel(json: PanelJson, kind: PanelKind): PanelModel {
   const defaults = json.fieldConfig?.defaults ?? {};
   return {
     title: json.title ?? 'untitled',
@@ -115,7 +115,7 @@ export function parseDashboard(text: string, source: string): DashboardModel {
       rows.push({ title: panel.title ?? '', panels: [] });
     } else if (isDrawn(panel.type)) {
       if (rows.length === 0) rows.push({ title: '', panels: [] });
-      rows.at(-1)?.panels.push(panelOf(panel, panel.type));
+      rows.at(-1)?.panels.push(parsePanel(panel, panel.type));
     } else {
       unsupported.push(
         `${json.title ?? source}: "${panel.title ?? 'untitled'}" is a ${panel.type ?? 'panel without a type'}`,
@@ -133,7 +133,7 @@ export function parseDashboard(text: string, source: string): DashboardModel {
   };
 }
 
-/** The dashboards of the files given, in that order. */
+/** Reads the dashboards in the order of the files. */
 export async function loadDashboards(files: readonly string[]): Promise<DashboardModel[]> {
   return Promise.all(files.map(async (file) => parseDashboard(await readFile(file, 'utf8'), path.basename(file))));
 }

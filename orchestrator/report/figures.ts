@@ -4,13 +4,13 @@ import { loadedMs, type RunRecord } from '../model/record.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
 import { operationsOf, readLoadSummary, totalOf, usesLibrary } from '../verdict/k6_output.ts';
 import { Latencies, type Latency } from './latencies.ts';
-import { loadEndOf } from './periods.ts';
+import { loadEnd } from './periods.ts';
 
 export interface Figures {
   /** A script without Gameday's library has no operations: k6 counts its HTTP requests, or only its iterations. */
   readonly counted: 'operations' | 'requests' | 'iterations';
   readonly total: number;
-  /** Null, like `availability`, where k6 does not know what failed, as of iterations. */
+  /** The number of failures. Like `availability`, it is null if k6 cannot tell them, as for iterations. */
   readonly failed: number | null;
   readonly servedPerSecond: number;
   /** The share that was served, from 0 to 1. */
@@ -23,29 +23,32 @@ export interface Figures {
   readonly source: string;
 }
 
-/** Null if the run has no load, or the load left neither a history nor a summary. Never rejects. */
+/**
+ * Reads the figures of a run, and never rejects. Returns null if it had no load, or the load left neither a history nor
+ * a summary.
+ */
 export async function readFigures(record: RunRecord, runDirectory: string): Promise<Figures | null> {
-  // Whoever interrupts a run does not want to wait for a long history.
+  // After an interruption, do not make the user wait for a long history to be read.
   const signal = record.interrupted && AbortSignal.abort();
   return (await measureLoad(record, runDirectory, { signal })).figures;
 }
 
-interface Measuring {
-  /** Are shown each operation and each failed request, so that the history is read once. */
+interface MeasureOptions {
+  /** These callbacks receive each operation and each failed request, so that the history is read only once. */
   readonly take?: (timing: Timing) => void;
   readonly takeAttempt?: (attempt: FailedAttempt) => void;
-  /** Once it aborts, a long history is given up for k6's summary. */
+  /** When the signal aborts, reading a long history stops and k6's summary is used instead. */
   readonly signal?: AbortSignal;
 }
 
-/** A history of this many operations is read in a moment, also after an abort. */
+/** This many operations are read even after an abort, since that takes only a moment. */
 const ALWAYS_READ = 100_000;
 
 /** Like {@link readFigures}. `coverage` is null if the history was not read to its end. */
 export async function measureLoad(
   record: RunRecord,
   runDirectory: string,
-  { take, takeAttempt, signal }: Measuring,
+  { take, takeAttempt, signal }: MeasureOptions,
 ): Promise<{ readonly figures: Figures | null; readonly coverage: Coverage | null }> {
   if (record.load === null) return { figures: null, coverage: null };
   const tally = new Tally();
@@ -55,10 +58,10 @@ export async function measureLoad(
     take?.(timing);
   };
   const coverage = await readTimings(runDirectory, count, takeAttempt).catch(() => null);
-  if (coverage === 'all') return { figures: ofHistory(record, tally), coverage };
+  if (coverage === 'all') return { figures: figuresFromHistory(record, tally), coverage };
   const summary = await readLoadSummary(runDirectory).catch(() => null);
-  const figures = summary && ofSummary(record, summary);
-  // The answered operations are all operations if none failed.
+  const figures = summary && figuresFromSummary(record, summary);
+  // An older history has only the answered operations. If none failed, it is complete.
   if (coverage === 'answered' && figures?.failed === 0)
     return { figures: { ...figures, ...tally.latencies(), source: SOURCES.answered }, coverage };
   return { figures, coverage };
@@ -97,11 +100,11 @@ class Tally {
 /** The time of the load in seconds, without the moment that k6 takes to exit after its planned time. */
 function loadSeconds(record: RunRecord, lastEnd: number): number {
   const plannedMs = record.scenario.load.durationMs;
-  const ranMs = loadedMs(record, loadEndOf(record) ?? lastEnd);
+  const ranMs = loadedMs(record, loadEnd(record) ?? lastEnd);
   return Math.max(Math.min(plannedMs, ranMs), loadedMs(record, lastEnd), 1) / 1000;
 }
 
-function ofHistory(record: RunRecord, tally: Tally): Figures {
+function figuresFromHistory(record: RunRecord, tally: Tally): Figures {
   const { total, failed, lastEnd } = tally;
   return {
     counted: 'operations',
@@ -116,22 +119,24 @@ function shares(total: number, failed: number | null, seconds: number) {
   return { total, failed, servedPerSecond: served / seconds, availability: failed === null ? null : served / total };
 }
 
-function ofSummary(record: RunRecord, summary: LoadSummary): Figures | null {
-  const { counted, total, failed, trend } = countsOf(summary);
-  const end = loadEndOf(record);
+function figuresFromSummary(record: RunRecord, summary: LoadSummary): Figures | null {
+  const { counted, total, failed, trend } = summaryCounts(summary);
+  const end = loadEnd(record);
   if (total === 0 || end === undefined) return null;
   const worst = record.load!.earlierSummaryPaths === undefined ? '' : '; latencies are those of the worst k6 process';
   return {
     counted,
     ...shares(total, failed, loadSeconds(record, end)),
-    latency: latencyOf(summary, trend),
-    writeLatency: latencyOf(summary, `${trend}{operation:write}`),
-    readLatency: latencyOf(summary, `${trend}{operation:read}`),
+    latency: summaryLatency(summary, trend),
+    writeLatency: summaryLatency(summary, `${trend}{operation:write}`),
+    readLatency: summaryLatency(summary, `${trend}{operation:read}`),
     source: `${record.simulated === undefined ? SOURCES[counted] : "From the simulator's counts"}${worst}.`,
   };
 }
 
-function countsOf(summary: LoadSummary): Pick<Figures, 'counted' | 'total' | 'failed'> & { readonly trend: string } {
+function summaryCounts(
+  summary: LoadSummary,
+): Pick<Figures, 'counted' | 'total' | 'failed'> & { readonly trend: string } {
   if (usesLibrary(summary)) {
     const { all, failed } = operationsOf(summary);
     return { counted: 'operations', total: all, failed, trend: 'operation_duration' };
@@ -144,7 +149,7 @@ function countsOf(summary: LoadSummary): Pick<Figures, 'counted' | 'total' | 'fa
   return { counted: 'requests', total: requests, failed, trend: 'http_req_duration' };
 }
 
-function latencyOf({ metrics }: LoadSummary, trend: string): Latency | null {
+function summaryLatency({ metrics }: LoadSummary, trend: string): Latency | null {
   const values = metrics.find(({ name }) => name === trend)?.values;
   if (values === undefined || values.count === 0) return null;
   const seconds = (statistic: string) => (values[statistic] ?? Number.NaN) / 1000;

@@ -1,8 +1,8 @@
-/** `report.html`: one file that needs nothing else, neither network nor server. */
+/** Renders `report.html`, a single file that needs neither network nor server. */
 
 import { html, type Markup } from '../../basics/markup.ts';
 import { formatInstant } from '../model/format.ts';
-import { baselineOf } from './baseline.ts';
+import { compareWithPublished } from './baseline.ts';
 import { OUTCOMES, outcomeOf, type ReportInput } from './input.ts';
 import type { PageAssets } from './page/assets.ts';
 import { renderBaseline } from './page/baseline.ts';
@@ -17,7 +17,7 @@ import { renderHeader, renderVerdictTiles } from './page/header.ts';
 import type { PageInput } from './page/input.ts';
 import { renderLoad } from './page/load.ts';
 import { renderPerformance } from './page/performance.ts';
-import { tilesOf } from './page/tiles.ts';
+import { topTiles } from './page/tiles.ts';
 import { renderFaults, renderTimeline } from './page/timeline.ts';
 import { renderTraces } from './page/traces.ts';
 import { withoutEmptyPanels } from './panels.ts';
@@ -31,7 +31,7 @@ function navigation(input: ReportInput): Markup {
     ...(record.verdict?.slowTraces === undefined ? [] : ([['traces', 'Traces']] as const)),
     ...(record.checkers === undefined ? [] : ([['checkers', 'Correctness']] as const)),
     ...(record.verdict?.evidence === undefined ? [] : ([['evidence', 'Evidence']] as const)),
-    ...(baselineOf(input) === null ? [] : ([['reference', 'Baseline']] as const)),
+    ...(compareWithPublished(input) === null ? [] : ([['reference', 'Baseline']] as const)),
     ...(record.faults.length === 0 ? [] : ([['faults', 'Recoveries']] as const)),
     ...(input.performance ? ([['performance', 'Throughput']] as const) : []),
     ...(panels?.dashboards.length ? ([['charts', 'Charts']] as const) : []),
@@ -46,7 +46,7 @@ export function renderHtml(whole: PageInput, assets: PageAssets): string {
   const panels = whole.panels && { ...whole.panels, dashboards: whole.panels.dashboards.map(withoutEmptyPanels) };
   const input = { ...whole, panels };
   // These tiles are shown at the top of the page, and left out of their dashboard.
-  const tiles = tilesOf(panels, record);
+  const tiles = topTiles(panels, record);
   const { word, symbol } = OUTCOMES[outcomeOf(record)];
   return renderFrame(
     `${symbol} ${word} · ${record.scenario.id} · ${formatInstant(record.startedAt)}`,

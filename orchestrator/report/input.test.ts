@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { CriterionResult } from '../model/verdict.ts';
-import { descriptionOf, summaryOf } from './input.ts';
+import { expandDescription, expandSummary } from './input.ts';
 
 const node = (index: number) => ({ node: `${index}`, instance: `127.0.0.1:810${index}` });
 const firedAt = (nodes: readonly number[], summary: string, subjects?: readonly number[]) =>
@@ -13,13 +13,15 @@ const firedAt = (nodes: readonly number[], summary: string, subjects?: readonly 
 const DISK = 'The disk of node {{ $labels.node }} is slow';
 
 test('a summary that names one node is followed by the others', () => {
-  expect(summaryOf(firedAt([0, 1, 2, 1], DISK))).toBe('The disk of node 0 is slow. The same holds for nodes 1 and 2.');
-  expect(summaryOf(firedAt([1, 1], DISK))).toBe('The disk of node 1 is slow');
-  expect(summaryOf(firedAt([0, 1, 2], 'A disk is slow.'))).toBe('A disk is slow.');
+  expect(expandSummary(firedAt([0, 1, 2, 1], DISK))).toBe(
+    'The disk of node 0 is slow. The same holds for nodes 1 and 2.',
+  );
+  expect(expandSummary(firedAt([1, 1], DISK))).toBe('The disk of node 1 is slow');
+  expect(expandSummary(firedAt([0, 1, 2], 'A disk is slow.'))).toBe('A disk is slow.');
 });
 
 test('a node whose firing the criterion allows is not named', () => {
   const criterion = firedAt([0, 2], DISK, [2]);
-  expect(summaryOf(criterion)).toBe('The disk of node 2 is slow');
-  expect(descriptionOf(criterion)).toBe('Node 2 takes 300 ms.');
+  expect(expandSummary(criterion)).toBe('The disk of node 2 is slow');
+  expect(expandDescription(criterion)).toBe('Node 2 takes 300 ms.');
 });

@@ -24,7 +24,7 @@ import type { Reference } from './reference.ts';
 /** The last lines of one node's log. */
 export interface NodeLog {
   readonly node: number;
-  /** Relative to the run directory. */
+  /** The path of the log, relative to the run directory. */
   readonly file: string;
   readonly lines: readonly string[];
 }
@@ -47,10 +47,10 @@ export interface ReportInput {
   readonly runbooks: ReadonlyMap<string, string>;
 }
 
-/** `none` when the run was not judged: it was interrupted or has failed. */
+/** The result of a run. It is `none` if an interruption or an error ended the run before it was judged. */
 export type Outcome = Result | 'none';
 
-/** Each outcome has its own word and symbol, so that none is told by colour alone. */
+/** Each outcome has its own word and symbol, so that readers need not rely on colour. */
 export const OUTCOMES: Readonly<
   Record<Outcome, { readonly word: string; readonly symbol: string; readonly emoji: string }>
 > = {
@@ -87,7 +87,9 @@ function firstLine(message: string): string {
   return message.trim().split('\n')[0] ?? '';
 }
 
-/** All reasons why the run did not pass: the verdict's, gravest first, then errors, interruptions and other doubts. */
+/**
+ * All reasons why the run did not pass: the verdict's, most severe first, then errors, interruptions and other doubts.
+ */
 export function reasonsOfRun({ verdict, error, interrupted, inconclusive }: RunRecord): readonly Reason[] {
   const judged = verdict === undefined ? [] : reasonsOf(verdict);
   const besides = [
@@ -103,7 +105,7 @@ export function reasonsOfRun({ verdict, error, interrupted, inconclusive }: RunR
   return [...judged, ...unsaid.map(([, text]) => ({ text, result: 'inconclusive' as const }))];
 }
 
-/** One sentence: why the run ended as it did. */
+/** Returns one sentence that says why the run ended as it did. */
 export function sentenceOf(record: RunRecord): string {
   const { verdict, faults } = record;
   const [first] = withCausesOnce(reasonsOfRun(record));
@@ -118,23 +120,23 @@ export function sentenceOf(record: RunRecord): string {
 }
 
 /**
- * The summary of the rule behind the first reason. Null unless an alert fired that should have been silent, and for a checker, whose reason
- * already names the problem.
+ * Returns the summary of the alert behind the first reason, if that alert fired and should have been silent. Returns
+ * null for a checker's alert, whose reason already names the problem.
  */
-export function headlineOf(record: RunRecord): string | null {
+export function alertHeadline(record: RunRecord): string | null {
   const { criterion } = reasonsOfRun(record)[0] ?? {};
   if (criterion?.expect !== 'silent' || !/\bfired\b/.test(criterion.reason)) return null;
-  return asSentence(summaryOf(criterion)) || null;
+  return asSentence(expandSummary(criterion)) || null;
 }
 
-/** The distinct reasons after the first. */
-export function furtherReasonsOf(record: RunRecord): readonly Reason[] {
+/** Returns the distinct reasons after the first. */
+export function furtherReasons(record: RunRecord): readonly Reason[] {
   return withCausesOnce(reasonsOfRun(record)).slice(1);
 }
 
 const ORDER: Readonly<Record<Result, number>> = { fail: 0, inconclusive: 1, pass: 2 };
 
-/** The criteria in the order failed, inconclusive, passed, and the gravest first within each. */
+/** Returns the failed criteria, then the inconclusive and the passed ones, each with the most severe first. */
 export function sortedCriteria(record: RunRecord): readonly CriterionResult[] {
   const reasonOf = (criterion: CriterionResult): Reason | null =>
     criterion.result === 'pass' ? null : { text: criterion.reason, result: criterion.result, criterion };
@@ -145,8 +147,11 @@ export function sortedCriteria(record: RunRecord): readonly CriterionResult[] {
   });
 }
 
-/** The alerts that say nothing about the run, in lists with a title. No list is empty. */
-export function leftOutOf({ verdict, scenario }: RunRecord): { title: string; alerts: readonly AlertLeftOut[] }[] {
+/** Groups the alerts that were not judged under titles. No group is empty. */
+export function groupUnjudgedAlerts({
+  verdict,
+  scenario,
+}: RunRecord): { title: string; alerts: readonly AlertLeftOut[] }[] {
   const unjudged = blindSpotsOf(verdict);
   const inapplicable = verdict?.notJudged?.filter((alert) => !unjudged.includes(alert)) ?? [];
   const title =
@@ -160,17 +165,17 @@ export function leftOutOf({ verdict, scenario }: RunRecord): { title: string; al
   ].filter(({ alerts }) => alerts.length > 0);
 }
 
-/** Alerts that fired although nothing was expected of them; none of them changed the verdict. */
-export function unaskedAlertsOf({ record, panels }: ReportInput): readonly string[] {
+/** Returns the alerts that fired without having a criterion. They did not affect the verdict. */
+export function firedWithoutCriterion({ record, panels }: ReportInput): readonly string[] {
   const asked = new Set(record.scenario.criteria.map((criterion) => criterion.alert));
   return [...new Set(panels?.firing.map((span) => span.alert))].filter((alert) => !asked.has(alert));
 }
 
 /**
- * The spans in which alerts fired. For a checker's alert it is the span of the operations that prove the violation. What
- * fired in stretched time is only in the verdict.
+ * Returns the spans in which alerts fired. For a checker's alert that is the time of the operations that prove the
+ * violation. Firings in stretched time come from the verdict, since `ALERTS` lacks them.
  */
-export function firingSpansOf({ record, panels }: ReportInput): readonly (Span & { readonly alert: string })[] {
+export function firingSpans({ record, panels }: ReportInput): readonly (Span & { readonly alert: string })[] {
   const proven = (record.verdict?.criteria ?? []).flatMap(({ alert, provenBy }) =>
     provenBy === undefined ? [] : [{ alert, from: provenBy.from, to: provenBy.to }],
   );
@@ -183,25 +188,27 @@ export function firingSpansOf({ record, panels }: ReportInput): readonly (Span &
   return [...judged, ...others];
 }
 
-/** Start of the load: scenario files count their faults from it, and so does every `+m:ss` of a report. */
+/**
+ * Returns the start of the load. Scenarios count the times of faults from it, and so does every `+m:ss` of a report.
+ */
 export function originOf(record: RunRecord): number {
   return record.load?.from ?? record.phases.find((phase) => phase.name === 'loading')?.from ?? record.startedAt;
 }
 
 /** The latest time in the record, in epoch milliseconds. */
-export function endOf(record: RunRecord): number {
+export function runEnd(record: RunRecord): number {
   const times = record.phases.flatMap((phase) => [phase.from, phase.to ?? phase.from]);
   return Math.max(record.startedAt, record.interrupted?.at ?? 0, record.load?.to ?? 0, ...times);
 }
 
 /** The window of charts, tiles and timeline, in epoch milliseconds: the load and the settling after it. */
-export function shownWindowOf(record: RunRecord): { readonly from: number; readonly to: number } {
+export function reportWindow(record: RunRecord): { readonly from: number; readonly to: number } {
   const settled = record.phases.find((phase) => phase.name === 'settling')?.to;
   const from = Math.max(record.startedAt, originOf(record));
-  return { from, to: Math.max(settled ?? endOf(record), from + 1_000) };
+  return { from, to: Math.max(settled ?? runEnd(record), from + 1_000) };
 }
 
-/** `+0:25 – +0:31`; `+0:25` where that is within a second. */
+/** Formats a span as in `+0:25 – +0:31`, or as `+0:25` if it starts and ends in the same second. */
 export function spanText(span: Span, origin: number): string {
   const from = formatOffset(span.from - origin);
   const to = formatOffset(span.to - origin);
@@ -209,19 +216,19 @@ export function spanText(span: Span, origin: number): string {
 }
 
 /** The firing that the criterion's reason begins with. */
-function firstFiringOf({ firing, subjects }: CriterionResult): Interval | undefined {
+function firstFiring({ firing, subjects }: CriterionResult): Interval | undefined {
   const wanted = JSON.stringify(subjects?.[0]);
   return firing.find(({ labels }) => JSON.stringify(labels) === wanted) ?? firing[0];
 }
 
 /**
- * The rule's summary, with the labels of where the alert fired or was pending. A template names one node, so the others
+ * Expands the rule's summary with the labels of the firing or pending alert. A template names one node, so the others
  * follow it: `The disk of node 0 is slow. The same holds for nodes 1 and 2.`
  */
-export function summaryOf(criterion: CriterionResult): string {
+export function expandSummary(criterion: CriterionResult): string {
   const { annotations, firing, pending, subjects = firing.map(({ labels }) => labels) } = criterion;
   const template = annotations.summary ?? '';
-  const first = firstFiringOf(criterion) ?? pending[0];
+  const first = firstFiring(criterion) ?? pending[0];
   const summary = expandTemplate(template, first);
   const others = subjects.filter(
     (labels) => expandTemplate(template, { labels, peak: first?.peak ?? null }) !== summary,
@@ -237,10 +244,10 @@ function asSentence(text: string): string {
   return text.trim().replace(/[^.!?]$/, '$&.');
 }
 
-/** The rule's description with the labels of its first firing. Null if it did not fire. */
-export function descriptionOf(criterion: CriterionResult): string | null {
+/** Expands the rule's description with the labels of its first firing. Returns null if it did not fire. */
+export function expandDescription(criterion: CriterionResult): string | null {
   const { description } = criterion.annotations;
-  const first = firstFiringOf(criterion);
+  const first = firstFiring(criterion);
   return first === undefined || description === undefined ? null : expandTemplate(description, first);
 }
 
@@ -249,7 +256,7 @@ export function startedFromText({ startedFrom }: RunRecord): string | false {
   return startedFrom !== undefined && `started from ${startedFrom.version} (${startedFrom.ref})`;
 }
 
-/** The time between two instants; `–` if either is unknown. */
+/** Formats the time between two instants, or `–` if either is unknown. */
 export function tookText(from: number | undefined, to: number | undefined): string {
   return from === undefined || to === undefined ? '–' : formatSeconds((to - from) / 1000);
 }

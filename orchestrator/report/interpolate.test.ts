@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { interpolate, legendOf } from './interpolate.ts';
+import { formatLegend, interpolate } from './interpolate.ts';
 
 const WINDOW = { from: 1_000_000, to: 1_076_000, stepMs: 1000, scrapeIntervalMs: 1000 };
 
@@ -32,5 +32,5 @@ test.each([
   ['', { __name__: 'up', job: 'kv' }, 'up{job="kv"}'],
   ['', {}, 'value'],
 ])('legend %j of %j is %j', (format, labels, name) => {
-  expect(legendOf(format, labels)).toBe(name);
+  expect(formatLegend(format, labels)).toBe(name);
 });

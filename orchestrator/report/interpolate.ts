@@ -1,20 +1,20 @@
 /** Substitutes variables in queries and labels in legends, as Grafana does. */
 
 export interface QueryWindow {
-  /** Epoch milliseconds. */
+  /** The start and the end, in epoch milliseconds. */
   readonly from: number;
   readonly to: number;
   /** The exact end, where `to` is rounded down to a step. A run's results come in its last seconds. */
   readonly end?: number;
-  /** Distance of two points, in milliseconds. */
+  /** The distance between two points, in milliseconds. */
   readonly stepMs: number;
   readonly scrapeIntervalMs: number;
 }
 
-/** The dashboards' matcher for the run, once it matches everything. Leaving it out keeps the queries readable. */
+/** Matches the dashboards' filter on the run when it selects all runs. Removing it keeps the queries readable. */
 const EVERY_RUN = /\{run_id=~"\.\*\|\.\*"\}|,run_id=~"\.\*\|\.\*"/g;
 
-/** A PromQL duration from milliseconds: whole seconds where possible. */
+/** Formats milliseconds as a PromQL duration, in whole seconds where possible. */
 export function promDuration(ms: number): string {
   return ms % 1000 === 0 ? `${ms / 1000}s` : `${Math.round(ms)}ms`;
 }
@@ -46,8 +46,11 @@ export function legendLabels(format: string): string[] {
   return [...format.matchAll(LABEL)].map(([, label = '']) => label);
 }
 
-/** The name of a series: `{{label}}` replaced by its value; all labels when the legend is empty. */
-export function legendOf(format: string, labels: Readonly<Record<string, string>>): string {
+/**
+ * Returns the name of a series by Grafana's legend format, in which `{{label}}` stands for the label's value. Without a
+ * format, the name lists all labels.
+ */
+export function formatLegend(format: string, labels: Readonly<Record<string, string>>): string {
   if (format !== '' && format !== '__auto')
     return format.replace(LABEL, (_, label: string) => labels[label] ?? '').trim();
   const { __name__: name = '', ...rest } = labels;

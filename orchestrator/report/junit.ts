@@ -1,13 +1,14 @@
 /**
- * `junit.xml`: a test case for each criterion, and one for each other reason for which the run has not passed, in the shape of `junit-10.xsd` of
- * Jenkins' xUnit plugin. There are failures exactly when the run failed, and no errors either when it passed.
+ * `junit.xml`: a test case for each criterion, and one for each other reason for which the run has not passed, in the
+ * shape of `junit-10.xsd` of Jenkins' xUnit plugin. The file has failures exactly when the run failed. When it passed,
+ * it has neither failures nor errors.
  */
 
 import { type Content, html, type Markup, trusted } from '../../basics/markup.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import { expectationText } from './criteria_table.ts';
-import { endOf, reasonsOfRun, sentenceOf } from './input.ts';
+import { reasonsOfRun, runEnd, sentenceOf } from './input.ts';
 
 interface Case {
   readonly name: string;
@@ -17,7 +18,7 @@ interface Case {
   readonly text: string;
 }
 
-function caseOf(criterion: CriterionResult, { result }: Verdict): Case {
+function criterionCase(criterion: CriterionResult, { result }: Verdict): Case {
   return {
     name: `${criterion.alert} ${expectationText(criterion)}`,
     seconds: (criterion.window.to - criterion.window.from) / 1000,
@@ -29,22 +30,22 @@ function caseOf(criterion: CriterionResult, { result }: Verdict): Case {
 }
 
 /** The test cases of a run. Without a verdict, each criterion of the scenario is an error. */
-function casesOf(record: RunRecord): Case[] {
+function testCases(record: RunRecord): Case[] {
   const { verdict, scenario } = record;
   if (verdict === undefined) {
     const asked = scenario.criteria.map(({ alert, expect }) => `${alert} ${expect}`);
-    return (asked.length > 0 ? asked : ['verdict']).map((name) => caseOfRun(name, 'inconclusive', sentenceOf(record)));
+    return (asked.length > 0 ? asked : ['verdict']).map((name) => runCase(name, 'inconclusive', sentenceOf(record)));
   }
   const others = reasonsOfRun(record).filter(({ criterion }) => criterion === undefined);
   return [
-    ...verdict.criteria.map((criterion) => caseOf(criterion, verdict)),
-    // A name without figures is the same from run to run, and a build server shows its history.
-    ...others.map(({ text, result }, place) => caseOfRun(`the run as a whole, ${place + 1}`, result, text)),
-    ...(verdict.notJudged ?? []).map(({ alert, reason }) => caseOfRun(alert, 'not judged', reason)),
+    ...verdict.criteria.map((criterion) => criterionCase(criterion, verdict)),
+    // The name has no figures, so it stays the same from run to run and a build server can show its history.
+    ...others.map(({ text, result }, place) => runCase(`the run as a whole, ${place + 1}`, result, text)),
+    ...(verdict.notJudged ?? []).map(({ alert, reason }) => runCase(alert, 'not judged', reason)),
   ];
 }
 
-function caseOfRun(name: string, outcome: Case['outcome'], message: string): Case {
+function runCase(name: string, outcome: Case['outcome'], message: string): Case {
   return { name, seconds: 0, outcome, message, text: message };
 }
 
@@ -61,11 +62,11 @@ function element(entry: Case, classname: string): Markup {
 }
 
 export function renderJunit(record: RunRecord): string {
-  const cases = casesOf(record);
+  const cases = testCases(record);
   const [failures, errors, skipped] = (['fail', 'inconclusive', 'not judged'] as const).map(
     (outcome) => cases.filter((entry) => entry.outcome === outcome).length,
   );
-  const seconds = ((endOf(record) - record.startedAt) / 1000).toFixed(3);
+  const seconds = ((runEnd(record) - record.startedAt) / 1000).toFixed(3);
   const name = `gameday.${record.system}.${record.scenario.id}`;
   const totals = trusted(`tests="${cases.length}" failures="${failures}" errors="${errors}" time="${seconds}"`);
   const properties = Object.entries({

@@ -1,6 +1,6 @@
-/** Percentiles of any number of latencies, in bounded memory. */
+/** Computes percentiles of any number of latencies, in bounded memory. */
 
-/** In seconds. A figure that its source does not have is NaN. */
+/** Percentiles in seconds. A figure that the source lacks is NaN. */
 export interface Latency {
   readonly p50: number;
   readonly p95: number;
@@ -25,7 +25,10 @@ export class Latencies {
     this.#total += 1;
   }
 
-  /** Null if nothing was added. A percentile between two latencies is interpolated, as in k6's summary. */
+  /**
+   * Returns the percentiles, or null if nothing was added. A percentile between two latencies is interpolated, as in
+   * k6's summary.
+   */
   summary(): Latency | null {
     if (this.#total === 0) return null;
     const seconds = (share: number) => {

@@ -1,9 +1,9 @@
-/** The load of a scenario in a few words. */
+/** Describes the load of a scenario in a few words. */
 import { counted } from '../../basics/counted.ts';
 import { formatSeconds } from '../model/format.ts';
 import { type LoadPlan, percent } from '../model/scenario.ts';
 
-/** The script, or the workload with the nodes to which it sends: `workload set to the leader`. */
+/** Names the script, or the workload with the nodes to which it sends: `workload set to the leader`. */
 export function loadName({ script, workload, sendTo }: LoadPlan): string {
   if (workload === undefined) return script;
   return `workload ${workload}${sendTo === undefined ? '' : ` to ${sendTo === 'any' ? 'any node' : 'the leader'}`}`;

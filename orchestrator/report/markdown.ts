@@ -1,4 +1,4 @@
-/** `report.md`: the verdict for a comment on a pull request. */
+/** Renders `report.md`, the verdict for a comment on a pull request. */
 
 import { counted } from '../../basics/counted.ts';
 import { EVIDENCE_TITLES } from '../model/evidence.ts';
@@ -11,21 +11,21 @@ import { repeatCommand } from '../model/repetition.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { describeExample } from './anomaly.ts';
 import { asCode, asCodeBlock, asWritten } from './as_written.ts';
-import { baselineOf, cellsOf } from './baseline.ts';
+import { baselineCells, compareWithPublished } from './baseline.ts';
 import { checkerExamples, checkerRows } from './checkers.ts';
 import { CRITERIA_COLUMNS } from './criteria_table.ts';
 import {
-  endOf,
-  furtherReasonsOf,
-  headlineOf,
-  leftOutOf,
+  alertHeadline,
+  furtherReasons,
+  groupUnjudgedAlerts,
   OUTCOMES,
   originOf,
   outcomeOf,
   pausesText,
   type ReportInput,
+  reportWindow,
+  runEnd,
   sentenceOf,
-  shownWindowOf,
   sortedCriteria,
   spanText,
   startedFromText,
@@ -33,7 +33,7 @@ import {
 } from './input.ts';
 import { formatLoad } from './load_sentence.ts';
 import { nodesText } from './page/clues.ts';
-import { tileName, tilesOf, tileText } from './page/tiles.ts';
+import { tileName, tileText, topTiles } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
 import { setupWords } from './setup_facts.ts';
 import { describeSlowTraces } from './waterfall.ts';
@@ -55,14 +55,14 @@ function notMet({ record }: ReportInput): string[] {
   return criteriaTable(sortedCriteria(record).filter(({ result }) => result !== 'pass'));
 }
 
-/** The criteria that were met or not judged, folded away so that failures stand out. */
+/** Lists the criteria that were met or not judged, folded away so that failures stand out. */
 function others({ record }: ReportInput): string[] {
   const criteria = sortedCriteria(record).filter(({ result }) => result === 'pass');
   const folded = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : ['', `<details><summary>${title}</summary>`, ...lines, '', '</details>'];
   return [
     ...folded(`${counted(criteria.length, 'criterion', 'criteria')} met`, criteriaTable(criteria)),
-    ...leftOutOf(record).flatMap(({ title, alerts }) =>
+    ...groupUnjudgedAlerts(record).flatMap(({ title, alerts }) =>
       folded(title, ['', ...alerts.map(({ alert, reason }) => `- ${asWritten(alert)}: ${asWritten(reason)}`)]),
     ),
   ];
@@ -115,7 +115,7 @@ function checkers({ record }: ReportInput): string[] {
 }
 
 function numbers({ record, panels }: ReportInput): string[] {
-  const tiles = tilesOf(panels, record);
+  const tiles = topTiles(panels, record);
   return tiles.length === 0
     ? []
     : [
@@ -143,7 +143,7 @@ function clues({ record, attempts = [], logs = [] }: ReportInput): string[] {
   ];
 }
 
-/** Columns of code that a comment shows without scrolling. */
+/** The number of columns of a code block that a comment shows without scrolling. */
 const CODE_WIDTH = 100;
 
 function traces({ record }: ReportInput): string[] {
@@ -161,10 +161,10 @@ function throughput({ performance }: ReportInput): string[] {
 }
 
 function baseline(input: ReportInput): string[] {
-  const found = baselineOf(input);
+  const found = compareWithPublished(input);
   if (found === null) return [];
   const { title, lead, columns, rows } = found;
-  return ['', `**${title}.** ${asWritten(lead)}`, ...table(columns, rows.map(cellsOf))];
+  return ['', `**${title}.** ${asWritten(lead)}`, ...table(columns, rows.map(baselineCells))];
 }
 
 export function renderMarkdown(input: ReportInput): string {
@@ -172,8 +172,8 @@ export function renderMarkdown(input: ReportInput): string {
   const { scenario } = record;
   const { word, emoji } = OUTCOMES[outcomeOf(record)];
   // Reasons that belong to a criterion are in the table.
-  const further = furtherReasonsOf(record).filter(({ criterion }) => criterion === undefined);
-  const headline = headlineOf(record);
+  const further = furtherReasons(record).filter(({ criterion }) => criterion === undefined);
+  const headline = alertHeadline(record);
   const from = startedFromText(record);
   const setup = setupWords(record).map((word) => `, ${asWritten(word)}`);
   const load = `${describeNodes(scenario)}${from === false ? '' : ` ${asWritten(from)}`}${setup.join('')}, ${record.observed === undefined ? formatLoad(scenario.load) : 'an existing system'}`;
@@ -184,7 +184,7 @@ export function renderMarkdown(input: ReportInput): string {
     asWritten(sentenceOf(record)),
     ...(further.length === 0 ? [] : ['', ...further.map(({ text }) => `- ${asWritten(text)}`)]),
     ...(record.observed
-      ? ['', ...existingText(record.observed, shownWindowOf(record)).map((text) => `- ${asWritten(text)}`)]
+      ? ['', ...existingText(record.observed, reportWindow(record)).map((text) => `- ${asWritten(text)}`)]
       : []),
     ...(record.simulated ? ['', asWritten(record.simulated)] : []),
     ...(record.pauses ? ['', pausesText(record)!] : []),
@@ -200,7 +200,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...checkers(input),
     ...others(input),
     '',
-    `<sub>${asWritten(scenario.id)} · ${asWritten(record.system)}, ${load} · ${formatInstant(record.startedAt)}, took ${formatSeconds((endOf(record) - record.startedAt) / 1000, 0)} · seed ${asCode(String(record.seed))} · run ${asCode(record.id)} · ${asCode(`${program} open ${record.id}`)}</sub>`,
+    `<sub>${asWritten(scenario.id)} · ${asWritten(record.system)}, ${load} · ${formatInstant(record.startedAt)}, took ${formatSeconds((runEnd(record) - record.startedAt) / 1000, 0)} · seed ${asCode(String(record.seed))} · run ${asCode(record.id)} · ${asCode(`${program} open ${record.id}`)}</sub>`,
     '',
   ].join('\n');
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { printable, withoutColors } from '../../basics/printable.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
-import { endOf, type NodeLog, sortedCriteria } from './input.ts';
+import { type NodeLog, runEnd, sortedCriteria } from './input.ts';
 
 /** The most nodes, and lines for each node, that a report shows. */
 const NODES_MAX = 3;
@@ -17,7 +17,7 @@ const LINE_LENGTH_MAX = 400;
  * The nodes that a criterion points to: by the alert's labels, else by a checker's finding (the violating operations, or the states that
  * differ), else by the faults in force.
  */
-function nodesOf(criterion: CriterionResult, { nodes, faults, checkers }: RunRecord): readonly number[] {
+function implicatedNodes(criterion: CriterionResult, { nodes, faults, checkers }: RunRecord): readonly number[] {
   const { firing, provenBy, faultsActive, expr } = criterion;
   // A node may have fired thousands of times.
   const places = new Map(firing.map(({ labels: { node, instance } }) => [`${node} ${instance}`, { node, instance }]));
@@ -33,21 +33,21 @@ function nodesOf(criterion: CriterionResult, { nodes, faults, checkers }: RunRec
 
 export async function readNodeLogs(record: RunRecord, runDirectory: string): Promise<NodeLog[]> {
   const failed = sortedCriteria(record).filter(({ result }) => result === 'fail');
-  const wanted = [...new Set(failed.flatMap((criterion) => nodesOf(criterion, record)))].slice(0, NODES_MAX);
+  const wanted = [...new Set(failed.flatMap((criterion) => implicatedNodes(criterion, record)))].slice(0, NODES_MAX);
   // Lines logged during the shutdown explain nothing.
-  const until = record.phases.find(({ name }) => name === 'stopping')?.from ?? endOf(record);
+  const until = record.phases.find(({ name }) => name === 'stopping')?.from ?? runEnd(record);
   const logs = wanted.map(async (node) => {
     const file = record.nodes.find(({ index }) => index === node)?.log;
     const text = file === undefined ? '' : await readTail(path.join(runDirectory, file));
     const lines = withoutColors(text)
       .split(/[\r\n]/)
-      .filter((line) => line.trim() !== '' && !(timeOf(line) >= until));
-    return { node, file: file ?? '', lines: lines.slice(-LINES_MAX).map(readable) };
+      .filter((line) => line.trim() !== '' && !(lineTime(line) >= until));
+    return { node, file: file ?? '', lines: lines.slice(-LINES_MAX).map(formatLine) };
   });
   return (await Promise.all(logs)).filter(({ lines }) => lines.length > 0);
 }
 
-/** The end of a file; empty if it cannot be opened. */
+/** Returns the end of a file, or an empty string if it cannot be opened. */
 async function readTail(file: string): Promise<string> {
   const handle = await open(file).catch(() => null);
   if (handle === null) return '';
@@ -64,7 +64,7 @@ async function readTail(file: string): Promise<string> {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-function fieldsOf(line: string): Fields | null {
+function parseFields(line: string): Fields | null {
   if (!line.startsWith('{')) return null;
   try {
     return JSON.parse(line) as Fields;
@@ -74,8 +74,8 @@ function fieldsOf(line: string): Fields | null {
 }
 
 /** The time of a log line in epoch milliseconds; NaN if it has none. */
-function timeOf(line: string): number {
-  const { time, timestamp, ts } = fieldsOf(line) ?? {};
+function lineTime(line: string): number {
+  const { time, timestamp, ts } = parseFields(line) ?? {};
   const said =
     time ?? timestamp ?? ts ?? /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[.,\d]*(?:Z|[+-]\d\d:?\d\d)?/.exec(line)?.[0];
   if (typeof said === 'number') return said < 1e11 ? said * 1000 : said;
@@ -86,11 +86,11 @@ function timeOf(line: string): number {
 const COMMON_FIELDS = new Set(['level', 'time', 'msg', 'message', 'node', 'system', 'pid', 'hostname']);
 
 /** Formats a JSON log line as `08:26:57.389 error the state differs  peer=2`. Other lines are only shortened. */
-function readable(line: string): string {
-  const fields = fieldsOf(line);
+function formatLine(line: string): string {
+  const fields = parseFields(line);
   const message = fields?.msg ?? fields?.message;
   if (fields === null || typeof message !== 'string') return shortened(line);
-  const time = timeOf(line);
+  const time = lineTime(line);
   const rest = Object.entries(fields)
     .filter(([name]) => !COMMON_FIELDS.has(name))
     .map(([name, value]) => `${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`);

@@ -1,4 +1,4 @@
-/** The objectives of a scenario in words. */
+/** Describes the objectives of a scenario. */
 
 import { formatValue } from '../model/format.ts';
 import type { Objective, Scenario } from '../model/scenario.ts';
@@ -16,7 +16,7 @@ function listText(objectives: Readonly<Record<string, Objective | null>>): strin
   return texts.join(' · ');
 }
 
-/** Those of the whole run, then those during each fault. Empty if there are none. */
+/** Lists the objectives of the whole run, and then those of each fault. The text is empty if there are none. */
 export function objectivesText({ objectives, faults }: Scenario): string {
   const ofFaults = faults.flatMap(({ name, objectives: own }) => (own ? [`during ${name}: ${listText(own)}`] : []));
   return [listText(objectives), ...ofFaults].filter((text) => text !== '').join('; ');

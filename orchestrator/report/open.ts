@@ -6,7 +6,7 @@ import Fastify, { type FastifyInstance } from 'fastify';
 import { RUN_FILES } from '../model/record.ts';
 import { refusalOf } from '../programs/loopback.ts';
 
-/** Everything that is served; no path of a request ever becomes a path of a file. */
+/** The files that are served, by URL path. The path of a request is never used as a file path. */
 const SERVED: Readonly<Record<string, readonly [file: string, type: string]>> = {
   '/': [RUN_FILES.reportHtml, 'text/html; charset=utf-8'],
   '/report.md': [RUN_FILES.reportMarkdown, 'text/markdown; charset=utf-8'],
@@ -16,8 +16,8 @@ const SERVED: Readonly<Record<string, readonly [file: string, type: string]>> = 
 };
 
 /**
- * A downloaded report is a stranger's page. Its script may run, but it gets no origin on loopback, which other servers there
- * trust, and it can make no request.
+ * A downloaded report cannot be trusted. Its script may run, but in a sandbox: it can make no request, and does not get
+ * the loopback origin that other local servers trust.
  */
 const POLICY = [
   'sandbox allow-scripts allow-popups',

@@ -2,11 +2,11 @@ import { expect, test } from '@jest/globals';
 import type { Timing } from '../../checkers/history/timings.ts';
 import { DotCollector } from './operation_dots.ts';
 import { renderOperations } from './page/operations.ts';
-import { timeAxisOf } from './page/time_axis.ts';
+import { timeAxis } from './page/time_axis.ts';
 import { START, syntheticRecord } from './testdata/synthetic.ts';
 
 const record = syntheticRecord('fail');
-const axis = timeAxisOf(record);
+const axis = timeAxis(record);
 
 const timing = (offsetMs: number, ms: number | null, outcome: Timing['outcome'] = 'ok'): Timing => ({
   kind: 'write',

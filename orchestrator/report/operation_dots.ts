@@ -1,4 +1,4 @@
-/** A dot for each operation of the history, thinned where a run has more of them than a chart has room for. */
+/** Collects a dot for each operation of the history, and thins them if the chart has no room for all. */
 import { readTimings, type Timing } from '../../checkers/history/timings.ts';
 import type { Span } from '../model/verdict.ts';
 
@@ -24,11 +24,11 @@ export interface OperationDots {
   readonly outcomes: readonly OutcomeDots[];
   /** False for the history of an older version, which lacks refused operations. */
   readonly isComplete: boolean;
-  /** The number of operations that began after the window and have no dot. A run that was killed has such. */
+  /** The number of operations that began after the window and have no dot. This happens in a run that was killed. */
   readonly later?: number;
 }
 
-/** Thins each outcome by itself, so that a million successes never take the place of one failure. */
+/** Thins each outcome separately, so that a million successes never take the place of one failure. */
 export class DotCollector {
   later = 0;
   readonly #window: Span;
@@ -50,7 +50,7 @@ export class DotCollector {
     }
     const column = Math.floor(Math.max(0, (start - from) / (to - from)) * COLUMNS);
     const row = ms === null ? -1 : Math.floor(Math.log10(Math.max(1, ms / LATENCY_MS_MIN)) * ROWS_PER_DECADE);
-    // The outcome comes from a file.
+    // The outcome was read from a file, so it may be any string.
     if (Object.hasOwn(this.#outcomes, outcome))
       this.#outcomes[outcome].add({ start, ms }, row * (COLUMNS + 1) + column);
   }
@@ -80,10 +80,13 @@ class Dots {
   }
 }
 
-/** So many operations are read even when the time is up: it takes a tenth of a second. */
+/** This many operations are read even after an abort, since that takes only a tenth of a second. */
 const ALWAYS_READ = 100_000;
 
-/** Null if the run has no history. Rejects if the signal aborts while a long one is read. */
+/**
+ * Reads the dots, or returns null if the run has no history. It rejects if the signal aborts while a long history is
+ * read.
+ */
 export async function readOperationDots(
   runDirectory: string,
   window: Span,

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { MatrixSeries } from '../programs/prometheus/api.ts';
-import { collectOwnMetrics, planOf } from './own_metrics.ts';
+import { collectOwnMetrics, planPanels } from './own_metrics.ts';
 import { type RangeQueries, windowOf } from './panels.ts';
 
 const window = windowOf(0, 10_000);
@@ -30,7 +30,7 @@ test('names say what a metric is; a histogram is one panel, and the runtime has 
     ...['orders_total', 'queue_length', 'go_goroutines', 'process_cpu_seconds_total', 'up', 'build_info'],
     ...['answer_seconds_bucket', 'answer_seconds_sum', 'answer_seconds_count', 'wait_seconds', 'wait_seconds_sum'],
   ];
-  expect(planOf(names)).toEqual([
+  expect(planPanels(names)).toEqual([
     { name: 'answer_seconds', kind: 'p99' },
     { name: 'orders_total', kind: 'rate' },
     { name: 'queue_length', kind: 'value' },

@@ -1,6 +1,6 @@
 /**
- * Panels for whatever a system exports, without a dashboard: what a metric is follows from its name, by the conventions of Prometheus
- * (https://prometheus.io/docs/practices/naming/).
+ * Makes panels for a system that has no dashboard. The type of a metric is inferred from its name, by the conventions
+ * of Prometheus (https://prometheus.io/docs/practices/naming/).
  */
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import { jobMatcher } from '../model/jobs.ts';
@@ -10,7 +10,7 @@ import type { RangeQueries } from './panels.ts';
 import {
   type DashboardData,
   drawable,
-  gridOf,
+  gridTimes,
   NAME_ORDER,
   onGrid,
   type PanelData,
@@ -18,7 +18,10 @@ import {
   QUERIES_AT_ONCE,
 } from './panels.ts';
 
-/** Metrics of Gameday and of language runtimes, which get no panel. The overview already shows processor and memory. */
+/**
+ * Matches the metrics of Gameday and of language runtimes, which get no panel. The overview already shows processor and
+ * memory.
+ */
 const GENERIC_METRICS =
   /^(ALERTS|up$|scrape_|gameday_|k6_|judged:|process_|nodejs_|go_|promhttp_|jvm_|python_|http_requests_total$|http_requests_in_flight$|http_request_duration_seconds)|_(created|info)$/;
 const PANELS_MAX = 60;
@@ -36,7 +39,7 @@ interface Plan {
 }
 
 /** Plans one panel for each metric. All series of a histogram or summary share a panel. */
-export function planOf(names: readonly string[]): Plan[] {
+export function planPanels(names: readonly string[]): Plan[] {
   const all = new Set(names);
   return [...all].sort().flatMap((name): Plan[] => {
     if (GENERIC_METRICS.test(name)) return [];
@@ -47,7 +50,10 @@ export function planOf(names: readonly string[]): Plan[] {
   });
 }
 
-/** Null where the system exports nothing of its own. Rejects when Prometheus does not answer. */
+/**
+ * Returns a panel for each metric that changed, or null if the system exports none of its own. It rejects if Prometheus
+ * does not answer.
+ */
 export async function collectOwnMetrics(
   api: RangeQueries,
   window: QueryWindow,
@@ -61,7 +67,7 @@ export async function collectOwnMetrics(
     stepMs: Math.max(window.stepMs, Math.ceil((window.to - window.from) / 10)),
   };
   const found = await api.queryRange(`count by (__name__) ({${matcher}})`, coarseGrid);
-  const plans = planOf(found.map(({ labels }) => labels.__name__ ?? ''));
+  const plans = planPanels(found.map(({ labels }) => labels.__name__ ?? ''));
   if (plans.length === 0) return null;
   const counts = new Map(
     found.map(({ labels, points }) => [labels.__name__, Math.max(...points.map(([, count]) => count))]),
@@ -69,7 +75,7 @@ export async function collectOwnMetrics(
   let movingCount = 0;
   const panels = await mapConcurrently(plans, QUERIES_AT_ONCE, async (plan) => {
     if (movingCount >= PANELS_MAX) return [];
-    const panel = await panelOf(plan, counts.get(plan.name) ?? 0, api, window, matcher);
+    const panel = await queryPanel(plan, counts.get(plan.name) ?? 0, api, window, matcher);
     if (!panel.series.some(({ values }) => changes(values))) return [];
     movingCount += 1;
     return [panel];
@@ -91,7 +97,7 @@ function changes(values: readonly (number | null)[]): boolean {
 }
 
 /** @param seriesCount how many series the metric has at least */
-async function panelOf(
+async function queryPanel(
   { name, kind }: Plan,
   seriesCount: number,
   api: RangeQueries,
@@ -106,12 +112,12 @@ async function panelOf(
   const quantile = `histogram_quantile(0.99, sum by (node, instance, le) (rate(${name}_bucket{${matcher}}[${range}])))`;
   let query = kind === 'p99' ? quantile : seriesCount > LINES_MAX ? byNode : each;
   let matrices = await api.queryRange(query, promGrid(window));
-  // Series that come and go are more than were counted at any one time.
+  // If series come and go, the window has more of them than were counted at any one time.
   if (query === each && matrices.length > LINES_MAX) {
     query = byNode;
     matrices = await api.queryRange(query, promGrid(window));
   }
-  const points = gridOf(window).length;
+  const points = gridTimes(window).length;
   const [, unit = 'short', rateUnit = 'ops'] = UNITS.find(([suffix]) => suffix.test(name)) ?? [];
   return {
     title: name,

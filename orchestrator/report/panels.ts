@@ -5,9 +5,9 @@ import { messageOf } from '../../basics/message_of.ts';
 import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';
-import { interpolate, legendLabels, legendOf, promDuration, type QueryWindow } from './interpolate.ts';
+import { formatLegend, interpolate, legendLabels, promDuration, type QueryWindow } from './interpolate.ts';
 
-/** The most points in a series. A chart has no pixels for more. */
+/** The most points in a series. A chart is not wide enough to show more. */
 const POINTS_MAX = 600;
 /** A query with more lines than this is drawn as the highest and the lowest of them. */
 const LINES_MAX = 100;
@@ -22,7 +22,7 @@ export type RangeQueries = Pick<PromApi, 'queryRange'>;
 
 export interface Series {
   readonly name: string;
-  /** One for each time of the grid; null where there is no sample. */
+  /** One value for each time of the grid, or null where there is no sample. */
   readonly values: readonly (number | null)[];
 }
 
@@ -40,7 +40,7 @@ export interface DashboardData {
   readonly title: string;
   readonly description: string;
   readonly rows: readonly { readonly title: string; readonly panels: readonly PanelData[] }[];
-  /** Titles of panels that are not drawn, since they would show nothing. */
+  /** The titles of panels that are not drawn, since they would show nothing. */
   readonly omitted?: readonly string[];
 }
 
@@ -54,7 +54,7 @@ export interface FiringInterval {
 
 export interface Panels {
   readonly window: QueryWindow;
-  /** Epoch milliseconds, the same for all panels. */
+  /** The times of the points in epoch milliseconds. They are the same for all panels. */
   readonly times: readonly number[];
   readonly dashboards: readonly DashboardData[];
   readonly firing: readonly FiringInterval[];
@@ -73,7 +73,7 @@ export function promGrid(window: QueryWindow): Grid {
   return { fromMs: window.from, toMs: window.to, stepMs: window.stepMs };
 }
 
-export function gridOf(window: QueryWindow): number[] {
+export function gridTimes(window: QueryWindow): number[] {
   const points = Math.round((window.to - window.from) / window.stepMs) + 1;
   return Array.from({ length: points }, (_, index) => window.from + index * window.stepMs);
 }
@@ -88,7 +88,7 @@ export function onGrid(matrix: MatrixSeries, window: QueryWindow, points: number
 }
 
 /** Prometheus' buckets count everything up to their bound; a heatmap shows what is between two bounds. */
-function bucketsOf(cumulative: readonly Series[]): Series[] {
+function perBucket(cumulative: readonly Series[]): Series[] {
   const bound = (series: Series) => (series.name === '+Inf' ? Number.POSITIVE_INFINITY : Number(series.name));
   const sorted = [...cumulative].sort((a, b) => bound(a) - bound(b));
   const buckets = sorted.map((series, row) => ({
@@ -127,7 +127,7 @@ async function atEnd(expr: string, api: RangeQueries, window: QueryWindow): Prom
 }
 
 /** The series of one query, sorted by name so that a node has the same colour in every chart. */
-async function seriesOf(
+async function querySeries(
   target: Target,
   expr: string,
   api: RangeQueries,
@@ -138,12 +138,12 @@ async function seriesOf(
   // A fallback such as `or vector(0)` has none of the legend's labels. Drop it if other series have them.
   const named = matrices.filter(({ labels }) => legendLabels(target.legend).some((label) => label in labels));
   const series = (named.length > 0 ? named : matrices)
-    .map((matrix) => ({ name: legendOf(target.legend, matrix.labels), values: onGrid(matrix, window, points) }))
+    .map((matrix) => ({ name: formatLegend(target.legend, matrix.labels), values: onGrid(matrix, window, points) }))
     .sort((one, other) => NAME_ORDER.compare(one.name, other.name));
   return drawable(series);
 }
 
-/** The series themselves or, if they are too many to draw, the highest and the lowest value at each time. */
+/** Returns the series themselves or, if they are too many to draw, the highest and the lowest value at each time. */
 export function drawable(series: Series[]): Series[] {
   if (series.length <= LINES_MAX) return series;
   return Object.entries({ highest: Math.max, lowest: Math.min }).map(([name, choose]) => {
@@ -161,14 +161,14 @@ async function collectPanel(
   api: RangeQueries,
   window: QueryWindow,
 ): Promise<PanelData> {
-  const points = gridOf(window).length;
+  const points = gridTimes(window).length;
   const { targets, ...rest } = panel;
   const queries = targets.map((target) => interpolate(target.expr, window, variables));
   const errors: string[] = [];
   const found = await Promise.all(
     targets.map(async (target, index) => {
       try {
-        return await seriesOf(target, queries[index] ?? '', api, window, points);
+        return await querySeries(target, queries[index] ?? '', api, window, points);
       } catch (error) {
         errors.push(messageOf(error));
         return [];
@@ -176,10 +176,12 @@ async function collectPanel(
     }),
   );
   const series = found.flat();
-  return { ...rest, series: panel.kind === 'heatmap' ? bucketsOf(series) : series, queries, errors };
+  return { ...rest, series: panel.kind === 'heatmap' ? perBucket(series) : series, queries, errors };
 }
 
-/** Intervals in which `ALERTS` says that an alert fired; two samples further apart than two steps are two intervals. */
+/**
+ * Returns the intervals in which `ALERTS` shows an alert firing. A gap of more than two steps starts a new interval.
+ */
 export async function collectFiring(api: RangeQueries, window: QueryWindow): Promise<FiringInterval[]> {
   const firing = 'ALERTS{alertstate="firing"}';
   // In a long run an alert may begin and end within a step. The step before the first point is outside the window.
@@ -200,7 +202,9 @@ export async function collectFiring(api: RangeQueries, window: QueryWindow): Pro
   });
 }
 
-/** Series for every panel of every dashboard. A query that fails is an error of its panel, never of the whole report. */
+/**
+ * Queries the series of every panel. A query that fails becomes an error of its panel, and does not fail the report.
+ */
 export async function collectPanels(
   dashboards: readonly DashboardModel[],
   api: RangeQueries,
@@ -215,7 +219,7 @@ export async function collectPanels(
   const data = new Map(work.map(({ panel }, index) => [panel, collected[index] as PanelData]));
   return {
     window,
-    times: gridOf(window),
+    times: gridTimes(window),
     dashboards: dashboards.map(({ uid, title, description, rows }) => ({
       uid,
       title,
@@ -234,7 +238,7 @@ export interface PanelProblem {
   readonly problem: string;
 }
 
-/** Every query that Prometheus refused or that had not one sample in the window; none in a healthy run. */
+/** Lists the queries that Prometheus refused or that returned no sample in the window. A healthy run has none. */
 export async function checkPanels(
   dashboards: readonly DashboardModel[],
   api: RangeQueries,

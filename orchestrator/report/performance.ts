@@ -7,7 +7,7 @@ import { AttemptTally, type FailedAttempts } from './attempts.ts';
 import { type Figures, measureLoad } from './figures.ts';
 import { Latencies } from './latencies.ts';
 import type { RangeQueries } from './panels.ts';
-import { isRising, loadSpanOf, type NamedSpan, offeredIn, periodsOf } from './periods.ts';
+import { isRising, loadSpan, type NamedSpan, offeredIn, splitIntoPeriods } from './periods.ts';
 
 /** What clients saw in a period. Rates are per second, times in seconds. A figure without data is NaN. */
 interface Service {
@@ -30,7 +30,7 @@ export type Period = { readonly name: string; readonly offered: number } & Servi
 export interface Performance {
   /** Says where a rising load met its limit, and where the figures come from. */
   readonly sentence: string;
-  /** The last one is the whole load. */
+  /** The parts of the run. The last entry covers the whole load. */
   readonly periods: readonly Period[];
 }
 
@@ -71,7 +71,7 @@ export async function collectPerformance(
   api: RangeQueries | undefined,
   signal?: AbortSignal,
 ): Promise<LoadFigures> {
-  const spans = periodsOf(record).filter(({ from, to }) => to - from >= PERIOD_MS_MIN.history);
+  const spans = splitIntoPeriods(record).filter(({ from, to }) => to - from >= PERIOD_MS_MIN.history);
   const tallies = spans.slice(0, PERIODS_MAX).map((span) => new PeriodTally(span));
   const failures = new AttemptTally();
   const { figures, coverage } = await measureLoad(record, runDirectory, {
@@ -82,23 +82,23 @@ export async function collectPerformance(
     signal,
   });
   const attempts = coverage === null ? [] : failures.result();
-  const load = loadSpanOf(record);
+  const load = loadSpan(record);
   if (figures === null || load === undefined) return { figures, performance: null, attempts };
   const period = async (span: NamedSpan, service: Service): Promise<Period> => ({
     name: span.name,
     // The scenario's rate counts iterations, and one may make several requests.
     offered: figures.counted === 'requests' ? Number.NaN : offeredIn(record, span),
     ...service,
-    ...(await ask(api, RESOURCE_QUERIES, span)),
+    ...(await queryAtEnd(api, RESOURCE_QUERIES, span)),
   });
   const parts: Period[] = [];
   for (const tally of tallies) {
-    const estimated = coverage === 'all' ? undefined : await ofSeries(api, record, figures, tally.span);
+    const estimated = coverage === 'all' ? undefined : await estimateFromSeries(api, record, figures, tally.span);
     const service = coverage === null ? estimated : tally.service(coverage, estimated);
     if (service !== undefined) parts.push(await period(tally.span, service));
   }
   const { servedPerSecond: served, failed, latency } = figures;
-  const whole = await period({ name: 'whole load', ...load }, serviceOf(served, failed, latency));
+  const whole = await period({ name: 'whole load', ...load }, toService(served, failed, latency));
   const sentences = [
     isRising(record) && parts.length > 1 && !Number.isNaN(whole.offered) && describeSaturation(parts),
     parts.length === 0 || coverage === 'all' ? figures.source : `Whole load: ${lowerFirst(figures.source)}`,
@@ -111,12 +111,15 @@ export async function collectPerformance(
 
 const lowerFirst = (text: string) => text.charAt(0).toLowerCase() + text.slice(1);
 
-function serviceOf(served: number, failed: number | null, latency: Figures['latency']): Service {
+function toService(served: number, failed: number | null, latency: Figures['latency']): Service {
   const { p50 = Number.NaN, p95 = Number.NaN, p99 = Number.NaN } = latency ?? {};
   return { served, failed: failed ?? Number.NaN, p50, p95, p99 };
 }
 
-/** The operations of one period. One that a fault holds up belongs to that fault, although it ends after it. */
+/**
+ * Counts the operations of one period. An operation that a fault delays belongs to that fault's period, even if it ends
+ * later.
+ */
 class PeriodTally {
   readonly span: NamedSpan;
   readonly #latencies = new Latencies();
@@ -138,8 +141,8 @@ class PeriodTally {
   /** @param estimated has the counts where the history does not tell the operations of the load from other requests */
   service(coverage: Coverage, estimated: Service | undefined): Service {
     const latency = this.#latencies.summary();
-    if (coverage === 'answered') return serviceOf(estimated?.served ?? Number.NaN, estimated?.failed ?? null, latency);
-    return serviceOf((1000 * this.#served) / (this.span.to - this.span.from), this.#failed, latency);
+    if (coverage === 'answered') return toService(estimated?.served ?? Number.NaN, estimated?.failed ?? null, latency);
+    return toService((1000 * this.#served) / (this.span.to - this.span.from), this.#failed, latency);
   }
 
   #contains(time: number): boolean {
@@ -147,7 +150,7 @@ class PeriodTally {
   }
 }
 
-/** k6's series for each thing that it counts. Iterations have no outcome. */
+/** The names of k6's series for operations, requests and iterations. Iterations have no outcome. */
 const SERIES = {
   operations: {
     served: 'k6_operations_total{outcome="ok"}',
@@ -162,8 +165,8 @@ const SERIES = {
   iterations: { served: 'k6_iterations_total', failed: undefined, durations: 'k6_iteration_duration_seconds' },
 };
 
-/** Undefined if the span is too short, or Prometheus has nothing of it. */
-async function ofSeries(
+/** Estimates the figures of a span from k6's series. Returns undefined if the span is too short or has no samples. */
+async function estimateFromSeries(
   api: RangeQueries | undefined,
   { startedAt }: RunRecord,
   figures: Figures,
@@ -184,12 +187,15 @@ async function ofSeries(
     p95: `histogram_quantile(0.95, ${added(durations)})`,
     p99: `histogram_quantile(0.99, ${added(durations)})`,
   };
-  const service = await ask(api, queries, span);
+  const service = await queryAtEnd(api, queries, span);
   return Number.isNaN(service.served) && Number.isNaN(service.p50) ? undefined : service;
 }
 
-/** The value of each query at the end of the span, which stands for `RANGE`. NaN where there is none. */
-async function ask<Name extends string>(
+/**
+ * Evaluates each query at the end of the span, with the span's length in place of `RANGE`. A query without a result
+ * gives NaN.
+ */
+async function queryAtEnd<Name extends string>(
   api: RangeQueries | undefined,
   queries: Readonly<Record<Name, string>>,
   { from, to }: Span,
@@ -207,16 +213,19 @@ const rate = (perSecond: number) => (Number.isNaN(perSecond) ? '–' : `${Math.r
 /** Describes the rate at which throughput stops following the load, and the resource that ran out there. */
 export function describeSaturation(periods: readonly Period[]): string {
   const peak = Math.max(...periods.map(({ served }) => served || 0));
-  // At a rate that was served later, the system was only warming up.
+  // A rate that was served later does not show saturation: the system was only warming up.
   const saturated = periods.find(({ offered, served }) => offered > peak && served < KEPT_UP * offered);
   if (saturated === undefined)
     return `The system kept up to the end, at ${rate(peak)}. Raise the rate to find its limit.`;
   // A resource may run out only at the end of that period.
-  const limit = limitOf(saturated) ?? limitOf(periods[periods.indexOf(saturated) + 1] ?? saturated) ?? NO_LIMIT;
+  const limit =
+    describeBottleneck(saturated) ??
+    describeBottleneck(periods[periods.indexOf(saturated) + 1] ?? saturated) ??
+    NO_LIMIT;
   return `Throughput falls behind at an offered ${rate(saturated.offered)}; its peak is ${rate(peak)}. ${limit}`;
 }
 
-function limitOf({ processors, cores, fsync }: Period): string | undefined {
+function describeBottleneck({ processors, cores, fsync }: Period): string | undefined {
   if (processors >= BUSY) return `The processors were the limit: ${formatValue(processors, 'percentunit', 0)} in use.`;
   if (fsync >= SLOW_FSYNC_SECONDS) return `The disk was probably the limit: an fsync took ${formatValue(fsync, 's')}.`;
   if (cores >= BUSY) return `One process was probably the limit: it used ${cores.toFixed(1)} cores.`;

@@ -16,23 +16,23 @@ export function isRising({ scenario }: RunRecord): boolean {
 }
 
 /** When k6 ended, by itself or because the run was cut short. Undefined while it runs. */
-export function loadEndOf({ load, phases }: RunRecord): number | undefined {
+export function loadEnd({ load, phases }: RunRecord): number | undefined {
   return load?.to ?? phases.find(({ name }) => name === 'loading')?.to;
 }
 
 /** The time in which operations were started. It is shorter than planned if the run was cut short. */
-export function loadSpanOf(record: RunRecord): Span | undefined {
+export function loadSpan(record: RunRecord): Span | undefined {
   const { load, scenario } = record;
-  const to = loadEndOf(record);
+  const to = loadEnd(record);
   if (load === null || to === undefined) return undefined;
   if (scenario.load.closed !== undefined) return { from: load.from, to };
   const overMs = Math.max(0, loadedMs(record, to) - scenario.load.durationMs);
   return { from: load.from, to: to - overMs };
 }
 
-/** Empty for a load that neither rises nor meets a fault. */
-export function periodsOf(record: RunRecord): NamedSpan[] {
-  const load = loadSpanOf(record);
+/** Returns the periods of a run. There are none if its load is steady and no fault was injected. */
+export function splitIntoPeriods(record: RunRecord): NamedSpan[] {
+  const load = loadSpan(record);
   if (load === undefined) return [];
   return isRising(record) ? steps(load) : faults(record, load);
 }

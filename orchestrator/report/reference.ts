@@ -31,7 +31,7 @@ export interface ReferenceRow {
 /** Runs of earlier versions recorded this name for the files of the counter and the graph. */
 const FORMER_NAME = /(?<=[\\/]services[\\/](?:counter|graph)[\\/])document\.json$/;
 
-/** Rejects if the file cannot be read, or is not JSON. */
+/** Reads the published figures. It rejects if the file cannot be read, or is not JSON. */
 export async function loadReference(file: string | undefined): Promise<Reference | null> {
   if (file === undefined) return null;
   const current = existsSync(file) ? file : file.replace(FORMER_NAME, 'reference.json');

@@ -12,14 +12,14 @@ import { decoded, isRelative, type RelativeLink, withLinkTargets } from '../inpu
 import type { RunRecord } from '../model/record.ts';
 import { runbookFor } from '../model/runbook_text.ts';
 
-/** The start of a link that holds its page. */
+/** The prefix of a `data:` link that contains its page. */
 const EMBEDDED = 'data:text/markdown;base64,';
 const EMBEDDED_BYTES_MAX = 100_000;
 
 type ReportedSystem = Pick<RunRecord, 'system' | 'home'>;
 
 /**
- * Every `<Alert>.md` of a folder, by the name of the alert; empty when there is no such folder.
+ * Reads every `<Alert>.md` of a folder, by the name of the alert. A missing folder has none.
  * @param wanted the alerts whose runbooks are read, if not all
  */
 export async function loadRunbooks(
@@ -37,7 +37,10 @@ export async function loadRunbooks(
   return new Map(await Promise.all(runbooks));
 }
 
-/** A runbook as it is shown for the system. A relative link to a Markdown page becomes a `data:` URL with that page. */
+/**
+ * Reads a runbook as it is shown for the system. A relative link to a Markdown page becomes a `data:` URL with that
+ * page.
+ */
 export async function loadRunbook(file: string, system: ReportedSystem): Promise<string> {
   const text = reportedPart(await readFile(file, 'utf8'), system);
   return text.includes('.md') ? withLinkTargets(text, (link) => embedded(link, path.dirname(file), system)) : text;
@@ -54,14 +57,14 @@ function embedded(link: RelativeLink, directory: string, system: ReportedSystem)
   if (!isPage(file, folders) || statSync(file).size > EMBEDDED_BYTES_MAX) return `<${link.href}>`;
   const text = readFileSync(file, 'utf8');
   const page = path.dirname(file) === directory ? reportedPart(text, system) : text;
-  return EMBEDDED + Buffer.from(sectionOf(page, decoded(link.fragment.slice(1)))).toString('base64');
+  return EMBEDDED + Buffer.from(findSection(page, decoded(link.fragment.slice(1)))).toString('base64');
 }
 
-/** The section whose heading has the anchor; the whole page if there is none. */
-function sectionOf(page: string, anchor: string): string {
+/** Returns the section whose heading has the anchor, or the whole page if there is none. */
+function findSection(page: string, anchor: string): string {
   // Only blocks matter here, and most of the time of `marked.lexer` goes to what is inside them.
   const tokens = new Lexer().blockTokens(page.replaceAll(/\r\n?/g, '\n'));
-  const start = tokens.findIndex((token) => token.type === 'heading' && anchorOf(token.text) === anchor);
+  const start = tokens.findIndex((token) => token.type === 'heading' && headingAnchor(token.text) === anchor);
   if (start < 0) return page;
   const { depth } = tokens[start] as Tokens.Heading;
   const end = tokens.findIndex((token, place) => place > start && token.type === 'heading' && token.depth <= depth);
@@ -72,7 +75,7 @@ function sectionOf(page: string, anchor: string): string {
 }
 
 /** The anchor that GitHub gives to a heading. */
-function anchorOf(heading: string): string {
+function headingAnchor(heading: string): string {
   return heading
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')

@@ -1,4 +1,7 @@
-/** The colours of a chart's series. Red and amber say that something is wrong, so only such series get them. */
+/**
+ * The colours of a chart's series. Red and amber mean that something is wrong, so only series of failures and doubts
+ * get them.
+ */
 import type { ChartSeries } from './page/data.ts';
 
 /** The colours of the style sheet for each meaning. Series of one meaning take them in turn. */
@@ -19,7 +22,7 @@ export function isLimit(name: string): boolean {
   return /^(?:objective|limit)\b/.test(name);
 }
 
-function meaningOf(name: string): keyof typeof COLORS {
+function classify(name: string): keyof typeof COLORS {
   if (name.startsWith('objective')) return 'objective';
   // In a comparison, the names begin with their run.
   const own = name.replace(/^[AB]: /, '');
@@ -31,7 +34,7 @@ export function seriesColors(series: readonly Pick<ChartSeries, 'name' | 'color'
   const taken = { bad: 0, unsure: 0, plain: 0, objective: 0 };
   return series.map(({ name, color: own }) => {
     if (own !== undefined) return own;
-    const meaning = meaningOf(name);
+    const meaning = classify(name);
     const colors = COLORS[meaning];
     return colors[taken[meaning]++ % colors.length] ?? 'muted';
   });

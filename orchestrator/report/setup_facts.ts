@@ -13,7 +13,7 @@ export function setupFacts({ scenario, programs = [] }: RunRecord): (readonly [s
   ];
 }
 
-/** `postgresql 16.4` and `sync=on`, for the line that says what was run. */
+/** Returns words such as `postgresql 16.4` and `sync=on`, for the line that says what was run. */
 export function setupWords({ scenario, programs = [] }: RunRecord): string[] {
   return [
     ...programs.flatMap(({ name, version }) => (version === undefined ? [] : [`${name} ${version}`])),

@@ -4,7 +4,7 @@ import type { Waterfall } from '../model/traces.ts';
 /** k6 measures whole milliseconds, so a node's span may seem to end after the request that waited for it. */
 const TOLERANCE_MS = 2;
 
-/** A span that lies within the slow one, and takes this share of its time, is the more exact answer. */
+/** If a span within the slow one takes at least this share of its time, that span is reported instead. */
 const EXPLAINED_SHARE = 0.8;
 
 interface Node {
@@ -14,7 +14,7 @@ interface Node {
 }
 
 export interface SlowSpan {
-  /** Its index in the waterfall's spans. */
+  /** The index of the span in the waterfall. */
   readonly place: number;
   /** The milliseconds in which the trace waited for it, and for none of its children. */
   readonly ownMs: number;
@@ -24,7 +24,7 @@ export interface SlowSpan {
  * Walks the critical path, backwards from the end of the trace: at each moment the trace waits for the span that ends
  * last. So a parent is not slow for its child's time, and neither is a follower that nobody waited for.
  */
-export function slowSpanOf({ spans, from, to }: Waterfall): SlowSpan | undefined {
+export function findSlowSpan({ spans, from, to }: Waterfall): SlowSpan | undefined {
   const ownMs = spans.map(() => 0);
   /** The end of the node's work within the trace. Work may go on after its span, as after a response. */
   const endOf = ({ span, children }: Node): number =>
@@ -36,7 +36,7 @@ export function slowSpanOf({ spans, from, to }: Waterfall): SlowSpan | undefined
       if (place >= 0) ownMs[place]! += Math.max(0, Math.min(cursor, span.to) - Math.max(since, span.from));
     };
     for (const child of children.toSorted((a, b) => endOf(b) - endOf(a))) {
-      // A span that failed, as by a timeout, waited for its children to its end.
+      // A span that failed, for example by a timeout, was waiting for its children until it ended.
       const wasAwaited = endOf(child) <= cursor + TOLERANCE_MS || span.error !== undefined || place < 0;
       if (!wasAwaited || child.span.from >= cursor) continue;
       spend(endOf(child));
@@ -46,12 +46,15 @@ export function slowSpanOf({ spans, from, to }: Waterfall): SlowSpan | undefined
     spend(span.from);
   };
 
-  walk({ place: -1, span: { name: '', source: '', depth: -1, from, to }, children: rootsOf(spans) }, to);
+  walk({ place: -1, span: { name: '', source: '', depth: -1, from, to }, children: buildTree(spans) }, to);
   const most = Math.max(0, ...ownMs);
   return most === 0 ? undefined : narrowed(spans, { place: ownMs.indexOf(most), ownMs: most });
 }
 
-/** A span may wait for one that is not its child, as a commit waits for the fsync of another node. */
+/**
+ * Returns the span that explains the slow one, if there is one. A span may wait for one that is not its child, as a
+ * commit waits for the fsync of another node.
+ */
 function narrowed(spans: Waterfall['spans'], slow: SlowSpan): SlowSpan {
   const waiting = spans[slow.place]!;
   const lengthOf = ({ from, to }: Waterfall['spans'][number]) => to - from;
@@ -66,7 +69,7 @@ function narrowed(spans: Waterfall['spans'], slow: SlowSpan): SlowSpan {
   return cause === undefined ? slow : { place: spans.indexOf(cause), ownMs: lengthOf(cause) };
 }
 
-function rootsOf(spans: Waterfall['spans']): Node[] {
+function buildTree(spans: Waterfall['spans']): Node[] {
   const roots: Node[] = [];
   const ancestors: Node[] = [];
   for (const [place, span] of spans.entries()) {

@@ -6,7 +6,9 @@ import { FINAL_READER } from '../model/record.ts';
 const VALUE_LENGTH_MAX = 24;
 const TICK_WIDTH = 3;
 
-/** `read "b"`, `update "c", outcome unknown`, `delete found nothing`, `set "b" if "a", refused`. */
+/**
+ * Returns a label such as `read "b"`, `update "c", outcome unknown`, `delete found nothing`, `set "b" if "a", refused`.
+ */
 export function operationLabel(operation: Operation): string {
   const { outcome } = operation;
   if (outcome === 'absent') return `${operation.operation} found nothing`;
@@ -29,10 +31,10 @@ function shortened(value: string): string {
 }
 
 /**
- * The moments at which an operation starts or ends, ascending. Only their order matters, and they may be a microsecond or a
- * minute apart: text and drawing give every one the same room.
+ * Returns the times at which an operation starts or ends, in ascending order. They may be a microsecond or a minute
+ * apart, but only their order matters, so text and drawing space them evenly.
  */
-export function momentsOf(window: readonly Operation[]): number[] {
+export function eventTimes(window: readonly Operation[]): number[] {
   const times = window.flatMap(({ start, end }) => (end === null ? [start] : [start, end]));
   return [...new Set(times)].sort((a, b) => a - b);
 }
@@ -52,7 +54,7 @@ export function beforeText({ before }: Violation): string {
  */
 export function describeViolation(violation: Violation): string {
   const { key, reason, window, impossible } = violation;
-  const moments = momentsOf(window);
+  const moments = eventTimes(window);
   const origin = moments[0] ?? 0;
   const at = (time: number | null) => (time === null ? 'never' : `${time - origin} ms`);
   const rows = window.map((operation) => [
@@ -70,12 +72,12 @@ export function describeViolation(violation: Violation): string {
       column >= 3 ? cell.padStart(widths[column]!) : cell.padEnd(widths[column]!),
     );
     const operation = window[index - 1];
-    return `  ${mark} ${cells.join('  ')}  ${operation === undefined ? '' : barOf(operation, moments)}`.trimEnd();
+    return `  ${mark} ${cells.join('  ')}  ${operation === undefined ? '' : textBar(operation, moments)}`.trimEnd();
   });
   return [`entry ${key}: ${reason}`, ...lines, `    ${beforeText(violation)}`].join('\n');
 }
 
-function barOf({ start, end }: Operation, moments: readonly number[]): string {
+function textBar({ start, end }: Operation, moments: readonly number[]): string {
   const from = moments.indexOf(start) * TICK_WIDTH;
   if (end === null) return `${' '.repeat(from)}├${'─'.repeat(moments.length * TICK_WIDTH - from)}→`;
   const to = moments.indexOf(end) * TICK_WIDTH;

@@ -1,10 +1,10 @@
-/** Slow traces in words and as text, for the terminal and for Markdown. The page draws the same rows. */
+/** Describes slow traces as text, for the terminal and for Markdown. The page draws the same rows. */
 
 import { formatOffset, formatSeconds } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { SlowTraces, Waterfall } from '../model/traces.ts';
 import { originOf } from './input.ts';
-import { slowSpanOf } from './slow_span.ts';
+import { findSlowSpan } from './slow_span.ts';
 
 const BAR = { min: 10, max: 40 };
 const NAME_MAX = 32;
@@ -32,7 +32,10 @@ export function activeFaultsText({ faults }: SlowTraces): string {
     : `Active fault${faults.length === 1 ? '' : 's'}: ${faults.join('; ')}`;
 }
 
-/** `1.2 s at +0:25, trace 0af7…` @param origin the start of the load */
+/**
+ * Returns a title such as `1.2 s at +0:25, trace 0af7…`
+ * @param origin the start of the load
+ */
 export function traceTitle({ trace, from, to, omitted }: Waterfall, origin: number): string {
   const more = omitted === 0 ? '' : ` (without ${omitted} shorter spans)`;
   return `${formatSeconds((to - from) / 1000)} at ${formatOffset(from - origin)}, trace ${trace}${more}`;
@@ -40,7 +43,7 @@ export function traceTitle({ trace, from, to, omitted }: Waterfall, origin: numb
 
 /** Names the span that took most time; undefined for a trace without a length. */
 export function slowSpanText(waterfall: Waterfall): string | undefined {
-  const slow = slowSpanOf(waterfall);
+  const slow = findSlowSpan(waterfall);
   if (slow === undefined) return undefined;
   const { name, source, depth } = waterfall.spans[slow.place]!;
   const hasChildren = (waterfall.spans[slow.place + 1]?.depth ?? 0) > depth;
@@ -48,11 +51,11 @@ export function slowSpanText(waterfall: Waterfall): string | undefined {
   return `${formatSeconds(slow.ownMs / 1000)} of the ${whole} were spent in "${name}" at ${source}${hasChildren ? ', outside the spans below it' : ''}.`;
 }
 
-/** Each span with its length in words, and its place in the trace from 0 to 1. */
-export function rowsOf(waterfall: Waterfall) {
+/** Returns each span with its formatted duration, and its position in the trace from 0 to 1. */
+export function waterfallRows(waterfall: Waterfall) {
   const { spans, from, to } = waterfall;
   const place = (time: number) => Math.min(1, Math.max(0, (time - from) / (to - from || 1)));
-  const slow = slowSpanOf(waterfall);
+  const slow = findSlowSpan(waterfall);
   return spans.map((span, index) => ({
     ...span,
     left: place(span.from),
@@ -62,9 +65,9 @@ export function rowsOf(waterfall: Waterfall) {
   }));
 }
 
-/** A line for each span, and one for the axis. */
+/** Returns a line for each span, and one for the axis. */
 export function waterfallLines(waterfall: Waterfall, width: number): string[] {
-  const rows = rowsOf(waterfall).map((row) => ({
+  const rows = waterfallRows(waterfall).map((row) => ({
     ...row,
     name: (' '.repeat(row.depth) + row.name).slice(0, NAME_MAX),
     note: [row.isSlow && SLOW_MARK, row.error].filter(Boolean).join(', '),

@@ -1,4 +1,7 @@
-/** Writes all reports of a run into its directory, from whatever is there: a run that was cut short has reports too. */
+/**
+ * Writes all reports of a run into its directory, from whatever data exist. So a run that was cut short has reports
+ * too.
+ */
 
 import path from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
@@ -12,7 +15,7 @@ import type { Comparison } from './comparison.ts';
 import { collectCriterionCharts } from './criterion_charts.ts';
 import { type DashboardModel, loadDashboards, type PanelModel } from './dashboards.ts';
 import { renderHtml } from './html.ts';
-import { type ReportInput, shownWindowOf } from './input.ts';
+import { type ReportInput, reportWindow } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
 import { renderJunit } from './junit.ts';
 import { renderMarkdown } from './markdown.ts';
@@ -31,26 +34,31 @@ import { loadRunbooks } from './runbooks.ts';
 export interface ReportOptions {
   readonly record: RunRecord;
   readonly runDirectory: string;
-  /** A Prometheus that has the run's data; left out, the report has no charts and says so. */
+  /** A Prometheus that has the run's data. Without it, the report has no charts and says so. */
   readonly prometheus?: RangeQueries;
-  /** Paths of the dashboards' JSON files, in the order of the report; the first row of the first one is the page's top. */
+  /**
+   * The paths of the dashboards' JSON files, in the order of the report. The first row of the first one is shown at the
+   * top of the page.
+   */
   readonly dashboards: readonly string[];
   /** The job whose metrics are drawn without a dashboard. */
   readonly ownMetricsOf?: string;
-  /** Folders with the runbooks, `<Alert>.md` each; of two for one alert the last one counts. */
+  /**
+   * The folders with the runbooks, which are named `<Alert>.md`. If several have one for an alert, the last one wins.
+   */
   readonly runbooks: readonly string[];
   /** The path of the file with published figures; see `reference.ts`. */
   readonly reference?: string;
-  /** Milliseconds; 1 s unless given. */
+  /** The default is 1000. */
   readonly scrapeIntervalMs?: number;
   /** See `ReportInput`. */
   readonly program?: string;
-  /** Once it aborts, a long history is not read to its end. */
+  /** When the signal aborts, a long history is not read to its end. */
   readonly signal?: AbortSignal;
 }
 
 export interface WrittenReports {
-  /** Absolute paths. */
+  /** This field and the next two are absolute paths. */
   readonly html: string;
   readonly markdown: string;
   readonly junit: string;
@@ -58,7 +66,7 @@ export interface WrittenReports {
   readonly problems: readonly string[];
 }
 
-async function dashboardsOf(files: readonly string[], problems: string[]): Promise<DashboardModel[]> {
+async function readDashboards(files: readonly string[], problems: string[]): Promise<DashboardModel[]> {
   const loaded = await Promise.all(
     files.map(async (file) => {
       try {
@@ -72,7 +80,7 @@ async function dashboardsOf(files: readonly string[], problems: string[]): Promi
   return withoutRepeats(loaded.flat());
 }
 
-/** Dashboards repeat some charts about k6 and the scrapes, which one page needs once. */
+/** Removes the charts that an earlier dashboard has too, such as those about k6 and the scrapes. */
 function withoutRepeats(dashboards: readonly DashboardModel[]): DashboardModel[] {
   const seen = new Set<string>();
   const isNew = ({ kind, title, targets }: PanelModel) => {
@@ -85,11 +93,11 @@ function withoutRepeats(dashboards: readonly DashboardModel[]): DashboardModel[]
   }));
 }
 
-async function panelsOf(options: ReportOptions, problems: string[]): Promise<Panels | null> {
+async function queryPanels(options: ReportOptions, problems: string[]): Promise<Panels | null> {
   if (options.prometheus === undefined) return null;
-  const { from, to } = shownWindowOf(options.record);
+  const { from, to } = reportWindow(options.record);
   const window = windowOf(from, to, options.scrapeIntervalMs);
-  const panels = await collectPanels(await dashboardsOf(options.dashboards, problems), options.prometheus, window);
+  const panels = await collectPanels(await readDashboards(options.dashboards, problems), options.prometheus, window);
   const own = options.ownMetricsOf && (await ownMetrics(options, window, options.ownMetricsOf, problems));
   const all = panels.dashboards.flatMap((dashboard) => dashboard.rows.flatMap((row) => row.panels));
   for (const panel of all)
@@ -107,7 +115,7 @@ async function ownMetrics({ prometheus, record }: ReportOptions, window: QueryWi
   }
 }
 
-async function referenceOf(file: string | undefined, problems: string[]): Promise<Reference | null> {
+async function readReference(file: string | undefined, problems: string[]): Promise<Reference | null> {
   try {
     return await loadReference(file);
   } catch (error) {
@@ -116,8 +124,8 @@ async function referenceOf(file: string | undefined, problems: string[]): Promis
   }
 }
 
-/** Only those of the criteria are shown. */
-async function runbooksOf({ runbooks: folders, record }: ReportOptions): Promise<Map<string, string>> {
+/** Reads the runbooks of the alerts that have a criterion. */
+async function readRunbooks({ runbooks: folders, record }: ReportOptions): Promise<Map<string, string>> {
   const alerts = new Set(record.verdict?.criteria.map(({ alert }) => alert));
   const found = await Promise.all(folders.map((folder) => loadRunbooks(folder, record, alerts)));
   return new Map(found.flatMap((runbooks) => [...runbooks]));
@@ -132,7 +140,7 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     options.prometheus,
     options.signal,
   );
-  const panels = withFigures(await panelsOf(options, problems), figures, record);
+  const panels = withFigures(await queryPanels(options, problems), figures, record);
   const checkers = record.checkers && { checkers: withShortValues(record.checkers, record.id) };
   return {
     record: { ...record, ...checkers },
@@ -147,15 +155,15 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     figures,
     performance,
     load: await readLoadSummary(runDirectory).catch(() => null),
-    reference: await referenceOf(options.reference, problems),
-    runbooks: await runbooksOf(options),
+    reference: await readReference(options.reference, problems),
+    runbooks: await readRunbooks(options),
   };
 }
 
-async function pageInputOf(input: ReportInput, options: ReportOptions, problems: string[]): Promise<PageInput> {
+async function collectPageInput(input: ReportInput, options: ReportOptions, problems: string[]): Promise<PageInput> {
   const { record } = input;
   const { runDirectory, prometheus, signal } = options;
-  const operations = await readOperationDots(runDirectory, shownWindowOf(record), signal).catch((error: unknown) => {
+  const operations = await readOperationDots(runDirectory, reportWindow(record), signal).catch((error: unknown) => {
     problems.push(`The operations could not be drawn: ${messageOf(error)}`);
     return undefined;
   });
@@ -163,7 +171,7 @@ async function pageInputOf(input: ReportInput, options: ReportOptions, problems:
   return { ...input, operations, criterionCharts };
 }
 
-/** Rejects only when the run directory cannot be written. */
+/** Writes the three reports. It rejects only when the run directory cannot be written. */
 export async function writeReports(options: ReportOptions): Promise<WrittenReports> {
   const { record, runDirectory } = options;
   const problems: string[] = [];
@@ -175,12 +183,12 @@ export async function writeReports(options: ReportOptions): Promise<WrittenRepor
   };
   replaceFile(files.junit, withoutSecrets(renderJunit(record)));
   replaceFile(files.markdown, withoutSecrets(renderMarkdown(input)));
-  const page = renderHtml(await pageInputOf(input, options, problems), await loadAssets());
+  const page = renderHtml(await collectPageInput(input, options, problems), await loadAssets());
   replaceFile(files.html, withoutSecrets(page));
   return { ...files, problems };
 }
 
-/** A page with two runs side by side, in the directory of the first one. @returns its absolute path */
+/** Writes a page with two runs side by side into the directory of the first, and returns its absolute path. */
 export async function writeComparison(comparison: Comparison, runDirectory: string): Promise<string> {
   const file = path.join(runDirectory, `against-${path.basename(comparison.b.record.id)}.html`);
   replaceFile(file, renderComparison(comparison, await loadAssets()));

@@ -3,7 +3,7 @@
 import { intersect, spansOfSamples, subtract, union } from '../model/spans.ts';
 import type { Grid, Interval, Span } from '../model/verdict.ts';
 import { keyOf } from '../programs/prometheus/pieces.ts';
-import { type AlertTimes, type AlertValues, alertLabels, lifeOf } from './alert_state.ts';
+import { type AlertTimes, type AlertValues, alertLabels, simulateAlert } from './alert_state.ts';
 
 export interface Disagreement {
   /** The side that saw the alert firing while the other did not. */
@@ -74,11 +74,11 @@ function firing(comparison: Comparison, when: 'certain' | 'possible'): Interval[
         ? union([...widened(slack * stepMs), ...skipped])
         : subtract(widened(-slack * stepMs), skipped);
     const active = new Map(timesIn(intersect(spans, [whole]), stepMs).map((at) => [at, 1]));
-    return lifeOf({ labels, values: active }, rule, grid).firing;
+    return simulateAlert({ labels, values: active }, rule, grid).firing;
   });
 }
 
-/** The evaluations within spans that begin at one. */
+/** Returns the evaluation times within the spans. Each span must begin at an evaluation. */
 function timesIn(spans: readonly Span[], stepMs: number): number[] {
   const times: number[] = [];
   for (const { from, to } of spans) for (let at = from; at < to; at += stepMs) times.push(at);

@@ -31,13 +31,13 @@ export interface AlertLife {
 
 /** Runs the state machine for every label set of the result. Intervals are ordered by their start. */
 export function alertLife(series: readonly Series[], rule: AlertTimes, grid: Grid): AlertLife {
-  return lifeOfAll(alertValues(series, rule), rule, grid);
+  return simulateAlerts(alertValues(series, rule), rule, grid);
 }
 
 /** Like `alertLife`, for a result that is grouped already. */
-export function lifeOfAll(alerts: readonly AlertValues[], rule: AlertTimes, grid: Grid): AlertLife {
+export function simulateAlerts(alerts: readonly AlertValues[], rule: AlertTimes, grid: Grid): AlertLife {
   const lives = alerts
-    .map((alert) => ({ name: JSON.stringify(alert.labels), life: lifeOf(alert, rule, grid) }))
+    .map((alert) => ({ name: JSON.stringify(alert.labels), life: simulateAlert(alert, rule, grid) }))
     .sort((one, other) => one.name.localeCompare(other.name));
   const inOrder = (state: keyof AlertLife) => lives.flatMap(({ life }) => life[state]).sort((a, b) => a.from - b.from);
   return { pending: inOrder('pending'), firing: inOrder('firing') };
@@ -49,7 +49,7 @@ export interface AlertValues {
   readonly values: ReadonlyMap<number, number>;
 }
 
-export function lifeOf({ labels, values }: AlertValues, rule: AlertTimes, grid: Grid): AlertLife {
+export function simulateAlert({ labels, values }: AlertValues, rule: AlertTimes, grid: Grid): AlertLife {
   return new LabelSetLife(labels, rule, grid).run(values);
 }
 
@@ -97,7 +97,7 @@ export class Measurements {
     this.#stepMs = stepMs;
   }
 
-  /** The interval with the worst value that its alert had within it, and with the limit at that moment. */
+  /** Returns the interval with the worst value that its alert had within it, and with the limit at that moment. */
   withWorst<I extends Interval>(interval: I): I {
     const key = keyOf(interval.labels);
     const values = this.#values.get(key);
@@ -149,7 +149,10 @@ class LabelSetLife {
     this.#grid = grid;
   }
 
-  /** Leaves out the evaluations in which the alert stays inactive: in a long run most label sets exist only briefly. */
+  /**
+   * Runs the state machine. It skips the evaluations in which the alert stays inactive: in a long run most label sets
+   * exist only briefly.
+   */
   run(values: ReadonlyMap<number, number>): this {
     const { fromMs, toMs, stepMs } = this.#grid;
     let now = fromMs;

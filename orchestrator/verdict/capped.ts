@@ -27,13 +27,13 @@ const QUANTILE = 'histogram_quantile';
 const SUFFIX = ':uncapped';
 const INFINITE_BUCKET = 'label_replace(vector(1), "le", "+Inf", "", "")';
 
-/** The rule with one more, very large bucket in each histogram; null when it reads no quantile. */
+/** Rewrites the rule with one more, very large bucket in each histogram. Returns null if it reads no quantile. */
 export function uncapped(rule: Rule, rules: RuleSet): Uncapped | null {
   const read = dependencies(rule, rules);
   const names = new Set<string | null>();
   const readsQuantile = ({ expression }: Rule) =>
     hasQuantile(expression) || selectorsOf(expression).some(({ name }) => names.has(name));
-  // A rule comes after those that it reads.
+  // `read` is in dependency order, so one pass finds all rules that depend on a quantile.
   for (const one of read) if (readsQuantile(one)) names.add(one.name);
   if (!readsQuantile(rule)) return null;
   const rename = (name: string) => (names.has(name) ? judgedName(name, rules) + SUFFIX : null);

@@ -1,4 +1,7 @@
-/** The reason of a criterion that needs a checker's result: what the checker found and when that happened, or why there is no result. Pure. */
+/**
+ * Writes the reason of a criterion that needs a checker's result: what the checker found and when that happened, or why
+ * there is no result. Pure.
+ */
 
 import type { Checker, Finding } from '../../checkers/checker.ts';
 import { CHECKERS, recordedResult } from '../../checkers/list.ts';
@@ -16,7 +19,8 @@ export function withCheckerReasons(record: RunRecord, criteria: readonly Criteri
   return criteria.map((criterion) => {
     const checkers = CHECKERS.filter(({ name }) => waitsFor(criterion.expr, name));
     if (criterion.result === 'inconclusive') return withProblems(record, criterion, checkers);
-    const found = criterion.firing.length === 0 ? [] : checkers.flatMap((checker) => findingOf(record, checker) ?? []);
+    const found =
+      criterion.firing.length === 0 ? [] : checkers.flatMap((checker) => recordedFinding(record, checker) ?? []);
     return found[0] === undefined ? criterion : withFinding(record, criterion, found[0]);
   });
 }
@@ -34,12 +38,15 @@ function withProblems(
   return { ...criterion, reason: `${because} (${criterion.reason})` };
 }
 
-function findingOf({ checkers }: RunRecord, checker: Checker): Finding | null {
+function recordedFinding({ checkers }: RunRecord, checker: Checker): Finding | null {
   const result = recordedResult(checkers, checker);
   return result == null ? null : checker.finding(result);
 }
 
-/** Matches what the judge says of the alert, which fired when the checker had ended. */
+/**
+ * Matches the judge's description of the firing. Its time is misleading, since the alert fires only after the checker
+ * has ended.
+ */
 const FIRING = /\bfired (?!.* allowed$).*$/s;
 /** Matches a finding as older versions worded it. They dated it by its first few cases. */
 const OLDER_FINDING = /(at least )?\d+ [a-z ]+, the first at .*$/s;

@@ -13,8 +13,9 @@ import { type CrossedThreshold, countsWrongAnswers, thresholdReasons, withMachin
 import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
 
 /**
- * Fail if a criterion fails, an objective was missed, or k6 crossed a threshold that it was not meant to cross. Else
- * pass only if every kind of evidence is there. An interrupted run is always inconclusive.
+ * Returns the verdict. A run fails if a criterion fails, an objective was missed, or k6 crossed a threshold that it was
+ * not meant to cross. Otherwise it passes only if it has every kind of evidence. An interrupted run is always
+ * inconclusive.
  */
 export function verdictOf(given: EvidenceInput): Verdict {
   const { record } = given;
@@ -35,7 +36,8 @@ export function verdictOf(given: EvidenceInput): Verdict {
   // Two criteria on one alert may fail by the same firing.
   const missed = [...new Set(failing.map(sentenceOf)), ...k6Reasons.failed, ...texts('fail')];
   const lack = lackOfCores(record);
-  // Too few cores excuse what is slow or refused, but no wrong answer, and no critical alert about anything else.
+  // A machine with too few cores excuses slow and refused requests. It excuses neither wrong answers nor critical
+  // alerts on anything else.
   const broken = [...new Set(failing.filter(isBroken).map(sentenceOf)), ...k6Reasons.broken];
   const failed = lack === undefined ? missed : broken;
   const excused = lack === undefined ? [] : [lack, ...missed.filter((reason) => !failed.includes(reason))];

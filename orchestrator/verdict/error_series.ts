@@ -14,12 +14,12 @@ import { partsIn } from '../inputs/rules/stretch/parts.ts';
 /** The labels that tell how something ended. `job`, `handler` and the like must always match. */
 const OUTCOME = /(^|_)(r?code|status|statuscode|result|outcome|error|exception|success|level)$/i;
 
-/** A way to write outcomes. */
+/** A convention for the values of an outcome label, such as HTTP status codes. */
 interface Notation {
-  /** The labels that have it; by default all. */
+  /** The names of the labels that use this convention. By default any label may. */
   readonly label?: RegExp;
   readonly success: RegExp;
-  /** All failures; absent if they are words that each program chooses. */
+  /** All values that mean a failure. Absent if each program chooses its own words. */
   readonly failures?: readonly string[];
 }
 
@@ -67,7 +67,7 @@ export function errorSelector(selector: string): ErrorSelector | null {
  * @returns `presumably` for a word such as `failure`, of which nothing shows that the program uses it
  */
 export function selectsErrors(matcher: LabelMatcher, values: readonly string[]): 'yes' | 'presumably' | 'no' {
-  const matches = testOf(matcher);
+  const matches = compileMatcher(matcher);
   if (matches === null) return 'no';
   const notations = NOTATIONS.filter(({ label, success }) => {
     const successes = values.filter((value) => success.test(value));
@@ -85,12 +85,15 @@ export function selectsErrors(matcher: LabelMatcher, values: readonly string[]):
 
 const VALUES_SHOWN = 3;
 
-/** A clause for each matcher that fits none of the series of the selector's metric, with the values that they have. */
+/**
+ * Returns a clause for each matcher that fits none of the series of the selector's metric, with the values that they
+ * have.
+ */
 export function mismatches(selector: string, series: readonly Readonly<Record<string, string>>[]): string[] {
   return labelMatchers(selector).flatMap((matcher) => {
     const { label } = matcher;
     const values = [...new Set(series.map((labels) => labels[label] ?? ''))].sort();
-    if (values.length === 0 || values.some(testOf(matcher) ?? (() => true))) return [];
+    if (values.length === 0 || values.some(compileMatcher(matcher) ?? (() => true))) return [];
     if (values.every((value) => value === '')) return [`the metric has no label \`${label}\``];
     const set = values.filter((value) => value !== '');
     const shown = set.slice(0, VALUES_SHOWN).map((value) => JSON.stringify(value));
@@ -98,8 +101,8 @@ export function mismatches(selector: string, series: readonly Readonly<Record<st
   });
 }
 
-/** Null for a regular expression that JavaScript does not know. */
-function testOf({ operator, value }: LabelMatcher): ((text: string) => boolean) | null {
+/** Returns a predicate for the matcher, or null if JavaScript cannot parse its regular expression. */
+function compileMatcher({ operator, value }: LabelMatcher): ((text: string) => boolean) | null {
   const isNegated = operator.startsWith('!');
   if (!operator.endsWith('~')) return (text) => (text === value) !== isNegated;
   try {
@@ -110,7 +113,7 @@ function testOf({ operator, value }: LabelMatcher): ((text: string) => boolean) 
   }
 }
 
-/** The expression with other selectors in the place of those that `instead` has. */
+/** Replaces each selector of the expression that `instead` has an entry for. */
 export function withSelectors(expression: Expression, instead: ReadonlyMap<string, string>): Expression {
   const { root, text } = expression;
   const edits = partsIn({ node: root, text }).flatMap(({ node: { name, from, to } }) => {

@@ -109,7 +109,7 @@ function inconclusive(reason: string): Conclusion {
   return { result: 'inconclusive', reason };
 }
 
-/** An inconclusive result for a rule that could not have fired. */
+/** Returns an inconclusive result for a rule that could not have fired. */
 function couldNotFire(reason: string): Conclusion {
   return { ...inconclusive(reason), couldFire: false };
 }
@@ -136,12 +136,12 @@ class Judgement {
   static conclude(all: readonly Judgement[]): Conclusion {
     if (all[0]!.#criterion.expect === 'firing') return Judgement.#firing(all);
     const each = all.map((one) => one.#withRule(one.#unreliable() ?? one.#silent())!);
-    const gravity = ({ result, couldFire }: Conclusion): number => {
+    const severity = ({ result, couldFire }: Conclusion): number => {
       if (result === 'fail') return 3;
       if (result === 'pass') return 0;
       return couldFire === false ? 1 : 2;
     };
-    return each.reduce((gravest, one) => (gravity(one) > gravity(gravest) ? one : gravest));
+    return each.reduce((worst, one) => (severity(one) > severity(worst) ? one : worst));
   }
 
   #withRule(conclusion: Conclusion | null): Conclusion | null {
@@ -178,7 +178,7 @@ class Judgement {
     return machineReason(this.#run.machine, this.#rule, fired, this.#run.faults);
   }
 
-  /** A failure, or inconclusive if the machine, not the system, explains the slowness of `fired`. */
+  /** Returns a failure, or inconclusive if the machine, not the system, explains the slowness of `fired`. */
   #blamed(fired: Firing, all: readonly Firing[], expectation = ''): Conclusion {
     const { reason, subjects } = this.#describe(fired, all);
     const excuse = this.#machineReason(fired);

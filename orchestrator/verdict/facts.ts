@@ -38,7 +38,7 @@ export function faultWindows(record: RunRecord, windowEnd: number): FaultWindow[
   });
 }
 
-/** A fault that is never healed excuses only the recovery from its injection. */
+/** Returns the window of a fault that is never healed. It excuses only the recovery from its injection. */
 function permanentWindow(record: RunRecord, fault: FaultRecord, allowedMs: number, windowEnd: number): FaultWindow {
   const { name, injectedAt: from = windowEnd, serviceRecoveredAt, recoveredAt = windowEnd } = fault;
   // Without a probe, nodes that are ready do not show that clients are served, so all of the objective counts.

@@ -10,27 +10,28 @@ import { activeFaults, at, underFault } from './sentence.ts';
 
 /** A fault may undo what was done right before it, such as a write that was on no disk. */
 const SHORTLY_MS = 1000;
-/** The time of an injection is taken before the fault strikes, so a node may still answer for this long. */
-const STRIKE_MS = 100;
-/** A sentence blames the time before faults if it has this share of the dated cases. */
+/** The time of an injection is recorded before the fault takes effect, so a node may still answer for this long. */
+const INJECTION_LAG_MS = 100;
+/** The text names the time before the faults if at least this share of the dated cases happened then. */
 const BEFORE_SHARE_MIN = 0.9;
 
-/** Cases that end right before an injection. */
-interface Prelude {
+/** The cases that happened right before one injection. */
+interface CasesBeforeFault {
   readonly fault: FaultWindow;
   readonly ms: number;
   readonly count: number;
 }
 
-/** `at least 173 writes acknowledged in the 2.1 s before node-dies are lost` */
+/** Returns a text such as `at least 173 writes acknowledged in the 2.1 s before node-dies are lost` */
 export function findingText(finding: Finding, faults: readonly FaultWindow[], loading: Span): string {
   const { text, count, dated } = finding;
   if (dated === undefined) return text;
   const { moments } = dated.occurrences;
   const all = sum(moments);
-  const preludes = preludesOf(moments, faults);
-  if (sum(preludes) < BEFORE_SHARE_MIN * all) return withTime(finding, dated, all, spanText(moments, faults, loading));
-  const byFault = [...groupBy(preludes, ({ fault }) => fault.name)].map(([name, some]) => ({
+  const beforeFaults = casesBeforeFaults(moments, faults);
+  if (sum(beforeFaults) < BEFORE_SHARE_MIN * all)
+    return withTime(finding, dated, all, spanText(moments, faults, loading));
+  const byFault = [...groupBy(beforeFaults, ({ fault }) => fault.name)].map(([name, some]) => ({
     count: sum(some),
     when: `in the ${formatDuration(Math.max(...some.map(({ ms }) => ms)))} before ${name}`,
   }));
@@ -50,10 +51,13 @@ function sum(parts: readonly { readonly count: number }[]): number {
   return parts.reduce((total, { count }) => total + count, 0);
 }
 
-/** For each injection the moments since the one before, if they reach up to it and no other fault was active then. */
-function preludesOf(moments: readonly Moment[], faults: readonly FaultWindow[]): Prelude[] {
+/**
+ * Groups the moments by the next injection. A group is kept if it ends right before that injection, while no other
+ * fault is active.
+ */
+function casesBeforeFaults(moments: readonly Moment[], faults: readonly FaultWindow[]): CasesBeforeFault[] {
   const sorted = faults.toSorted((a, b) => a.from - b.from);
-  const byNext = groupBy(moments, ({ to }) => sorted.find(({ from }) => to <= from + STRIKE_MS));
+  const byNext = groupBy(moments, ({ to }) => sorted.find(({ from }) => to <= from + INJECTION_LAG_MS));
   return [...byNext].flatMap(([fault, some]) => {
     const { from } = some[0]!;
     const { to } = some.at(-1)!;
@@ -64,17 +68,17 @@ function preludesOf(moments: readonly Moment[], faults: readonly FaultWindow[]):
   });
 }
 
-/** `from +3 s to +12 s while cut was active`, or `at +3 s with no fault active`. */
+/** Returns a text such as `from +3 s to +12 s while cut was active`, or `at +3 s with no fault active`. */
 function spanText(moments: readonly Moment[], faults: readonly FaultWindow[], loading: Span): string {
   const { from } = moments[0]!;
   const { to } = moments.at(-1)!;
   const [first, last] = [at(from, loading), at(to, loading)];
   const when = first === last ? `at ${first}` : `from ${first} to ${last}`;
   const next = faults.find(
-    (fault) => from < fault.from && Math.abs(fault.from - to) <= SHORTLY_MS && to <= fault.from + STRIKE_MS,
+    (fault) => from < fault.from && Math.abs(fault.from - to) <= SHORTLY_MS && to <= fault.from + INJECTION_LAG_MS,
   );
   const around = moments.map((moment) => faults.find((fault) => isWithin(moment, fault)));
-  // The pauses between the injections of a fault are no part of what happened.
+  // If every case happened during an injection, do not count the gaps between injections as time without the fault.
   const circumstance = around.every((fault) => fault !== undefined)
     ? underFault(
         { from, to: to + 1 },

@@ -30,9 +30,9 @@ export interface Firing extends Interval {
 const QUOTED_LENGTH_MAX = 70;
 
 /**
- * `fired for 12 s (+31 s to +43 s) while leader-dies was active; highest value 249 ms, limit 125 ms (from the objective
- * write p99 250 ms), at nodes 0, 1 and 2`. It tells of `first` and all that fired without a pause around it, and counts
- * the other times.
+ * Returns a text such as `fired for 12 s (+31 s to +43 s) while leader-dies was active; highest value 249 ms, limit 125
+ * ms (from the objective write p99 250 ms), at nodes 0, 1 and 2`. It describes the uninterrupted episode that contains
+ * `first`, and counts the other episodes.
  */
 export function describeFirings(
   first: Span,
@@ -82,7 +82,7 @@ function valueText(firings: readonly Firing[], rule: QuotedRule, run: Circumstan
   const comparison = comparisonOf(readExpression(expr));
   const unit = ruleUnit(annotations, expr);
   const measured = (value: string) => measuredText(value, rule, unit === null ? comparison?.value : undefined);
-  // A limit of 0 says no more than that the alert fired.
+  // A limit of 0 adds no information, so it is left out.
   if (!worst.limit) return `; ${measured(formatRuleValue(worst.peak!, annotations, expr))}`;
   const [value, limit] = formatApart(unit, worst.peak!, worst.limit);
   return `; ${measured(value)}, ${limitText(limit, comparison?.limit ?? '', firings, run)}`;

@@ -1,4 +1,4 @@
-/** The firings of a rule, as the parts of them that a criterion looks at. Pure. */
+/** Cuts the firings of a rule to the times that a criterion applies to. Pure. */
 
 import { Overlaps } from '../model/span_overlaps.ts';
 import type { Interval, Span } from '../model/verdict.ts';
@@ -16,11 +16,13 @@ export class Firings {
     this.#stepMs = stepMs;
   }
 
-  /** The firings with an evaluation inside the pieces, cut to those evaluations, in the order of the intervals. */
+  /**
+   * Returns the firings with an evaluation inside the pieces, cut to those evaluations, in the order of the intervals.
+   */
   in(pieces: readonly Span[]): Firing[] {
     const step = this.#stepMs;
     return pieces
-      .flatMap((piece) => this.#overlaps.placesIn(piece).map((place) => ({ piece, place })))
+      .flatMap((piece) => this.#overlaps.indicesIn(piece).map((place) => ({ piece, place })))
       .sort((one, other) => one.place - other.place)
       .flatMap(({ piece, place }) => {
         const interval = this.#intervals[place]!;

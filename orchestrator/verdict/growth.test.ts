@@ -7,7 +7,7 @@ import { Overlaps } from '../model/span_overlaps.ts';
 import type { Grid, Span } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { encodeWriteRequest } from '../programs/prometheus/remote_write.ts';
-import { lifeOf } from './alert_state.ts';
+import { simulateAlert } from './alert_state.ts';
 import { K6Counter } from './k6_counter.ts';
 import { materialise } from './materialise.ts';
 import { Presence } from './presence.ts';
@@ -64,7 +64,7 @@ test('a value counts as usual only if it lasts for a whole interval within the l
   const grid = { fromMs: 300, toMs: 20_300, stepMs: 1000 };
   const isUsual = (loading: Span, has: (time: number) => boolean) => {
     const queryRange = async (_: string, asked: Grid) => [seriesAt(timesOf(asked).filter(has))];
-    return new Presence({ queryRange, series: async () => [], metricNames: async () => [] }, loading).isUsual(
+    return new Presence({ queryRange, series: async () => [], metricNames: async () => [] }, loading).holdsMidLoad(
       'x',
       grid,
     );
@@ -80,7 +80,7 @@ test('a value that comes and goes between the evaluations of a slow group is not
   const queryRange = async (_: string, asked: Grid) => [seriesAt(timesOf(asked).filter(has))];
   const api = { queryRange, series: async () => [], metricNames: async () => [] };
   expect(timesOf(grid).filter(has)).toEqual([]);
-  expect(await new Presence(api, { from: 0, to: 20_000 }).isUsual('x', grid)).toBe(false);
+  expect(await new Presence(api, { from: 0, to: 20_000 }).holdsMidLoad('x', grid)).toBe(false);
 });
 
 test('a recorded result that ends with a piece gets its stale marker, and no sample is written twice', async () => {
@@ -112,7 +112,7 @@ test('an alert that was active for a moment of a day costs a moment', () => {
     return Map.prototype.get.call(values, time);
   };
   const rule = { forMs: 0, keepFiringForMs: 2000, labels: {}, lowIsBad: false };
-  const { firing } = lifeOf({ labels: {}, values }, rule, { fromMs: 0, toMs: 86_400_000, stepMs: 1000 });
+  const { firing } = simulateAlert({ labels: {}, values }, rule, { fromMs: 0, toMs: 86_400_000, stepMs: 1000 });
   expect(firing).toEqual([{ from: 5_000_000, to: 5_003_000, labels: {}, peak: 1 }]);
   expect(looks).toBe(4);
 });
@@ -128,7 +128,7 @@ test('overlapping spans are found without looking at the others', () => {
   }));
   const overlaps = new Overlaps(spans);
   looks = 0;
-  expect(overlaps.placesIn({ from: 5005, to: 5020 })).toEqual([499, 500]);
+  expect(overlaps.indicesIn({ from: 5005, to: 5020 })).toEqual([499, 500]);
   expect(looks).toBeLessThan(10);
 });
 

@@ -59,7 +59,7 @@ export interface RuleFacts {
 export interface RuleData {
   readonly grid: Grid;
   readonly life: AlertLife;
-  /** Absent if the alert never fired. */
+  /** The values and limits of the rule's alerts. Absent if the alert never fired. */
   readonly measured?: Measurements;
   /** The firing intervals in the stored `ALERTS` series; empty if there is nothing to compare with. */
   readonly recorded: readonly Interval[];
@@ -72,7 +72,9 @@ export interface RuleData {
   readonly capped?: readonly Span[];
   /** Only in stretched time: where the run cannot tell whether the rule would fire; see stretch_doubts.ts. */
   readonly doubts?: readonly Doubt[];
-  /** Only in stretched time: when a cause would have been noticed by a criterion that looks at these spans. */
+  /**
+   * Only in stretched time: returns the times at which a cause would have made the rule fire within the given spans.
+   */
   readonly tested?: (scope: readonly Span[]) => readonly Span[];
   readonly missedEvaluations: readonly Span[];
   /** Only for an existing system: the selectors, required or not, that matched no series in the window. */
@@ -96,9 +98,9 @@ export type Point = readonly [timeMs: number, value: number];
 
 /** The machine's load during a run. The points of each series are in time order. */
 export interface MachineSeries {
-  /** Share of a second in which a process of the run waited for a processor. */
+  /** The share of a second in which a process of the run waited for a processor. */
   readonly waiting: readonly Point[];
-  /** Share of the processors that others used, other machines of the hypervisor included. */
+  /** The share of the processors that other programs and the hypervisor's other machines used. */
   readonly others: readonly Point[];
   /** The part of `others` that the hypervisor gave to other machines. */
   readonly hypervisor?: readonly Point[];

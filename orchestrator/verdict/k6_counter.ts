@@ -14,9 +14,9 @@ export type Cumulative = (range: string) => string;
 export interface Counted {
   readonly labels: Readonly<Record<string, string>>;
   all: number;
-  /** The part outside the disturbed times. */
+  /** The part of the count outside faults and pauses. */
   calm: number;
-  /** The part after the last recovery. */
+  /** The part of the count after the last recovery. */
   late: number;
 }
 
@@ -46,7 +46,7 @@ export class K6Counter {
     return (await this.count(counts, []))[0] ?? { all: 0, calm: 0 };
   }
 
-  /** One count for each set of values of the labels `by`. */
+  /** Returns one count for each set of values of the labels `by`. */
   async count(counts: Cumulative, by: readonly string[]): Promise<Counted[]> {
     const found = new Map<string, Counted>();
     const add = (values: Iterable<VectorElement>, factors: Partial<Omit<Counted, 'labels'>>) => {
@@ -73,7 +73,7 @@ export class K6Counter {
     return [...found.values()];
   }
 
-  /** The total of each span. They may overlap. */
+  /** Returns the total of each span. The spans may overlap. */
   async totalsIn(counts: Cumulative, spans: readonly Span[]): Promise<number[]> {
     const totals = spans.map(() => 0);
     for (const segment of this.#segments) {

@@ -23,17 +23,17 @@ export async function readK6Output(runDirectory: string): Promise<K6Output | nul
   const texts = await summaryTexts(runDirectory);
   const summary = merged(texts);
   if (summary === null) return null;
-  const logged = await readLogs(await filesOf(join(runDirectory, RUN_FILES.logs), /^k6(-\d+)?\.log$/));
+  const logged = await readLogs(await matchingFiles(join(runDirectory, RUN_FILES.logs), /^k6(-\d+)?\.log$/));
   return { summary, crossed: texts.flatMap(crossedThresholds), ...logged };
 }
 
-/** The merged summaries alone, without the logs; null if k6 left none. */
+/** Reads and merges the summaries of all k6 processes. Returns null if k6 left none. */
 export async function readLoadSummary(runDirectory: string): Promise<LoadSummary | null> {
   return merged(await summaryTexts(runDirectory));
 }
 
 async function summaryTexts(runDirectory: string): Promise<string[]> {
-  const files = await filesOf(runDirectory, /^k6-summary(-\d+)?\.json$/);
+  const files = await matchingFiles(runDirectory, /^k6-summary(-\d+)?\.json$/);
   return Promise.all(files.map((file) => readFile(file, 'utf8')));
 }
 
@@ -41,7 +41,7 @@ function merged(texts: readonly string[]): LoadSummary | null {
   return mergeLoadSummaries(texts.flatMap((text) => parseLoadSummary(text) ?? []));
 }
 
-/** One value of the summary; 0 if k6 has no such metric. */
+/** Returns one value of the summary, or 0 if k6 has no such metric. */
 export function totalOf({ metrics }: LoadSummary, metric: string, field = 'count'): number {
   return metrics.find(({ name }) => name === metric)?.values[field] ?? 0;
 }
@@ -61,7 +61,7 @@ export function operationsOf(summary: LoadSummary): { readonly all: number; read
 }
 
 /** The absolute paths of the matching files; empty if the folder does not exist. */
-async function filesOf(folder: string, pattern: RegExp): Promise<string[]> {
+async function matchingFiles(folder: string, pattern: RegExp): Promise<string[]> {
   const names = await readdir(folder).catch(() => []);
   return names
     .filter((name) => pattern.test(name))

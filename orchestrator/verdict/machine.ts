@@ -28,9 +28,9 @@ const ON_DEADLINES = /k6_operations_total|k6_dropped_iterations_total|:operation
 const SHARE_MAX = 0.5;
 /** A smaller share of the processors is not worth naming. */
 const NAMED_SHARE_MIN = 0.02;
-/** Three samples of the machine's load on each side. */
+/** The time on each side of a gap in which the machine's load is read. It covers three samples. */
 const AROUND_GAP_MS = 3000;
-/** A shorter stall cannot cost an evaluation or a scrape. */
+/** A shorter stall cannot cause a missed evaluation or scrape. */
 const STALL_MS_MIN = 500;
 
 /**
@@ -109,14 +109,16 @@ function around({ from, to }: Span): Span {
 }
 
 function busy(machine: MachineSeries, span: Span, from: { readonly waiting: number; readonly others: number }) {
-  const waiting = usual(machine.waiting, span);
-  const others = usual(machine.others, span);
+  const waiting = median(machine.waiting, span);
+  const others = median(machine.others, span);
   if (waiting < from.waiting || others < from.others) return null;
-  const taken = takenText(others, Math.min(others, usual(machine.hypervisor ?? [], span)));
+  const taken = takenText(others, Math.min(others, median(machine.hypervisor ?? [], span)));
   return `${taken}, and the run's processes waited ${percent(waiting)} of the time for one`;
 }
 
-/** Says who had a share of the processors. Time that a hypervisor steals is used by no program of this machine. */
+/**
+ * Says who used a share of the processors. Time that a hypervisor steals is named apart from that of other programs.
+ */
 function takenText(share: number, stolen: number): string {
   const programs = `other programs used ${percent(share - stolen)} of the processors`;
   if (stolen < NAMED_SHARE_MIN) return programs;
@@ -128,9 +130,9 @@ function takenText(share: number, stolen: number): string {
 export function machineCause(machine: MachineSeries, span: Span, seconds: number): string | null {
   const reason = busy(machine, span, { waiting: WAITING_MAX, others: OTHERS_MIN });
   if (reason !== null) return reason;
-  const fsync = usual(machine.fsync, span);
+  const fsync = median(machine.fsync, span);
   if (fsync >= seconds * SHARE_MAX) return `the disk was slow: an fsync of 4 KB took ${formatDuration(fsync * 1000)}`;
-  const delay = usual(machine.timerDelay, span);
+  const delay = median(machine.timerDelay, span);
   if (delay >= seconds * SHARE_MAX) return `the machine was busy: a timer was ${formatDuration(delay * 1000)} late`;
   return null;
 }
@@ -139,8 +141,8 @@ function percent(share: number): string {
   return `${Math.round(share * 100)} %`;
 }
 
-/** The median of the span; 0 without values. */
-function usual(points: readonly Point[], span: Span): number {
+/** Returns the median of the values in the span, or 0 if there are none. */
+function median(points: readonly Point[], span: Span): number {
   const values = valuesIn(points, span);
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 }

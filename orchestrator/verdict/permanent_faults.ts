@@ -1,6 +1,7 @@
 /**
- * What a fault that is never healed excuses. `outside: faults` covers it only until the system has recovered, and from then on
- * only alerts about the nodes that it lost. A criterion that names the fault means all of its time. Pure.
+ * Decides what a fault that is never healed excuses. `outside: faults` covers it only until the system has recovered,
+ * and from then on only alerts about the nodes that it lost. A criterion that names the fault means all of its time.
+ * Pure.
  */
 import { type Criterion, isExcused } from '../model/scenario.ts';
 import type { CriterionResult, Interval } from '../model/verdict.ts';
@@ -10,7 +11,7 @@ type Labels = Interval['labels'];
 
 /**
  * The windows of the faults as they count for a criterion.
- * @param stays whether the alert reports lasting damage, which a fault does not excuse for longer by being named
+ * @param stays whether the alert reports lasting damage; naming the fault in `outside` then does not extend its window
  */
 export function windowsFor(
   { during, outside }: Criterion,
@@ -23,7 +24,9 @@ export function windowsFor(
   });
 }
 
-/** The fault that lets an alert with these labels fire until the end of the run, since it lost the alert's node. */
+/**
+ * Returns the fault that lets an alert with these labels fire until the end of the run, since it lost the alert's node.
+ */
 export function losingFault(
   { outside }: Criterion,
   stays: boolean,
@@ -35,7 +38,7 @@ export function losingFault(
   return stays ? undefined : faults.find((fault) => isExcused(outside, fault) && fault.lost?.some(isLost));
 }
 
-/** The data and the facts by which a criterion judges a rule. An alert about a lost node ends when the node is lost. */
+/** Adapts a rule's data and the run's facts to a criterion: an alert about a lost node ends when the node is lost. */
 export function seenBy(criterion: Criterion, rule: RuleFacts, data: RuleData, run: RunFacts): [RuleData, RunFacts] {
   const stays = rule.annotations.stays !== undefined;
   const permanent = run.faults.filter(({ lost }) => lost !== undefined);
@@ -53,7 +56,10 @@ export function seenBy(criterion: Criterion, rule: RuleFacts, data: RuleData, ru
   ];
 }
 
-/** The end of a reason, which says what a permanent fault has excused or how to let it excuse more. Usually empty. */
+/**
+ * Returns a suffix for the reason that says what a permanent fault has excused, or how to let it excuse more. It is
+ * usually empty.
+ */
 export function permanenceNote(
   criterion: Criterion,
   result: CriterionResult['result'],

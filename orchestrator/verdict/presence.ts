@@ -6,7 +6,7 @@ import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 
 type Api = Pick<PromApi, 'queryRange' | 'series' | 'metricNames'>;
 
-/** Later than any sample, in epoch milliseconds. */
+/** A time later than any sample, in epoch milliseconds. */
 const END_OF_TIME = 2 ** 47;
 
 /** Data change at most with each scrape, so steps this short miss no change. */
@@ -15,7 +15,7 @@ const PROBE_STEP_MS = SCRAPE_MS / 2;
 export class Presence {
   readonly #api: Api;
   readonly #loading: Span;
-  /** Samples are not kept: a day has 86,400 for each series. */
+  /** The cache holds spans and no samples, since a day has 86,400 samples for each series. */
   readonly #spans = new Map<string, Promise<Span[]>>();
   readonly #stored = new Map<string, Promise<boolean>>();
   #names: Promise<ReadonlySet<string>> | undefined;
@@ -35,10 +35,10 @@ export class Presence {
   }
 
   /**
-   * Whether the expression had a value all through one interval in the middle of the load, and so at an evaluation. That
-   * costs the same however long the run is, and one answer serves all groups, although each has moments of its own.
+   * A cheap test that the expression had a value at some evaluation: it checks one whole interval in the middle of the
+   * load. The cost does not grow with the run, and the answer holds for all groups, whatever their evaluation times.
    */
-  async isUsual(expr: string, { fromMs, toMs, stepMs }: Grid): Promise<boolean> {
+  async holdsMidLoad(expr: string, { fromMs, toMs, stepMs }: Grid): Promise<boolean> {
     const { from, to } = this.#loading;
     const probeMs = Math.ceil(stepMs / PROBE_STEP_MS) * PROBE_STEP_MS;
     const first = Math.round((from + to - probeMs) / 2);
@@ -47,7 +47,10 @@ export class Presence {
     return (await this.spans(expr, probe)).some((span) => lengthOf(span) === probeMs + PROBE_STEP_MS);
   }
 
-  /** Whether the metric was stored when the first one was asked for. Most shared rules read some that a system lacks. */
+  /**
+   * Whether a metric of this name is stored. The names are queried once, since most shared rules read some metric that
+   * a system lacks.
+   */
   async isKnown(metric: string): Promise<boolean> {
     this.#names ??= this.#api.metricNames().then((names) => new Set(names));
     return (await this.#names).has(metric);

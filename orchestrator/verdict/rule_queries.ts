@@ -26,8 +26,8 @@ import {
   alertLife,
   alertValues,
   fixedLabels,
-  lifeOfAll,
   Measurements,
+  simulateAlerts,
 } from './alert_state.ts';
 import { uncapped } from './capped.ts';
 import { type Heartbeats, missedEvaluations } from './heartbeat.ts';
@@ -52,7 +52,7 @@ export interface RuleQuerierOptions {
   readonly loading: Span;
 }
 
-/** Matches the names of labels that every Prometheus takes in a selector. */
+/** Matches the label names that every version of Prometheus accepts in a selector. */
 const PLAIN_LABEL = /^[a-z]\w*$/i;
 
 /** Matches the names of metrics that need no escapes. */
@@ -120,7 +120,7 @@ export class RuleQuerier {
       live === null ? [] : this.#recorded(live),
     ]);
     const alerts = alertValues(values, facts);
-    const computed = lifeOfAll(alerts, facts, grid);
+    const computed = simulateAlerts(alerts, facts, grid);
     const life = isRenewedByValue(rule) ? await this.#recordedLife(live, recorded, computed) : computed;
     // The values of a rule with `$value` in a label belong to other alerts than its intervals do.
     const isMeasured = life.firing.length > 0 && !isRenewedByValue(rule);
@@ -144,7 +144,7 @@ export class RuleQuerier {
     };
   }
 
-  /** A limit is only quoted and decides nothing, so one that cannot be queried is left out. */
+  /** Queries the limits for the rule's values. They are only quoted in reasons, so a query that fails is ignored. */
   async #measurements(rule: AlertingRule, facts: RuleFacts, alerts: AlertValues[], grid: Grid): Promise<Measurements> {
     const expr = limitExpression(rule.expression);
     let limits: AlertValues[] = [];
@@ -166,7 +166,10 @@ export class RuleQuerier {
     );
   }
 
-  /** The identical rule of the run's Prometheus, recording rules included; null if there is none to compare with. */
+  /**
+   * Returns the identical rule of the run's Prometheus, recording rules included; null if there is none to compare
+   * with.
+   */
   #liveTwin(rule: AlertingRule): AlertingRule | null {
     const { live, rules } = this.#options;
     if (live === null) return null;
@@ -186,7 +189,7 @@ export class RuleQuerier {
   async #isNumber(expr: string, grid: Grid): Promise<boolean> {
     const { window } = this.#options;
     const numbers = `(${expr}) == (${expr})`;
-    if (await this.#presence.isUsual(numbers, grid)) return true;
+    if (await this.#presence.holdsMidLoad(numbers, grid)) return true;
     return (await this.#presence.spans(numbers, grid)).some(({ from, to }) => to > window.from && from < window.to);
   }
 
@@ -216,12 +219,12 @@ export class RuleQuerier {
 
   async #hasMatched({ name, text, range, offset }: Selector, grid: Grid): Promise<boolean> {
     const { window, rules } = this.#options;
-    // The judge adds recorded names as it goes.
+    // Recorded names are not in the cached list of metrics, since the judge stores them later.
     const isRaw = name !== null && PLAIN_METRIC.test(name) && !rules.recordings.has(name);
     if (isRaw && !(await this.#presence.isKnown(name))) return false;
     const judged = this.#judged(text);
     const expr = range === '' ? judged + offset : `last_over_time(${judged}${range}${offset})`;
-    if (await this.#presence.isUsual(expr, grid)) return true;
+    if (await this.#presence.holdsMidLoad(expr, grid)) return true;
     if (!(await this.#presence.isStored(judged))) return false;
     return (await this.#presence.spans(expr, grid)).some(({ from, to }) => to > window.from && from <= window.to);
   }

@@ -20,7 +20,7 @@ import type { NoRuleData, RunFacts } from './inputs.ts';
 import { materialise } from './materialise.ts';
 import { type LiveRun, RuleQuerier, ruleFacts } from './rule_queries.ts';
 
-/** The answers for so many rules are in memory at once. */
+/** The number of rules that are queried at once, which bounds the memory for their results. */
 export const RULES_AT_ONCE = 4;
 
 export interface RuleReaderOptions {
@@ -57,7 +57,7 @@ export class RuleReader {
         for (const recording of read.value) if (!this.#computed.has(recording)) wanted.add(recording);
     }
     if (wanted.size > 0) onProgress?.(`computing ${wanted.size} recording rules`);
-    for (const stage of stagesOf([...wanted])) {
+    for (const stage of dependencyStages([...wanted])) {
       await mapConcurrently(stage, RULES_AT_ONCE, async (named) => {
         for (const rule of named) {
           const grid = this.#querier.grid(rule.group.key, rule.group.intervalMs);
@@ -97,7 +97,7 @@ export class RuleReader {
  * order, since they may write the same series.
  * @param recordings in dependency order
  */
-function stagesOf(recordings: readonly RecordingRule[]): RecordingRule[][][] {
+function dependencyStages(recordings: readonly RecordingRule[]): RecordingRule[][][] {
   const depths = new Map<string | null, number>();
   for (const { name, expression } of recordings) {
     const read = selectorsOf(expression).map((selector) => depths.get(selector.name) ?? -1);

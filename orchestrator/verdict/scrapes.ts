@@ -9,7 +9,10 @@ import type { PromApi } from '../programs/prometheus/api.ts';
 import { samplesInPieces } from '../programs/prometheus/pieces.ts';
 import type { Point } from './inputs.ts';
 
-/** The most scrape intervals between two samples. Ranges span at least four, so they bridge a lost scrape. */
+/**
+ * The most scrape intervals between two samples. The range of a rule spans at least four, so it tolerates a lost
+ * scrape.
+ */
 export const INTERVALS_MAX = 3;
 
 /** The job name of the orchestrator's own metrics: phases, faults, objectives. */
@@ -54,7 +57,7 @@ export function gaps(times: readonly number[], window: Span, apartMs: number): S
   return new GapFinder(window, apartMs).see(times).gaps();
 }
 
-/** Finds the `gaps` of times that come a piece at a time. */
+/** Finds the same gaps as `gaps`, in times that arrive in batches. */
 class GapFinder {
   readonly #window: Span;
   readonly #apartMs: number;

@@ -16,7 +16,7 @@ export function at(time: number, loading: Span): string {
 /** The names of the faults that were active in any of the spans, each once. */
 export function activeFaults(spans: readonly Span[], faults: readonly FaultWindow[]): string[] {
   const active = new Overlaps(faults.map((fault) => ({ from: fault.from, to: endOf(fault) })));
-  return [...new Set(spans.flatMap((span) => active.placesIn(span).map((place) => faults[place]!.name)))];
+  return [...new Set(spans.flatMap((span) => active.indicesIn(span).map((place) => faults[place]!.name)))];
 }
 
 /** A fault that is never healed stays active after its window. */
@@ -31,7 +31,7 @@ function endOf({ to, healedAt = to, lost }: FaultWindow): number {
 export function underFault(span: Span, faults: readonly FaultWindow[]): string {
   if (faults.length === 0) return '';
   const broken = faults.map((fault) => ({ ...fault, to: Math.min(fault.healedAt ?? fault.to, endOf(fault)) }));
-  const active = namesOf(activeFaults([span], broken));
+  const active = namesWithVerb(activeFaults([span], broken));
   if (active !== null) {
     const shared = intersect([span], broken).reduce((sum, piece) => sum + lengthOf(piece), 0);
     const part = shared < lengthOf(span) ? `, ${formatDuration(shared)} of it` : '';
@@ -45,8 +45,8 @@ export function underFault(span: Span, faults: readonly FaultWindow[]): string {
     : `, ${formatDuration(span.from - last.to)} after ${last.name} was over`;
 }
 
-/** `leader-dies was`, `a and b were`; null for none. */
-function namesOf(names: readonly string[]): string | null {
+/** Returns `leader-dies was` or `a and b were`, or null if there are no names. */
+function namesWithVerb(names: readonly string[]): string | null {
   return names.length === 0 ? null : `${listText(names)} ${names.length === 1 ? 'was' : 'were'}`;
 }
 

@@ -31,7 +31,7 @@ interface Judged extends QueriedRule {
   readonly remarks?: readonly string[];
 }
 
-/** The longest time that k6 is granted to start, and to end, without sending requests. */
+/** The longest time without requests that is attributed to k6 starting or ending. */
 const IDLE_MS_MAX = 3000;
 
 const WORD_UNPROVEN = "only a run with errors shows that the system uses the rule's word for them";
@@ -47,7 +47,7 @@ export class AutoStretch {
   readonly #busy: Span;
   /** For each selector of errors, the selector that shows that errors would have been seen. */
   readonly #anyOutcome: ReadonlyMap<string, string>;
-  /** The selectors of errors whose word for a failure was never seen. */
+  /** The selectors of errors whose label value for a failure never appeared in the run. */
   readonly #presumed: ReadonlySet<string>;
   readonly #variants = new Map<string, RuleReader>();
 
@@ -63,7 +63,7 @@ export class AutoStretch {
     return new AutoStretch(written, await busyTime(written), await errorSelectors(written, alerting));
   }
 
-  /** One call at a time. The alert must have a rule. */
+  /** Judges a criterion whose alert has a rule. Calls must not overlap. */
   async judge(criterion: Criterion): Promise<CriterionResult> {
     const named = this.#written.options.rules.alerts.get(criterion.alert)!;
     const all: Judged[] = [];
@@ -100,8 +100,9 @@ export class AutoStretch {
   }
 
   /**
-   * A rule that cannot be stretched is not judged. But if it only waits for an age, and began to fire under load as it is
-   * written, then that counts: a process that restarts is new for another reason than that the run is.
+   * A rule that cannot be stretched is not judged, with one exception. If it only compares an age, and began to fire
+   * under load as it is written, the firing counts: the process is then young because it restarted, not because the run
+   * is short.
    */
   #refused({ because, traits }: Refused, facts: RuleFacts, data: RuleData): Judged {
     const { run } = this.#written.options;
@@ -161,7 +162,10 @@ export class AutoStretch {
     };
   }
 
-  /** The rule with its written durations. A group with a long interval sees only a chance moment of a short run. */
+  /**
+   * Queries the rule with its written durations at every step. At its own long interval, a group would see only one
+   * arbitrary moment of a short run.
+   */
   async #atEachStep(rule: AlertingRule, written: RuleData): Promise<QueriedRule['data']> {
     const pace = this.#realTime;
     const groups = [rule, ...dependencies(rule, this.#written.options.rules)].map(({ group }) => group);
@@ -169,7 +173,7 @@ export class AutoStretch {
     return (await this.#read(rule, { pace, reading: 'paced' }, {})).data;
   }
 
-  /** Takes the evidence that the rule could have fired from the series of any outcome, in the place of its errors. */
+  /** If the rule's error series are absent, lets the series of the other outcomes show that it could have fired. */
   async #withErrorsAbsent(rule: AlertingRule, own: QueriedRule, pace: Pace, forMs: number, during?: Span) {
     const selectors = needs(rule, this.#written.options.rules).selectors.map(({ text }) => text);
     const ofErrors = [...new Set(selectors.filter((text) => this.#anyOutcome.has(text)))];
@@ -236,7 +240,7 @@ function causesOf(load: Span, { reactionMs, pace }: Stretched): RuleData['tested
       .map(({ from, to }) => ({ from: Math.max(load.from, from - reactionMs), to }));
 }
 
-/** `time × 150: range 5m as 4s, for 10m as 4s` */
+/** Returns a text such as `time × 150: range 5m as 4s, for 10m as 4s` */
 function stretchText({ pace, spanMs, forMs, traits }: Stretched, written: RuleFacts): string {
   const durations = [
     ['range', written.spanMs, spanMs - (traits.age?.limitMs ?? 0)],

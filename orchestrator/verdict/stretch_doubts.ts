@@ -13,9 +13,12 @@ import { at } from './sentence.ts';
 
 export interface Readings {
   readonly traits: Traits;
-  /** In stretched time, with counts at the run's pace. */
+  /** The results in stretched time, assuming that counts keep growing at the run's pace. */
   readonly paced: Pick<RuleData, 'life' | 'grid'>;
-  /** In stretched time, with only the steady part of each count going on. Absent for a rule without counts. */
+  /**
+   * The results in stretched time, assuming that only the steady part of each count continues. Absent for a rule
+   * without counts.
+   */
   readonly steady?: AlertLife;
   /** The rule as it is written, in real time, but evaluated at each step. */
   readonly written: Pick<RuleData, 'life' | 'grid'>;
@@ -28,7 +31,7 @@ export interface Readings {
 
 const WAIVE = 'or say `not_judged`';
 
-/** The firings that count, and the doubts. */
+/** Separates the firings that count from the doubts. */
 export function weigh(readings: Readings): { readonly firing: Interval[]; readonly doubts: Doubt[] } {
   const firing: Interval[] = [];
   const doubts: Doubt[] = [];
@@ -61,15 +64,17 @@ export function beginOf(fired: Interval, { pending }: AlertLife): number {
   return pending.find((before) => before.to === fired.from && keyOf(before) === keyOf(fired))?.from ?? fired.from;
 }
 
-/** `absent` of a series that the run never had may be about a job that is not part of it. */
+/**
+ * Doubts a firing of `absent` on a series that never existed, since it may be about a job that the run does not have.
+ */
 function neverSeen(fired: Interval, { neverSeen: [selector], paced }: Readings): string | undefined {
   if (selector === undefined || beginOf(fired, paced.life) > paced.grid.fromMs) return undefined;
   return `it would fire, because no series ever matched \`${selector}\`: check the labels, let the nodes export it, ${WAIVE}`;
 }
 
 /**
- * Seconds without an event do not show that an hour would have none. They count if the events came regularly before,
- * or until a fault.
+ * Doubts a firing on missing events: a few seconds without one do not show that an hour would have none. It counts if
+ * the events came regularly before, or stopped with a fault.
  */
 function rareEvent(fired: Interval, { traits, paced, spanMs, run }: Readings): string | undefined {
   if (!traits.readsEvents || traits.isRising || fired.peak !== 0) return undefined;
@@ -81,13 +86,19 @@ function rareEvent(fired: Interval, { traits, paced, spanMs, run }: Readings): s
   return `it would fire, because what it waits for did not happen from ${at(from - spanMs, run.loading)} to ${at(fired.to, run.loading)}, but that may only be rare: let the load cause it, ${WAIVE}`;
 }
 
-/** One restart in a short run is no restart every few seconds. */
+/**
+ * Doubts a firing that needs a count to keep its pace. One restart in a short run does not imply a restart every few
+ * seconds.
+ */
 function unconfirmedCount(fired: Interval, { steady, written, run }: Readings): string | undefined {
   if (steady === undefined || overlaps(fired, [...steady.firing, ...active(written.life)])) return undefined;
   return `it would fire at ${at(fired.from, run.loading)} only if what it counts went on at that pace, and the run has too few events to tell: make the run longer, ${WAIVE}`;
 }
 
-/** The reverse: a count reaches its limit by both careful readings, and not at the run's pace. */
+/**
+ * Doubts the silence of a rule that fires on the steady part of its count and is active as written, but not at the
+ * run's pace.
+ */
 function hiddenByPace({ steady, paced, written, run }: Readings): Doubt[] {
   return (steady?.firing ?? [])
     .filter((fired) => !overlaps(fired, active(paced.life)) && overlaps(fired, active(written.life)))
@@ -98,7 +109,10 @@ function hiddenByPace({ steady, paced, written, run }: Readings): Doubt[] {
     }));
 }
 
-/** Short bursts end `for` in stretched time, while the written range would join them. */
+/**
+ * Doubts the silence of a rule whose condition came in short bursts. Each gap resets the shortened `for`, but the
+ * written range would span the gaps.
+ */
 function recurring({ paced, written, spanMs, run }: Readings): Doubt[] {
   const { toMs, stepMs } = paced.grid;
   const holdsAsWritten = overlaps({ from: toMs, to: run.loading.to + stepMs }, active(written.life));
@@ -114,7 +128,10 @@ function recurring({ paced, written, spanMs, run }: Readings): Doubt[] {
     }));
 }
 
-/** Only the load is stretched, since minutes without requests are no part of the test. What begins later counts as written. */
+/**
+ * Judges the time after the load by the rule as it is written. That time is not stretched, since minutes without
+ * requests are not part of the test.
+ */
 function afterLoad(readings: Readings): { readonly firing: Interval[]; readonly doubts: Doubt[] } {
   const { traits, paced, written, run } = readings;
   // A rule that asks for enough traffic holds on a healthy system once the load is over.

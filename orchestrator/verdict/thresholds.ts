@@ -111,7 +111,9 @@ export function thresholdsWithoutSamples({ metrics, thresholds }: LoadSummary): 
     .map(({ metric, expression }) => `\`${expression}\` on ${metric}`);
 }
 
-/** Scripts write a threshold such as `rate>=0` only to see a metric in the summary. */
+/**
+ * Whether a threshold can be crossed at all. Scripts write one such as `rate>=0` only to see a metric in the summary.
+ */
 export function canFail({ expression }: LoadThreshold): boolean {
   return !/^(\w+|p\([\d.]+\))(>=0|>-\d+)$|^rate<=1$/.test(expression.replaceAll(/\s|\.0+$/g, ''));
 }

@@ -79,12 +79,12 @@ function httpOutcome({ status, expected_response: expected }: Labels, named: rea
   if (expected === undefined && status === undefined) return 'unknown';
   // Without a response callback, k6 does not set `expected_response`.
   const isExpected = expected === undefined ? /^[23]/.test(status!) : expected === 'true' && status !== '0';
-  if (!isExpected) return named?.includes(Number(status)) === false ? 'error' : failureOf(status);
+  if (!isExpected) return named?.includes(Number(status)) === false ? 'error' : classifyFailure(status);
   return /^30[12378]$/.test(status ?? '') ? 'redirect' : 'served';
 }
 
 /** Classifies a failed request. 408 and 429 are errors, since they mean that the server cannot keep up. */
-function failureOf(status = ''): Outcome {
+function classifyFailure(status = ''): Outcome {
   return /^4(?!08|29)/.test(status) ? 'rejected' : 'error';
 }
 
@@ -96,7 +96,7 @@ function grpcOutcome({ status }: Labels): Outcome {
 
 /** A connection that was refused has no status. */
 function webSocketOutcome({ status }: Labels): Outcome {
-  return status === '101' ? 'served' : failureOf(status);
+  return status === '101' ? 'served' : classifyFailure(status);
 }
 
 export async function readTraffic(api: PromApi, record: RunRecord, summary: LoadSummary): Promise<Traffic> {
@@ -110,10 +110,10 @@ export async function readTraffic(api: PromApi, record: RunRecord, summary: Load
   const webSocket = (range: string) => `last_over_time(k6_ws_sessions_total${range})`;
   const rows = [
     ...(has('http_reqs')
-      ? await requestsOf(ofRequests, 'HTTP', http, (labels) => httpOutcome(labels, record.load!.namedStatuses))
+      ? await countRequests(ofRequests, 'HTTP', http, (labels) => httpOutcome(labels, record.load!.namedStatuses))
       : []),
-    ...(has('grpc_req_duration') ? await requestsOf(ofRequests, 'gRPC', grpc, grpcOutcome) : []),
-    ...(has('ws_sessions') ? await requestsOf(ofRequests, 'WebSocket', webSocket, webSocketOutcome) : []),
+    ...(has('grpc_req_duration') ? await countRequests(ofRequests, 'gRPC', grpc, grpcOutcome) : []),
+    ...(has('ws_sessions') ? await countRequests(ofRequests, 'WebSocket', webSocket, webSocketOutcome) : []),
   ];
   const attempts = await ofRequests.count((range) => `last_over_time(k6_attempts_total${range})`, ['node']);
   return {
@@ -174,7 +174,7 @@ async function latencies(counter: K6Counter, record: RunRecord, hasLibrary: bool
 
 const SETUP_GROUPS = '::(setup|teardown)(::.*)?';
 
-async function requestsOf(
+async function countRequests(
   counter: K6Counter,
   protocol: Protocol,
   counts: Cumulative,

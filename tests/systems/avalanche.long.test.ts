@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
 import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
-import { shownWindowOf } from '../../orchestrator/report/input.ts';
+import { reportWindow } from '../../orchestrator/report/input.ts';
 import { checkPanels, windowOf } from '../../orchestrator/report/panels.ts';
 import { Playground, root } from '../../orchestrator/testing/cli.ts';
 import { obtain } from '../../tools/obtain.ts';
@@ -23,7 +23,7 @@ test('a run without faults keeps every alert silent that is not about speed, and
 });
 
 test('every query of the dashboard has data, and of each pair one transaction was final and the other one lost', async () => {
-  const { from, to } = shownWindowOf(playground.record());
+  const { from, to } = reportWindow(playground.record());
   const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
   const run = { binary, runDirectory: playground.runDirectory, name: 'panels' };
   await withStoredSeries(run, async (api) => {

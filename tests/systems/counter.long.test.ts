@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
 import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
-import { shownWindowOf } from '../../orchestrator/report/input.ts';
+import { reportWindow } from '../../orchestrator/report/input.ts';
 import { checkPanels, windowOf } from '../../orchestrator/report/panels.ts';
 import { Playground, root } from '../../orchestrator/testing/cli.ts';
 import { obtain } from '../../tools/obtain.ts';
@@ -41,7 +41,7 @@ test('what both k6 processes have recorded was checked', () => {
 test('the report has the table of published figures, and every query of the dashboard has data', async () => {
   const markdown = readFileSync(join(playground.runDirectory, 'report.md'), 'utf8');
   expect(markdown).toMatch(/\| Concurrent Actors \| [\d,]+ \| exact \| PASS \| /);
-  const { from, to } = shownWindowOf(playground.record());
+  const { from, to } = reportWindow(playground.record());
   const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
   const problems = await withStoredSeries(
     { binary, runDirectory: playground.runDirectory, name: 'panels' },

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
 import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
-import { shownWindowOf } from '../../orchestrator/report/input.ts';
+import { reportWindow } from '../../orchestrator/report/input.ts';
 import { checkPanels, windowOf } from '../../orchestrator/report/panels.ts';
 import { Playground, root } from '../../orchestrator/testing/cli.ts';
 import { obtain } from '../../tools/obtain.ts';
@@ -48,7 +48,7 @@ test('the leader was killed, clients were served again, and the node came back',
 
 test('every query of every dashboard returns data', async () => {
   const files = ['overview', 'kv', 'faults'].map((name) => join(root, 'grafana/dashboards', `${name}.json`));
-  const { from, to } = shownWindowOf(playground.record());
+  const { from, to } = reportWindow(playground.record());
   const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
   const problems = await withStoredSeries(
     { binary, runDirectory: playground.runDirectory, name: 'panels' },

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
 import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
-import { shownWindowOf } from '../../orchestrator/report/input.ts';
+import { reportWindow } from '../../orchestrator/report/input.ts';
 import { checkPanels, windowOf } from '../../orchestrator/report/panels.ts';
 import { Playground, portForUp, root } from '../../orchestrator/testing/cli.ts';
 import { obtain } from '../../tools/obtain.ts';
@@ -30,7 +30,7 @@ test('a run passes, leaves no process, and has looked for everything that was wr
 });
 
 test('every query of the dashboard has data', async () => {
-  const { from, to } = shownWindowOf(playground.record());
+  const { from, to } = reportWindow(playground.record());
   const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
   const problems = await withStoredSeries(
     { binary, runDirectory: playground.runDirectory, name: 'panels' },

@@ -1,4 +1,4 @@
-/** One panel as a uPlot chart, with its legend and the marks of the run. */
+/** Draws one panel as a uPlot chart, with its legend and the marks of the run. */
 import type uPlotType from 'uplot';
 import { formatValue } from '../../model/format.ts';
 import type { ChartData, PageData } from '../page/data.ts';
@@ -8,7 +8,7 @@ import { createLegend, type Legend, timeText } from './legend.ts';
 import { drawFaults, drawPhasesAndAlerts } from './marks.ts';
 import { color } from './theme.ts';
 
-/** uPlot's script stands before this one in the page. */
+/** The page loads uPlot's script before this one. */
 declare const uPlot: typeof uPlotType;
 
 export interface Chart {
@@ -39,14 +39,14 @@ function stackedValues(panel: ChartData, hidden: ReadonlySet<number>): (number |
   );
 }
 
-function valuesOf(panel: ChartData, data: PageData, hidden: ReadonlySet<number>): uPlotType.AlignedData {
+function alignedData(panel: ChartData, data: PageData, hidden: ReadonlySet<number>): uPlotType.AlignedData {
   if (panel.kind === 'heatmap') return [[...data.times], data.times.map(() => null)];
   const rows = panel.stacked ? stackedValues(panel, hidden) : panel.series.map(({ values }) => [...values]);
   return [[...data.times], ...rows];
 }
 
 /** Fills the area between each stacked series and the one below. Otherwise each fill would reach down to zero and cover the others. */
-function bandsOf(panel: ChartData): uPlotType.Band[] {
+function stackBands(panel: ChartData): uPlotType.Band[] {
   return panel.series.slice(1).map((_, index) => ({ series: [index + 2, index + 1] }));
 }
 
@@ -62,7 +62,7 @@ function yRange(panel: ChartData): uPlotType.Scale.Range {
   };
 }
 
-function seriesOf(panel: ChartData, colors: readonly string[]): uPlotType.Series[] {
+function seriesOptions(panel: ChartData, colors: readonly string[]): uPlotType.Series[] {
   if (panel.kind === 'heatmap') return [{}, { show: true, points: { show: false } }];
   const stepped = uPlot.paths.stepped?.({ align: 1 });
   const lines = panel.series.map(({ name }, index): uPlotType.Series => {
@@ -81,7 +81,7 @@ function seriesOf(panel: ChartData, colors: readonly string[]): uPlotType.Series
           }
         : {}),
       ...(panel.steps && stepped !== undefined ? { paths: stepped } : {}),
-      // A sample between two gaps has no line that would show it.
+      // Draw a point for a sample between two gaps, since no line shows it.
       points: {
         show: (plot, series, first, last) => !dashed && hasIsolatedSample(plot.data[series] ?? [], first, last),
         size: 4,
@@ -100,17 +100,17 @@ function hasIsolatedSample(values: ArrayLike<number | null | undefined>, first: 
 }
 
 /** The tick increments: whole numbers for counts, and powers of two for bytes. */
-function incrementsOf(panel: ChartData): { incrs?: number[] } {
+function tickIncrements(panel: ChartData): { incrs?: number[] } {
   if (panel.steps) return { incrs: WHOLE_NUMBERS };
   return panel.unit === 'bytes' || panel.unit === 'Bps' ? { incrs: POWERS_OF_TWO } : {};
 }
 
-function axesOf(panel: ChartData, data: PageData): uPlotType.Axis[] {
+function axisOptions(panel: ChartData, data: PageData): uPlotType.Axis[] {
   const line = { stroke: () => color('muted'), font: '11px system-ui, sans-serif' };
   const grid = { stroke: () => color('grid'), width: 1 };
   const ticks = { show: false };
   const x = (_: uPlotType, splits: number[]) => splits.map((time) => timeText(time, data.origin));
-  const increments = incrementsOf(panel);
+  const increments = tickIncrements(panel);
   const y =
     panel.kind === 'heatmap'
       ? {
@@ -136,7 +136,7 @@ function axesOf(panel: ChartData, data: PageData): uPlotType.Axis[] {
 }
 
 function timeSplits(from: number, to: number, origin: number, width: number): number[] {
-  // A phone has no room for seven times of day.
+  // A narrow screen has no room for seven labels with the time of day.
   const most = origin === 0 && width < 560 ? 4 : 7;
   const steps = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 21_600];
   const step = steps.find((candidate) => (to - from) / candidate <= most) ?? 43_200;
@@ -184,12 +184,12 @@ export function createChart(
           bind: { dblclick: () => resetZoom },
         },
         scales: { x: { time: false }, y: { range: yRange(panel) } },
-        series: seriesOf(panel, seriesColors(panel.series)).map((each, index) => ({
+        series: seriesOptions(panel, seriesColors(panel.series)).map((each, index) => ({
           ...each,
           show: !hidden.has(index - 1),
         })),
-        axes: axesOf(panel, data),
-        ...(panel.stacked ? { bands: bandsOf(panel) } : {}),
+        axes: axisOptions(panel, data),
+        ...(panel.stacked ? { bands: stackBands(panel) } : {}),
         hooks: {
           drawClear: [(chart) => drawFaults(chart, data)],
           drawSeries: panel.kind === 'heatmap' ? [(chart) => drawCells(chart, panel, data)] : [],
@@ -213,7 +213,7 @@ export function createChart(
           ],
         },
       },
-      valuesOf(panel, data, hidden),
+      alignedData(panel, data, hidden),
       host,
     );
 
@@ -221,7 +221,7 @@ export function createChart(
     if (shown) hidden.delete(index);
     else hidden.add(index);
     plot?.setSeries(index + 1, { show: shown });
-    if (panel.stacked) plot?.setData(valuesOf(panel, data, hidden), false);
+    if (panel.stacked) plot?.setData(alignedData(panel, data, hidden), false);
     plot?.redraw();
   };
 
@@ -246,7 +246,7 @@ export function createChart(
       if (plot === null) return;
       const { min = 0, max = 1 } = plot.scales.x ?? {};
       if (hasSameLines) {
-        plot.setData(valuesOf(panel, data, hidden), false);
+        plot.setData(alignedData(panel, data, hidden), false);
       } else {
         hidden = new Set([...hidden].map((index) => nextNames.indexOf(names[index] ?? '')).filter((at) => at >= 0));
         plot.destroy();

@@ -4,7 +4,6 @@ import { formatValue } from '../../model/format.ts';
 import type { ChartData, PageData } from '../page/data.ts';
 import { color } from './theme.ts';
 
-/** The largest value of all cells. */
 export function largestCell(panel: ChartData): number {
   return panel.series.reduce(
     (max, row) => row.values.reduce<number>((top, value) => Math.max(top, value ?? 0), max),
@@ -40,7 +39,7 @@ export function drawCells(chart: uPlot, panel: ChartData, data: PageData): void 
   ctx.restore();
 }
 
-/** A bucket as a person reads it: `≤ 5 ms`. */
+/** Returns the label of a bucket, such as `≤ 5 ms`. */
 export function bucketLabel(panel: ChartData, row: number): string {
   const bound = panel.series[row]?.name;
   if (bound === undefined) return '';

@@ -9,16 +9,16 @@ export interface Legend {
   update(chart: ChartData): void;
 }
 
-/** A time on an axis or in a legend. Both arguments are epoch seconds; see `PageData.origin`. */
+/** Formats a time for an axis or for a legend. Both arguments are epoch seconds; see `PageData.origin`. */
 export function timeText(time: number, origin: number): string {
   return origin === 0 ? formatClock(time * 1000) : formatOffset((time - origin) * 1000);
 }
 
-function lastOf(values: readonly (number | null)[]): number | null {
+function lastValue(values: readonly (number | null)[]): number | null {
   return values.findLast((value) => value !== null) ?? null;
 }
 
-function extremeOf(values: readonly (number | null)[], { extreme = 'max' }: ChartData): number | null {
+function extremeValue(values: readonly (number | null)[], { extreme = 'max' }: ChartData): number | null {
   const known = values.filter((value) => value !== null);
   return known.length === 0 ? null : Math[extreme](...known);
 }
@@ -63,9 +63,9 @@ export function createLegend(
     const name = element('th', '');
     name.setAttribute('scope', 'row');
     name.append(button);
-    const cell = element('td', text(lastOf(series.values)), 'number');
+    const cell = element('td', text(lastValue(series.values)), 'number');
     const row = document.createElement('tr');
-    const max = element('td', text(extremeOf(series.values, chart)), 'number');
+    const max = element('td', text(extremeValue(series.values, chart)), 'number');
     row.append(name, cell, max);
     body.append(row);
     return { cell, max };
@@ -76,15 +76,15 @@ export function createLegend(
       now.textContent = time === null ? 'last' : timeText(time, origin);
       for (const [row, { cell }] of cells.entries()) {
         const values = chart.series[row]?.values ?? [];
-        cell.textContent = text(index === null ? lastOf(values) : (values[index] ?? null));
+        cell.textContent = text(index === null ? lastValue(values) : (values[index] ?? null));
       }
     },
     update(newer) {
       chart = newer;
       for (const [row, { cell, max }] of cells.entries()) {
         const values = chart.series[row]?.values ?? [];
-        if (now.textContent === 'last') cell.textContent = text(lastOf(values));
-        max.textContent = text(extremeOf(values, chart));
+        if (now.textContent === 'last') cell.textContent = text(lastValue(values));
+        max.textContent = text(extremeValue(values, chart));
       }
     },
   };

@@ -41,7 +41,7 @@ function start(): void {
     });
   }
 
-  // A closed row has no width: its charts are made when it is opened.
+  // A closed row has no width, so its charts are created when it is opened.
   const observer = new ResizeObserver((entries) => {
     for (const { target, contentRect } of entries) {
       if (contentRect.width === 0) continue;

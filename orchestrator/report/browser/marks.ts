@@ -1,9 +1,9 @@
-/** Fault windows, phase borders and firing alerts, drawn into every chart. */
+/** Draws fault windows, the starts of phases and firing alerts into a chart. */
 import type uPlot from 'uplot';
 import type { PageData } from '../page/data.ts';
 import { color } from './theme.ts';
 
-/** Height of the strip at the top of a chart that is red while an alert fires, in CSS pixels. */
+/** The height of the strip at the top of a chart that is red while an alert fires, in CSS pixels. */
 const STRIP = 4;
 
 function between(chart: uPlot, from: number, to: number): { x: number; width: number } | null {

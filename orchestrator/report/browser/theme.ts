@@ -1,4 +1,4 @@
-/** Dark or light: the system's choice until the reader makes one. */
+/** Chooses the dark or the light theme. The operating system's setting applies until the reader chooses one. */
 
 const STORED = 'gameday-theme';
 
@@ -28,10 +28,12 @@ function currentTheme(): Theme {
   return matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
 }
 
-/** Colours of the style sheet as a canvas takes them, kept until the theme changes. */
+/** The style sheet's colours in the form that a canvas accepts. The cache is cleared when the theme changes. */
 const resolved = new Map<string, string>();
 
-/** A colour by its name in the style sheet, so that canvas and page never differ; always `rgb(…)` or `rgba(…)`. */
+/**
+ * Returns the style sheet's colour of this name as `rgb(…)` or `rgba(…)`, so that charts and page use the same colours.
+ */
 export function color(name: string): string {
   const known = resolved.get(name);
   if (known !== undefined) return known;
@@ -61,7 +63,7 @@ export function startTheme(button: HTMLElement, changed: () => void): void {
     show();
   });
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', show);
-  // Paper is white; canvases do not follow a print style sheet by themselves.
+  // Print in the light theme. A canvas ignores print style sheets, so it has to be redrawn.
   let before: string | undefined;
   addEventListener('beforeprint', () => {
     before = root.dataset.theme;

@@ -1,6 +1,8 @@
 (() => {
 'use strict';
-/** Numbers, times and durations as a person reads them. The page's script uses the same functions. */
+/**
+ * Formats numbers, times and durations for display. The report's script includes this file, so it must import nothing.
+ */
 
 const SI = ['', ' K', ' M', ' G', ' T', ' P'];
 const IEC = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
@@ -26,7 +28,7 @@ function scaled(value        , base        , names                   , decimals 
   return `${plain(rest, step === 0 && base === 1024 ? 0 : decimals)}${names[step]}`;
 }
 
-/** Seconds with the unit that suits them: `850 µs`, `12.3 ms`, `1.25 s`, `4 min 10 s`. */
+/** Formats seconds with a suitable unit: `850 µs`, `12.3 ms`, `1.25 s`, `4 min 10 s`. */
 function formatSeconds(seconds        , decimals         )         {
   const magnitude = Math.abs(seconds);
   if (magnitude === 0) return '0 s';
@@ -67,7 +69,9 @@ const UNITS                                      = {
 /** The units that {@link formatValue} knows. */
 const KNOWN_UNITS                    = Object.keys(UNITS);
 
-/** A value with its unit; `–` where there is none. An unknown unit is printed after the number. */
+/**
+ * Formats a value with one of Grafana's units, and a missing value as `–`. An unknown unit is printed after the number.
+ */
 function formatValue(value                           , unit        , decimals         )         {
   if (value === null || value === undefined || Number.isNaN(value)) return '–';
   if (!Number.isFinite(value)) return value > 0 ? '∞' : '-∞';
@@ -75,7 +79,7 @@ function formatValue(value                           , unit        , decimals   
   return format === undefined ? `${plain(value, decimals)} ${unit}` : format(value, decimals);
 }
 
-/** Time since the start of the run, as in `+0:25` or `+1:02:03`; `ms` is a difference in milliseconds. */
+/** Formats the milliseconds since the start of the load, as in `+0:25` or `+1:02:03`. */
 function formatOffset(ms        )         {
   const total = Math.round(Math.abs(ms) / 1000);
   const two = (value        ) => String(value).padStart(2, '0');
@@ -85,17 +89,17 @@ function formatOffset(ms        )         {
   return `${ms < 0 && total > 0 ? '-' : '+'}${clock}`;
 }
 
-/** An instant in UTC to the second, e.g. `2026-03-04 03:00:25 UTC`; `ms` since the epoch. */
+/** Formats epoch milliseconds as in `2026-03-04 03:00:25 UTC`. */
 function formatInstant(ms        )         {
   return `${new Date(ms).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }
 
-/** The time of day in UTC, e.g. `03:00:25`; `ms` since the epoch. */
+/** Formats epoch milliseconds as the time of day in UTC, such as `03:00:25`. */
 function formatClock(ms        )         {
   return new Date(ms).toISOString().slice(11, 19);
 }
 
-/** Dark or light: the system's choice until the reader makes one. */
+/** Chooses the dark or the light theme. The operating system's setting applies until the reader chooses one. */
 
 const STORED = 'gameday-theme';
 
@@ -123,10 +127,12 @@ function currentTheme()        {
   return matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
 }
 
-/** Colours of the style sheet as a canvas takes them, kept until the theme changes. */
+/** The style sheet's colours in the form that a canvas accepts. The cache is cleared when the theme changes. */
 const resolved = new Map                ();
 
-/** A colour by its name in the style sheet, so that canvas and page never differ; always `rgb(…)` or `rgba(…)`. */
+/**
+ * Returns the style sheet's colour of this name as `rgb(…)` or `rgba(…)`, so that charts and page use the same colours.
+ */
 function color(name        )         {
   const known = resolved.get(name);
   if (known !== undefined) return known;
@@ -156,7 +162,7 @@ function startTheme(button             , changed            )       {
     show();
   });
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', show);
-  // Paper is white; canvases do not follow a print style sheet by themselves.
+  // Print in the light theme. A canvas ignores print style sheets, so it has to be redrawn.
   let before                    ;
   addEventListener('beforeprint', () => {
     before = root.dataset.theme;
@@ -171,7 +177,10 @@ function startTheme(button             , changed            )       {
   button.setAttribute('aria-pressed', String(currentTheme() === 'dark'));
 }
 
-/** The colours of a chart's series. Red and amber say that something is wrong, so only such series get them. */
+/**
+ * The colours of a chart's series. Red and amber mean that something is wrong, so only series of failures and doubts
+ * get them.
+ */
 
 /** The colours of the style sheet for each meaning. Series of one meaning take them in turn. */
 const COLORS = {
@@ -191,7 +200,7 @@ function isLimit(name        )          {
   return /^(?:objective|limit)\b/.test(name);
 }
 
-function meaningOf(name        )                      {
+function classify(name        )                      {
   if (name.startsWith('objective')) return 'objective';
   // In a comparison, the names begin with their run.
   const own = name.replace(/^[AB]: /, '');
@@ -203,7 +212,7 @@ function seriesColors(series                                                )   
   const taken = { bad: 0, unsure: 0, plain: 0, objective: 0 };
   return series.map(({ name, color: own }) => {
     if (own !== undefined) return own;
-    const meaning = meaningOf(name);
+    const meaning = classify(name);
     const colors = COLORS[meaning];
     return colors[taken[meaning]++ % colors.length] ?? 'muted';
   });
@@ -211,7 +220,6 @@ function seriesColors(series                                                )   
 
 /** Draws a histogram over time: one row for each bucket, with darker cells for higher rates. */
 
-/** The largest value of all cells. */
 function largestCell(panel           )         {
   return panel.series.reduce(
     (max, row) => row.values.reduce        ((top, value) => Math.max(top, value ?? 0), max),
@@ -247,7 +255,7 @@ function drawCells(chart       , panel           , data          )       {
   ctx.restore();
 }
 
-/** A bucket as a person reads it: `≤ 5 ms`. */
+/** Returns the label of a bucket, such as `≤ 5 ms`. */
 function bucketLabel(panel           , row        )         {
   const bound = panel.series[row]?.name;
   if (bound === undefined) return '';
@@ -258,16 +266,16 @@ function bucketLabel(panel           , row        )         {
 
 /** The table under a chart: each series with its last value and its extreme, or its value under the cursor. */
 
-/** A time on an axis or in a legend. Both arguments are epoch seconds; see `PageData.origin`. */
+/** Formats a time for an axis or for a legend. Both arguments are epoch seconds; see `PageData.origin`. */
 function timeText(time        , origin        )         {
   return origin === 0 ? formatClock(time * 1000) : formatOffset((time - origin) * 1000);
 }
 
-function lastOf(values                            )                {
+function lastValue(values                            )                {
   return values.findLast((value) => value !== null) ?? null;
 }
 
-function extremeOf(values                            , { extreme = 'max' }           )                {
+function extremeValue(values                            , { extreme = 'max' }           )                {
   const known = values.filter((value) => value !== null);
   return known.length === 0 ? null : Math[extreme](...known);
 }
@@ -312,9 +320,9 @@ function createLegend(
     const name = element('th', '');
     name.setAttribute('scope', 'row');
     name.append(button);
-    const cell = element('td', text(lastOf(series.values)), 'number');
+    const cell = element('td', text(lastValue(series.values)), 'number');
     const row = document.createElement('tr');
-    const max = element('td', text(extremeOf(series.values, chart)), 'number');
+    const max = element('td', text(extremeValue(series.values, chart)), 'number');
     row.append(name, cell, max);
     body.append(row);
     return { cell, max };
@@ -325,23 +333,23 @@ function createLegend(
       now.textContent = time === null ? 'last' : timeText(time, origin);
       for (const [row, { cell }] of cells.entries()) {
         const values = chart.series[row]?.values ?? [];
-        cell.textContent = text(index === null ? lastOf(values) : (values[index] ?? null));
+        cell.textContent = text(index === null ? lastValue(values) : (values[index] ?? null));
       }
     },
     update(newer) {
       chart = newer;
       for (const [row, { cell, max }] of cells.entries()) {
         const values = chart.series[row]?.values ?? [];
-        if (now.textContent === 'last') cell.textContent = text(lastOf(values));
-        max.textContent = text(extremeOf(values, chart));
+        if (now.textContent === 'last') cell.textContent = text(lastValue(values));
+        max.textContent = text(extremeValue(values, chart));
       }
     },
   };
 }
 
-/** Fault windows, phase borders and firing alerts, drawn into every chart. */
+/** Draws fault windows, the starts of phases and firing alerts into a chart. */
 
-/** Height of the strip at the top of a chart that is red while an alert fires, in CSS pixels. */
+/** The height of the strip at the top of a chart that is red while an alert fires, in CSS pixels. */
 const STRIP = 4;
 
 function between(chart       , from        , to        )                                      {
@@ -385,9 +393,9 @@ function drawPhasesAndAlerts(chart       , data          )       {
   ctx.restore();
 }
 
-/** One panel as a uPlot chart, with its legend and the marks of the run. */
+/** Draws one panel as a uPlot chart, with its legend and the marks of the run. */
 
-/** uPlot's script stands before this one in the page. */
+/** The page loads uPlot's script before this one. */
 
 const HEIGHT = 190;
 const SYNC = 'gameday';
@@ -406,14 +414,14 @@ function stackedValues(panel           , hidden                     )           
   );
 }
 
-function valuesOf(panel           , data          , hidden                     )                        {
+function alignedData(panel           , data          , hidden                     )                        {
   if (panel.kind === 'heatmap') return [[...data.times], data.times.map(() => null)];
   const rows = panel.stacked ? stackedValues(panel, hidden) : panel.series.map(({ values }) => [...values]);
   return [[...data.times], ...rows];
 }
 
 /** Fills the area between each stacked series and the one below. Otherwise each fill would reach down to zero and cover the others. */
-function bandsOf(panel           )                   {
+function stackBands(panel           )                   {
   return panel.series.slice(1).map((_, index) => ({ series: [index + 2, index + 1] }));
 }
 
@@ -429,7 +437,7 @@ function yRange(panel           )                        {
   };
 }
 
-function seriesOf(panel           , colors                   )                     {
+function seriesOptions(panel           , colors                   )                     {
   if (panel.kind === 'heatmap') return [{}, { show: true, points: { show: false } }];
   const stepped = uPlot.paths.stepped?.({ align: 1 });
   const lines = panel.series.map(({ name }, index)                   => {
@@ -448,7 +456,7 @@ function seriesOf(panel           , colors                   )                  
           }
         : {}),
       ...(panel.steps && stepped !== undefined ? { paths: stepped } : {}),
-      // A sample between two gaps has no line that would show it.
+      // Draw a point for a sample between two gaps, since no line shows it.
       points: {
         show: (plot, series, first, last) => !dashed && hasIsolatedSample(plot.data[series] ?? [], first, last),
         size: 4,
@@ -467,17 +475,17 @@ function hasIsolatedSample(values                                      , first  
 }
 
 /** The tick increments: whole numbers for counts, and powers of two for bytes. */
-function incrementsOf(panel           )                       {
+function tickIncrements(panel           )                       {
   if (panel.steps) return { incrs: WHOLE_NUMBERS };
   return panel.unit === 'bytes' || panel.unit === 'Bps' ? { incrs: POWERS_OF_TWO } : {};
 }
 
-function axesOf(panel           , data          )                   {
+function axisOptions(panel           , data          )                   {
   const line = { stroke: () => color('muted'), font: '11px system-ui, sans-serif' };
   const grid = { stroke: () => color('grid'), width: 1 };
   const ticks = { show: false };
   const x = (_           , splits          ) => splits.map((time) => timeText(time, data.origin));
-  const increments = incrementsOf(panel);
+  const increments = tickIncrements(panel);
   const y =
     panel.kind === 'heatmap'
       ? {
@@ -503,7 +511,7 @@ function axesOf(panel           , data          )                   {
 }
 
 function timeSplits(from        , to        , origin        , width        )           {
-  // A phone has no room for seven times of day.
+  // A narrow screen has no room for seven labels with the time of day.
   const most = origin === 0 && width < 560 ? 4 : 7;
   const steps = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 21_600];
   const step = steps.find((candidate) => (to - from) / candidate <= most) ?? 43_200;
@@ -551,12 +559,12 @@ function createChart(
           bind: { dblclick: () => resetZoom },
         },
         scales: { x: { time: false }, y: { range: yRange(panel) } },
-        series: seriesOf(panel, seriesColors(panel.series)).map((each, index) => ({
+        series: seriesOptions(panel, seriesColors(panel.series)).map((each, index) => ({
           ...each,
           show: !hidden.has(index - 1),
         })),
-        axes: axesOf(panel, data),
-        ...(panel.stacked ? { bands: bandsOf(panel) } : {}),
+        axes: axisOptions(panel, data),
+        ...(panel.stacked ? { bands: stackBands(panel) } : {}),
         hooks: {
           drawClear: [(chart) => drawFaults(chart, data)],
           drawSeries: panel.kind === 'heatmap' ? [(chart) => drawCells(chart, panel, data)] : [],
@@ -580,7 +588,7 @@ function createChart(
           ],
         },
       },
-      valuesOf(panel, data, hidden),
+      alignedData(panel, data, hidden),
       host,
     );
 
@@ -588,7 +596,7 @@ function createChart(
     if (shown) hidden.delete(index);
     else hidden.add(index);
     plot?.setSeries(index + 1, { show: shown });
-    if (panel.stacked) plot?.setData(valuesOf(panel, data, hidden), false);
+    if (panel.stacked) plot?.setData(alignedData(panel, data, hidden), false);
     plot?.redraw();
   };
 
@@ -613,7 +621,7 @@ function createChart(
       if (plot === null) return;
       const { min = 0, max = 1 } = plot.scales.x ?? {};
       if (hasSameLines) {
-        plot.setData(valuesOf(panel, data, hidden), false);
+        plot.setData(alignedData(panel, data, hidden), false);
       } else {
         hidden = new Set([...hidden].map((index) => nextNames.indexOf(names[index] ?? '')).filter((at) => at >= 0));
         plot.destroy();
@@ -635,7 +643,10 @@ function createChart(
   };
 }
 
-/** Keeps texts and lists of the page up to date. Elements stay where they can, so that focus and selection do. */
+/**
+ * Keeps texts and lists of the page up to date. Elements are reused where possible, which preserves focus and
+ * selection.
+ */
 
 function byId(id        )              {
   return document.getElementById(id) ;
@@ -721,16 +732,16 @@ function entryList(host         , zoomTo                                        
 
 /** A group of charts that one request fills: the large ones, or a dashboard's. */
 
-/** Epoch milliseconds. */
+/** The visible time range, in epoch milliseconds. */
 
-/** The server rests at least this many times as long as it took to answer. */
-const REST_FACTOR = 5;
-const REST_MS_MAX = 60_000;
+/** The wait before the next request is at least this many times as long as the last one took. */
+const BACKOFF_FACTOR = 5;
+const BACKOFF_MS_MAX = 60_000;
 const EVERY_MS = { large: 900, dashboard: 5000 };
 const NAME_ROW_PIXELS = 19;
 
 /** Writes the names of faults and alerts on a chart, where they begin. A name that would cover another is left out. */
-function nameMarks(host             , data          , shown       )       {
+function nameMarks(host             , data          , shown              )       {
   const over = host.querySelector('.u-over');
   if (over === null) return;
   const layer = over.querySelector('.mark-names') ?? child(over, 'div', 'mark-names');
@@ -769,7 +780,7 @@ function createChartGroup(root             , zoomed                             
   const tiles = root.querySelector('.tiles');
   const showTiles = tiles && tileList(tiles);
   const charts = new Set       ();
-  let latest                                                        ;
+  let latest                                                               ;
   let askAt = 0;
   let isAsking = false;
 
@@ -813,7 +824,7 @@ function createChartGroup(root             , zoomed                             
   };
   const showPanels = listView(grid, (panel) => panel.id, createPanel);
 
-  const ask = async (shown       ) => {
+  const ask = async (shown              ) => {
     const query = new URLSearchParams({
       from: String(shown.from),
       to: String(shown.to),
@@ -837,10 +848,10 @@ function createChartGroup(root             , zoomed                             
       void ask(shown)
         .catch((error       ) => setText(remark, `These charts are out of date: ${error.message}`))
         .finally(() => {
-          const restMs = Math.min(REST_MS_MAX, REST_FACTOR * (performance.now() - startedAt));
+          const backoffMs = Math.min(BACKOFF_MS_MAX, BACKOFF_FACTOR * (performance.now() - startedAt));
           const everyMs = dashboard === undefined ? EVERY_MS.large : EVERY_MS.dashboard;
           // `askAt` is 0 if the range has changed meanwhile.
-          askAt = Math.min(askAt, startedAt + Math.max(everyMs, restMs));
+          askAt = Math.min(askAt, startedAt + Math.max(everyMs, backoffMs));
           isAsking = false;
         });
     },
@@ -879,7 +890,7 @@ function showGone({ now, headline, adviceIfGone }           )       {
 function startCharts()                                                                                   {
   const ranges = [...document.querySelectorAll             ('[data-range]')];
   let state                       ;
-  let zoom                   ;
+  let zoom                          ;
 
   const refresh = () => {
     if (state?.whole === undefined || !state.hasCharts || document.hidden) return;
@@ -888,7 +899,7 @@ function startCharts()                                                          
     const shown = zoom ?? (now - rangeMs > whole.from ? { from: now - rangeMs, to: now } : whole);
     for (const { root, group } of groups) if (!root.matches('details:not([open])')) group.refresh(shown);
   };
-  const setZoom = (next                   ) => {
+  const setZoom = (next                          ) => {
     zoom = next;
     byId('reset').hidden = zoom === undefined;
     for (const { group } of groups) group.invalidate();

@@ -14,18 +14,18 @@ export interface Firing {
   /** The first evaluation at which it fired, and the last one so far. */
   readonly from: number;
   readonly last: number;
-  /** Absent while it fires. */
+  /** When the alert stopped firing. Absent while it fires. */
   readonly resolvedAt?: number;
   readonly nodes: readonly string[];
   /** The rule's annotations, as Prometheus last filled them in; empty if it had resolved before it was seen. */
   readonly summary: string;
   readonly description: string;
-  /** Absent without a scenario. Once forbidden, a firing stays so. */
+  /** What the scenario says of the firing. Absent for a standing cluster. Once a firing is forbidden, it stays so. */
   readonly expectation?: Expectation;
   readonly forbiddenAt?: number;
 }
 
-/** `forbidden`: the alert fires for longer than the scenario lets it. */
+/** A change of a firing. `forbidden` means that the alert has outlasted the time in which the scenario allows it. */
 export type FiringStep = 'fired' | 'forbidden' | 'resolved';
 
 export interface AlertWatchOptions {
@@ -53,7 +53,7 @@ export class AlertWatch {
   readonly #options: AlertWatchOptions;
   readonly #now: () => number;
   readonly #stop = new AbortController();
-  /** By `idOf`, in the order in which they were seen. */
+  /** The firings by their key, in the order in which they were seen. */
   readonly #firings = new Map<string, Firing>();
   /** The latest firing of each alert. */
   readonly #latest = new Map<string, Firing>();
@@ -68,7 +68,7 @@ export class AlertWatch {
     this.#answeredAt = this.#now();
   }
 
-  /** In the order in which they were seen. */
+  /** The firings, in the order in which they were seen. */
   get firings(): readonly Firing[] {
     return [...this.#firings.values()];
   }
@@ -102,7 +102,7 @@ export class AlertWatch {
     const to = Math.min(now, this.#readTo + BATCH_MS);
     const rangeMs = to - this.#readTo + offsetMs + STORED_WITHIN_MS;
     const series = await api.samples('ALERTS{alertstate="firing"}', to, rangeMs);
-    // Asked second, so that an alert with a new sample is not taken for resolved.
+    // Query the active alerts after the samples, so that an alert with a new sample is not mistaken for resolved.
     const active = await api.alerts();
     if (this.#stop.signal.aborted) return;
     const nameOf = ({ labels }: ActiveAlert) => labels.alertname ?? '';
@@ -120,7 +120,7 @@ export class AlertWatch {
     this.#pending = [...new Set(active.map(nameOf))].filter((name) => !firing.has(name));
   }
 
-  /** Takes one sample of `ALERTS`. `active` has the alerts of that name that fire now. */
+  /** Handles one sample of `ALERTS`. `active` has the alerts of that name that fire now. */
   #see(labels: Readonly<Record<string, string>>, at: number, active: readonly ActiveAlert[]): void {
     const { from, offsetMs, intervalMs, expectation: expectationAt, onStep } = this.#options;
     const { alertname: alert = '', severity = '', node } = labels;
@@ -164,7 +164,7 @@ export class AlertWatch {
   }
 
   #keep(firing: Firing): void {
-    this.#firings.set(idOf(firing), firing);
+    this.#firings.set(firingKey(firing), firing);
     this.#latest.set(firing.alert, firing);
   }
 
@@ -174,10 +174,10 @@ export class AlertWatch {
     const { firings } = this;
     const kept = firings.find(({ forbiddenAt }) => forbiddenAt !== undefined);
     const oldest = firings.find((each) => each.resolvedAt !== undefined && each !== kept);
-    if (oldest !== undefined) this.#firings.delete(idOf(oldest));
+    if (oldest !== undefined) this.#firings.delete(firingKey(oldest));
   }
 }
 
-function idOf({ alert, from }: Firing): string {
+function firingKey({ alert, from }: Firing): string {
   return `${from} ${alert}`;
 }

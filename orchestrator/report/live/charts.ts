@@ -1,13 +1,13 @@
-/** The series of the live page: its large charts, and the panels of a dashboard. */
+/** Queries the series of the live page: its large charts, and the panels of a dashboard. */
 import { injectionName } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { DashboardModel, PanelModel, Target } from '../dashboards.ts';
 import type { QueryWindow } from '../interpolate.ts';
 import { collectOwnMetrics } from '../own_metrics.ts';
-import { chartOf } from '../page/charts.ts';
+import { toChartData } from '../page/charts.ts';
 import type { ChartData, ChartSeries, Mark } from '../page/data.ts';
 import { tileValue } from '../page/tiles.ts';
-import { collectPanels, gridOf, onGrid, promGrid, type RangeQueries, withoutEmptyPanels } from '../panels.ts';
+import { collectPanels, gridTimes, onGrid, promGrid, type RangeQueries, withoutEmptyPanels } from '../panels.ts';
 import type { Firing } from './alert_watch.ts';
 import type { LiveCharts, LivePanel, Tile } from './data.ts';
 import type { Subject } from './subject.ts';
@@ -25,13 +25,16 @@ export interface ChartInput {
 type Drawn = Omit<LivePanel, 'error'> & { readonly error?: string; readonly chart: ChartData };
 
 const POINTS_MAX = 600;
-/** In CSS pixels. The large charts fit on the first screen of a window that is 720 pixels high. */
+/**
+ * The heights of the large charts in CSS pixels. The large charts fit on the first screen of a window that is 720
+ * pixels high.
+ */
 const HEIGHTS = { two: [250, 140], three: [195, 110, 85] };
 const LATENCY_COLORS = ['series-5', 'series-1', 'series-3'];
 
 /**
- * The grid for a span. Its points are multiples of the step, and the step doubles when the span needs it, so the same
- * points are asked for again and again.
+ * Returns the grid for a span. Its points are multiples of the step, which doubles as the span grows. So successive
+ * requests share their points, and the cache can answer them.
  */
 export function liveWindow({ from, to }: Span, now: number, scrapeIntervalMs: number): QueryWindow {
   const doublings = Math.max(0, Math.ceil(Math.log2((to - from) / scrapeIntervalMs / POINTS_MAX)));
@@ -42,7 +45,10 @@ export function liveWindow({ from, to }: Span, now: number, scrapeIntervalMs: nu
   return { from: first, to: Math.max(first, last), end, stepMs, scrapeIntervalMs };
 }
 
-/** Rates by outcome and latencies. A standing cluster also gets the number of its nodes that answer. */
+/**
+ * Returns the charts of rates by outcome and of latencies. A standing cluster also gets a chart of the nodes that
+ * answer.
+ */
 export async function largeCharts(input: ChartInput, traffic: Traffic | undefined): Promise<LiveCharts> {
   const { subject, span, now } = input;
   const window = liveWindow(span, now, traffic?.intervalMs ?? subject.scrapeIntervalMs);
@@ -55,7 +61,7 @@ export async function largeCharts(input: ChartInput, traffic: Traffic | undefine
 
 async function line(api: RangeQueries, expr: string | undefined, window: QueryWindow): Promise<ChartSeries['values']> {
   const [matrix] = expr === undefined ? [] : await api.queryRange(expr, promGrid(window));
-  const values = onGrid(matrix ?? { labels: {}, points: [], histograms: [] }, window, gridOf(window).length);
+  const values = onGrid(matrix ?? { labels: {}, points: [], histograms: [] }, window, gridTimes(window).length);
   return values.map((value) => (value === null ? null : Number(value.toPrecision(4))));
 }
 
@@ -72,7 +78,7 @@ async function trafficCharts(api: RangeQueries, traffic: Traffic, window: QueryW
   // A counter has no series until it counts something.
   const filled = (values: ChartSeries['values']) =>
     values.map((value, at) => value ?? ((succeeded[at] ?? failed[at] ?? null) === null ? null : 0));
-  // Failures lie on the axis: on top of the stack, a line of zeros would paint the successes red.
+  // Stack the failures at the bottom. At the top, their red line would cover the successes even when they are zero.
   const outcomes: ChartSeries[] = [
     ...(traffic.failed ? [{ name: 'failed', color: 'bad', values: filled(failed) }] : []),
     ...(notStarted.some(Boolean) ? [{ name: 'not started', color: 'unsure', values: filled(notStarted) }] : []),
@@ -101,7 +107,7 @@ async function trafficCharts(api: RangeQueries, traffic: Traffic, window: QueryW
 }
 
 async function nodesChart({ api, subject }: ChartInput, window: QueryWindow): Promise<Drawn> {
-  // The lowest value of each step, so that a short outage shows in a long range too.
+  // Take the lowest value of each step, so that a short outage is visible in a long range too.
   const up = `min_over_time(up{job=${JSON.stringify(subject.system)}}[${window.stepMs + window.scrapeIntervalMs}ms])`;
   const series = [
     { name: 'down', color: 'bad', values: await line(api, `sum(1 - ${up})`, window) },
@@ -125,7 +131,10 @@ function isForReport({ kind, targets }: PanelModel): boolean {
   return kind === 'stat' && targets.some(isUnfit);
 }
 
-/** The panels of a dashboard that have data. Without a dashboard, a panel for each metric of the nodes that changes. */
+/**
+ * Returns the panels of a dashboard that have data. Without a dashboard, it returns a panel for each metric of the
+ * nodes that changes.
+ */
 export async function dashboardCharts(input: ChartInput, dashboard: DashboardModel | undefined): Promise<LiveCharts> {
   const { subject, api, span, now } = input;
   const window = liveWindow(span, now, subject.scrapeIntervalMs);
@@ -149,7 +158,7 @@ export async function dashboardCharts(input: ChartInput, dashboard: DashboardMod
     .filter(({ panel }) => panel.kind !== 'stat')
     .map(({ panel, id }) => {
       const { title, description, errors } = panel;
-      return { id, title, description, error: errors[0], chart: chartOf(panel) };
+      return { id, title, description, error: errors[0], chart: toChartData(panel) };
     });
   const { omitted = [] } = shown ?? {};
   let remark = panels.length === 0 ? 'No data.' : '';
@@ -166,10 +175,10 @@ function answer(input: ChartInput, window: QueryWindow, drawn: readonly Drawn[])
     panels: drawn.map(({ id, title, description, error = '' }) => ({ id, title, description, error })),
     data: {
       origin: (record?.load?.from ?? 0) / 1000,
-      times: gridOf(window).map((time) => time / 1000),
+      times: gridTimes(window).map((time) => time / 1000),
       faults: subject.faults().flatMap((fault) => mark(injectionName(fault), fault.injectedAt, fault.healedAt)),
       phases: (record?.phases ?? []).flatMap(({ name, from, to }) => mark(name, from, to)),
-      // Red is what nobody wanted: in a run, only the time in which an alert is forbidden.
+      // In a run, mark only the time in which an alert is forbidden.
       firing: firings.flatMap(({ alert, from, forbiddenAt, resolvedAt }) =>
         mark(alert, record === undefined ? from : forbiddenAt, resolvedAt),
       ),

@@ -4,25 +4,25 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { type DashboardModel, loadDashboards } from '../dashboards.ts';
 import type { PageAssets } from '../page/assets.ts';
 import { loadRunbooks } from '../runbooks.ts';
-import { type Fold, loadLiveAssets, renderShell } from './shell.ts';
+import { type DashboardSection, loadLiveAssets, renderShell } from './shell.ts';
 import type { Subject } from './subject.ts';
 
 export interface Content {
   readonly assets: PageAssets;
   readonly shell: string;
-  /** By the id of their fold. The fold of the nodes' own metrics has no dashboard. */
+  /** The dashboards by the id of their collapsible section. The section of the nodes' own metrics has no dashboard. */
   readonly dashboards: ReadonlyMap<string, DashboardModel | undefined>;
-  /** Markdown, by the name of the alert. */
+  /** The runbooks as Markdown, by the name of their alert. */
   readonly runbooks: ReadonlyMap<string, string>;
 }
 
 export async function loadContent(subject: Subject): Promise<Content> {
   const assets = await loadLiveAssets();
   const dashboards = new Map<string, DashboardModel | undefined>();
-  const folds: Fold[] = [];
+  const sections: DashboardSection[] = [];
   const add = (title: string, dashboard?: DashboardModel) => {
-    const id = String(folds.length);
-    folds.push({ id, title });
+    const id = String(sections.length);
+    sections.push({ id, title });
     dashboards.set(id, dashboard);
   };
   const problems: string[] = [];
@@ -45,7 +45,7 @@ export async function loadContent(subject: Subject): Promise<Content> {
   return {
     assets,
     dashboards,
-    shell: renderShell(subject, folds, problems, assets),
+    shell: renderShell(subject, sections, problems, assets),
     runbooks,
   };
 }

@@ -1,7 +1,7 @@
 /** The JSON that the server of the live page sends to its script. Times are epoch milliseconds, except in `PageData`. */
 import type { PageData } from '../page/data.ts';
 
-/** Chooses the colour. Words say the same, for readers who cannot see it. */
+/** The colour of an item. Its words say the same, for readers who cannot see colours. */
 export type Tone = 'good' | 'bad' | 'unsure' | 'plain';
 
 export interface LiveState {

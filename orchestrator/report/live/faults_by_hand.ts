@@ -3,10 +3,13 @@ import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FaultRecord } from '../../model/record.ts';
 
-/** In the folder of the observers. Each line is a `Note`, so that commands can add to the file at the same time. */
+/**
+ * The name of the file, in the folder of the observers. Each line is one `Note`, so that several commands can append at
+ * the same time.
+ */
 export const FAULTS_FILE = 'faults.ndjson';
 
-/** An injection, or a healing: of the fault that was injected at `of`, or else of all faults. */
+/** An injection or a healing. A healing applies to the fault that was injected at `of`, or without it to all faults. */
 type Note = { readonly fault: FaultRecord } | { readonly healedAt: number; readonly of?: number };
 
 export function noteFault(directory: string, note: Note): void {
@@ -39,7 +42,7 @@ function readNotes(file: string): Note[] {
   }
 }
 
-/** No note for a line that is empty or cut short. */
+/** Returns no note for a line that is empty or cut short. */
 function parseNote(line: string): Note[] {
   try {
     return [JSON.parse(line) as Note];

@@ -44,7 +44,9 @@ export class RangeCache implements RangeQueries {
   }
 }
 
-/** The points from `fromMs` to `toMs`, both included. Native histograms are left out, since no chart draws them. */
+/**
+ * Returns the points from `fromMs` to `toMs`, both included. Native histograms are left out, since no chart draws them.
+ */
 function cut(series: readonly MatrixSeries[], fromMs: number, toMs: number): MatrixSeries[] {
   return series
     .map(({ labels, points }) => ({

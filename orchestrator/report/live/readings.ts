@@ -1,11 +1,11 @@
-/** The present figures of a subject: its rates, its latencies, and the nodes that answer. */
+/** Queries the current figures of a run or a cluster: its rates, its latencies, and the nodes that answer. */
 import { formatValue } from '../../model/format.ts';
 import type { Tile } from './data.ts';
 import type { Monitoring, Subject } from './subject.ts';
 import { findTraffic, type PresentRates, presentRates, QUANTILES, type Traffic } from './traffic.ts';
 
 export interface Readings {
-  /** Absent until something is counted. */
+  /** The kind of traffic that was found. Absent until something is counted. */
   readonly traffic?: Traffic;
   readonly rates?: PresentRates;
   /** The nodes that Prometheus scrapes. */

@@ -1,6 +1,6 @@
 /**
- * Serves the live page on loopback: the page itself, its state as server-sent events, and its charts as JSON. While
- * nobody looks, it sends no query.
+ * Serves the live page on loopback: the page itself, its state as server-sent events, and its charts as JSON. While no
+ * page is open, it sends no query.
  */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -23,8 +23,11 @@ import { brokenState, liveState } from './state.ts';
 import type { Monitoring, Subject } from './subject.ts';
 
 const STATE_EVERY_MS = 1000;
-/** Readings are at least this many times as old as they took, so that watching does not load the machine. */
-const REST_FACTOR = 10;
+/**
+ * The wait between two readings is at least this many times as long as the last one took, so that watching does not
+ * load the machine.
+ */
+const BACKOFF_FACTOR = 10;
 /** The samples of a point have all arrived after this time and two scrapes. */
 const SETTLED_MS = 8000;
 const SPAN_MS_MAX = 31 * 24 * 3_600_000;
@@ -62,7 +65,10 @@ export class LivePage {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}/`;
   }
 
-  /** Gives the page its Prometheus. Undefined says that it stops on purpose; the alerts seen so far stay. */
+  /**
+   * Sets the Prometheus that the page queries. Pass undefined before that Prometheus is stopped; the alerts seen so far
+   * stay on the page.
+   */
   monitor(monitoring: Monitoring | undefined): void {
     const settledMs = SETTLED_MS + 2 * this.#subject.scrapeIntervalMs;
     this.#source = monitoring && { api: monitoring.api, cache: new RangeCache(monitoring.api, settledMs) };
@@ -84,7 +90,7 @@ export class LivePage {
     for (const viewer of this.#viewers) if (!viewer.writableNeedDrain) viewer.write(message);
   }
 
-  /** Open pages get the report before the server ends. It waits at most `waitMs` for them. */
+  /** Stops the server. Open pages first get up to `waitMs` to fetch the report. */
   async stop(report?: () => Promise<string | undefined>, waitMs = 0): Promise<void> {
     clearInterval(this.#timer);
     const text = this.#viewers.size > 0 ? await report?.() : undefined;
@@ -116,7 +122,7 @@ export class LivePage {
 
   #tick(): void {
     if (this.#viewers.size === 0) return;
-    // The state does not wait for the readings: a page must hear that Prometheus hangs.
+    // Publish without waiting for the readings, so that a page learns when Prometheus hangs.
     this.publish();
     void this.#read();
   }
@@ -130,8 +136,8 @@ export class LivePage {
     this.#reading = takeReadings(this.#source.api, this.#subject, traffic)
       .catch((): Readings => ({ traffic, nodes: [] }))
       .then((readings) => {
-        const restMs = Math.min(REST_FACTOR * (performance.now() - startedAt), 5 * STATE_EVERY_MS);
-        this.#readAgainAt = startedAt + Math.max(STATE_EVERY_MS / 2, restMs);
+        const backoffMs = Math.min(BACKOFF_FACTOR * (performance.now() - startedAt), 5 * STATE_EVERY_MS);
+        this.#readAgainAt = startedAt + Math.max(STATE_EVERY_MS / 2, backoffMs);
         this.#readings = readings;
         this.publish();
       });

@@ -7,7 +7,7 @@ import { renderRunbook } from '../runbooks.ts';
 import type { Subject } from './subject.ts';
 
 /** A dashboard under the large charts. Its panels are queried only while it is open. */
-export interface Fold {
+export interface DashboardSection {
   readonly id: string;
   readonly title: string;
 }
@@ -19,7 +19,7 @@ export async function loadLiveAssets(): Promise<PageAssets> {
 
 export function renderShell(
   subject: Subject,
-  folds: readonly Fold[],
+  sections: readonly DashboardSection[],
   problems: readonly string[],
   assets: PageAssets,
 ): string {
@@ -32,7 +32,7 @@ export function renderShell(
     ({ text, ms, isChosen }) =>
       html`<button type="button" data-range="${ms}" aria-pressed="${String(isChosen)}">${text}</button>`,
   );
-  const dashboards = folds.map(
+  const dashboards = sections.map(
     ({ id, title }, place) =>
       html`<details class="row" data-dashboard="${id}"${!isRun && place === 0 && html` open`}><summary><h2>${title}</h2></summary><ul class="tiles"></ul><div class="panels"></div><p class="lead"></p></details>`,
   );

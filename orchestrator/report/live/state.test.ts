@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import type { Firing } from './alert_watch.ts';
-import { liveState, type Situation } from './state.ts';
+import { liveState, type StateInput } from './state.ts';
 import { firingOf, forbiddenFiring, runningRecord } from './testing/invented.ts';
 
 const NOW = 40_000;
@@ -8,7 +8,7 @@ const KILL = { node: 1, injectedAt: 20_000 };
 const UP = ['0', '1', '2'].map((node) => ({ node, isUp: true }));
 const OUTAGE = { nodes: UP, rates: { succeeded: 0, failed: 30, latencies: [] } };
 
-function stateOf(firings: readonly Firing[], more: Partial<Situation> = {}, answeredAt = NOW) {
+function stateOf(firings: readonly Firing[], more: Partial<StateInput> = {}, answeredAt = NOW) {
   return liveState({
     now: NOW,
     faults: more.record?.faults ?? [],

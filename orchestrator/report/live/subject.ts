@@ -12,16 +12,16 @@ export interface Subject {
   readonly title: string;
   /** Short facts for the line under the headline. */
   readonly facts: readonly string[];
-  /** Paths of the dashboards' JSON files. */
+  /** The paths of the dashboards' JSON files. */
   readonly dashboards: readonly string[];
   /** Whether each metric of the nodes gets a panel, since the system has no dashboard. */
   readonly drawsOwnMetrics: boolean;
   /** The system's home, in which the links of runbooks are found; by default Gameday's own. */
   readonly home?: string;
-  /** Folders with runbooks; of two for one alert the last one counts. */
+  /** The folders with runbooks. If several have one for an alert, the last one wins. */
   readonly runbooks: readonly string[];
   readonly scrapeIntervalMs: number;
-  /** The candidates for the large charts, the best first. */
+  /** The kinds of traffic that the large charts may show, in order of preference. */
   readonly traffic: readonly Traffic[];
   /** The run as it is now; absent for a standing cluster. */
   readonly record?: () => RunRecord;

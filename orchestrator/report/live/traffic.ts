@@ -4,12 +4,12 @@ import { scrapeTimes } from '../../model/scrape_times.ts';
 import { ADDRESS_TAG, OUTSIDE_LOAD } from '../../model/traffic.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 
-/** PromQL for a figure over the last `windowMs`. */
+/** Returns PromQL for a figure over the last `windowMs`. */
 type Query = (windowMs: number) => string;
 
 export interface Traffic {
   readonly of: 'operations' | 'requests' | 'iterations';
-  /** Who counts, and what is a failure. */
+  /** Says where the traffic is counted, and what counts as a failure. */
   readonly description: string;
   /** Selects series that exist if, and only if, there is such traffic. */
   readonly selector: string;
@@ -23,11 +23,11 @@ export interface Traffic {
   readonly durations: Query;
 }
 
-/** A figure that is not known is undefined. */
+/** The current rates per second and latencies. A figure that is not known is undefined. */
 export interface PresentRates {
   readonly succeeded?: number;
   readonly failed?: number;
-  /** Seconds, for each of `QUANTILES`. */
+  /** The latency in seconds at each of `QUANTILES`. */
   readonly latencies: readonly (number | undefined)[];
 }
 
@@ -45,7 +45,7 @@ function pushed(selector: string): Query {
   };
 }
 
-/** Like `pushed`, for counters that rest for hours and then jump: `rate` would miss the jump. */
+/** Like `pushed`, for counters that stay constant for hours and then jump. `rate` would miss that jump. */
 function pushedSeldom(selector: string, lookBackMs: number): Query {
   return (ms) => {
     const before = `last_over_time(${selector}[${lookBackMs}ms] offset ${ms}ms)`;
@@ -54,7 +54,7 @@ function pushedSeldom(selector: string, lookBackMs: number): Query {
 }
 
 /**
- * What k6 may count, the most telling first.
+ * Returns the kinds of traffic that k6 may count, the most informative first.
  * @param processMs how long one k6 process runs at most
  */
 export function trafficOfLoad(processMs: number): Traffic[] {
@@ -100,7 +100,7 @@ export function trafficOfLoad(processMs: number): Traffic[] {
   return sources.map((source) => ({ ...source, intervalMs: PUSH_MS }));
 }
 
-/** The nodes' HTTP requests, without scrapes and health checks. */
+/** Returns the queries for the nodes' HTTP requests, without scrapes and health checks. */
 export function trafficOfNodes({ metrics, paths }: Pick<SystemManifest, 'metrics' | 'paths'>): Traffic {
   const own = [metrics?.path, paths?.health, paths?.ready].flatMap((path) =>
     path ? `route!=${JSON.stringify(path)}` : [],
@@ -117,7 +117,7 @@ export function trafficOfNodes({ metrics, paths }: Pick<SystemManifest, 'metrics
   };
 }
 
-/** The first of the candidates that had samples in the last minute. */
+/** Returns the first of the candidates that had samples in the last minute. */
 export async function findTraffic(
   api: Pick<PromApi, 'query'>,
   candidates: readonly Traffic[],

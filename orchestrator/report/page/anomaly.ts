@@ -1,10 +1,13 @@
-/** An anomaly of transactions in words. A cycle is also drawn: a card for each transaction, an arrow for each dependency. */
+/**
+ * Renders an anomaly of transactions as sentences. A cycle is also drawn: a card for each transaction, an arrow for
+ * each dependency.
+ */
 import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
 import type { AnomalyExample, CycleLink, DependencyKind, TitledAnomaly } from '../../../checkers/types/transactions.ts';
 import { processName } from '../../model/record.ts';
 
-/** Of the monospace font in `style.css`. */
+/** The width of a character of the monospace font in `style.css`. */
 const CHARACTER_WIDTH = 7.3;
 const CHARACTERS_MAX = 64;
 const LINE_HEIGHT = 22;
@@ -12,7 +15,7 @@ const PADDING = 10;
 const GAP = 26;
 /** The room on each side of the cards, for the arrows and their labels. */
 const MARGIN = 118;
-/** How far an arrow leaves the cards. Neighbours differ, so that they do not run into each other. */
+/** How far an arrow extends from the cards. Neighbouring arrows alternate, so that they do not overlap. */
 const REACHES = [22, 34];
 const HEAD = 7;
 
@@ -36,9 +39,9 @@ export function renderAnomaly({ title, sentences, cycle }: TitledAnomaly): Marku
   return html`<figure class="violation anomaly"><figcaption><b>${title}</b><ul>${said}</ul></figcaption>${drawn}</figure>`;
 }
 
-/** The cards stand below each other. Arrows lead down on the right, and the last one back up on the left. */
+/** Draws the cards in a column. Arrows lead down on the right, and the last one back up on the left. */
 function drawing(cycle: NonNullable<AnomalyExample['cycle']>, spoken: string): Markup {
-  const cards = cardsOf(cycle);
+  const cards = layOutCards(cycle);
   const characters = Math.max(
     ...cards.flatMap(({ title, link }) => [title, ...link.steps]).map(({ length }) => length),
   );
@@ -53,7 +56,7 @@ function drawing(cycle: NonNullable<AnomalyExample['cycle']>, spoken: string): M
   return html`<svg role="img" aria-label="${spoken}" width="${width + 2 * MARGIN + REACHES[1]! - REACHES[0]!}" height="${last.top + last.height + 1}">${cards.map((card) => renderCard(card, width))}${arrows}</svg>`;
 }
 
-function cardsOf({ links, omitted }: NonNullable<AnomalyExample['cycle']>): Card[] {
+function layOutCards({ links, omitted }: NonNullable<AnomalyExample['cycle']>): Card[] {
   const contents: Pick<Card, 'title' | 'link'>[] = links.map((link) => ({
     title: link.process < 0 ? link.name : `${link.name}, by ${processName(link.process)}`,
     link,
@@ -68,7 +71,7 @@ function cardsOf({ links, omitted }: NonNullable<AnomalyExample['cycle']>): Card
   });
 }
 
-/** The middle of a step's line; for null that of the title, which stands for the whole transaction. */
+/** Returns the vertical middle of a step's line. Null means the title, which stands for the whole transaction. */
 function lineY({ top }: Card, step: number | null): number {
   return top + PADDING / 2 + ((step ?? -1) + 1.5) * LINE_HEIGHT;
 }

@@ -1,14 +1,14 @@
 /** The section that shows the figures of this run next to published ones. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
-import { baselineOf, cellsOf } from '../baseline.ts';
+import { baselineCells, compareWithPublished } from '../baseline.ts';
 import type { ReportInput } from '../input.ts';
 import { renderTable } from './table.ts';
 
 /** Renders nothing if there are no figures to compare with. */
 export function renderBaseline(input: ReportInput): Markup | false {
-  const baseline = baselineOf(input);
+  const baseline = compareWithPublished(input);
   if (baseline === null) return false;
   const { title, lead, columns, rows } = baseline;
-  return html`<section id="reference"><h2>${title}</h2><p class="lead">${lead}</p>${renderTable(columns, rows.map(cellsOf))}</section>`;
+  return html`<section id="reference"><h2>${title}</h2><p class="lead">${lead}</p>${renderTable(columns, rows.map(baselineCells))}</section>`;
 }

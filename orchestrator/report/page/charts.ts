@@ -1,9 +1,9 @@
-/** The dashboards' panels: their frames here, their series as data for the page's script. */
+/** Renders the frames of the dashboards' panels, and their series as data for the page's script. */
 
 import { counted } from '../../../basics/counted.ts';
 import { html, json, type Markup } from '../../../basics/markup.ts';
 import { injectionName } from '../../model/record.ts';
-import { endOf, firingSpansOf, originOf } from '../input.ts';
+import { firingSpans, originOf, runEnd } from '../input.ts';
 import { type DashboardData, hasData, type PanelData, type Panels } from '../panels.ts';
 import { criterionChartData } from './criterion_charts.ts';
 import type { ChartData, PageData } from './data.ts';
@@ -19,7 +19,7 @@ function shortened(chart: ChartData): ChartData {
   return { ...chart, series: chart.series.map((series) => ({ ...series, values: series.values.map(short) })) };
 }
 
-export function chartOf(panel: PanelData): ChartData {
+export function toChartData(panel: PanelData): ChartData {
   return shortened({
     kind: panel.kind === 'heatmap' ? 'heatmap' : 'timeseries',
     unit: panel.unit,
@@ -32,7 +32,7 @@ export function chartOf(panel: PanelData): ChartData {
   });
 }
 
-/** The frame of a chart. Its title and queries are readable without the script, and with a screen reader. */
+/** Renders the frame of a chart. Its title and queries are readable without the script, and with a screen reader. */
 function renderChart(panel: PanelData, id: string): Markup {
   const errors = panel.errors.map((error) => html`<p class="error">${error}</p>`);
   const body =
@@ -81,15 +81,15 @@ export function renderDashboards(panels: Panels, options: DashboardOptions): Mar
   )}${missing}`;
 }
 
-/** The data block that the page's script reads. */
+/** Renders the data block that the page's script reads. */
 export function renderData(input: PageInput): Markup {
   const { record, panels } = input;
   if (panels === null) return html``;
-  const end = endOf(record);
+  const end = runEnd(record);
   const charts = panels.dashboards.flatMap((dashboard, d) =>
     dashboard.rows.flatMap((row, r) =>
       row.panels.flatMap((panel, p) =>
-        panel.kind === 'stat' || !hasData(panel) ? [] : [[`${d}.${r}.${p}`, chartOf(panel)] as const],
+        panel.kind === 'stat' || !hasData(panel) ? [] : [[`${d}.${r}.${p}`, toChartData(panel)] as const],
       ),
     ),
   );
@@ -108,7 +108,7 @@ export function renderData(input: PageInput): Markup {
       from: seconds(phase.from),
       to: seconds(phase.to ?? end),
     })),
-    firing: firingSpansOf(input).map(({ alert, from, to }) => ({ name: alert, from: seconds(from), to: seconds(to) })),
+    firing: firingSpans(input).map(({ alert, from, to }) => ({ name: alert, from: seconds(from), to: seconds(to) })),
     charts: Object.fromEntries([...charts, ...ofCriteria]),
   };
   return html`<script type="application/json" id="data">${json(data)}</script>`;

@@ -1,4 +1,4 @@
-/** The first clues to a failure: the last log lines of the affected nodes, and the failed requests. */
+/** Renders the first clues to a failure: the last log lines of the affected nodes, and the failed requests. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
 import { type FailedAttempts, OUTCOME_TEXTS } from '../attempts.ts';
@@ -31,7 +31,7 @@ function failedAttempts(attempts: readonly FailedAttempts[], origin: number): Ma
   return renderTable(['Outcome', 'Requests', 'When', 'At'], rows, 'Requests that failed, retries included');
 }
 
-/** `node 1 (120), node 0 (3)`; `–` where the nodes are not known */
+/** Formats counts by node as in `node 1 (120), node 0 (3)`, or as `–` if the nodes are not known. */
 export function nodesText(nodes: FailedAttempts['nodes']): string {
   const named = nodes.filter(({ node }) => node !== '');
   return named.map(({ node, count }) => `node ${node} (${count})`).join(', ') || '–';

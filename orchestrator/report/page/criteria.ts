@@ -1,4 +1,4 @@
-/** The criteria that the verdict is made of: what was asked of each alert, what it did, its chart and its runbook. */
+/** Renders the section with the criteria: what was asked of each alert, what it did, its chart and its runbook. */
 
 import { counted } from '../../../basics/counted.ts';
 import { type Content, html, type Markup } from '../../../basics/markup.ts';
@@ -6,7 +6,15 @@ import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inp
 import { formatSeconds } from '../../model/format.ts';
 import type { CriterionResult, Interval } from '../../model/verdict.ts';
 import { CRITERIA_COLUMNS, expectationText } from '../criteria_table.ts';
-import { descriptionOf, leftOutOf, originOf, type ReportInput, sortedCriteria, spanText, summaryOf } from '../input.ts';
+import {
+  expandDescription,
+  expandSummary,
+  groupUnjudgedAlerts,
+  originOf,
+  type ReportInput,
+  sortedCriteria,
+  spanText,
+} from '../input.ts';
 import { objectivesText } from '../objectives.ts';
 import { renderRunbook } from '../runbooks.ts';
 import { renderCriterionCharts } from './criterion_charts.ts';
@@ -14,7 +22,7 @@ import type { PageInput } from './input.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge } from './table.ts';
 
-/** A flapping alert with a hundred labels sets must not bury the rest of the table. */
+/** A flapping alert with a hundred label sets must not bury the rest of the table. */
 const INTERVALS_SHOWN = 6;
 
 function intervals(title: string, all: readonly Interval[], criterion: CriterionResult, origin: number): Markup | null {
@@ -57,7 +65,7 @@ function details(criterion: CriterionResult, { record, runbooks }: ReportInput):
 }
 
 function whatHappened(criterion: CriterionResult, input: ReportInput): Markup {
-  const description = descriptionOf(criterion);
+  const description = expandDescription(criterion);
   return html`<p>${renderSentence(criterion.reason)}</p>${times(criterion, originOf(input.record))}${
     description !== null && html`<p><span class="label">the alert says</span> ${renderSentence(description)}</p>`
   }${details(criterion, input)}`;
@@ -66,7 +74,7 @@ function whatHappened(criterion: CriterionResult, input: ReportInput): Markup {
 /** The cells that have more than their column's text, by the title of the column. */
 const RICH_CELLS: Readonly<Record<string, (criterion: CriterionResult, input: ReportInput) => Markup>> = {
   Result: ({ result }) => html`<td>${renderBadge(result)}</td>`,
-  Alert: (criterion) => html`<th scope="row">${criterion.alert}<p class="summary">${summaryOf(criterion)}</p></th>`,
+  Alert: (criterion) => html`<th scope="row">${criterion.alert}<p class="summary">${expandSummary(criterion)}</p></th>`,
   'What happened': (criterion, input) => html`<td>${whatHappened(criterion, input)}</td>`,
 };
 
@@ -77,7 +85,7 @@ function card(criterion: CriterionResult, input: PageInput): Markup {
   );
   return html`<article class="criterion" data-outcome="${criterion.result}"><div>
 <h3>${renderBadge(criterion.result)} ${criterion.alert} <span class="summary">${facts.join(' · ')}</span></h3>
-<p class="summary">${summaryOf(criterion)}</p>${whatHappened(criterion, input)}</div>
+<p class="summary">${expandSummary(criterion)}</p>${whatHappened(criterion, input)}</div>
 ${renderCriterionCharts(input, criterion)}</article>`;
 }
 
@@ -95,7 +103,7 @@ function table(criteria: readonly CriterionResult[], input: ReportInput): Markup
 <tbody>${criteria.map((criterion) => row(criterion, input))}</tbody></table>`;
 }
 
-/** The criteria that were met are folded away if any other was not. */
+/** Renders the judged criteria. Those that were met are folded away if any other was not. */
 function judged(input: PageInput): Markup {
   const criteria = sortedCriteria(input.record);
   const met = criteria.filter(({ result }) => result === 'pass');
@@ -107,7 +115,7 @@ function judged(input: PageInput): Markup {
 }
 
 function notJudged({ record }: ReportInput): Markup {
-  const lists = leftOutOf(record).map(({ title, alerts }) => {
+  const lists = groupUnjudgedAlerts(record).map(({ title, alerts }) => {
     const items = alerts.map(({ alert, reason }) => html`<li>${alert}: ${renderSentence(reason)}</li>`);
     return html`<details class="left"><summary class="met-count">${title}</summary><ul>${items}</ul></details>`;
   });

@@ -11,7 +11,7 @@ import type { ConditionChart, LabelledSeries } from '../criterion_charts.ts';
 import type { ChartData } from './data.ts';
 import type { PageInput } from './input.ts';
 
-/** In CSS pixels. */
+/** The height of a chart in CSS pixels. */
 const HEIGHT = 150;
 
 const RELATIONS: Readonly<Record<Operator, string>> = {
@@ -33,27 +33,33 @@ const CHART_UNITS: Readonly<Record<Unit, string>> = {
 
 const OPENINGS = { and: 'And while', or: 'Or while', unless: 'Unless' } as const;
 
-function idOf({ record }: PageInput, criterion: CriterionResult, place: number): string {
+function chartId({ record }: PageInput, criterion: CriterionResult, place: number): string {
   return `criterion.${record.verdict?.criteria.indexOf(criterion)}.${place}`;
 }
 
-/** The unit of a condition's values. The rule's annotations are about those of the first, which become `$value`. */
-function chartUnitOf({ annotations, expr }: CriterionResult, { joined, value, comparison }: Condition): string {
+/**
+ * Returns the unit of a condition's values. The rule's annotations describe only the first condition, whose values
+ * become `$value`.
+ */
+function chartUnit({ annotations, expr }: CriterionResult, { joined, value, comparison }: Condition): string {
   const stated = joined === undefined ? ruleUnit(annotations, expr) : null;
   const unit = stated ?? unitOf(value) ?? (comparison && unitOf(comparison.limit));
   return unit ? CHART_UNITS[unit] : 'short';
 }
 
 /** Says when the condition holds, such as `It alerts while this is above 250 ms`. */
-function captionOf(criterion: CriterionResult, chart: ConditionChart): string {
+function captionText(criterion: CriterionResult, chart: ConditionChart): string {
   const opening = chart.joined === undefined ? 'It alerts while' : OPENINGS[chart.joined];
   if (chart.comparison === undefined) return `${opening} this has a value`;
   return `${opening} this is ${RELATIONS[chart.comparison.operator]} ${limitText(criterion, chart)}`;
 }
 
-/** A limit that changes, as a fault's own objective does, is named as it was when the alert began to fire. */
+/**
+ * Describes the limit. If it changed during the run, as with a fault's own objective, this is its value when the alert
+ * began to fire.
+ */
 function limitText(criterion: CriterionResult, chart: ConditionChart): string {
-  const unit = chartUnitOf(criterion, chart);
+  const unit = chartUnit(criterion, chart);
   const limits = [...new Set(chart.limits.flatMap(({ values }) => values.filter((value) => value !== null)))];
   if (limits.length === 1) return formatValue(limits[0], unit);
   const firedAt = criterion.firing[0]?.from ?? Number.POSITIVE_INFINITY;
@@ -62,14 +68,14 @@ function limitText(criterion: CriterionResult, chart: ConditionChart): string {
 }
 
 function renderChart(input: PageInput, criterion: CriterionResult, chart: ConditionChart, place: number): Markup {
-  const id = idOf(input, criterion, place);
+  const id = chartId(input, criterion, place);
   const { lines, omitted, value } = chart;
   const body =
     lines.length === 0
       ? html`<p class="note">It had no value in this run.</p>`
       : html`<div class="chart" data-kind="timeseries" data-chart="${id}"></div><div class="legend" data-legend="${id}"></div>`;
   const more = omitted > 0 && html`<p class="note">The worst ${lines.length} of ${lines.length + omitted} series.</p>`;
-  return html`<figure class="condition"><figcaption><b>${captionOf(criterion, chart)}:</b> <code>${value}</code></figcaption>${body}${more}</figure>`;
+  return html`<figure class="condition"><figcaption><b>${captionText(criterion, chart)}:</b> <code>${value}</code></figcaption>${body}${more}</figure>`;
 }
 
 export function renderCriterionCharts(input: PageInput, criterion: CriterionResult): Markup | false {
@@ -82,27 +88,27 @@ export function renderCriterionCharts(input: PageInput, criterion: CriterionResu
   return html`<div>${charts.map((chart, place) => renderChart(input, criterion, chart, place))}${late}</div>`;
 }
 
-function nameOf({ labels: { __name__: _, ...labels } }: LabelledSeries): string {
+function seriesName({ labels: { __name__: _, ...labels } }: LabelledSeries): string {
   // The address of a node is in the reason; a legend has no room for it.
   const { instance: __, ...short } = labels;
   return labelsText('node' in labels ? short : labels);
 }
 
-/** The top of the axis, if a limit is so loose for a while that it would flatten the values which crossed it before. */
-function maxOf({ firing }: CriterionResult, { lines, limits, joined }: ConditionChart): number | undefined {
+/** Returns the top of the axis if the limit was far above the values for a while, since it would flatten their line. */
+function axisTop({ firing }: CriterionResult, { lines, limits, joined }: ConditionChart): number | undefined {
   const highest = (all: readonly LabelledSeries[]) =>
     Math.max(...all.flatMap(({ values }) => values.filter((value) => value !== null)));
   const isCrossed = firing.length > 0 && joined === undefined;
   return isCrossed && highest(lines) > 0 && highest(limits) > 2 * highest(lines) ? highest(lines) : undefined;
 }
 
-function dataOf(criterion: CriterionResult, chart: ConditionChart): ChartData {
+function toChartData(criterion: CriterionResult, chart: ConditionChart): ChartData {
   const { lines, limits, times, isLowBad } = chart;
   const values = [...lines, ...limits].flatMap((series) => series.values.filter((value) => value !== null));
-  const unit = chartUnitOf(criterion, chart);
-  // By name, so that a node has the same colour in every chart.
+  const unit = chartUnit(criterion, chart);
+  // Sort by name, so that a node has the same colour in every chart.
   const named = lines
-    .map((line) => ({ name: nameOf(line) || 'value', values: line.values }))
+    .map((line) => ({ name: seriesName(line) || 'value', values: line.values }))
     .sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
   const spans =
     criterion.provenBy === undefined ? union(criterion.firing) : (criterion.provenBy.moments ?? [criterion.provenBy]);
@@ -114,14 +120,14 @@ function dataOf(criterion: CriterionResult, chart: ConditionChart): ChartData {
     height: HEIGHT,
     // A share near 100 % would be a flat line on an axis from zero.
     min: values.some((value) => value < 0) || (isLowBad && unit === 'percentunit') ? undefined : 0,
-    max: isLowBad ? undefined : maxOf(criterion, chart),
+    max: isLowBad ? undefined : axisTop(criterion, chart),
     extreme: isLowBad ? 'min' : 'max',
     times: times.map((time) => time / 1000),
     firing: spans.map(({ from, to }) => ({ name: criterion.alert, from: from / 1000, to: to / 1000 })),
     series: [
       ...named,
       ...limits.map((line) => ({
-        name: limits.length > 1 ? `limit of ${nameOf(line)}` : 'limit',
+        name: limits.length > 1 ? `limit of ${seriesName(line)}` : 'limit',
         values: line.values,
       })),
     ],
@@ -134,7 +140,7 @@ export function criterionChartData(input: PageInput): (readonly [string, ChartDa
     'because' in charts
       ? []
       : charts.flatMap((chart, place) =>
-          chart.lines.length === 0 ? [] : [[idOf(input, criterion, place), dataOf(criterion, chart)] as const],
+          chart.lines.length === 0 ? [] : [[chartId(input, criterion, place), toChartData(criterion, chart)] as const],
         ),
   );
 }

@@ -15,11 +15,11 @@ export interface ChartData {
   readonly max?: number;
   readonly stacked: boolean;
   readonly steps: boolean;
-  /** In CSS pixels, for a chart that is higher or lower than the others. */
+  /** The height in CSS pixels, for a chart that is higher or lower than the others. */
   readonly height?: number;
   /** The extreme that the legend shows: `max` unless given. */
   readonly extreme?: 'min' | 'max';
-  /** These replace the page's, for a chart about one rule. */
+  /** A chart about one rule has its own times and firings, which replace those of the page. */
   readonly times?: readonly number[];
   readonly firing?: readonly Mark[];
   /** A heatmap has one series for each bucket, lowest first. */
@@ -33,7 +33,7 @@ export interface Mark {
 }
 
 export interface PageData {
-  /** Start of the load: the zero of the axes. With 0, the axes show the time of day. */
+  /** The start of the load, which is the zero of the axes. With 0, the axes show the time of day. */
   readonly origin: number;
   readonly times: readonly number[];
   readonly faults: readonly Mark[];

@@ -11,18 +11,18 @@ import { fileURLToPath } from 'node:url';
 const SCRIPTS = { 'page.js': '../browser/main.ts', 'live.js': '../browser/live/main.ts' } as const;
 type ScriptName = keyof typeof SCRIPTS;
 
-/** The sources of a module and of all that it imports at run time. What comes later uses what came before. */
-function sourcesOf(module: URL, seen = new Set<string>()): string[] {
+/** Returns the sources of a module and of all that it imports at run time, dependencies first. */
+function collectSources(module: URL, seen = new Set<string>()): string[] {
   if (seen.has(module.href)) return [];
   seen.add(module.href);
   const source = readFileSync(module, 'utf8');
   const imports = [...source.matchAll(/^import (?!type )[^;]*?from '(\.[^']*)';$/gm)];
-  return [...imports.flatMap(([, path = '']) => sourcesOf(new URL(path, module), seen)), source];
+  return [...imports.flatMap(([, path = '']) => collectSources(new URL(path, module), seen)), source];
 }
 
 /**
- * One script of several modules: types go, imports between the modules go, exports become plain declarations. It holds because
- * the modules share no top-level name and import nothing else at run time; a test parses the result.
+ * Joins modules into one script: it strips types and imports, and turns exports into plain declarations. This works
+ * because the modules share no top-level name and import no package at run time. A test parses the result.
  */
 function joinModules(sources: readonly string[]): string {
   // Jest has a `node:module` of its own, which cannot strip types.
@@ -36,24 +36,24 @@ function joinModules(sources: readonly string[]): string {
 }
 
 export function generatedScript(name: ScriptName = 'page.js'): string {
-  return joinModules(sourcesOf(new URL(SCRIPTS[name], import.meta.url)));
+  return joinModules(collectSources(new URL(SCRIPTS[name], import.meta.url)));
 }
 
-function fileOf(name: ScriptName): string {
+function scriptPath(name: ScriptName): string {
   return fileURLToPath(new URL(`../generated/${name}`, import.meta.url));
 }
 
 export function committedScript(name: ScriptName = 'page.js'): string {
-  return readFileSync(fileOf(name), 'utf8');
+  return readFileSync(scriptPath(name), 'utf8');
 }
 
 function main(): void {
   for (const name of Object.keys(SCRIPTS) as ScriptName[]) {
     if (!process.argv.includes('--check')) {
-      writeFileSync(fileOf(name), generatedScript(name));
+      writeFileSync(scriptPath(name), generatedScript(name));
     } else if (committedScript(name) !== generatedScript(name)) {
       console.error(
-        `${fileOf(name)} is not what browser/ generates: run npm run node -- orchestrator/report/page/generate.ts`,
+        `${scriptPath(name)} is not what browser/ generates: run npm run node -- orchestrator/report/page/generate.ts`,
       );
       process.exitCode = 1;
     }

@@ -10,24 +10,24 @@ import type { RunRecord } from '../../model/record.ts';
 import { repeatCommand } from '../../model/repetition.ts';
 import type { Objective } from '../../model/scenario.ts';
 import {
-  endOf,
-  furtherReasonsOf,
-  headlineOf,
+  alertHeadline,
+  firedWithoutCriterion,
+  furtherReasons,
   OUTCOMES,
   outcomeOf,
   pausesText,
   type ReportInput,
+  reportWindow,
+  runEnd,
   sentenceOf,
-  shownWindowOf,
   startedFromText,
-  unaskedAlertsOf,
 } from '../input.ts';
 import { formatLoad } from '../load_sentence.ts';
 import { formatObjective } from '../objectives.ts';
 import type { PanelData } from '../panels.ts';
 import { setupWords } from '../setup_facts.ts';
 import { renderSentence } from './sentence.ts';
-import { isLatencyUnderFault, objectiveOf, type TileValue, tileName, tileText, tileValue } from './tiles.ts';
+import { isLatencyUnderFault, type TileValue, tileName, tileObjective, tileText, tileValue } from './tiles.ts';
 
 /** The number of further reasons that are not folded away, so that the timeline is visible without scrolling. */
 const FURTHER_OPEN = 2;
@@ -43,9 +43,9 @@ export function renderHeader(input: ReportInput): Markup {
   const { record } = input;
   const outcome = outcomeOf(record);
   const { word, symbol } = OUTCOMES[outcome];
-  const unasked = unaskedAlertsOf(input);
-  const headline = headlineOf(record);
-  const further = furtherReasonsOf(record).map(({ text }) => text);
+  const unasked = firedWithoutCriterion(input);
+  const headline = alertHeadline(record);
+  const further = furtherReasons(record).map(({ text }) => text);
   const { scenario } = record;
   const repeat = outcome === 'fail' || outcome === 'inconclusive' ? repeatCommand(record, input.program) : undefined;
   return html`<header class="top" data-outcome="${outcome}">
@@ -56,29 +56,29 @@ export function renderHeader(input: ReportInput): Markup {
 ${list(further.slice(0, FURTHER_OPEN))}${further.length > FURTHER_OPEN && html`<details><summary>${counted(further.length - FURTHER_OPEN, 'more reason')}</summary>${list(further.slice(FURTHER_OPEN))}</details>`}
 ${record.error && errorText(record.error).trim().includes('\n') && html`<details class="whole"><summary>The whole error</summary><pre>${errorText(record.error)}</pre></details>\n`}<p class="facts"><span>${scenario.id}</span><span>${record.system}, ${describeNodes(scenario)}</span>${setupWords(record).map((word) => html`<span>${word}</span>`)}<span>${record.observed === undefined ? formatLoad(scenario.load) : 'an existing system'}</span>${startedFromText(record) && html`<span>${startedFromText(record)}</span>`}${scenario.overlay === 'ci' && html`<span>shrunk for CI</span>`}${scenario.timeScale !== 1 && html`<span>time × ${scenario.timeScale}</span>`}<span><time datetime="${new Date(record.startedAt).toISOString()}">${formatInstant(
     record.startedAt,
-  )}</time></span><span>took ${formatSeconds((endOf(record) - record.startedAt) / 1000, 0)}</span><span>seed ${record.seed}</span></p>
-${record.simulated && html`<p class="facts"><b>${record.simulated}</b></p>`}${record.observed && html`<p class="facts">${existingText(record.observed, shownWindowOf(record)).map((text) => html`<span>${text}</span>`)}</p>`}
+  )}</time></span><span>took ${formatSeconds((runEnd(record) - record.startedAt) / 1000, 0)}</span><span>seed ${record.seed}</span></p>
+${record.simulated && html`<p class="facts"><b>${record.simulated}</b></p>`}${record.observed && html`<p class="facts">${existingText(record.observed, reportWindow(record)).map((text) => html`<span>${text}</span>`)}</p>`}
 ${repeat !== undefined && html`<p class="facts">Repeat: <code class="command">${repeat}</code></p>`}
 ${unasked.length > 0 && html`<p class="facts">These alerts fired too, but are no criteria: ${unasked.join(', ')}.</p>`}
 </div>
 </header>`;
 }
 
-/** The main figures of the run. */
+/** Renders the main figures of the run. */
 export function renderVerdictTiles(tiles: readonly PanelData[], record: RunRecord): Markup | false {
   return tiles.length > 0 && html`<ul class="tiles">${tiles.map((tile) => renderVerdictTile(tile, record))}</ul>`;
 }
 
-/** Durations must stay below their objective, shares and rates above it. */
+/** Whether a value misses its objective. Durations must stay below it, and shares and rates above it. */
 function isWorse(value: number | null, objective: Objective): boolean {
   if (value === null) return false;
   return objective.unit === 'seconds' ? value > objective.value : value < objective.value;
 }
 
-/** A tile at the top of the page. Without a verdict no tile is green, since the run is incomplete. */
+/** Renders a tile at the top of the page. Without a verdict no tile is green, since the run is incomplete. */
 function renderVerdictTile(panel: PanelData, record: RunRecord): Markup {
   const { value, state } = tileValue(panel);
-  const objective = isLatencyUnderFault(panel, record) ? undefined : objectiveOf(panel, record);
+  const objective = isLatencyUnderFault(panel, record) ? undefined : tileObjective(panel, record);
   const text = tileText(panel, record);
   const name = tileName(panel, record);
   if (objective !== undefined && isWorse(value, objective))
@@ -86,13 +86,13 @@ function renderVerdictTile(panel: PanelData, record: RunRecord): Markup {
   return tile({ panel, text, name }, state === 'good' && outcomeOf(record) === 'none' ? 'plain' : state);
 }
 
-/** A stat panel of any other row. */
+/** Renders a stat panel of a dashboard. */
 export function renderTile(panel: PanelData): Markup {
   const { text, state } = tileValue(panel);
   return tile({ panel, text, name: panel.title }, state);
 }
 
-/** A tile with its value and name. A red tile also says so in words. */
+/** Renders a tile with its value and name. A red tile also says so in words. */
 function tile(
   { panel, text, name }: { readonly panel: PanelData; readonly text: string; readonly name: string },
   state: TileValue['state'],

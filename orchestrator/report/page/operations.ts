@@ -7,7 +7,7 @@ import { type Dot, LATENCY_MS_MIN, type OperationDots, type OutcomeDots } from '
 import type { PageInput } from './input.ts';
 import { position, renderTickLines, type TimeAxis } from './time_axis.ts';
 
-/** In CSS pixels. */
+/** The height of the chart in CSS pixels. */
 const HEIGHT = 170;
 const MARGIN = 7;
 /** The room at the top for operations without a latency. */
@@ -24,11 +24,11 @@ const OUTCOME_NAMES: Readonly<Record<OutcomeDots['outcome'], string>> = {
 /** A logarithmic axis from one power of ten to another. */
 interface LatencyAxis {
   readonly ticks: readonly { readonly y: number; readonly text: string }[];
-  /** In CSS pixels from the top. */
+  /** Returns the distance from the top in CSS pixels. */
   y(ms: number | null): number;
 }
 
-function latencyAxisOf(dots: readonly Dot[]): LatencyAxis {
+function latencyAxis(dots: readonly Dot[]): LatencyAxis {
   const latencies = dots.flatMap(({ ms }) => (ms ? [Math.max(LATENCY_MS_MIN, ms)] : []));
   const lowest = Math.floor(Math.log10(latencies.reduce((a, b) => Math.min(a, b), latencies[0] ?? 1)));
   const highest = Math.max(lowest + 1, Math.ceil(Math.log10(latencies.reduce((a, b) => Math.max(a, b), 1))));
@@ -44,8 +44,11 @@ function latencyAxisOf(dots: readonly Dot[]): LatencyAxis {
   return { y, ticks: hasUnanswered ? [...ticks, { y: y(null), text: 'no answer' }] : ticks };
 }
 
-/** A path of lines without a length, whose round ends are the dots. It takes a fifth of the bytes of circles. */
-function pathOf(dots: readonly Dot[], time: TimeAxis, latency: LatencyAxis): string {
+/**
+ * Returns an SVG path that draws each dot as a line of length zero with round caps. That takes a fifth of the bytes of
+ * circles.
+ */
+function dotsPath(dots: readonly Dot[], time: TimeAxis, latency: LatencyAxis): string {
   const points = dots.map(({ start, ms }) => {
     const x = Math.round((position(start, time) / 100) * BOX.width);
     const y = Math.round((latency.y(ms) / HEIGHT) * BOX.height);
@@ -65,7 +68,7 @@ function faultShades({ faults }: RunRecord, time: TimeAxis): Markup[] {
 
 const countText = ({ count, outcome }: OutcomeDots) => `${formatValue(count, 'none')} ${OUTCOME_NAMES[outcome]}`;
 
-function notesOf({ outcomes, isComplete, later }: OperationDots): string[] {
+function chartNotes({ outcomes, isComplete, later }: OperationDots): string[] {
   const thinned = outcomes
     .filter(({ count, dots }) => dots.length < count)
     .map((each) => `${formatValue(each.dots.length, 'none')} dots stand for ${countText(each)}`);
@@ -83,14 +86,14 @@ export function renderOperations({ record, operations }: PageInput, time: TimeAx
   if (operations === null)
     return html`<p class="note">No chart of single operations: this run has no history of them. Rates and latencies are among the charts below.</p>`;
   const { outcomes } = operations;
-  const latency = latencyAxisOf(outcomes.flatMap(({ dots }) => dots));
+  const latency = latencyAxis(outcomes.flatMap(({ dots }) => dots));
   const legend = outcomes.map((each) => html`<li><i class="${each.outcome}"></i>${countText(each)}</li>`);
   const grid = latency.ticks.map(({ y }) => html`<line class="tick" x1="0" x2="100%" y1="${y}" y2="${y}"/>`);
   const labels = latency.ticks.map(({ y, text }) => html`<text class="latency" y="${y + 4}">${text}</text>`);
   const paths = outcomes.map(
-    ({ outcome, dots }) => html`<path class="${outcome}" d="${pathOf(dots, time, latency)}"/>`,
+    ({ outcome, dots }) => html`<path class="${outcome}" d="${dotsPath(dots, time, latency)}"/>`,
   );
   const spoken = `Latency of each operation over time: ${outcomes.map(countText).join(', ')}`;
   return html`<figure class="lane operations"><figcaption class="lane-name"><b>Latency of each operation</b><ul>${legend}</ul></figcaption>
-<svg role="img" aria-label="${spoken}" height="${HEIGHT}">${faultShades(record, time)}${renderTickLines(time)}${grid}<svg class="dots" viewBox="0 0 ${BOX.width} ${BOX.height}" preserveAspectRatio="none">${paths}</svg>${labels}</svg></figure>${notesOf(operations).map((note) => html`<p class="note">${note}</p>`)}`;
+<svg role="img" aria-label="${spoken}" height="${HEIGHT}">${faultShades(record, time)}${renderTickLines(time)}${grid}<svg class="dots" viewBox="0 0 ${BOX.width} ${BOX.height}" preserveAspectRatio="none">${paths}</svg>${labels}</svg></figure>${chartNotes(operations).map((note) => html`<p class="note">${note}</p>`)}`;
 }

@@ -1,4 +1,4 @@
-/** A sentence of the verdict or of a rule, in which backticks mean code as they do in Markdown. */
+/** Renders a sentence of the verdict or of a rule, in which backticks mean code as they do in Markdown. */
 import { html, type Markup } from '../../../basics/markup.ts';
 
 export function renderSentence(text: string): Markup {

@@ -2,14 +2,14 @@ import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../../model/record.ts';
 import type { Panels } from '../panels.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
-import { tilesOf, withFigures } from './tiles.ts';
+import { topTiles, withFigures } from './tiles.ts';
 
 test('a run that ended before its checkers began has no tile for their missing results', () => {
   const tile = { kind: 'stat', title: 'Checkers without a result', series: [{ values: [2] }] };
   const panels = { dashboards: [{ rows: [{ panels: [tile] }] }] } as unknown as Panels;
   const record = syntheticRecord('fail');
-  expect(tilesOf(panels, record)).toEqual([tile]);
-  expect(tilesOf(panels, { ...record, verdict: undefined, checkers: undefined })).toEqual([]);
+  expect(topTiles(panels, record)).toEqual([tile]);
+  expect(topTiles(panels, { ...record, verdict: undefined, checkers: undefined })).toEqual([]);
 });
 
 test('a run that ended before its first fault has no recovery', () => {
@@ -17,7 +17,7 @@ test('a run that ended before its first fault has no recovery', () => {
   const panels = { dashboards: [{ rows: [{ panels: [tile] }] }] } as unknown as Panels;
   const record = syntheticRecord('fail');
   const faults = record.faults.map((fault) => ({ ...fault, injectedAt: undefined }));
-  expect([tilesOf(panels, record), tilesOf(panels, { ...record, faults })]).toEqual([[tile], []]);
+  expect([topTiles(panels, record), topTiles(panels, { ...record, faults })]).toEqual([[tile], []]);
 });
 
 test('the tile of lost writes says "at least" unless the count is exact', () => {

@@ -15,10 +15,10 @@ export interface TileValue {
 }
 
 /**
- * The tiles at the top of a report: the first row of the first dashboard. A run that injected no fault has no "Recovery", and
- * one that ended before its checkers began is not blamed for their results.
+ * The tiles at the top of a report: the first row of the first dashboard. "Recovery" is left out if no fault was
+ * injected, and the tile about checkers if the run ended before they began.
  */
-export function tilesOf(panels: Panels | null, record: RunRecord): readonly PanelData[] {
+export function topTiles(panels: Panels | null, record: RunRecord): readonly PanelData[] {
   const leftOut = [
     record.faults.every(({ injectedAt }) => injectedAt === undefined) && 'Recovery',
     outcomeOf(record) === 'none' && !record.checkers && 'Checkers without a result',
@@ -29,8 +29,9 @@ export function tilesOf(panels: Panels | null, record: RunRecord): readonly Pane
 }
 
 /**
- * Puts the figures of the operations into the tiles that ask k6's series for them. Those series have latencies in
- * buckets 9 % wide, and lack what k6 could not send. Where no Prometheus watched the run, the verdict counts the alerts.
+ * Replaces the values of tiles that query k6's series with the exact figures of the operations. Those series have
+ * latencies in buckets 9 % wide, and lack what k6 could not send. If no Prometheus watched the run, the number of
+ * alerts comes from the verdict.
  */
 export function withFigures(panels: Panels | null, figures: Figures | null, record: RunRecord): Panels | null {
   if (panels === null) return null;
@@ -65,7 +66,10 @@ export function withFigures(panels: Panels | null, figures: Figures | null, reco
   return { ...panels, dashboards };
 }
 
-/** The dashboards call the number of lost writes a lower bound, since they do not know the run's model. */
+/**
+ * Removes "at least" from the number of lost writes if it is exact. The dashboards always call the number of lost
+ * writes a lower bound, since they do not know the run's model.
+ */
 function withExactLoss(panel: PanelData, { checkers }: RunRecord): PanelData {
   const showsLoss = panel.queries.some((query) => query.includes('gameday_acknowledged_writes_lost'));
   if (!showsLoss || checkers?.durability?.isExact !== true) return panel;
@@ -103,8 +107,8 @@ export function tileValue(panel: PanelData): TileValue {
   return { text: formatValue(value, panel.unit, panel.decimals), value, state };
 }
 
-/** A tile's objective is the one of its name: "Write p99" has `write_p99`. */
-export function objectiveOf(tile: PanelData, record: RunRecord): Objective | undefined {
+/** Returns the objective that has the tile's name: "Write p99" has `write_p99`. */
+export function tileObjective(tile: PanelData, record: RunRecord): Objective | undefined {
   const name = tile.title.toLowerCase().replaceAll(' ', '_');
   const { objectives, faults } = record.scenario;
   // A tile covers the whole run, so it has no objective if a fault overrides that objective.

@@ -4,9 +4,9 @@ import { html, type Markup } from '../../../basics/markup.ts';
 import { formatClock, formatOffset } from '../../model/format.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
-import { originOf, shownWindowOf } from '../input.ts';
+import { originOf, reportWindow } from '../input.ts';
 
-/** Steps between two ticks that read well on a clock, in seconds. */
+/** The round steps between two ticks, in seconds. */
 const TICK_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 21_600];
 const TICKS_MAX = 8;
 
@@ -18,8 +18,8 @@ export interface TimeAxis extends Span {
   readonly ticks: readonly number[];
 }
 
-export function timeAxisOf(record: RunRecord): TimeAxis {
-  const { from, to } = shownWindowOf(record);
+export function timeAxis(record: RunRecord): TimeAxis {
+  const { from, to } = reportWindow(record);
   const origin = originOf(record);
   const seconds = (to - from) / 1000;
   const step =
@@ -41,7 +41,9 @@ export function renderTickLines(axis: TimeAxis): Markup {
   return html`${places.map((x) => html`<line class="tick" x1="${x}%" x2="${x}%" y1="0" y2="100%"/>`)}`;
 }
 
-/** Two lines of labels: offsets from the start of the load, as in the scenario, and the time of day, as in logs. */
+/**
+ * Renders two lines of labels: offsets from the start of the load, as in the scenario, and the time of day, as in logs.
+ */
 export function renderTimeAxis(axis: TimeAxis): Markup {
   const line = (name: string, textOf: (tick: number) => string) =>
     html`<div class="lane axis" aria-hidden="true"><span class="lane-name">${name}</span><svg height="15">${axis.ticks.map(

@@ -9,12 +9,12 @@ import { recoveryStart } from '../../model/permanent_faults.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { union } from '../../model/spans.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
-import { endOf, originOf, type ReportInput, shownWindowOf, sortedCriteria, tookText } from '../input.ts';
+import { originOf, type ReportInput, reportWindow, runEnd, sortedCriteria, tookText } from '../input.ts';
 import type { FiringInterval } from '../panels.ts';
 import type { PageInput } from './input.ts';
 import { renderOperations } from './operations.ts';
 import { renderTable } from './table.ts';
-import { position, renderTickLines, renderTimeAxis, type TimeAxis, timeAxisOf } from './time_axis.ts';
+import { position, renderTickLines, renderTimeAxis, type TimeAxis, timeAxis } from './time_axis.ts';
 
 interface Bar {
   readonly from: number;
@@ -32,7 +32,7 @@ interface Lane {
 
 /** With more faults than this, they share lanes, so that the alerts stay on the first screen. */
 const FAULT_LANES_MAX = 3;
-/** Operations of a proof that are closer than this share of the width are one bar. */
+/** Violating operations that are closer than this share of the width are drawn as one bar. */
 const GAP_SHARE_MIN = 0.02;
 
 function faultBars(fault: FaultRecord, end: number, text: string): Bar[] {
@@ -44,9 +44,9 @@ function faultBars(fault: FaultRecord, end: number, text: string): Bar[] {
   return bars;
 }
 
-/** One lane for all injections of a fault, or as few lanes as the faults need without covering each other. */
+/** Returns a lane for each fault. If there are many faults, they share as few lanes as possible without overlapping. */
 function faultLanes(record: RunRecord): Lane[] {
-  const end = endOf(record);
+  const end = runEnd(record);
   const byName = [...groupBy(record.faults, ({ name }) => name)];
   const textOf = (fault: FaultRecord) =>
     fault.injection === undefined ? `${fault.kind} ${fault.target}` : injectionName(fault);
@@ -67,18 +67,19 @@ function faultLanes(record: RunRecord): Lane[] {
 }
 
 function lanes({ record, panels }: ReportInput): Lane[] {
-  const end = endOf(record);
+  const end = runEnd(record);
   const phases = record.phases.map(({ name, from, to = end }) => ({ from, to, kind: 'phase', text: name }));
-  // An existing system is only looked at: nothing is loaded.
+  // A run on an existing system starts no load, so it has no phases to show.
   const phaseLanes = record.observed === undefined ? [{ name: 'phase', bars: phases }] : [];
   return [...phaseLanes, ...faultLanes(record), ...alertLanes(record, panels?.firing ?? [])];
 }
 
 /**
- * A lane for each alert: criteria first, gravest first. It also shows firing outside a criterion's window, and alerts without a criterion.
+ * Returns a lane for each alert, starting with the most severe criterion. The lanes also show firings outside a
+ * criterion's window, and alerts without a criterion.
  */
 function alertLanes(record: RunRecord, recorded: readonly FiringInterval[]): Lane[] {
-  const axis = shownWindowOf(record);
+  const axis = reportWindow(record);
   const criteriaOf = groupBy(sortedCriteria(record), ({ alert }) => alert);
   // Use the scenario's criteria, which exist even if the run was never judged.
   const asked = new Set([...record.scenario.criteria.map(({ alert }) => alert), ...criteriaOf.keys()]);
@@ -90,9 +91,9 @@ function alertLanes(record: RunRecord, recorded: readonly FiringInterval[]): Lan
       const outside = (recordedOf.get(alert) ?? []).filter((span) =>
         criteria.every(({ window }) => span.to < window.from || span.from > window.to),
       );
-      // The gravest criterion is drawn last, over the others.
+      // The most severe criterion is drawn last, over the others.
       const bars = [
-        ...barsOf(outside, 'noted', 'firing'),
+        ...mergedBars(outside, 'noted', 'firing'),
         ...criteria.toReversed().flatMap((each) => [...criterionBars(each, axis), ...silenceBars(each, record)]),
       ];
       return { name: `alert: ${alert}${asked.has(alert) ? '' : ' (no criterion)'}`, bars: distinct(bars) };
@@ -109,12 +110,12 @@ function distinct(bars: readonly Bar[]): Bar[] {
 function criterionBars({ result, expect, firing, pending, provenBy, expr }: CriterionResult, axis: Span): Bar[] {
   const kind = result === 'fail' ? 'firing' : 'noted';
   // Hide the pending spans of a criterion that passed without firing.
-  const waiting = result === 'pass' && firing.length === 0 ? [] : barsOf(pending, 'pending', 'pending');
+  const waiting = result === 'pass' && firing.length === 0 ? [] : mergedBars(pending, 'pending', 'pending');
   const allowed = expect === 'firing' ? 'firing, as it must' : 'firing, as it may';
   const fired = result === 'pass' ? allowed : 'firing';
   const text = expr.includes('gameday_checker_pending') ? 'found' : fired;
-  if (provenBy === undefined) return [...waiting, ...barsOf(firing, kind, text)];
-  return [...proofBars(provenBy, kind, expr, axis), ...barsOf(firing, 'found', 'found')];
+  if (provenBy === undefined) return [...waiting, ...mergedBars(firing, kind, text)];
+  return [...proofBars(provenBy, kind, expr, axis), ...mergedBars(firing, 'found', 'found')];
 }
 
 /** The time in which an alert had to fire, if it failed by never firing. */
@@ -123,12 +124,12 @@ function silenceBars({ result, expect, firing, during, window }: CriterionResult
   const faults = record.faults.flatMap(({ name, injectedAt, healedAt = window.to }) =>
     name === during && injectedAt !== undefined ? [{ from: injectedAt, to: healedAt }] : [],
   );
-  return barsOf(during === undefined ? [window] : faults, 'missed', 'did not fire');
+  return mergedBars(during === undefined ? [window] : faults, 'missed', 'did not fire');
 }
 
-/** The operations that prove a violation, where they began. */
+/** Returns bars at the start times of the operations that prove a violation. */
 function proofBars(proof: NonNullable<CriterionResult['provenBy']>, kind: string, expr: string, axis: Span): Bar[] {
-  if (proof.moments === undefined) return barsOf([proof], kind, 'happened');
+  if (proof.moments === undefined) return mergedBars([proof], kind, 'happened');
   const bursts: Moment[] = [];
   for (const moment of proof.moments) {
     const last = bursts.at(-1);
@@ -145,8 +146,8 @@ function proofBars(proof: NonNullable<CriterionResult['provenBy']>, kind: string
   }));
 }
 
-/** Spans that overlap, as those of several nodes do, become one bar. */
-function barsOf(spans: readonly Span[], kind: string, text: string): Bar[] {
+/** Returns bars for the spans. Spans that overlap, as those of several nodes do, become one bar. */
+function mergedBars(spans: readonly Span[], kind: string, text: string): Bar[] {
   // One evaluation or one operation may be a span without a length.
   const lasting = spans.map(({ from, to }) => ({ from, to: Math.max(to, from + 1) }));
   return union(lasting).map(({ from, to }) => ({ from, to, kind, text }));
@@ -211,7 +212,7 @@ function faultRow(fault: FaultRecord, origin: number, end: number, zoomable: boo
 }
 
 export function renderTimeline(input: PageInput): Markup {
-  const axis = timeAxisOf(input.record);
+  const axis = timeAxis(input.record);
   return html`<section id="timeline" aria-label="Timeline"><div class="timeline">${lanes(input).map((entry) => lane(entry, axis))}${renderTimeAxis(axis)}${renderOperations(input, axis)}</div></section>`;
 }
 
@@ -219,7 +220,7 @@ export function renderTimeline(input: PageInput): Markup {
 export function renderFaults({ record, panels }: ReportInput): Markup | false {
   if (record.faults.length === 0) return false;
   const origin = originOf(record);
-  const { to } = shownWindowOf(record);
+  const { to } = reportWindow(record);
   const rows = record.faults.map((fault) => faultRow(fault, origin, to, panels !== null));
   return html`<section id="faults"><h2>Faults and recoveries</h2>${renderTable(
     FAULT_COLUMNS,

@@ -4,7 +4,7 @@ import { html, type Markup } from '../../../basics/markup.ts';
 import { formatSeconds } from '../../model/format.ts';
 import type { Waterfall } from '../../model/traces.ts';
 import { originOf, type ReportInput } from '../input.ts';
-import { activeFaultsText, rowsOf, slowSpanText, slowTitle, traceTitle } from '../waterfall.ts';
+import { activeFaultsText, slowSpanText, slowTitle, traceTitle, waterfallRows } from '../waterfall.ts';
 
 /** The narrowest bar in percent of the width, so that the shortest span is visible. */
 const BAR_MIN = 0.3;
@@ -18,8 +18,8 @@ export function renderTraces({ record }: ReportInput): Markup | false {
   return groups !== undefined && html`<section id="traces"><h2>Traces</h2>${groups}</section>`;
 }
 
-/** Round times since the start of the trace, with their places in percent of the width. */
-function ticksOf({ from, to }: Waterfall): { readonly x: number; readonly text: string }[] {
+/** Returns round times since the start of the trace, with their positions in percent of the width. */
+function traceTicks({ from, to }: Waterfall): { readonly x: number; readonly text: string }[] {
   const lengthMs = to - from;
   if (lengthMs <= 0) return [];
   const power = 10 ** Math.floor(Math.log10(lengthMs / TICKS_MAX));
@@ -31,13 +31,13 @@ function ticksOf({ from, to }: Waterfall): { readonly x: number; readonly text: 
 }
 
 function waterfall(trace: Waterfall, origin: number, isOpen: boolean): Markup {
-  const ticks = ticksOf(trace);
+  const ticks = traceTicks(trace);
   const lines = ticks.map(({ x }) => html`<line x1="${x}%" x2="${x}%" y2="100%"/>`);
   const labels = ticks.map(({ x, text }, place) => {
     const anchor = place === 0 ? 'start' : x > 95 ? 'end' : 'middle';
     return html`<text${place % 2 === 1 && html` class="tight"`} x="${x}%" y="14" text-anchor="${anchor}">${text}</text>`;
   });
-  const rows = rowsOf(trace).map(({ source, name, depth, took, left, right, error, isSlow }) => {
+  const rows = waterfallRows(trace).map(({ source, name, depth, took, left, right, error, isSlow }) => {
     const x = Math.min(100 - BAR_MIN, left * 100);
     const width = Math.max(BAR_MIN, (right - left) * 100);
     const kinds = [error !== undefined && 'failed', isSlow && 'slow'].filter(Boolean).join(' ');

@@ -1,10 +1,13 @@
-/** A violation of linearizability drawn: a lane for each process, a bar for each operation, the impossible one in red. */
+/**
+ * Draws a violation of linearizability with a lane for each process, a bar for each operation, the impossible one in
+ * red.
+ */
 
 import { html, type Markup } from '../../../basics/markup.ts';
 import type { Operation, Violation } from '../../../checkers/types/findings.ts';
 import { formatSeconds } from '../../model/format.ts';
 import { processName } from '../../model/record.ts';
-import { beforeText, momentsOf, operationLabel } from '../violation.ts';
+import { beforeText, eventTimes, operationLabel } from '../violation.ts';
 
 /** The widest drawing in pixels. A drawing is only as wide as its labels need, so short ones fit on a phone. */
 const WIDTH_MAX = 960;
@@ -16,7 +19,7 @@ const BAR_WIDTH_MIN = 4;
 const CHARACTER_WIDTH = 6.8;
 const TICK_LABEL_WIDTH = 60;
 
-/** The drawing with its sentence. */
+/** Renders the drawing with its caption. Its colours are classes of `style.css`, so that it follows the theme. */
 export function renderViolation(violation: Violation): Markup {
   const { key, reason } = violation;
   return html`<figure class="violation"><figcaption><b>Entry ${key}</b>: ${reason}. ${beforeText(violation)} Only the order counts: every moment has the same room.</figcaption><div class="scroll">${drawing(violation)}</div></figure>`;
@@ -49,7 +52,7 @@ class Scale {
 
   /** A step is wide enough for each label to end before the next operation of its process. The last labels extend into the margin. */
   constructor(window: readonly Operation[]) {
-    this.#moments = momentsOf(window);
+    this.#moments = eventTimes(window);
     const steps = Math.max(1, this.#moments.length - 1);
     const labels = window.map((operation) => {
       const next = window.find(({ process, start }) => process === operation.process && start > operation.start);
@@ -96,7 +99,7 @@ function bar(operation: Operation, { scale, y, room }: Place, isImpossible: bool
   const kind = isImpossible ? 'impossible' : isObservation ? 'observation' : 'write';
   const said = operationLabel(operation);
   const text = isImpossible ? `✘ ${said}` : said;
-  // At the right edge there is room on the left only.
+  // A label at the right edge extends to the left.
   const endsRight = from + text.length * CHARACTER_WIDTH > scale.width;
   const characters = Math.max(3, Math.floor(room / CHARACTER_WIDTH));
   const shown = endsRight || text.length <= characters ? text : `${text.slice(0, characters - 1)}…`;

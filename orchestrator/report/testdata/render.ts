@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { loadDashboards } from '../dashboards.ts';
 import { renderHtml } from '../html.ts';
-import { type ReportInput, shownWindowOf } from '../input.ts';
+import { type ReportInput, reportWindow } from '../input.ts';
 import { parseLoadSummary } from '../../programs/k6/summary.ts';
 import { loadAssets } from '../page/assets.ts';
 import { collectPanels, windowOf } from '../panels.ts';
@@ -17,7 +17,7 @@ const dashboards = await loadDashboards(
 const assets = await loadAssets();
 const records = { pass: syntheticRecord('pass'), fail: syntheticRecord('fail'), inconclusive: syntheticRecord('inconclusive'), partial: interruptedRecord() };
 for (const [name, record] of Object.entries(records)) {
-  const window = shownWindowOf(record);
+  const window = reportWindow(record);
   const panels = name === 'partial' ? null : await collectPanels(dashboards, new SyntheticQueries(), windowOf(window.from, window.to));
   const input: ReportInput = { record, panels, load: name === 'partial' ? null : parseLoadSummary(K6_SUMMARY), runbooks: RUNBOOKS };
   writeFileSync(`${directory}/${name}.html`, renderHtml(input, assets));

@@ -4,7 +4,7 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { ownFilesOf } from '../../inputs/system_files.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { dashboardLink } from '../../programs/grafana/server.ts';
-import { shownWindowOf } from '../../report/input.ts';
+import { reportWindow } from '../../report/input.ts';
 import type { StageInput } from '../options.ts';
 import type { Viewer, ViewerHost } from './viewer.ts';
 
@@ -36,7 +36,7 @@ async function showSeries(host: ViewerHost, input: StageInput, viewer: Viewer): 
     return false;
   }
   const api = `${viewer.prometheusUrl}/api/v1/`;
-  const { from, to } = shownWindowOf(input.record);
+  const { from, to } = reportWindow(input.record);
   host.print(`Prometheus  ${api} (read-only), for example:`);
   host.print(`            curl -s '${api}query_range?query=up&start=${from / 1000}&end=${to / 1000}&step=5'`);
   return true;
@@ -55,6 +55,6 @@ async function showDashboards(
     ownDashboards: ownFilesOf(root, record, directory).dashboards,
     scrapeIntervalMs: record.scrapeIntervalMs ?? SCRAPE_MS,
   });
-  const view = { ...shownWindowOf(record), runId: record.id };
+  const view = { ...reportWindow(record), runId: record.id };
   if (url !== undefined) host.print(`Grafana     ${dashboardLink(url, 'overview', view)}`);
 }

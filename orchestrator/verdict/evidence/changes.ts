@@ -28,7 +28,7 @@ export function changeFindings({ record, results, load }: EvidenceInput): Findin
   return findings.length > 0 ? findings : [shown('nothing')];
 }
 
-/** One sentence for each factor that `stretch: auto` chose for a judged alert. */
+/** Returns one sentence for each factor that `stretch: auto` chose for a judged alert. */
 function automaticStretches(results: readonly CriterionResult[]): string[] {
   const rules = results
     .filter((result) => !isLeftOpen(result))

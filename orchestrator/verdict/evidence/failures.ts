@@ -9,16 +9,16 @@ import { canFail } from '../thresholds.ts';
 import type { Requests } from '../traffic.ts';
 import {
   type AlertFacts,
+  alertsOnObjective,
   type EvidenceInput,
   isDrill,
   isWaived,
   type Load,
   missing,
-  readersOf,
   shown,
   wasJudged,
 } from './inputs.ts';
-import { answersOf, NOUNS, served, sum } from './requests.ts';
+import { NOUNS, nodeResponses, served, sum } from './requests.ts';
 
 /**
  * The share of errors and failed checks that is tolerated without the objective `availability`. Up to `FAILED_FEW`
@@ -79,7 +79,7 @@ export function failureFindings(input: EvidenceInput, load: Load): Finding[] {
   const checks = isRead(input, /\bk6_checks_/) ? [] : failedChecks(load, most);
   // The objective judges requests and operations, unless an alert of the system compares something else with it.
   const isOwnJudge = ({ isOwn, name }: AlertFacts) => isOwn && wasJudged(input, name);
-  if (availability !== undefined && !readersOf(input, 'availability').some(isOwnJudge)) return checks;
+  if (availability !== undefined && !alertsOnObjective(input, 'availability').some(isOwnJudge)) return checks;
   const next =
     availability === undefined ? 'state the objective `availability`' : 'let the alert on `availability` see them';
   if (usesLibrary(load.summary))
@@ -91,7 +91,7 @@ export function failureFindings(input: EvidenceInput, load: Load): Finding[] {
     input,
     /\bk6_http_req_failed_rate\b|\bk6_http_reqs_total\b.*\b(status|expected_response|error_code)\b/,
   );
-  const rows = answersOf(record, load.traffic).filter(({ protocol }) => protocol !== 'HTTP' || !isHttpRead);
+  const rows = nodeResponses(record, load.traffic).filter(({ protocol }) => protocol !== 'HTTP' || !isHttpRead);
   const failed = failedRequests(rows, load, most, next);
   return [...(failed.length > 0 ? failed : deadAfterFaults(rows)), ...checks];
 }

@@ -8,7 +8,7 @@ import { processesOf } from '../../model/hosting.ts';
 import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
-import { briskFaultFindings } from './safety.ts';
+import { safetyFaultFindings } from './safety.ts';
 
 /** More lost nodes than this are counted instead of named. */
 const NAMED_MAX = 5;
@@ -16,11 +16,11 @@ const NAMED_MAX = 5;
 export function faultFindings({ record }: EvidenceInput): Finding[] {
   const { faults: plans } = record.scenario;
   if (plans.length === 0) return [shown(record.observed ? 'no fault was injected' : 'the scenario has no faults')];
-  const findings = record.scenario.judge === 'safety' ? briskFaultFindings : findingsOf;
+  const findings = record.scenario.judge === 'safety' ? safetyFaultFindings : effectFindings;
   return plans.flatMap((plan) => findings(plan, record));
 }
 
-function findingsOf({ name, repeat }: FaultPlan, { faults, scenario }: RunRecord): Finding[] {
+function effectFindings({ name, repeat }: FaultPlan, { faults, scenario }: RunRecord): Finding[] {
   const nodes = processesOf(scenario);
   const injections = faults.filter((fault) => fault.name === name);
   const objections = [

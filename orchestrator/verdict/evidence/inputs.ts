@@ -35,7 +35,7 @@ export const shown = (text: string): Finding => ({ result: 'pass', text });
 export const missing = (text: string): Finding => ({ result: 'inconclusive', text });
 
 /** The alerts that compare with the objective. */
-export function readersOf({ alerts, record }: EvidenceInput, name: string): AlertFacts[] {
+export function alertsOnObjective({ alerts, record }: EvidenceInput, name: string): AlertFacts[] {
   const metric = new RegExp(`\\b${objectiveMetricName(name, record.scenario.objectives[name]!)}\\b`);
   // LoadIterationsDropped takes its limit from `availability`, but judges the load, not the system.
   const others = alerts.filter((alert) => alert.name !== 'LoadIterationsDropped');

@@ -105,7 +105,7 @@ function difference({ summary }: Load, record: RunRecord): string[] {
   // k6 drops an iteration when all its clients are busy.
   const dropped = totalOf(summary, 'dropped_iterations');
   const isOwn = record.scenario.load.own !== undefined;
-  // The clients of a closed loop make as many operations as are answered.
+  // A closed loop has no planned number of operations, since its clients wait for answers.
   const isLoop = record.scenario.load.clients !== undefined;
   const planned = isOwn || isLoop ? totalOf(summary, 'iterations') + dropped : record.load!.planned;
   if (planned === undefined) return [];

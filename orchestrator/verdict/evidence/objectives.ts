@@ -14,8 +14,8 @@ import { operationsOf, totalOf, usesLibrary } from '../k6_output.ts';
 import { machineCause, starvation } from '../machine.ts';
 import type { Period } from '../traffic.ts';
 import { unattendedCause } from '../unattended.ts';
-import { type EvidenceInput, isWaived, type Load, missing, readersOf, shown, wasJudged } from './inputs.ts';
-import { answersOf, served, sum } from './requests.ts';
+import { alertsOnObjective, type EvidenceInput, isWaived, type Load, missing, shown, wasJudged } from './inputs.ts';
+import { nodeResponses, served, sum } from './requests.ts';
 
 export function objectiveFindings(input: EvidenceInput): Finding[] {
   const objectives = Object.entries(input.record.scenario.objectives);
@@ -28,7 +28,7 @@ export function objectiveFindings(input: EvidenceInput): Finding[] {
   return objectives.flatMap(([name, objective]) => {
     const periods = name === 'availability' ? input.load?.traffic.periods : undefined;
     if (periods !== undefined) return periods.map((period) => availabilityIn(period, input));
-    const names = readersOf(input, name).map((alert) => alert.name);
+    const names = alertsOnObjective(input, name).map((alert) => alert.name);
     const judges = names.filter((alert) => wasJudged(input, alert));
     if (judges.length > 0) return shown(`${name}, by ${listText(judges)}`);
     // The alert may have fired, and its own reason already says why that is unknown.
@@ -78,7 +78,7 @@ function recovery(limitMs: number, { record }: EvidenceInput): Finding | undefin
 function availability(wanted: number, input: EvidenceInput, load: Load): Finding | undefined {
   const { record, machine } = input;
   const hasLibrary = usesLibrary(load.summary);
-  const { all, failed } = hasLibrary ? operationsOf(load.summary) : requestsOf(input, load);
+  const { all, failed } = hasLibrary ? operationsOf(load.summary) : requestTotals(input, load);
   if (all === 0) return undefined;
   const budget = (1 - wanted) * all + 1e-9;
   const share = servedShare(all, failed);
@@ -120,8 +120,8 @@ function availabilityIn({ fault, wanted, all, failed }: Period, { record }: Evid
     : shown(`availability ${when}, by k6's counts: ${share} (${counts})`);
 }
 
-function requestsOf({ record }: EvidenceInput, { summary, traffic, thrown }: Load) {
-  const rows = answersOf(record, traffic);
+function requestTotals({ record }: EvidenceInput, { summary, traffic, thrown }: Load) {
+  const rows = nodeResponses(record, traffic);
   if (rows.length === 0) return { all: 0, failed: 0 };
   const failed = sum(rows) - sum(served(rows));
   // The summary is exact, unlike the pushed series. The "passes" of `http_req_failed` are the failed requests.

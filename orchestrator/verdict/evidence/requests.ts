@@ -41,7 +41,7 @@ export function sum<Field extends string = 'all'>(
   return rows.reduce((total, row) => total + row[field], 0);
 }
 
-/** The served requests. A redirect that `answersOf` has kept is the response that the script wanted, so it counts. */
+/** The served requests. A redirect that `nodeResponses` has kept is the response that the script wanted, so it counts. */
 export function served(rows: readonly Requests[]): Requests[] {
   return rows.filter(({ outcome }) => outcome === 'served' || outcome === 'redirect');
 }
@@ -55,7 +55,7 @@ function atNodes(record: RunRecord, { requests }: Traffic): Requests[] {
  * The responses for which the nodes are responsible. k6 counts a redirect that it follows as a separate request. In
  * that case only the final response counts, and its failure counts against the nodes, whichever server sent it.
  */
-export function answersOf(record: RunRecord, traffic: Traffic): Requests[] {
+export function nodeResponses(record: RunRecord, traffic: Traffic): Requests[] {
   const own = new Set(atNodes(record, traffic));
   const redirects = sum([...own].filter(({ outcome }) => outcome === 'redirect'));
   const final = traffic.requests.filter(({ outcome }) => outcome !== 'redirect');
@@ -74,7 +74,10 @@ export function placesText(counts: Iterable<readonly [place: string, count: numb
   return listText(sorted.length > PLACES_SHOWN ? [...listed, `${sorted.length - PLACES_SHOWN} more`] : listed);
 }
 
-function placesOf(rows: readonly Requests[], nameOf = (address: string): string | undefined => address): string {
+function destinationsText(
+  rows: readonly Requests[],
+  nameOf = (address: string): string | undefined => address,
+): string {
   const byPlace = groupBy(rows, ({ address }) => nameOf(address!)!);
   return placesText([...byPlace].map(([place, some]) => [place, sum(some)] as const));
 }
@@ -85,16 +88,19 @@ export function addressFindings(record: RunRecord, traffic: Traffic): Finding[] 
   const own = new Set(atNodes(record, traffic));
   const elsewhere = known.filter((row) => !own.has(row));
   if (elsewhere.length === 0) return [];
-  const where = placesOf(elsewhere);
+  const where = destinationsText(elsewhere);
   if (own.size === 0) return [missing(`no request reached a node: all ${sum(known)} went to ${where}; ${USE_TARGETS}`)];
   if (sum(elsewhere) > sum([...own]) * ELSEWHERE_MAX)
     return [missing(`${sum(elsewhere)} of ${sum(known)} requests went to ${where}, which is no node: ${USE_TARGETS}`)];
-  const astray = [...groupBy(known, ({ scenario }) => scenario)].filter(
+  const misdirected = [...groupBy(known, ({ scenario }) => scenario)].filter(
     ([, rows]) => !rows.some((row) => own.has(row)),
   );
-  if (astray.length === 0) return [shown(`${counted(sum(elsewhere), 'request')} went to ${where}, which is no node`)];
-  return astray.map(([scenario, rows]) =>
-    missing(`no request of k6's scenario "${scenario}" reached a node: all went to ${placesOf(rows)}; ${USE_TARGETS}`),
+  if (misdirected.length === 0)
+    return [shown(`${counted(sum(elsewhere), 'request')} went to ${where}, which is no node`)];
+  return misdirected.map(([scenario, rows]) =>
+    missing(
+      `no request of k6's scenario "${scenario}" reached a node: all went to ${destinationsText(rows)}; ${USE_TARGETS}`,
+    ),
   );
 }
 
@@ -108,7 +114,7 @@ export function requestFindings(record: RunRecord, load: Load): Finding[] {
       ? 'run it again with this version'
       : "keep `url`, `status` and `group` in the script's `systemTags`";
   const untagged = `k6 did not record the address or the status of ${counted(sum(unknown), 'request')}: ${next}`;
-  const answers = answersOf(record, traffic);
+  const answers = nodeResponses(record, traffic);
   const byProtocol = groupBy(atNodes(record, traffic), ({ protocol }) => protocol);
   return [
     ...[...byProtocol].map(([protocol, rows]) => protocolFinding(record, protocol, rows, answers)),
@@ -124,7 +130,7 @@ function protocolFinding(
   rows: readonly Requests[],
   answers: readonly Requests[],
 ): Finding {
-  const what = `${counted(sum(rows), NOUNS[protocol])} to ${placesOf(rows, nodeFinder(record))}`;
+  const what = `${counted(sum(rows), NOUNS[protocol])} to ${destinationsText(rows, nodeFinder(record))}`;
   const count = sum(served(rows.filter((row) => answers.includes(row))));
   if (count === sum(rows)) return shown(`${what}: all served`);
   const having = (wanted: Outcome) => sum(rows.filter(({ outcome }) => outcome === wanted));

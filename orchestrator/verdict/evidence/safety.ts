@@ -1,6 +1,6 @@
 /**
- * The evidence of a run with `judge: safety`. Its brisk faults may miss a round, but each has to strike, the nodes have to
- * come back, and the checkers need enough to judge.
+ * The evidence of a run with `judge: safety`. Its faults repeat quickly, so single injections may miss. But each fault
+ * must take effect at least once, the nodes must come back, and the checkers need enough operations to judge.
  */
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
@@ -15,8 +15,8 @@ import { type EvidenceInput, missing, shown } from './inputs.ts';
 /** With fewer acknowledged operations, finding nothing wrong says nothing. */
 const OPERATIONS_MIN = 20;
 
-/** How often the fault took effect, and why the first injection without one had none. */
-export function briskFaultFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): Finding[] {
+/** Says how often the fault took effect, and why the first injection without one had none. */
+export function safetyFaultFindings({ name, kind, target }: FaultPlan, { faults }: RunRecord): Finding[] {
   const injections = faults.filter((fault) => fault.name === name);
   const unhealed = injections.filter(hasFailedToHeal);
   if (unhealed.length > 0)
@@ -35,16 +35,16 @@ export function briskFaultFindings({ name, kind, target }: FaultPlan, { faults }
 export function safetyFindings({ record, load }: EvidenceInput): Finding[] {
   const { scenario, checkers } = record;
   if (scenario.judge !== 'safety') return [];
-  const gone = lastingDamage(record).map(missing);
+  const damage = lastingDamage(record).map(missing);
   const names = CHECKERS.filter((checker) => recordedResult(checkers, checker) != null).map(({ name }) => name);
-  if (names.length === 0) return [...gone, missing('only safety is judged, and no checker has a result')];
-  if (load === null) return gone;
+  if (names.length === 0) return [...damage, missing('only safety is judged, and no checker has a result')];
+  if (load === null) return damage;
   const { all, failed } = operationsOf(load.summary);
   const acknowledged = counted(all - failed, 'acknowledged operation');
   if (all - failed < OPERATIONS_MIN) {
     const next = 'leave more time between the faults, or make the load longer';
-    return [...gone, missing(`the checkers had only ${acknowledged}, and a pass needs ${OPERATIONS_MIN}: ${next}`)];
+    return [...damage, missing(`the checkers had only ${acknowledged}, and a pass needs ${OPERATIONS_MIN}: ${next}`)];
   }
   const leftOut = "availability, latency, recovery and k6's thresholds were not judged";
-  return [...gone, shown(`only safety: ${acknowledged}, checked for ${listText(names)}; ${leftOut}`)];
+  return [...damage, shown(`only safety: ${acknowledged}, checked for ${listText(names)}; ${leftOut}`)];
 }

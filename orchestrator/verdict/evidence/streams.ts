@@ -11,8 +11,8 @@ const STREAMS = [
 ] as const;
 
 /**
- * A server may accept a stream and do nothing else. Outside faults, half of those on which something was sent need an
- * answer.
+ * Checks that streams were answered, since a server may accept one and do nothing else. Outside faults, at least half
+ * of the streams on which something was sent need an answer.
  */
 export function streamFindings(load: Load): Finding[] {
   const { summary } = load;

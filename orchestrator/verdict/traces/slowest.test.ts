@@ -3,7 +3,7 @@ import type { FaultRecord } from '../../model/record.ts';
 import type { TraceSpan } from '../../model/traces.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import { slowTraces } from './slowest.ts';
-import { waterfallOf } from './waterfall.ts';
+import { buildWaterfall } from './waterfall.ts';
 
 const span = (trace: string, from: number, took: number, more = {}): TraceSpan => ({
   trace,
@@ -81,7 +81,7 @@ test.each([
 test('a waterfall shows a span whose parent was lost, and each span once', () => {
   const child = span('t', 2, 1, { id: 'a', parent: 'root', name: 'child' });
   const spans = [child, child, span('t', 3, 1, { id: 'b', parent: 'lost', name: 'orphan' }), span('t', 1, 9)];
-  expect(waterfallOf(spans, { from: 1, to: 10 }).spans.map(({ name, depth }) => `${depth} ${name}`)).toEqual([
+  expect(buildWaterfall(spans, { from: 1, to: 10 }).spans.map(({ name, depth }) => `${depth} ${name}`)).toEqual([
     '0 operation',
     '1 child',
     '0 orphan',
@@ -90,6 +90,6 @@ test('a waterfall shows a span whose parent was lost, and each span once', () =>
 
 test('of a large trace, the longest spans are shown', () => {
   const many = Array.from({ length: 100 }, (_, id) => span('t', 1, id, { id: String(id), parent: 'root' }));
-  const { spans, omitted } = waterfallOf([span('t', 0, 200), ...many], { from: 0, to: 200 });
+  const { spans, omitted } = buildWaterfall([span('t', 0, 200), ...many], { from: 0, to: 200 });
   expect([spans.length, spans.at(-1)!.to, omitted]).toEqual([20, 100, 81]);
 });

@@ -6,7 +6,7 @@ import { describeFaultRecord, type FaultRecord, injectionName } from '../../mode
 import { isExcused } from '../../model/scenario.ts';
 import type { SlowTraces, TraceSpan } from '../../model/traces.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
-import { waterfallOf } from './waterfall.ts';
+import { buildWaterfall } from './waterfall.ts';
 
 const SHOWN = 3;
 /** Matches the name or the expression of an alert on latency or errors. */
@@ -52,11 +52,11 @@ export async function slowTraces(
     .filter(({ found }) => found.length > 0);
   const spans = new Map(chosen.flatMap(({ found }) => found.map(({ trace }) => [trace, [] as TraceSpan[]])));
   if (spans.size > 0) await eachSpan((span) => spans.get(span.trace)?.push(span));
-  // Alerts with one cause have the same traces.
+  // Group the alerts by their slowest trace, since alerts with one cause have the same traces.
   return [...groupBy(chosen, ({ found }) => found[0]!.trace).values()].map((same) => ({
     alerts: [...new Set(same.map(({ alert }) => alert))],
     faults: faults.flatMap((fault) => faultText(fault, same[0]!.found) ?? []),
-    traces: same[0]!.found.map((found) => waterfallOf(spans.get(found.trace)!, found)),
+    traces: same[0]!.found.map((found) => buildWaterfall(spans.get(found.trace)!, found)),
   }));
 }
 

@@ -7,7 +7,7 @@ import type { Span } from '../../model/verdict.ts';
 const SPANS_MAX = 20;
 
 /** Builds the waterfall of a trace. A span whose parent is missing, as after a kill, goes to the top level. */
-export function waterfallOf(spans: readonly TraceSpan[], { from, to }: Span): Waterfall {
+export function buildWaterfall(spans: readonly TraceSpan[], { from, to }: Span): Waterfall {
   const byId = new Map(spans.map((span) => [span.id, span]));
   const sorted = [...byId.values()].sort((a, b) => a.from - b.from);
   const children = groupBy(sorted, ({ parent }) => (parent !== undefined && byId.has(parent) ? parent : undefined));

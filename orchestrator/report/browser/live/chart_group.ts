@@ -4,28 +4,28 @@ import type { PageData } from '../../page/data.ts';
 import { type Chart, createChart } from '../chart.ts';
 import { child, listView, setText, tileList, type View } from './lists.ts';
 
-/** Epoch milliseconds. */
-export interface Shown {
+/** The visible time range, in epoch milliseconds. */
+export interface VisibleRange {
   readonly from: number;
   readonly to: number;
 }
 
 export interface ChartGroup {
   /** Asks the server for newer data, unless the last answer is fresh. */
-  refresh(shown: Shown): void;
+  refresh(shown: VisibleRange): void;
   /** Makes the next `refresh` ask at once. */
   invalidate(): void;
   repaint(): void;
 }
 
-/** The server rests at least this many times as long as it took to answer. */
-const REST_FACTOR = 5;
-const REST_MS_MAX = 60_000;
+/** The wait before the next request is at least this many times as long as the last one took. */
+const BACKOFF_FACTOR = 5;
+const BACKOFF_MS_MAX = 60_000;
 const EVERY_MS = { large: 900, dashboard: 5000 };
 const NAME_ROW_PIXELS = 19;
 
 /** Writes the names of faults and alerts on a chart, where they begin. A name that would cover another is left out. */
-function nameMarks(host: HTMLElement, data: PageData, shown: Shown): void {
+function nameMarks(host: HTMLElement, data: PageData, shown: VisibleRange): void {
   const over = host.querySelector('.u-over');
   if (over === null) return;
   const layer = over.querySelector('.mark-names') ?? child(over, 'div', 'mark-names');
@@ -64,7 +64,7 @@ export function createChartGroup(root: HTMLElement, zoomed: (from: number, to: n
   const tiles = root.querySelector('.tiles');
   const showTiles = tiles && tileList(tiles);
   const charts = new Set<Chart>();
-  let latest: { readonly answer: LiveCharts; readonly shown: Shown };
+  let latest: { readonly answer: LiveCharts; readonly shown: VisibleRange };
   let askAt = 0;
   let isAsking = false;
 
@@ -108,7 +108,7 @@ export function createChartGroup(root: HTMLElement, zoomed: (from: number, to: n
   };
   const showPanels = listView(grid, (panel) => panel.id, createPanel);
 
-  const ask = async (shown: Shown) => {
+  const ask = async (shown: VisibleRange) => {
     const query = new URLSearchParams({
       from: String(shown.from),
       to: String(shown.to),
@@ -132,10 +132,10 @@ export function createChartGroup(root: HTMLElement, zoomed: (from: number, to: n
       void ask(shown)
         .catch((error: Error) => setText(remark, `These charts are out of date: ${error.message}`))
         .finally(() => {
-          const restMs = Math.min(REST_MS_MAX, REST_FACTOR * (performance.now() - startedAt));
+          const backoffMs = Math.min(BACKOFF_MS_MAX, BACKOFF_FACTOR * (performance.now() - startedAt));
           const everyMs = dashboard === undefined ? EVERY_MS.large : EVERY_MS.dashboard;
           // `askAt` is 0 if the range has changed meanwhile.
-          askAt = Math.min(askAt, startedAt + Math.max(everyMs, restMs));
+          askAt = Math.min(askAt, startedAt + Math.max(everyMs, backoffMs));
           isAsking = false;
         });
     },

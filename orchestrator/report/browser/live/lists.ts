@@ -1,4 +1,7 @@
-/** Keeps texts and lists of the page up to date. Elements stay where they can, so that focus and selection do. */
+/**
+ * Keeps texts and lists of the page up to date. Elements are reused where possible, which preserves focus and
+ * selection.
+ */
 import type { Entry, Tile } from '../../live/data.ts';
 
 export function byId(id: string): HTMLElement {

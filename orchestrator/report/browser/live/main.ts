@@ -2,7 +2,7 @@
 import { formatClock } from '../../../model/format.ts';
 import type { Entry, Headline, LiveState } from '../../live/data.ts';
 import { startTheme } from '../theme.ts';
-import { createChartGroup, type Shown } from './chart_group.ts';
+import { createChartGroup, type VisibleRange } from './chart_group.ts';
 import { byId, entryList, setText, tileList } from './lists.ts';
 
 /** The server sends a state every second. After this long without one, it counts as gone. */
@@ -29,7 +29,7 @@ function showGone({ now, headline, adviceIfGone }: LiveState): void {
 function startCharts(): { show(state: LiveState): void; zoomTo(span: NonNullable<Entry['span']>): void } {
   const ranges = [...document.querySelectorAll<HTMLElement>('[data-range]')];
   let state: LiveState | undefined;
-  let zoom: Shown | undefined;
+  let zoom: VisibleRange | undefined;
 
   const refresh = () => {
     if (state?.whole === undefined || !state.hasCharts || document.hidden) return;
@@ -38,7 +38,7 @@ function startCharts(): { show(state: LiveState): void; zoomTo(span: NonNullable
     const shown = zoom ?? (now - rangeMs > whole.from ? { from: now - rangeMs, to: now } : whole);
     for (const { root, group } of groups) if (!root.matches('details:not([open])')) group.refresh(shown);
   };
-  const setZoom = (next: Shown | undefined) => {
+  const setZoom = (next: VisibleRange | undefined) => {
     zoom = next;
     byId('reset').hidden = zoom === undefined;
     for (const { group } of groups) group.invalidate();
