@@ -5,10 +5,14 @@
 
 import type { OwnChecker, SystemCheckers } from './checkers.ts';
 import type { ByParameters, Claims, SearchSpace } from './claims.ts';
+import type { CommandModule } from './commands.ts';
 import type { Connection } from './connection.ts';
+import type { WatchPoll } from './watch.ts';
 
 export type { OwnChecker, OwnCheckerInput, RecordedOperation, ReportedState, SystemCheckers } from './checkers.ts';
 export type { ByParameters, Claims, IsolationLevel, SearchSpace } from './claims.ts';
+export type { CommandHost, CommandModule } from './commands.ts';
+export type { WatchColumn, WatchPoll, WatchRow, WatchText, WatchView } from './watch.ts';
 export type { Connection, LogMessages, StoredEntries, TransactionAnswers, TransactionStep } from './connection.ts';
 
 /** The address, ports and data directory of one node of a running cluster. */
@@ -373,6 +377,15 @@ export interface SystemManifest {
   readonly environment?: Readonly<Record<string, string>>;
   /** Makes, before the load, what its script cannot make itself, such as signatures. Resolves with variables for the script. */
   prepareLoad?(load: LoadRequest): Promise<Readonly<Record<string, string>>>;
+  /** Further commands of `gameday`, by name. Each function loads its command when it is called. Gameday's own names take precedence. */
+  readonly commands?: Readonly<Record<string, () => Promise<CommandModule>>>;
+  /** Returns the poll by which `gameday watch` shows a standing cluster that has no Prometheus. Absent: `watch` starts a Prometheus. */
+  watch?(nodeUrls: readonly string[]): WatchPoll | Promise<WatchPoll>;
+  /**
+   * Loads the system's model for `--backend simulator`: a `ClusterModel` of `simulator/cluster/types.ts`. That interface may change
+   * between releases.
+   */
+  model?(): Promise<object>;
   /** The scenario that `gameday run --system` and `gameday start` run when none is named, e.g. `kv/leader-kill`, `storm`. */
   readonly defaultScenario: string;
   /**

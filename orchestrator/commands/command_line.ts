@@ -37,8 +37,8 @@ export async function runCommandLine(createProgram: CreateProgram): Promise<Exit
     },
   };
   const words = process.argv.slice(2);
-  const program = await createProgram(cli, words);
   try {
+    const program = await createProgram(cli, words);
     if (words.length === 0) program.outputHelp();
     else await program.parseAsync(process.argv);
     return exitCode;

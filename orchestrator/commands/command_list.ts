@@ -2,8 +2,9 @@
 
 import type { Command } from 'commander';
 import { IS_CLONE } from '../../basics/installation.ts';
+import { commands as bundledCommands } from '../../services/index.ts';
 import type { Cli } from './cli/cli.ts';
-import { BOMBARDER_SUMMARY, COMPLETION_SUMMARY } from './cli/help.ts';
+import { COMPLETION_SUMMARY } from './cli/help.ts';
 
 export interface CommandEntry {
   /** One line of the help. */
@@ -15,7 +16,9 @@ export interface CommandEntry {
   readonly describesOthers?: boolean;
 }
 
-export const COMMANDS: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> = {
+type CommandGroup = Readonly<Record<string, CommandEntry>>;
+
+const OWN_COMMANDS: Readonly<Record<string, CommandGroup>> = {
   'Start here:': {
     start: {
       summary: 'Run a first scenario: start a cluster, break it, get a verdict',
@@ -58,18 +61,6 @@ export const COMMANDS: Readonly<Record<string, Readonly<Record<string, CommandEn
     search: {
       summary: 'Try random loads and faults, and shrink what breaks safety',
       load: async () => (await import('./search/flags.ts')).declareSearch,
-    },
-    simulate: {
-      summary: 'Run a system in simulated time under random faults',
-      load: async () => (await import('../../simulator/command/flags.ts')).declareSimulate,
-    },
-    scale: {
-      summary: 'Simulate QR-Avalanche with up to 10,000 nodes',
-      load: async () => (await import('../../services/avalanche/commands/scale/flags.ts')).declareScale,
-    },
-    plan: {
-      summary: 'Estimate machines and cost of QR-Avalanche in a cloud',
-      load: async () => (await import('../../services/avalanche/commands/plan/flags.ts')).declarePlan,
     },
     gate: {
       summary: 'Fail when a change makes a system at least 10% slower',
@@ -147,9 +138,19 @@ export const COMMANDS: Readonly<Record<string, Readonly<Record<string, CommandEn
       load: async () => (await import('./completion.ts')).declareCompletion,
       describesOthers: true,
     },
-    bombarder: {
-      summary: BOMBARDER_SUMMARY,
-      load: async () => (await import('../../services/kv/commands/program.ts')).declareBombarder,
-    },
   },
 };
+
+/** The orchestrator's commands and those of the bundled systems, by heading. */
+export const COMMANDS: Readonly<Record<string, CommandGroup>> = Object.fromEntries(
+  Object.entries(OWN_COMMANDS).map(([heading, group]) => [
+    heading,
+    Object.fromEntries(Object.entries(group).flatMap((entry) => [entry, ...bundledAfter(entry[0])])),
+  ]),
+);
+
+function bundledAfter(own: string): [string, CommandEntry][] {
+  return Object.entries(bundledCommands)
+    .filter(([, { after }]) => after === own)
+    .map(([name, { summary, load }]) => [name, { summary, load: async () => (await load(name)).declare }]);
+}

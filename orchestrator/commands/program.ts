@@ -1,10 +1,12 @@
 /** The program `gameday`. `command_list.ts` names its commands, and each declares its own flags and help. */
 
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
 import { Command } from 'commander';
 import { variablesHelp } from '../model/environment.ts';
 import type { Cli } from './cli/cli.ts';
-import { pathWord } from './cli/context.ts';
+import { MANIFEST, pathWord } from './cli/context.ts';
 import { EXIT_CODES, examples, HELP_COMMAND, pointToOwnHelp, section, withHelp } from './cli/help.ts';
 import { COMMANDS } from './command_list.ts';
 
@@ -33,16 +35,44 @@ export async function createProgram(cli: Cli, words?: readonly string[]): Promis
       command: program.command(name, { hidden: entry.isHidden }).description(entry.summary),
     }));
   });
-  const called = commands.filter(({ command }) => words === undefined || command.name() === commandName(words));
+  const name = commandName(words ?? []);
+  const called = commands.filter(({ command }) => words === undefined || command.name() === name);
   const needed = called.some(({ describesOthers }) => describesOthers) ? commands : called;
   for (const { command, load } of needed) (await load())(command, cli);
+  if (name !== undefined && called.length === 0) await addManifestCommands(program, cli, name, words!);
   // Declaring `help` again puts it into the last group.
   program.helpCommand(...HELP_COMMAND);
   pointToOwnHelp(program, cli);
   return program;
 }
 
-/** The command that is called, or whose help is asked for. No flag of the program itself takes a value. */
+/** Adds the commands of the manifest that `--system` names, or of the one in the working directory. Only the called one is loaded. */
+async function addManifestCommands(program: Command, cli: Cli, called: string, words: readonly string[]) {
+  const named = systemFlag(words);
+  if (named === undefined && !existsSync(join(cli.workingDirectory, MANIFEST))) return;
+  const file = named ?? (await import('./cli/system_choice.ts')).manifestHere(cli);
+  if (file === undefined || !existsSync(resolve(cli.workingDirectory, file))) return;
+  const { loadManifestFile, manifestError } = await import('../inputs/manifest/file.ts');
+  const { manifest } = await loadManifestFile(file, cli.workingDirectory);
+  for (const [name, load] of Object.entries(manifest.commands ?? {})) {
+    if (program.commands.some((own) => own.name() === name)) continue;
+    const command = program.command(name).option('--system <path>', 'Path of the manifest that has this command');
+    if (name !== called) continue;
+    const module = await load();
+    if (typeof module?.declare !== 'function')
+      throw manifestError(file, [`\`commands.${name}\` has to resolve with an object that has a function \`declare\``]);
+    module.declare(command, cli);
+  }
+}
+
+/** Reads the value of `--system` before the command line is parsed. */
+function systemFlag(words: readonly string[]): string | undefined {
+  const options = { system: { type: 'string' } } as const;
+  const { system } = parseArgs({ args: [...words], options, strict: false }).values;
+  return typeof system === 'string' ? system : undefined;
+}
+
+/** Returns the command that is called, or whose help is asked for. No flag of the program itself takes a value. */
 function commandName(words: readonly string[]): string | undefined {
   const [first, second] = words.filter((word) => !word.startsWith('-'));
   return first === 'help' ? second : first;

@@ -75,6 +75,11 @@ export default {
   nodeFaults: faultsByHttp(NODE_FAULT_KINDS, MISBEHAVIOURS),
   prepareLoad,
   checkers,
+  commands: {
+    scale: () => import('./commands/scale/flags.ts'),
+    plan: () => import('./commands/plan/flags.ts'),
+  },
+  model: async () => (await import('./model/model.ts')).avalancheCluster,
   defaultScenario: 'avalanche/game-day',
   files: {
     rules: ['alerts/avalanche.rules.yml', 'prometheus/recording/avalanche.rules.yml'],

@@ -122,6 +122,8 @@ export default {
   checkers,
   rejoin,
   operations: { resync: forceResync },
+  commands: { bombarder: () => import('./commands/program.ts') },
+  watch: async (nodeUrls) => (await import('./commands/watch/watch.ts')).watchStandingCluster(nodeUrls),
   defaultScenario: 'kv/leader-kill',
   files: {
     rules: ['alerts/kv.rules.yml', 'alerts/kv_slo.rules.yml', 'prometheus/recording/kv.rules.yml'],

@@ -13,6 +13,15 @@ export interface Size {
   readonly hostNodes: number;
 }
 
+export interface RunSize {
+  readonly mode: Mode;
+  readonly nodes: number;
+  readonly processes: number;
+  readonly operations: number;
+  readonly ratePerSecond: number;
+}
+
+/** What a manifest's `model` resolves with. */
 export interface ClusterModel {
   /** Load scripts whose clients it imitates. */
   readonly scripts: readonly string[];
@@ -23,6 +32,8 @@ export interface ClusterModel {
   readonly startUs: Micros;
   /** Why a mode cannot show this misbehaviour of so large a share; undefined when it can. */
   refusal(mode: Mode, misbehaviour: string, share: number): string | undefined;
+  /** Estimates the memory that the model needs for a whole run, in bytes. */
+  memoryBytes(size: RunSize): number;
   create(options: ModelOptions): ModelSystem;
 }
 

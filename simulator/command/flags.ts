@@ -9,7 +9,7 @@ import { parseIndices } from '../indices.ts';
 import { CALMS, type Calm } from '../reduction.ts';
 import type { SimulateFlags } from './settings.ts';
 
-export function declareSimulate(command: Command, cli: Cli): void {
+export function declare(command: Command, cli: Cli): void {
   command
     .argument('<system>', 'Name of the system')
     .option('--seeds <count>', 'Number of seeds to run', integerFrom(1), 1000)

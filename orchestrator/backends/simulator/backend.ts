@@ -1,4 +1,4 @@
-/** Nodes in virtual time. The simulator brings the cores of the systems with it, so it is loaded only when it is used. */
+/** Nodes in virtual time. The simulator and the system's model are loaded only when they are used. */
 
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -11,7 +11,7 @@ type SimulatorFlags = Pick<SimulatorOptions, 'network' | 'mode' | 'sample'>;
 
 export const simulator: Backend<SimulatorFlags> = {
   name: 'simulator',
-  description: 'Runs up to 10,000 nodes of QR-Avalanche in virtual time.',
+  description: 'Runs up to 10,000 nodes in virtual time, if the manifest has a `model`.',
   features: ['load', 'virtualTime'],
   faults: [
     'kill',
@@ -43,10 +43,7 @@ export const simulator: Backend<SimulatorFlags> = {
   scenarioOptions: ({ network, mode, sample }, host) => ({
     simulator: { network: networkName(network, host), mode, sample },
   }),
-  async refusal(loaded, systems) {
-    if (systems.manifestFile !== undefined) return "it runs Gameday's own systems only";
-    return (await import('./limits.ts')).whyNotSimulated(loaded);
-  },
+  refusal: async (loaded) => (await import('./limits.ts')).whyNotSimulated(loaded),
   prepare: async () => (await import('./run.ts')).simulation,
 };
 

@@ -5,7 +5,7 @@ import { freeBytes } from '../../../basics/free_bytes.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import { MACHINES_MAX } from '../../../simulator/cluster/machines.ts';
-import { CLUSTER_MODELS } from '../../../simulator/cluster_models.ts';
+import type { ClusterModel } from '../../../simulator/cluster/types.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { lastHealMs } from '../../inputs/scenario/planned_faults.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -20,16 +20,24 @@ import { networkOf } from './network.ts';
 const NODES_MAX = { exact: 1000, scaled: 10_000 };
 /** Three quarters of Node's heap, which has 4 GiB unless it is given more. */
 const MEMORY_BYTES_MAX = Math.max(3, Math.floor((0.75 * getHeapStatistics().heap_size_limit) / 2 ** 30)) * 2 ** 30;
+/** The memory of a run apart from its model: a fixed amount, and the record of each operation. */
+const BASE_BYTES = 2e8;
+const OPERATION_BYTES = 600;
 /** Prometheus needs room for its next segment and for the judge's copy. */
 const FREE_BYTES_MIN = 64 * 2 ** 20;
 
-/** The reason why the simulator cannot run the scenario, with advice. Undefined if it can. */
-export function whyNotSimulated(loaded: LoadedScenario): string | undefined {
+/** Loads the model of the scenario's system. Resolves with undefined if its manifest has none. */
+export async function loadModel({ manifest }: LoadedScenario): Promise<ClusterModel | undefined> {
+  return (await manifest.model?.()) as ClusterModel | undefined;
+}
+
+/** Returns the reason why the simulator cannot run the scenario, with advice, or undefined if it can. */
+export async function whyNotSimulated(loaded: LoadedScenario): Promise<string | undefined> {
   const { scenario } = loaded;
   const { system, load, faults } = scenario;
   const { mode } = scenario.simulator!;
-  const model = CLUSTER_MODELS.get(system);
-  if (model === undefined) return `it runs scenarios of ${listText([...CLUSTER_MODELS.keys()])} only`;
+  const model = await loadModel(loaded);
+  if (model === undefined) return `the manifest of ${system} has no \`model\``;
   if (!model.scripts.includes(load.script))
     return `it has no clients for ${load.script}, only for ${listText(model.scripts)}`;
   if (load.closed !== undefined) return 'it needs a load with `rate` and `duration`';
@@ -43,7 +51,7 @@ export function whyNotSimulated(loaded: LoadedScenario): string | undefined {
     if (refusal !== undefined) return `fault "${name}": ${refusal}`;
   }
   const profile = networkOf(loaded);
-  return typeof profile === 'string' ? profile : whyTooLarge(scenario);
+  return typeof profile === 'string' ? profile : whyTooLarge(scenario, model);
 }
 
 /** The largest share of nodes that misbehave while this fault is in force. Faults on one target share their nodes. */
@@ -69,12 +77,13 @@ function sizeOfTarget(fault: FaultPlan, scenario: Scenario): number {
   return target === 'all' ? processes : (processesIn(target, processes)?.length ?? 1);
 }
 
-function whyTooLarge(scenario: Scenario): string | undefined {
+function whyTooLarge(scenario: Scenario, model: ClusterModel): string | undefined {
   const { nodes, load } = scenario;
   const { mode } = scenario.simulator!;
   const processes = processesOf(scenario);
   const operations = plannedOperations(sizeOf(load));
-  const bytes = memoryOf(scenario);
+  const size = { mode, nodes, processes, operations, ratePerSecond: load.ratePerSecond };
+  const bytes = BASE_BYTES + operations * OPERATION_BYTES + model.memoryBytes(size);
   const count = (value: number) => value.toLocaleString('en');
   const memory = `about ${formatValue(bytes, 'bytes', 1)}`;
   if (nodes > NODES_MAX[mode])
@@ -83,17 +92,6 @@ function whyTooLarge(scenario: Scenario): string | undefined {
     return `${count(processes)} processes would need ${memory}: it has 1 to ${count(MACHINES_MAX)}; raise --host-nodes`;
   if (bytes <= MEMORY_BYTES_MAX) return undefined;
   return `${count(operations)} operations on ${count(processes)} processes would need ${memory}, and it has ${formatValue(MEMORY_BYTES_MAX, 'bytes')}: lower the rate, use --sample, or give Node more with NODE_OPTIONS=--max-old-space-size=MB`;
-}
-
-/** Estimates the memory in bytes. In the exact mode each process keeps its archive; in the scaled mode, a list of signers for each round. */
-function memoryOf(scenario: Scenario): number {
-  const { nodes, load, simulator } = scenario;
-  const processes = processesOf(scenario);
-  const operations = plannedOperations(sizeOf(load));
-  const baseBytes = 2e8 + operations * 600;
-  if (simulator!.mode === 'exact')
-    return baseBytes + processes * (200 * operations + 100 * nodes + 4000 * load.ratePerSecond);
-  return baseBytes + processes * (60 * nodes + 500 * processes + 300 * load.ratePerSecond);
 }
 
 /** @throws GamedayError before the samples fill the disk */

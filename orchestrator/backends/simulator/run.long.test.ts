@@ -103,5 +103,5 @@ test('Ctrl-C leaves no verdict and no process', async () => {
 
 test('a refusal exits with 2', async () => {
   const ended = await simulate('kv/smoke').ended;
-  expect(ended).toMatchObject({ code: 2, stderr: expect.stringContaining('it runs scenarios of avalanche only') });
+  expect(ended).toMatchObject({ code: 2, stderr: expect.stringContaining('the manifest of kv has no `model`') });
 });

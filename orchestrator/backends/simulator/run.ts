@@ -8,7 +8,6 @@ import { Machines } from '../../../simulator/cluster/machines.ts';
 import type { NetworkProfile } from '../../../simulator/cluster/profiles.ts';
 import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
 import type { ClusterModel, ModelSystem } from '../../../simulator/cluster/types.ts';
-import { CLUSTER_MODELS } from '../../../simulator/cluster_models.ts';
 import { formatSeconds } from '../../model/format.ts';
 import { describeNodes, processesOf } from '../../model/hosting.ts';
 import { remainingNodes } from '../../model/permanent_faults.ts';
@@ -27,7 +26,7 @@ import { backfill, writeRules } from '../../run/prometheus/backfill.ts';
 import { VirtualClock } from './clock.ts';
 import { SimulatedCluster } from './cluster.ts';
 import { Figures } from './figures.ts';
-import { refuseFullDisk } from './limits.ts';
+import { loadModel, refuseFullDisk } from './limits.ts';
 import { SimulatedLoad } from './load.ts';
 import { describeNetwork, networkOf } from './network.ts';
 import { pageOf, Target } from './scraper.ts';
@@ -48,9 +47,10 @@ export const simulation: Source = {
   tools: [],
   async gather({ options, journal, registry, tools }) {
     const { path } = journal.directory;
+    const model = (await loadModel(options.loaded))!;
     writeRules(options, path, SCRAPE_MS);
     await backfill(path, { signal: options.signal, registry, tools }, (write) =>
-      new SimulatedRun(options, journal, write).run(),
+      new SimulatedRun(options, model, journal, write).run(),
     );
   },
 };
@@ -72,7 +72,7 @@ class SimulatedRun {
   #scrapes = 0;
   #shownMs = performance.now();
 
-  constructor(options: RunOptions, journal: Journal, write: Write) {
+  constructor(options: RunOptions, model: ClusterModel, journal: Journal, write: Write) {
     const { scenario, manifest } = options.loaded;
     const { system, load, settleMs, hostNodes = 1 } = scenario;
     const runId = journal.directory.id;
@@ -80,7 +80,7 @@ class SimulatedRun {
     this.#options = options;
     this.#journal = journal;
     this.#write = write;
-    this.#model = CLUSTER_MODELS.get(system)!;
+    this.#model = model;
     this.#network = networkOf(options.loaded) as NetworkProfile;
     this.#machines = new Machines(count, this.#network, options.seed, hardwareOf(scenario));
     this.#system = this.#model.create({

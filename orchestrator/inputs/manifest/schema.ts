@@ -155,6 +155,11 @@ const FIELDS = {
   tools: optional(list(oneOf(catalogue.flatMap(({ tools }) => Object.keys(tools))))),
   environment: optional(record(text('a text', /^/), 'a variable of its own', /^(?!GAMEDAY_|K6_)[A-Za-z_]\w*$/)),
   prepareLoad: optional(callable('(load) => Promise<variables>')),
+  commands: optional(
+    record(callable('() => Promise<{ declare }>'), 'a name of lower-case letters, digits and dashes', NAME),
+  ),
+  watch: optional(callable('(nodeUrls) => () => Promise<view>')),
+  model: optional(callable('() => Promise<model>')),
   defaultScenario: optional(text()),
   files: optional(
     object({
@@ -197,6 +202,8 @@ function* dependencyMistakes(system: System): Iterable<string> {
     yield 'it has `connectFor`, which needs `connect`';
   if (system.ownCheckers !== undefined && (system.checkers ?? system.connect) === undefined)
     yield 'it has `ownCheckers`, which need `connect` or `checkers` to read the entries';
+  if (system.model !== undefined && (system.checkers ?? system.connect) === undefined)
+    yield 'it has `model`, which needs `checkers` or `connect`: a simulated run checks the acknowledged writes';
   if (system.ownCheckers !== undefined && Object.keys(system.ownCheckers).length === 0)
     yield '`ownCheckers` is empty: add a checker, or leave the field out';
   for (const field of ['setUp', 'sidecars', 'user'] as const)

@@ -3,13 +3,13 @@
 import { Command } from 'commander';
 import type { Cli } from '../../../orchestrator/commands/cli/cli.ts';
 import {
-  BOMBARDER_SUMMARY,
   COMPLETION_SUMMARY,
   examples,
   pointToOwnHelp,
   withHelp,
 } from '../../../orchestrator/commands/cli/help.ts';
 import { declareCompletion } from '../../../orchestrator/commands/completion.ts';
+import { commands } from '../../index.ts';
 import {
   addClusterCommands,
   addSyncCommands,
@@ -21,8 +21,8 @@ import { addLoadCommands, EXIT_CODES } from './load/flags.ts';
 
 /** `bombarder` as a program of its own, as in a clone. */
 export function createBombarder(cli: Cli): Command {
-  const program = new Command('bombarder').description(BOMBARDER_SUMMARY);
-  declareBombarder(program, cli);
+  const program = new Command('bombarder').description(commands.bombarder!.summary);
+  declare(program, cli);
   program.version(cli.version, '-V, --version', 'Show the version');
   declareCompletion(program.command('completion').description(COMPLETION_SUMMARY), cli);
   pointToOwnHelp(program, cli);
@@ -30,7 +30,7 @@ export function createBombarder(cli: Cli): Command {
 }
 
 /** The commands of `bombarder`, which `gameday bombarder` offers, too. */
-export function declareBombarder(program: Command, cli: Cli): void {
+export function declare(program: Command, cli: Cli): void {
   withHelp(program, cli).addHelpText(
     'after',
     [

@@ -12,7 +12,7 @@ const NODES_MAX = 20_000;
 const RATE_MAX = 1_000_000;
 const DURATION_MS_MAX = 365 * 86_400_000;
 
-export function declarePlan(command: Command, cli: Cli): void {
+export function declare(command: Command, cli: Cli): void {
   command
     .argument('[scenario]', 'Name, id or file of a scenario of avalanche (default: the target load of the size)')
     .option('--nodes <count>', 'Number of nodes (default: as in the scenario, or 1000)', integerFrom(1, NODES_MAX))

@@ -5,7 +5,7 @@ import type { Cli } from '../../../../orchestrator/commands/cli/cli.ts';
 import { EXIT_CODES, examples } from '../../../../orchestrator/commands/cli/help.ts';
 import type { ScaleFlags } from './command.ts';
 
-export function declareScale(command: Command, cli: Cli): void {
+export function declare(command: Command, cli: Cli): void {
   command
     .option('--ci', 'Run a few short scenarios instead of the whole catalogue', false)
     .option('--only <names>', 'Run only these, e.g. LT-003,CT-002 (comma-separated)')
