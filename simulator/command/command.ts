@@ -3,12 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { withTimeLimit } from '../../basics/time_limit.ts';
-import { type Context, note, print, printJson, withProgramNames } from '../../orchestrator/commands/cli/context.ts';
-import { unknownSystem } from '../../orchestrator/inputs/manifest/systems.ts';
-import { GamedayError } from '../../orchestrator/model/error.ts';
-import { EXIT, type ExitCode } from '../../orchestrator/model/exit_code.ts';
-import { interruptedBy } from '../../orchestrator/model/interruption.ts';
-import { suggestion } from '../../orchestrator/model/problems.ts';
+import { type Context, note, print, printJson, withProgramNames, GamedayError, EXIT, type ExitCode, interruptedBy, suggestion } from '../../orchestrator/index.ts';
 import { unreachedBranches } from '../coverage.ts';
 import { describePlan, milliseconds } from '../describe.ts';
 import { EMPTY_TALLY, type Found, runFleet, type Tally } from '../fleet.ts';
@@ -28,7 +23,10 @@ const SHRINK_RUNS_MAX = 400;
 const TRACE_LINES = 40;
 
 export async function simulateCommand(context: Context, system: string, flags: SimulateFlags): Promise<ExitCode> {
-  if (!simulatedSystemNames.includes(system)) throw unknownSystem(system, simulatedSystemNames);
+  if (!simulatedSystemNames.includes(system)) {
+    const expected = `${simulatedSystemNames.join(', ')}${suggestion(system, simulatedSystemNames)}`;
+    throw new GamedayError('SYSTEM_UNKNOWN', `unknown system "${system}": expected ${expected}`);
+  }
   const simulation = new Simulation(context, simulatedSystem(system), flags);
   if (flags.exhaustive !== undefined) return searchExhaustively(context, simulatedSystem(system), flags);
   return flags.seed === undefined ? simulation.many() : simulation.one(flags.seed);

@@ -2,11 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { withTimeLimit } from '../../basics/time_limit.ts';
-import { type Context, print, printJson, withProgramNames } from '../../orchestrator/commands/cli/context.ts';
-import { GamedayError } from '../../orchestrator/model/error.ts';
-import { EXIT, type ExitCode } from '../../orchestrator/model/exit_code.ts';
-import { interruptedBy } from '../../orchestrator/model/interruption.ts';
-import { suggestion } from '../../orchestrator/model/problems.ts';
+import { type Context, print, printJson, withProgramNames, GamedayError, EXIT, type ExitCode, interruptedBy, suggestion } from '../../orchestrator/index.ts';
 import { searchSpaces } from '../exhaustive/search.ts';
 import type { Explored } from '../space.ts';
 import { type SimulatedSystem, simulatedSystem, simulatedSystemNames } from '../systems.ts';

@@ -1,10 +1,7 @@
 /** The command `simulate`, its flags and its help. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { duration, integerFrom } from '../../orchestrator/backends/flag_values.ts';
-import type { Cli } from '../../orchestrator/commands/cli/cli.ts';
-import { JSON_ONLY } from '../../orchestrator/commands/cli/flags.ts';
-import { examples, section } from '../../orchestrator/commands/cli/help.ts';
+import { duration, integerFrom, type Cli, JSON_ONLY, examples, section } from '../../orchestrator/index.ts';
 import { parseIndices } from '../indices.ts';
 import { CALMS, type Calm } from '../reduction.ts';
 import type { SimulateFlags } from './settings.ts';

@@ -1,6 +1,6 @@
 /** Shows the progress of a simulation: one live line on a terminal, else a plain line now and then. */
 import { CLEAR_LINE } from '../../basics/text_stream.ts';
-import { shorten, type Terminal, widthOf } from '../../orchestrator/commands/cli/terminal.ts';
+import { shorten, type Terminal, widthOf } from '../../orchestrator/index.ts';
 import type { Tally } from '../fleet.ts';
 import type { Explored } from '../space.ts';
 

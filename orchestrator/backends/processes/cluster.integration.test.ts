@@ -10,7 +10,7 @@ import { isPortFree, reservePorts } from '../../programs/process/ports.ts';
 import { ProcessRegistry, readRegistry } from '../../programs/process/registry.ts';
 import type { ClusterOptions } from '../../run/cluster/types.ts';
 import { ProcessCluster } from './cluster.ts';
-import { StandingClusters } from './standing.ts';
+import { StandingClusters } from '../../standing/clusters.ts';
 import { stubSystem } from './testing/stub_system.ts';
 
 let directory: string;

@@ -8,7 +8,7 @@ import { endLeftovers, findLeftovers } from '../../programs/process/leftovers.ts
 import { reservePorts } from '../../programs/process/ports.ts';
 import { isStopped, readProcess } from '../../programs/process/process_table.ts';
 import type { RegisteredProcess } from '../../programs/process/registry.ts';
-import { StandingClusters } from './standing.ts';
+import { StandingClusters } from '../../standing/clusters.ts';
 import { ShortClusters } from './testing/short_cluster.ts';
 
 const WATCHED: Partial<System> = { sidecars: { watch: () => ['sh', '-c', 'echo watching; exec sleep 600'] } };

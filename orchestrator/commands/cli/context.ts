@@ -1,10 +1,18 @@
 import { join, sep } from 'node:path';
+import { commands } from '../../../services/index.ts';
 import type { Systems } from '../../inputs/manifest/systems.ts';
 import type { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
 import { pathFrom, shellWord } from '../../model/shell_word.ts';
 import type { RunDirectories } from '../../run/directory.ts';
 import type { SignalWatch } from './signals.ts';
 import type { Terminal } from './terminal.ts';
+
+/** The commands that are programs of their own in a clone, and commands of `gameday` elsewhere. */
+const OTHER_PROGRAMS = Object.keys(commands).filter((name) => commands[name]!.isProgram);
+const PROGRAM_IN_TEXT = new RegExp(
+  String.raw`(?<![\w/.-]|(?<!=\S*)\w )(?:gameday|(?:npx )?(${OTHER_PROGRAMS.join('|')})) (?=[a-z]|--help)`,
+  'g',
+);
 
 /** In a folder that has a file of this name, no command needs `--system`. */
 export const MANIFEST = 'system.ts';
@@ -48,11 +56,6 @@ export function programName(place: Place): string {
   return place.isCalledByNpm || isInside(place) ? 'npx gameday' : 'gameday';
 }
 
-/** `bombarder` is a program of its own in a clone only. */
-function bombarderName(place: Place): string {
-  return isInside(place) ? 'npx bombarder' : `${programName(place)} bombarder`;
-}
-
 /** Whether the command was run in Gameday's own folder. */
 export function isInside({ root, workingDirectory }: Place): boolean {
   return `${workingDirectory}${sep}`.startsWith(root + sep);
@@ -92,9 +95,10 @@ export function note(context: Context, text: string): void {
  * a command, as in `--namespace gameday get pods`, unless that word sets a variable.
  */
 export function withProgramNames(place: Place, text: string): string {
-  return text
-    .replaceAll(/(?<![\w/.-]|(?<!=\S*)\w )gameday (?=[a-z]|--help)/g, `${programName(place)} `)
-    .replaceAll(/(?<![\w/.-]|(?<!=\S*)\w )(?:npx )?bombarder (?=[a-z]|--help)/g, `${bombarderName(place)} `);
+  return text.replaceAll(PROGRAM_IN_TEXT, (_, other: string | undefined) => {
+    if (other === undefined) return `${programName(place)} `;
+    return isInside(place) ? `npx ${other} ` : `${programName(place)} ${other} `;
+  });
 }
 
 /** Prints the document of `--json`, which must be the only output on stdout. */

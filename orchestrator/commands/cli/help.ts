@@ -1,4 +1,4 @@
-/** Lays out the help of `gameday` and `bombarder`, and the pointer to it after a usage error. */
+/** Lays out the help of a program, and the pointer to it after a usage error. */
 import { type Command, Help, type Option } from 'commander';
 import type { Cli } from './cli.ts';
 import { type Place, withProgramNames } from './context.ts';
@@ -9,8 +9,6 @@ const WIDTH_DEFAULT = 80;
 
 export const HELP_COMMAND = ['help [command]', 'Show the help of a command'] as const;
 
-/** Both programs show these lines. */
-export const BOMBARDER_SUMMARY = 'Start a key-value cluster and put it under load';
 export const COMPLETION_SUMMARY = 'Print a completion script for your shell';
 
 /** Configures the help. Call it before adding commands, since they inherit the settings. */

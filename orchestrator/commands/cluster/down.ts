@@ -3,17 +3,15 @@
 import { counted } from '../../../basics/counted.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { endLeftovers, type Leftover, removeJudgeCopies } from '../../programs/process/leftovers.ts';
+import { endLeftovers, removeJudgeCopies } from '../../programs/process/leftovers.ts';
 import { isLocked } from '../../run/directory.ts';
 import { removeAbandonedServerFolders } from '../../run/observe/server_folder.ts';
 import { clusterNamed } from '../cli/cluster_choice.ts';
 import { allClusters, basesSeen, clustersSeen, leftoversOf, leftoversSeen } from '../cli/clusters_seen.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';
 import { manifestHere } from '../cli/system_choice.ts';
-import { cleanUpKilledRuns, thawKilledRuns } from './killed_runs.ts';
-
-/** The time between SIGTERM and SIGKILL. */
-const GRACE_MS = 5000;
+import { assertStopped, cleanUpKilledRuns, STOP_GRACE_MS, thawKilledRuns } from '../../standing/index.ts';
+import { hostOf } from '../cli/backend_choice.ts';
 
 export interface DownFlags {
   readonly system?: string;
@@ -34,8 +32,8 @@ export async function downCommand(context: Context, word: string | undefined, fl
   const wanted = cluster === undefined ? search.leftovers : leftoversOf(cluster);
   for (const { name, pid, runId } of wanted)
     note(context, `stopping ${name} (process ${pid}) of ${runId.replace(/^up-/, '')}`);
-  if (flags.all) await thawKilledRuns(context);
-  const left = await endLeftovers(wanted, GRACE_MS);
+  if (flags.all) await thawKilledRuns(basesSeen(context), (text) => note(context, text));
+  const left = await endLeftovers(wanted, STOP_GRACE_MS);
   if (flags.all) {
     for (const { runId, orchestrator } of search.alive) {
       note(
@@ -46,10 +44,10 @@ export async function downCommand(context: Context, word: string | undefined, fl
     const copies = basesSeen(context).reduce((sum, base) => sum + removeJudgeCopies(base, isLocked), 0);
     if (copies > 0) note(context, `deleted ${copies} temporary ${copies === 1 ? 'folder' : 'folders'}`);
   }
-  const { done, failed } = flags.all ? await cleanUpKilledRuns(context) : { done: [], failed: [] };
+  const { done, failed } = flags.all ? await cleanUpKilledRuns(basesSeen(context), hostOf(context)) : { done: [], failed: [] };
   for (const line of done) print(context, line);
   for (const line of failed) note(context, line);
-  if (left.length > 0) throw new GamedayError('NODE_STUCK', stuckProcessesMessage(left));
+  assertStopped(left);
   if (flags.all) for (const base of basesSeen(context)) removeAbandonedServerFolders(base);
   if (flags.deleteData)
     for (const { name, clusters } of cluster ? [cluster] : allClusters(context)) clusters.deleteData(name);
@@ -59,14 +57,7 @@ export async function downCommand(context: Context, word: string | undefined, fl
   return failed.length === 0 ? EXIT.pass : EXIT.couldNotRun;
 }
 
-/** The message for processes that survived SIGKILL: they are stuck in the kernel, or belong to another user. */
-export function stuckProcessesMessage(left: readonly Leftover[]): string {
-  const names = left.map(({ name, pid }) => `${name} (process ${pid})`).join(', ');
-  const pids = left.map(({ pid }) => pid).join(' ');
-  return `could not stop ${names}: as their owner or as root, run \`kill -9 ${pids}\``;
-}
-
-/** Also names the clusters that do run, since the user may have meant one of them. */
+/** Says that a cluster was not running. It also names the clusters that do run, since the user may have meant one of them. */
 function notRunning(context: Context, name: string): string {
   const others = clustersSeen(context).filter(
     (other) => other.name !== name && other.clusters.running(other.name).length > 0,

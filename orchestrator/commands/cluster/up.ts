@@ -1,18 +1,18 @@
+/** `up`: starts a standing cluster. */
+import { describeObserver, startObservers } from '../../standing/index.ts';
 import type { SystemManifest } from '../../../api/system.ts';
 import { systemTools, toolPaths } from '../../inputs/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { hostingMistake, processesOf } from '../../model/hosting.ts';
 import { parameterValues } from '../../model/parameters.ts';
-import { readyTimeoutMs, waitUntilReady } from '../../run/cluster/readiness.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note, print, programName } from '../cli/context.ts';
 import type { SetFlags } from '../cli/flags.ts';
 import { obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';
 import { manifestHere, oneSystem } from '../cli/system_choice.ts';
 import { readyText } from '../run/progress.ts';
-import { prepareForFaults } from './fault_preparation.ts';
-import { describeObserver, obtainObserverTools, startObservers } from './monitoring/start.ts';
+import { obtainObserverTools, prepareForFaults } from './up_preparation.ts';
 import { notRunningError, replacementHint } from './running.ts';
 
 export interface UpFlags extends SetFlags {
@@ -65,7 +65,7 @@ export async function upCommand(command: Context, word: string | undefined, flag
     programFolders,
     observe: observerTools
       ? (nodes, directory, spawn) =>
-          startObservers(context, { ...watching, tools: observerTools, nodes, directory, spawn })
+          startObservers({ ...watching, note: (text) => note(context, text), tools: observerTools, nodes, directory, spawn })
       : undefined,
     firstPort: flags.port,
     ...prepared,
@@ -92,11 +92,7 @@ async function replaceNode(context: Context, manifest: SystemManifest, index: nu
   const node = attached.cluster.nodes[index];
   if (node === undefined) throw new GamedayError('USAGE', `--replace ${index}: ${name} has no node ${index}`);
   if (node.state !== 'stopped') throw new GamedayError('USAGE', `--replace ${index}: node ${index} is running`);
-  await node.rejoin();
-  // The node keeps running even if this command fails or is interrupted.
-  node.release();
-  const { signal } = context.signals;
-  await waitUntilReady([node], { signal, readyTimeoutMs: readyTimeoutMs(manifest), onReady: () => undefined });
+  await attached.control.startNode(index, { signal: context.signals.signal, isReplaced: true });
   print(context, `node ${index} is replaced; the damaged data are beside ${node.place.dataDirectory}`);
   return EXIT.pass;
 }

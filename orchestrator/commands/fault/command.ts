@@ -1,11 +1,10 @@
 /** `fault list`, `inject`, `heal`: faults in a cluster that `up` started. */
 
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemManifest } from '../../../api/system.ts';
 import { Prng } from '../../../basics/prng.ts';
 import type { ProcessNode } from '../../backends/processes/node.ts';
-import type { AttachedCluster } from '../../backends/processes/standing.ts';
+import type { AttachedCluster } from '../../standing/index.ts';
 import { missingFor } from '../../inputs/scenario/fault_support.ts';
 import { parseLoneFault } from '../../inputs/scenario/lone_fault.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -79,7 +78,7 @@ export async function faultInjectCommand(
   const attached = await attach(context, flags);
   const available = availability(attached, known);
   if (available !== true) throw new GamedayError('FAULT_UNAVAILABLE', `${kind} is not available: ${available}`);
-  const plan = planOf(attached, kind, target, flags);
+  const plan = parseFault(attached, kind, target, flags);
   if (flags.for === undefined && FAULTS[known].byHand === 'with --for')
     throw new GamedayError('USAGE', `${kind} needs a duration, such as --for 10s`);
   const heal = await inject(context, attached, plan, flags.for === undefined);
@@ -109,7 +108,7 @@ export async function faultHealCommand(context: Context, flags: FaultFlags): Pro
   const deadline = performance.now() + READY_MS_MAX;
   // Clear the nodes' own faults. A node that has just started may not answer yet, so this retries.
   if (faultToken !== undefined) await Promise.all(cluster.nodes.map((node) => clearNodeFaults(node, deadline)));
-  noteFault(observersOf(attached), { healedAt: Date.now() });
+  noteFault(observersFolder(attached), { healedAt: Date.now() });
   while ((await cluster.readyCount()) < cluster.nodes.length) {
     if (performance.now() > deadline) break;
     await delay(POLL_MS, undefined, { signal: context.signals.signal });
@@ -148,15 +147,14 @@ async function attach(command: Context, { system }: FaultFlags): Promise<Attache
   const manifest = await context.systems.manifest(name);
   const attached = standingClusters(context).attach(manifest, context.systems.home);
   if (attached === undefined) throw notRunningError(context, name, '--links --faults');
-  return { ...attached, context, manifest, faults: await faultsOn(context, attached, manifest) };
+  return { ...attached, context, manifest, faults: await createInjectors(context, attached, manifest) };
 }
 
-/** The folder of the cluster's observers, where its page looks for faults. */
-function observersOf({ context, manifest }: Attached): string {
-  return join(standingClusters(context).baseOf(manifest.name), 'up', manifest.name, 'observers');
+function observersFolder({ context, manifest }: Attached): string {
+  return standingClusters(context).observersFolder(manifest.name);
 }
 
-async function faultsOn(
+async function createInjectors(
   context: Context,
   { cluster, standing, faultToken }: AttachedCluster,
   manifest: SystemManifest,
@@ -191,7 +189,7 @@ function availability({ manifest, faults }: Attached, kind: FaultPlan['kind']): 
   return FAULTS[kind].byHand === undefined ? 'only in scenarios' : faults[kind].available();
 }
 
-function planOf({ manifest, standing }: Attached, kind: string, target: string, flags: InjectFlags): FaultPlan {
+function parseFault({ manifest, standing }: Attached, kind: string, target: string, flags: InjectFlags): FaultPlan {
   const { system: _, for: healAfter = '1s', ...parameters } = flags;
   const rate = kind === 'clock_skew' && flags.rate !== undefined ? { rate: Number(flags.rate) } : {};
   const fault = { name: 'by-hand', [kind]: target, heal_after: healAfter, ...parameters, ...rate };
@@ -207,7 +205,7 @@ function withFlags(mistake: string): string {
   );
 }
 
-function warnOf(context: Context, kind: string, { noEffect, deviation }: Finding): void {
+function showWarnings(context: Context, kind: string, { noEffect, deviation }: Finding): void {
   if (deviation !== undefined) note(context, `warning: ${deviation}`);
   if (noEffect !== undefined) note(context, `warning: the ${kind} had no effect: ${noEffect}`);
 }
@@ -228,12 +226,12 @@ async function inject(context: Context, attached: Attached, plan: FaultPlan, isL
     seed,
     signal,
     struck: () => {},
-    note: (finding) => warnOf(context, kind, finding),
+    note: (finding) => showWarnings(context, kind, finding),
   });
   const injectedAt = Date.now();
   const indices = nodes.filter((node) => cluster.nodes.some((each) => each === node)).map(({ index }) => index);
   const struck = indices.length > 1 ? { nodes: indices } : { node: indices[0] };
-  noteFault(observersOf(attached), { fault: { name: kind, kind, target, parameters, injectedAt, ...struck } });
+  noteFault(observersFolder(attached), { fault: { name: kind, kind, target, parameters, injectedAt, ...struck } });
   const how = describeParameters(parameters);
   const targets = nodes.map(({ name }) => name).join(', ');
   print(
@@ -242,6 +240,6 @@ async function inject(context: Context, attached: Attached, plan: FaultPlan, isL
   );
   return async () => {
     await heal();
-    noteFault(observersOf(attached), { healedAt: Date.now(), of: injectedAt });
+    noteFault(observersFolder(attached), { healedAt: Date.now(), of: injectedAt });
   };
 }

@@ -1,10 +1,10 @@
-/** Prints the result of `gameday verify` and `bombarder verify`. */
+/** Prints the result of a comparison of states. */
 
 import { printableLine } from '../../../basics/printable.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { type Context, print, printJson } from '../cli/context.ts';
 import { columns } from '../cli/terminal.ts';
-import type { Verification } from './verification.ts';
+import type { Verification } from '../../standing/index.ts';
 
 /** @returns the exit code for the result */
 export function printVerification(
@@ -37,7 +37,7 @@ function verificationTable(context: Context, { nodes, index }: Verification): st
   });
 }
 
-/** One line, coloured by the result. */
+/** Returns the conclusion as one line, coloured by the result. */
 export function verdictLine(context: Context, verification: Verification): string {
   const { outColors } = context.terminal;
   const sentence = printableLine(verification.sentence);

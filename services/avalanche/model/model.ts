@@ -22,6 +22,11 @@ export const avalancheCluster: ClusterModel = {
     mode === 'scaled' && attacksIn([misbehaviour])?.checkpoints === 'equivocate' && 3 * share > 1
       ? 'more than a third can fork the chain, which only --mode exact follows'
       : undefined,
+  // In the exact mode each process keeps its archive. In the scaled mode it keeps a list of signers for each round.
+  memoryBytes: ({ mode, nodes, processes, operations, ratePerSecond }) =>
+    mode === 'exact'
+      ? processes * (200 * operations + 100 * nodes + 4000 * ratePerSecond)
+      : processes * (60 * nodes + 500 * processes + 300 * ratePerSecond),
   create: createSystem,
 };
 

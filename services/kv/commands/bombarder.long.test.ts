@@ -8,10 +8,10 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
-import { isRunning } from '../../../orchestrator/programs/process/identity.ts';
+import { identify, isRunning } from '../../../orchestrator/programs/process/identity.ts';
 import { isPortFree } from '../../../orchestrator/programs/process/ports.ts';
 import { readRegistry } from '../../../orchestrator/programs/process/registry.ts';
-import { dataHolder } from './data_holder.ts';
+import { findHolder } from './data_directory.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 const base = realpathSync(mkdtempSync(join(tmpdir(), 'bombarder-')));
@@ -58,7 +58,10 @@ async function freePort(): Promise<number> {
   });
 }
 
-const holder = (node: number) => dataHolder(join(base, 'data', `node_${node}`));
+function holder(node: number) {
+  const pid = findHolder(join(base, 'data', `node_${node}`));
+  return pid === undefined ? undefined : identify(pid);
+}
 
 afterAll(async () => {
   await bombarder('cluster stop');

@@ -1,46 +1,41 @@
 /** `cluster start`, `stop` and `status`. */
 
 import { relative } from 'node:path';
-import { takenPorts } from '../../../orchestrator/backends/processes/standing.ts';
-import { note, print, printJson } from '../../../orchestrator/commands/cli/context.ts';
-import { columns } from '../../../orchestrator/commands/cli/terminal.ts';
-import { readyText } from '../../../orchestrator/commands/run/progress.ts';
-import { EXIT, type ExitCode } from '../../../orchestrator/model/exit_code.ts';
+import { GamedayError, note, print, printJson, columns, EXIT, type ExitCode } from '../../../orchestrator/index.ts';
 import type { NodeStatus, RaftHealth } from '../api.ts';
 import type { BombarderContext } from './context.ts';
-import { LocalCluster, type LocalClusterOptions } from './local_cluster.ts';
+import { openOwnCluster, storePort } from './data_directory.ts';
 import { NodeClient } from './node_client.ts';
 
-export async function clusterOptions(context: BombarderContext): Promise<LocalClusterOptions> {
-  const { root, dataDirectory, directories, systems } = context;
-  return { root, dataDirectory, stateDirectory: directories.base, manifest: await systems.manifest('kv') };
-}
-
-/** The nodes that `--nodes` names, else those of the data directory. */
+/** Returns the URLs that `--nodes` gave, or else those of the data directory. */
 export async function nodesOf(context: BombarderContext, urls: readonly string[] | undefined) {
-  return urls ?? LocalCluster.at(await clusterOptions(context)).nodes.map(({ url }) => url);
+  return urls ?? (await openOwnCluster(context)).nodes.map(({ url }) => url);
 }
 
 export async function startCommand(
   context: BombarderContext,
   flags: { readonly port?: number; readonly replace?: number; readonly json: boolean },
 ): Promise<ExitCode> {
-  const cluster = LocalCluster.onPort(await clusterOptions(context), flags.port);
-  const { started, failures } = await cluster.start(
-    context.signals.signal,
-    (ready, total) => note(context, readyText(ready, total)),
-    flags.replace,
-  );
+  const { replace } = flags;
+  const cluster = await openOwnCluster(context, flags.port);
+  if (replace !== undefined && !cluster.stopped().some(({ index }) => index === replace))
+    throw new GamedayError('NODE_RUNS', `node ${replace} is running, so it cannot be replaced`);
+  await cluster.refuseTakenPorts((port) => `bombarder cluster start --port ${port}`);
+  storePort(context.dataDirectory, cluster.nodes[0]!.place.ports.http!);
+  const failures: string[] = [];
+  const onMissing = (node: number, reason: string) =>
+    failures.push(`${reason}\nif its data are damaged, replace it with \`bombarder cluster start --replace ${node}\``);
+  const started = await cluster.startStopped({ signal: context.signals.signal, onMissing }, replace);
   for (const failure of failures) note(context, failure);
   const code = failures.length === 0 ? EXIT.pass : EXIT.couldNotRun;
   const urls = cluster.nodes.map(({ url }) => url);
-  const rows = await settled(urls, context.signals.signal);
+  const rows = await askUntilHealthy(urls, context.signals.signal);
   if (flags.json) {
-    printJson(context, { started, data_directory: cluster.dataDirectory, nodes: rows.map(statusDocument) });
+    printJson(context, { started, data_directory: context.dataDirectory, nodes: rows.map(statusDocument) });
     return code;
   }
   print(context, statusTable(context, rows));
-  const directory = relative(context.workingDirectory, cluster.dataDirectory) || '.';
+  const directory = relative(context.workingDirectory, context.dataDirectory) || '.';
   const alreadyRunning = cluster.nodes.length - started.length - failures.length;
   const how =
     alreadyRunning === 0
@@ -55,15 +50,14 @@ export async function startCommand(
 }
 
 export async function stopCommand(context: BombarderContext, flags: { readonly json: boolean }): Promise<ExitCode> {
-  const cluster = LocalCluster.at(await clusterOptions(context));
+  const cluster = await openOwnCluster(context);
   const ended = await cluster.stop();
   if (flags.json) printJson(context, { ended: ended.map(({ index, pid }) => ({ node: index, pid })) });
-  else if (ended.length === 0) print(context, `nothing was running in ${cluster.dataDirectory}`);
+  else if (ended.length === 0) print(context, `nothing was running in ${context.dataDirectory}`);
   for (const { index, pid } of flags.json ? [] : ended) print(context, `stopped node ${index} (process ${pid})`);
   // A process on these ports with other data is not part of this cluster: report it, and leave it running.
-  const left = await takenPorts(cluster.nodes.map(({ place }) => place.ports));
-  for (const sentence of left)
-    note(context, `not stopped, since it does not use ${cluster.dataDirectory}: ${sentence}`);
+  for (const sentence of await cluster.describeTakenPorts())
+    note(context, `not stopped, since it does not use ${context.dataDirectory}: ${sentence}`);
   return EXIT.pass;
 }
 
@@ -96,7 +90,7 @@ async function askNodes(urls: readonly string[]): Promise<NodeAnswers[]> {
 }
 
 /** Waits up to two seconds for all nodes to be healthy, since they may not have heard from each other yet. */
-async function settled(urls: readonly string[], signal: AbortSignal): Promise<NodeAnswers[]> {
+async function askUntilHealthy(urls: readonly string[], signal: AbortSignal): Promise<NodeAnswers[]> {
   const deadline = performance.now() + 2000;
   for (;;) {
     const rows = await askNodes(urls);

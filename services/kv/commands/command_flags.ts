@@ -1,10 +1,6 @@
 /** The flags and help of the commands `cluster`, `verify` and `watch`. */
 import type { Command } from 'commander';
-import { integerFrom } from '../../../orchestrator/backends/flag_values.ts';
-import type { Cli } from '../../../orchestrator/commands/cli/cli.ts';
-import { examples, section } from '../../../orchestrator/commands/cli/help.ts';
-import { intervalOption } from '../../../orchestrator/commands/watch/interval_option.ts';
-import { variablesHelp } from '../../../orchestrator/model/environment.ts';
+import { integerFrom, type Cli, examples, section, intervalOption, variablesHelp } from '../../../orchestrator/index.ts';
 import { runBombarder } from './context.ts';
 import { NODES, nodeAddress, nodeUrl, withJson, withNodes } from './flags.ts';
 
@@ -73,7 +69,7 @@ export function addWatchCommand(program: Command, cli: Cli): void {
     .option('--leader <url>', 'URL of any node; the others are found through it (default: this cluster)', nodeUrl)
     .addOption(intervalOption())
     .action((flags: { leader?: string; interval: number }) =>
-      runBombarder(cli, async (context) => (await import('./watch/watch.ts')).watchClusterCommand(context, flags)),
+      runBombarder(cli, async (context) => (await import('./watch/watch.ts')).watchCommand(context, flags)),
     );
 }
 

@@ -1,7 +1,5 @@
 import { resolve } from 'node:path';
-import type { Cli } from '../../../orchestrator/commands/cli/cli.ts';
-import type { Context } from '../../../orchestrator/commands/cli/context.ts';
-import type { ExitCode } from '../../../orchestrator/model/exit_code.ts';
+import { type Cli, type Context, type ExitCode } from '../../../orchestrator/index.ts';
 
 /** The context of a command of `bombarder`. */
 export interface BombarderContext extends Context {

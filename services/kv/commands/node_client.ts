@@ -1,7 +1,7 @@
 /** HTTP client for one key-value node. Each request has its own connection, since the node may have restarted. */
 
 import { request } from 'node:http';
-import { samplesOf, sumOf } from '../../../orchestrator/programs/prometheus/text_format.ts';
+import { samplesOf, sumOf } from '../../../orchestrator/index.ts';
 import type { NodeStatus, RaftHealth, ResyncAccepted, ResyncStats, SyncStatus } from '../api.ts';
 
 export interface Answer {

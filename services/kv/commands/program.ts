@@ -1,14 +1,7 @@
 /** The program `bombarder` and the list of its commands. */
 
 import { Command } from 'commander';
-import type { Cli } from '../../../orchestrator/commands/cli/cli.ts';
-import {
-  COMPLETION_SUMMARY,
-  examples,
-  pointToOwnHelp,
-  withHelp,
-} from '../../../orchestrator/commands/cli/help.ts';
-import { declareCompletion } from '../../../orchestrator/commands/completion.ts';
+import { type Cli, COMPLETION_SUMMARY, examples, pointToOwnHelp, withHelp, declareCompletion } from '../../../orchestrator/index.ts';
 import { commands } from '../../index.ts';
 import {
   addClusterCommands,

@@ -2,12 +2,7 @@
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { note, pathWord, print, printJson } from '../../../orchestrator/commands/cli/context.ts';
-import type { Colors } from '../../../orchestrator/commands/cli/terminal.ts';
-import type { Verification } from '../../../orchestrator/commands/verify/verification.ts';
-import { GamedayError } from '../../../orchestrator/model/error.ts';
-import { EXIT, type ExitCode } from '../../../orchestrator/model/exit_code.ts';
-import { durationLiteral } from '../../../orchestrator/model/units.ts';
+import { note, pathWord, print, printJson, type Colors, type Verification, GamedayError, EXIT, type ExitCode, durationLiteral } from '../../../orchestrator/index.ts';
 import type { FollowerSync, SyncStatus } from '../api.ts';
 import { nodesOf } from './cluster_commands.ts';
 import type { BombarderContext } from './context.ts';

@@ -1,9 +1,7 @@
 /** `bombarder verify`: compares the states of key-value nodes, which it reads from their `/status`. */
 
 import type { ReportedState } from '../../../api/system.ts';
-import { printVerification } from '../../../orchestrator/commands/verify/output.ts';
-import { compareStates, type Verification } from '../../../orchestrator/commands/verify/verification.ts';
-import type { ExitCode } from '../../../orchestrator/model/exit_code.ts';
+import { printVerification, compareStates, type Verification, type ExitCode } from '../../../orchestrator/index.ts';
 import type { NodeStatus } from '../api.ts';
 import { nodesOf } from './cluster_commands.ts';
 import type { BombarderContext } from './context.ts';

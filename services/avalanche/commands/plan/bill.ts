@@ -1,5 +1,5 @@
 /** Computes the cost of a run on one cloud, with all machines in one zone. */
-import { GamedayError } from '../../../../orchestrator/model/error.ts';
+import { GamedayError } from '../../../../orchestrator/index.ts';
 import type { Cloud } from './prices.ts';
 import { GIB, type Sizing } from './sizing.ts';
 

@@ -1,14 +1,7 @@
 /** `plan`: estimates the size and cost of a run from scenarios and a price file. It contacts no cloud. */
 
 import { resolve } from 'node:path';
-import { type Context, pathWord, print, printJson } from '../../../../orchestrator/commands/cli/context.ts';
-import { scenarioLoader } from '../../../../orchestrator/inputs/project.ts';
-import type { CatalogueEntry } from '../../../../orchestrator/inputs/scenario/catalogue.ts';
-import type { ScenarioLoader } from '../../../../orchestrator/inputs/scenario/load.ts';
-import { GamedayError } from '../../../../orchestrator/model/error.ts';
-import { EXIT, type ExitCode } from '../../../../orchestrator/model/exit_code.ts';
-import { hostingMistake } from '../../../../orchestrator/model/hosting.ts';
-import type { Scenario } from '../../../../orchestrator/model/scenario.ts';
+import { type Context, pathWord, print, printJson, GamedayError, loadInputReaders, EXIT, type ExitCode, hostingMistake, type Scenario } from '../../../../orchestrator/index.ts';
 import type { CloudName } from './clouds.ts';
 import { HOST_NODES } from './figures.ts';
 import { PHASES, phaseOf } from './phases.ts';
@@ -16,6 +9,8 @@ import { planOf } from './plan.ts';
 import { type Cloud, PRICE_FILE, readPrices } from './prices.ts';
 import { podOf, type Run } from './sizing.ts';
 import { planText } from './text.ts';
+
+const { scenarioReader } = await loadInputReaders();
 
 /** The only system with figures of resource use. */
 const SYSTEM = 'avalanche';
@@ -38,17 +33,17 @@ export interface PlanFlags extends Changes {
 
 export async function planCommand(context: Context, word: string | undefined, flags: PlanFlags): Promise<ExitCode> {
   const priceFile = flags.prices === undefined ? PRICE_FILE : resolve(context.workingDirectory, flags.prices);
-  const clouds = cloudsOf(priceFile, pathWord(context, priceFile), flags.cloud);
-  const loader = scenarioLoader(context.root, context.systems);
+  const clouds = chooseClouds(priceFile, pathWord(context, priceFile), flags.cloud);
+  const read = scenarioReader(context);
   const nodes = flags.nodes ?? PHASES[0]!.nodes;
   const run =
     word === undefined
-      ? await runOf(context, loader, phaseOf(nodes).target, { hostNodes: podOf(nodes).hostNodes, ...flags, nodes })
-      : await runOf(context, loader, word, flags);
+      ? await resolveRun(context, read, phaseOf(nodes).target, { hostNodes: podOf(nodes).hostNodes, ...flags, nodes })
+      : await resolveRun(context, read, word, flags);
   const phase = phaseOf(run.nodes);
   const programme = await Promise.all(
     phase.programme.map(({ scenario, durationMs }) =>
-      runOf(context, loader, scenario, { nodes: phase.nodes, hostNodes: HOST_NODES, duration: durationMs }),
+      resolveRun(context, read, scenario, { nodes: phase.nodes, hostNodes: HOST_NODES, duration: durationMs }),
     ),
   );
   const plan = planOf(run, programme, clouds, Date.now());
@@ -57,7 +52,7 @@ export async function planCommand(context: Context, word: string | undefined, fl
   return EXIT.pass;
 }
 
-function cloudsOf(path: string, name: string, wanted: CloudName | undefined): Cloud[] {
+function chooseClouds(path: string, name: string, wanted: CloudName | undefined): Cloud[] {
   const all = readPrices(path, name);
   const clouds = all.filter((cloud) => wanted === undefined || cloud.name === wanted);
   if (clouds.length === 0)
@@ -68,17 +63,16 @@ function cloudsOf(path: string, name: string, wanted: CloudName | undefined): Cl
   return clouds;
 }
 
-async function runOf(context: Context, loader: ScenarioLoader, word: string, changes: Changes): Promise<Run> {
-  const { name, file } = entryOf(context, word);
-  // Load the scenario as for the simulator, since the limits of one machine do not apply.
-  const { scenario, manifest } = await loader.load(file, { ci: false, timeScale: 1, simulator: {} });
+async function resolveRun(context: Context, read: ReturnType<typeof scenarioReader>, word: string, changes: Changes): Promise<Run> {
+  const { name, file } = findScenario(context, word);
+  const { scenario, manifest } = await read(file);
   const size = { nodes: changes.nodes ?? scenario.nodes, hostNodes: changes.hostNodes ?? scenario.hostNodes ?? 1 };
   const mistake = hostingMistake({ ...scenario, ...size }, manifest);
   if (mistake !== undefined) throw new GamedayError('USAGE', `${mistake}. Change --nodes or --host-nodes`);
-  return { scenario: name, ...size, load: loadOf(name, scenario, changes), settleMs: scenario.settleMs };
+  return { scenario: name, ...size, load: fullLoad(name, scenario, changes), settleMs: scenario.settleMs };
 }
 
-function entryOf({ catalogue, systems, workingDirectory }: Context, word: string): CatalogueEntry {
+function findScenario({ catalogue, systems, workingDirectory }: Context, word: string) {
   const entries = catalogue.find([word], workingDirectory);
   const entry = entries[0]!;
   if (entries.length > 1)
@@ -95,8 +89,8 @@ function entryOf({ catalogue, systems, workingDirectory }: Context, word: string
   return entry;
 }
 
-/** The load in full length, since a cloud cannot sample. A count of operations is planned as a steady load. */
-function loadOf(name: string, { load, simulator }: Scenario, { rate, duration }: Changes): Run['load'] {
+/** Returns the load in full length, since a cloud cannot sample. A count of operations is planned as a steady load. */
+function fullLoad(name: string, { load, simulator }: Scenario, { rate, duration }: Changes): Run['load'] {
   const { closed, profile } = load;
   const durationMs = duration ?? simulator?.sampled?.fullMs ?? load.durationMs;
   if (durationMs === 0)

@@ -1,9 +1,6 @@
 /** The command `plan`, with its help. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { duration, integerFrom } from '../../../../orchestrator/backends/flag_values.ts';
-import type { Cli } from '../../../../orchestrator/commands/cli/cli.ts';
-import { examples } from '../../../../orchestrator/commands/cli/help.ts';
-import { parseRate } from '../../../../orchestrator/model/units.ts';
+import { duration, integerFrom, type Cli, examples, parseRate } from '../../../../orchestrator/index.ts';
 import { CLOUDS } from './clouds.ts';
 import type { PlanFlags } from './command.ts';
 

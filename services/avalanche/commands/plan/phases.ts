@@ -1,5 +1,4 @@
 /** The phases of a cycle of tests in a cloud: the budget of each in US dollars, and its runs. */
-import { SCALE_FOLDER } from '../../../../orchestrator/inputs/scenario/catalogue.ts';
 
 export interface Phase {
   readonly nodes: number;
@@ -10,7 +9,7 @@ export interface Phase {
   readonly programme: readonly { readonly scenario: string; readonly durationMs?: number }[];
 }
 
-const own = (name: string) => `${SCALE_FOLDER}/${name}`;
+const own = (name: string) => `avalanche/scale/${name}`;
 const runs = (...names: readonly string[]) => names.map((name) => ({ scenario: own(name) }));
 const CHAOS = runs('CT-001', 'CT-002', 'CT-004', 'CT-005');
 const ATTACKS = [...['001', '002', '003', '005'].map((id) => ({ scenario: `avalanche/BF-${id}` })), ...runs('BF-004')];

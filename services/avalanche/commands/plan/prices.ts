@@ -2,11 +2,11 @@
 
 import { join } from 'node:path';
 import * as z from 'zod';
-import { object, schemaMistakes, text, whole } from '../../../../orchestrator/inputs/manifest/schema_messages.ts';
-import { ALL_ALIASES, parseYamlText, readYamlText } from '../../../../orchestrator/inputs/scenario/yaml_text.ts';
-import { GamedayError } from '../../../../orchestrator/model/error.ts';
+import { GamedayError, loadInputReaders } from '../../../../orchestrator/index.ts';
 import type { CloudName } from './clouds.ts';
 import { CLOUDS } from './clouds.ts';
+
+const { object, readYamlFile, schemaMistakes, text, whole } = await loadInputReaders();
 
 /** The prices that come with Gameday. */
 export const PRICE_FILE = join(import.meta.dirname, 'prices.yaml');
@@ -62,12 +62,12 @@ export type Cloud = z.infer<typeof cloud> & { readonly name: CloudName };
 export type PriceName = keyof Cloud['prices'];
 
 /**
- * The clouds of a price file, in the order of `CLOUDS`.
+ * Returns the clouds of a price file, in the order of `CLOUDS`.
  * @param name the file in messages
  * @throws USAGE with every mistake of the file
  */
 export function readPrices(path: string, name = path): Cloud[] {
-  const content = contentOf(path, name);
+  const content = readYamlFile(path, `the price file ${name}`);
   const mistakes = schemaMistakes(SCHEMA, content).map(
     (each) => `${name}: ${each.replace('the manifest', 'the file')}`,
   );
@@ -76,17 +76,3 @@ export function readPrices(path: string, name = path): Cloud[] {
   return CLOUDS.flatMap((each) => (clouds[each] === undefined ? [] : [{ name: each, ...clouds[each] }]));
 }
 
-function contentOf(path: string, name: string): unknown {
-  try {
-    const { document, problems, lines } = parseYamlText(readYamlText(path));
-    const [first] = problems;
-    if (first !== undefined) throw new Error(`line ${lines.linePos(first.offset).line}: ${first.message}`);
-    return document?.toJS(ALL_ALIASES);
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    throw new GamedayError(
-      'USAGE',
-      `the price file ${name} ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${message}`}`,
-    );
-  }
-}

@@ -1,7 +1,7 @@
 /** Formats a plan for the terminal, in 80 columns. */
 import { listText } from '../../../../basics/list_text.ts';
 import { wrap } from '../../../../basics/wrap.ts';
-import { formatDuration } from '../../../../orchestrator/model/duration.ts';
+import { formatDuration } from '../../../../orchestrator/index.ts';
 import { bytes, count, dollars, percent } from './amounts.ts';
 import type { Bill } from './bill.ts';
 import type { CloudPlan, Plan } from './plan.ts';

@@ -1,5 +1,4 @@
 /** The runs of `gameday scale`. */
-import { SCALE_FOLDER } from '../../../../orchestrator/inputs/scenario/catalogue.ts';
 
 export interface Planned {
   /** The scenario's group, such as `CT-002`, which `--only` selects. */
@@ -21,7 +20,7 @@ function planned(group: string, nodes: number, variant: string, words: readonly 
   return { group, name: `${group} ${variant}`.trim(), nodes, words, isQuick };
 }
 
-const own = (file: string, ...flags: readonly (string | number)[]) => [`${SCALE_FOLDER}/${file}`, ...flags.map(String)];
+const own = (file: string, ...flags: readonly (string | number)[]) => [`avalanche/scale/${file}`, ...flags.map(String)];
 /** Sizes whose objectives differ have files of their own. */
 const OWN_FILES = new Set(['LT-003-5000', 'LT-003-10000', 'CT-003-10000']);
 

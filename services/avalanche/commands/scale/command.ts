@@ -1,28 +1,13 @@
 /** `scale`: the catalogue of QR-Avalanche in virtual time, and one report. */
 
-import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { counted } from '../../../../basics/counted.ts';
 import { wrap } from '../../../../basics/wrap.ts';
-import { type Context, note, pathWord, print, printJson } from '../../../../orchestrator/commands/cli/context.ts';
-import { exitCodeOfError } from '../../../../orchestrator/commands/cli/exit_code.ts';
-import { obtainTools } from '../../../../orchestrator/commands/cli/obtain_tools.ts';
-import { resultPaints, widthOf } from '../../../../orchestrator/commands/cli/terminal.ts';
-import { makeFolder } from '../../../../orchestrator/files/data_directory.ts';
-import { tidyAway } from '../../../../orchestrator/files/housekeeping.ts';
-import { GamedayError } from '../../../../orchestrator/model/error.ts';
-import { EXIT, type ExitCode } from '../../../../orchestrator/model/exit_code.ts';
-import { suggestion } from '../../../../orchestrator/model/problems.ts';
-import { RUN_FILES } from '../../../../orchestrator/model/record.ts';
-import { formatSeconds } from '../../../../orchestrator/report/format.ts';
-import { runRegistry } from '../../../../orchestrator/run/conductor.ts';
-import { runId } from '../../../../orchestrator/run/directory.ts';
-import { type Firing, firingRules } from '../../../../orchestrator/run/prometheus/command_rules.ts';
+import { type Context, note, pathWord, print, printJson, exitCodeOfError, resultPaints, widthOf, GamedayError, EXIT, type ExitCode, suggestion, RUN_FILES, formatSeconds, type Firing, type Headline, startJob, writeSummaryReport } from '../../../../orchestrator/index.ts';
 import { CATALOGUE, type Planned } from './catalogue.ts';
 import { fitsOf, seriesOf } from './findings.ts';
-import { type Headline, writeScaleReport } from './report.ts';
 import { runAll, type ScaleRun } from './runs.ts';
 import { describeFiring, sectionsOf } from './sections.ts';
 
@@ -34,21 +19,21 @@ export interface ScaleFlags {
   readonly json: boolean;
 }
 
+const ABOUT = {
+  title: 'QR-Avalanche at scale',
+  remark:
+    'All figures are simulated, with a machine for each process. Memory is an estimate, so no run here can show a leak. docs/guides/simulation.md has the model and its error.',
+};
 /** The memory of the largest run, including its Prometheus. */
 const WORKER_BYTES = 3 * 2 ** 30;
 
 export async function scaleCommand(context: Context, flags: ScaleFlags): Promise<ExitCode> {
-  const { root, directories, signals } = context;
+  const { root, signals } = context;
   const { signal } = signals;
-  const plan = planOf(flags);
+  const plan = selectRuns(flags);
   const workers = flags.workers ?? Math.max(1, Math.min(availableParallelism(), Math.floor(totalmem() / WORKER_BYTES)));
-  const tools = await obtainTools(context, ['prometheus']);
-  const id = runId('scale', new Date(), randomBytes(2).toString('hex'));
-  const directory = join(directories.base, 'scale', id);
-  const scratch = join(directory, 'scratch');
-  directories.data.make();
-  makeFolder(scratch);
-  signals.watch(directory);
+  const job = await startJob(context, { command: 'scale', name: 'scale', tools: ['prometheus'] });
+  const { directory } = job;
   note(context, `${plan.length} runs in virtual time, ${Math.min(workers, plan.length)} at once, the largest first`);
   let ended = 0;
   const runs = await runAll(plan, {
@@ -64,25 +49,23 @@ export async function scaleCommand(context: Context, flags: ScaleFlags): Promise
       ),
   });
   const fits = fitsOf(runs);
-  const place = { root, tools, signal, scratch, registry: runRegistry({ id, path: directory }) };
-  const firing = signal.aborted ? [] : await firingRules('scale', (now) => seriesOf(runs, fits, now), place);
-  tidyAway(scratch);
-  const headline = headlineOf(runs, firing, signal.aborted, partOf(flags));
+  const firing = signal.aborted ? [] : await job.evaluateRules('scale', (now) => seriesOf(runs, fits, now));
+  const headline = conclude(runs, firing, signal.aborted, describeSelection(flags));
   const couldNotRun = headline.result !== 'fail' && runs.some(({ result }) => result === 'error');
   const exitCode = signal.aborted
     ? exitCodeOfError(signal.reason)
     : couldNotRun
       ? EXIT.couldNotRun
       : EXIT[headline.result];
-  const document = { version: 1, exitCode, directory, ...headline, fits, firing, runs: runs.map(summaryOf) };
-  await writeScaleReport(directory, headline, sectionsOf(runs, fits, directory));
+  const document = { version: 1, exitCode, directory, ...headline, fits, firing, runs: runs.map(summarize) };
+  await writeSummaryReport(directory, { ...headline, ...ABOUT, sections: sectionsOf(runs, fits, directory) });
   writeFileSync(join(directory, 'scale.json'), `${JSON.stringify(document, null, 2)}\n`);
   if (flags.json) printJson(context, document);
   else show(context, headline, directory);
   return exitCode;
 }
 
-function planOf({ ci, only }: ScaleFlags): Planned[] {
+function selectRuns({ ci, only }: ScaleFlags): Planned[] {
   const all = CATALOGUE.filter(({ isQuick }) => isQuick || !ci);
   const groups = [...new Set(all.map(({ group }) => group))];
   const wanted = only?.split(',').map((word) => word.trim()) ?? groups;
@@ -91,7 +74,7 @@ function planOf({ ci, only }: ScaleFlags): Planned[] {
   throw new GamedayError('USAGE', `--only ${unknown}: expected ${groups.join(', ')}${suggestion(unknown, groups)}`);
 }
 
-function partOf({ ci, only }: ScaleFlags): string {
+function describeSelection({ ci, only }: ScaleFlags): string {
   const words = [ci && '--ci', only && `--only ${only}`].filter(Boolean).join(' ');
   return words && ` With ${words} this is only a part of the catalogue.`;
 }
@@ -103,7 +86,7 @@ function describeComparisons(runs: readonly ScaleRun[]): string {
   return ` Of ${counted(compared.length, 'further run')} on other networks, which are only for comparison, ${failed} failed.`;
 }
 
-function headlineOf(
+function conclude(
   runs: readonly ScaleRun[],
   firing: readonly Firing[],
   isInterrupted: boolean,
@@ -122,7 +105,7 @@ function headlineOf(
   };
 }
 
-function summaryOf({ name, result, reasons, isComparison, wallSeconds, made }: ScaleRun) {
+function summarize({ name, result, reasons, isComparison, wallSeconds, made }: ScaleRun) {
   const figures = made && { ...made.figures, timeline: undefined };
   return {
     name,

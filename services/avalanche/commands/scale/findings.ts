@@ -1,9 +1,6 @@
 /** Computes results across runs: peaks, fits, and the series that the rules judge. */
 
-import { processesOf } from '../../../../orchestrator/model/hosting.ts';
-import type { Resource, SimulationFigures } from '../../../../orchestrator/model/simulation.ts';
-import { mean } from '../../../../orchestrator/model/statistics.ts';
-import type { WrittenSeries } from '../../../../orchestrator/programs/prometheus/remote_write.ts';
+import { processesOf, type Resource, type SimulationFigures, mean, type WrittenSeries } from '../../../../orchestrator/index.ts';
 import { HARDWARE } from '../../../../simulator/cluster/hardware.ts';
 import type { MadeRun, ScaleRun } from './runs.ts';
 

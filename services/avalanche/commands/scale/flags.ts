@@ -1,8 +1,6 @@
 /** The command `scale`, with its flags and help. */
 import type { Command } from 'commander';
-import { integerFrom } from '../../../../orchestrator/backends/flag_values.ts';
-import type { Cli } from '../../../../orchestrator/commands/cli/cli.ts';
-import { EXIT_CODES, examples } from '../../../../orchestrator/commands/cli/help.ts';
+import { integerFrom, type Cli, EXIT_CODES, examples } from '../../../../orchestrator/index.ts';
 import type { ScaleFlags } from './command.ts';
 
 export function declare(command: Command, cli: Cli): void {

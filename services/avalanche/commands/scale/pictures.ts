@@ -1,22 +1,10 @@
 /** The pictures of the report. */
 
-import type { Markup } from '../../../../basics/markup.ts';
-import { describeNodes } from '../../../../orchestrator/model/hosting.ts';
-import { shareOf } from '../../../../orchestrator/model/process_share.ts';
-import { injectionName } from '../../../../orchestrator/model/record.ts';
-import { mean } from '../../../../orchestrator/model/statistics.ts';
-import { formatSeconds, formatValue } from '../../../../orchestrator/report/format.ts';
+import { describeNodes, shareOf, injectionName, mean, formatSeconds, formatValue, type Picture } from '../../../../orchestrator/index.ts';
 import { CONFIRMED_HOSTILE_SHARE_MAX, HOSTILE_SHARE_MAX, pollParameters, toleratedBy } from '../../core/parameters.ts';
 import type { Fit, Point } from './findings.ts';
 import { type Axis, axisUpTo, COLOURS, Plot } from './plot.ts';
 import type { MadeRun } from './runs.ts';
-
-export interface Picture {
-  /** The name of the picture's file, without the extension. */
-  readonly name: string;
-  readonly title: string;
-  readonly svg: Markup;
-}
 
 const count = (value: number) => formatValue(value, 'none');
 const percent = (share: number) => `${Math.round(100 * share)} %`;

@@ -4,10 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { mapConcurrently } from '../../../../basics/map_concurrently.ts';
-import { programCommand } from '../../../../basics/program_command.ts';
-import { RUN_FILES, type RunRecord } from '../../../../orchestrator/model/record.ts';
-import type { SimulationFigures } from '../../../../orchestrator/model/simulation.ts';
-import type { Result } from '../../../../orchestrator/model/verdict.ts';
+import { gamedayCommand, RUN_FILES, type RunRecord, type SimulationFigures, type Result } from '../../../../orchestrator/index.ts';
 import type { Planned } from './catalogue.ts';
 
 export interface ScaleRun extends Planned {
@@ -53,7 +50,7 @@ async function runOne(
   options: RunsOptions,
 ): Promise<Pick<ScaleRun, 'result' | 'reasons' | 'made'>> {
   const { root, directory: base, flags, signal } = options;
-  const program = programCommand(join(import.meta.dirname, '../../../../orchestrator/commands/main.ts'), {});
+  const program = gamedayCommand();
   const child = spawn(program.command, [...program.arguments, 'run', ...words, ...flags, '--keep', '--json'], {
     cwd: root,
     env: { ...process.env, ...program.environment, GAMEDAY_DIRECTORY: base, GAMEDAY_LAUNCHER: String(process.pid) },
@@ -63,7 +60,7 @@ async function runOne(
   signal.addEventListener('abort', stop);
   const [output, errors] = await Promise.all([text(child.stdout), text(child.stderr)]);
   signal.removeEventListener('abort', stop);
-  const { runs = [], error } = documentOf(output);
+  const { runs = [], error } = parseOutput(output);
   const { directory, record } = runs[0] ?? {};
   if (record?.verdict === undefined || directory === undefined) {
     const reason = (record?.error ?? error)?.message ?? errors.trim().split('\n').at(-1)!;
@@ -79,7 +76,7 @@ interface Printed {
 }
 
 /** Parses a run's JSON output. A process that was killed, or ran out of memory, has printed nothing. */
-function documentOf(output: string): Printed {
+function parseOutput(output: string): Printed {
   try {
     return JSON.parse(output) as Printed;
   } catch {

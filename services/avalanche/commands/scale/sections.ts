@@ -1,32 +1,17 @@
 /** The report as headings, sentences, tables and pictures. */
 import { relative } from 'node:path';
-import { processesOf } from '../../../../orchestrator/model/hosting.ts';
-import { RUN_FILES, sampledText } from '../../../../orchestrator/model/record.ts';
-import { formatValue } from '../../../../orchestrator/report/format.ts';
-import { OUTCOMES } from '../../../../orchestrator/report/input.ts';
-import type { Firing } from '../../../../orchestrator/run/prometheus/command_rules.ts';
+import { processesOf, RUN_FILES, sampledText, formatValue, type Block, type Cell, type Section, type Firing } from '../../../../orchestrator/index.ts';
 import { coresOf, type Fit, type Fits, growthOf, linearFitOf, madeOf, peakOf } from './findings.ts';
 import {
   acceptedOverTime,
   latencyFit,
   latencyHeatMap,
-  type Picture,
   safeRegionPicture,
   throughputFit,
 } from './pictures.ts';
 import type { MadeRun, ScaleRun } from './runs.ts';
 
-export type Cell = string | { readonly text: string; readonly href: string };
-export type Block =
-  | string
-  | Picture
-  | { readonly head: readonly string[]; readonly rows: readonly (readonly Cell[])[] };
-
-export interface Section {
-  readonly title: string;
-  readonly blocks: readonly Block[];
-}
-
+const SYMBOLS = { pass: '✔', fail: '✘', error: '✘', inconclusive: '?' };
 const GOAL_PER_SECOND = 10_000;
 
 /** Advice for each part of the main thread's work. */
@@ -104,7 +89,7 @@ export function sectionsOf(runs: readonly ScaleRun[], fits: Fits, directory: str
 }
 
 function resultOf({ result, isComparison }: ScaleRun): string {
-  return isComparison ? `(${result})` : `${OUTCOMES[result === 'error' ? 'fail' : result].symbol} ${result}`;
+  return isComparison ? `(${result})` : `${SYMBOLS[result]} ${result}`;
 }
 
 function targetBlocks(targets: readonly MadeRun[]): Block[] {

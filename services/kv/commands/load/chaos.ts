@@ -1,12 +1,11 @@
 /** Kills nodes of the local cluster at random while the load goes on, one at a time, and starts each again. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Prng } from '../../../../basics/prng.ts';
-import type { ProcessNode } from '../../../../orchestrator/backends/processes/node.ts';
-import type { LocalCluster } from '../local_cluster.ts';
+import { type StandingNodes } from '../../../../orchestrator/index.ts';
 import { NodeClient } from '../node_client.ts';
 
 export interface ChaosOptions {
-  readonly cluster: LocalCluster;
+  readonly cluster: StandingNodes;
   readonly intervalSeconds: number;
   readonly random: Prng;
   /** Aborted when the load ends or the command is interrupted. */
@@ -24,7 +23,7 @@ export interface ChaosEvent {
   readonly recoveryMs?: number;
 }
 
-/** A node stays dead for this share of the interval, within bounds: long enough that the others notice, and elect. */
+/** A node stays dead for this share of the interval, within bounds. That is long enough for the others to elect a leader. */
 const DOWN_SHARE = 0.3;
 const DOWN_MS_MIN = 500;
 const DOWN_MS_MAX = 3000;
@@ -33,7 +32,7 @@ const RECOVERY_MS_MAX = 4000;
 /** After the last promised kill the load goes on for this share of an interval, so that it meets the node that comes back, too. */
 const TAIL_SHARE = 0.8;
 
-/** How long a load has to last for so many kills, the first after one interval, each once the node killed before is back. Seconds. */
+/** Returns the seconds that a load needs for this many kills. The first comes after one interval, and each waits for the previous node. */
 export function paceForKills(kills: number, intervalSeconds: number): number {
   const recovery = (downMs(intervalSeconds) + RECOVERY_MS_MAX) / 1000;
   const between = Math.max(intervalSeconds, recovery);
@@ -47,7 +46,7 @@ function downMs(intervalSeconds: number): number {
 export class Chaos {
   readonly #options: ChaosOptions;
   readonly #events: ChaosEvent[] = [];
-  #dead: ProcessNode | undefined;
+  #dead: number | undefined;
 
   constructor(options: ChaosOptions) {
     this.#options = options;
@@ -55,10 +54,6 @@ export class Chaos {
 
   get events(): readonly ChaosEvent[] {
     return this.#events;
-  }
-
-  get kills(): number {
-    return this.#events.filter(({ step }) => step === 'killed').length;
   }
 
   /** Resolves after the signal, once every node is back. Rejects if a node cannot be started again. */
@@ -75,7 +70,8 @@ export class Chaos {
     } finally {
       // Restart the killed node, however the loop has ended.
       const { cluster } = this.#options;
-      if (this.#dead !== undefined && cluster.process(this.#dead) === undefined) await cluster.startNode(this.#dead);
+      const dead = cluster.stopped().find(({ index }) => index === this.#dead);
+      if (dead !== undefined) await cluster.startNode(dead.index);
     }
   }
 
@@ -84,10 +80,10 @@ export class Chaos {
     const node = random.pick(cluster.nodes);
     const role = (await new NodeClient(node.url).status())?.role ?? 'unknown';
     const killedAt = performance.now();
-    this.#dead = node;
-    if (await cluster.kill(node)) this.#event({ step: 'killed', node: node.index, role, atMs: killedAt - startedAt });
+    this.#dead = node.index;
+    if (await cluster.kill(node.index)) this.#event({ step: 'killed', node: node.index, role, atMs: killedAt - startedAt });
     await this.#wait(downMs(intervalSeconds));
-    await cluster.startNode(node);
+    await cluster.startNode(node.index);
     this.#dead = undefined;
     const readyAt = performance.now();
     this.#event({ step: 'ready', node: node.index, role, atMs: readyAt - startedAt, recoveryMs: readyAt - killedAt });

@@ -2,11 +2,7 @@
 
 import { type Command, Option } from 'commander';
 import { BURST, FLOOD, MIXED, STORM } from '../../../../loadtests/kv/defaults.ts';
-import { integerFrom } from '../../../../orchestrator/backends/flag_values.ts';
-import type { Cli } from '../../../../orchestrator/commands/cli/cli.ts';
-import { millisecondsFrom, secondsFrom } from '../../../../orchestrator/commands/cli/duration_flags.ts';
-import { examples, section } from '../../../../orchestrator/commands/cli/help.ts';
-import { GamedayError } from '../../../../orchestrator/model/error.ts';
+import { integerFrom, type Cli, millisecondsFrom, secondsFrom, examples, section, GamedayError } from '../../../../orchestrator/index.ts';
 import { runBombarder } from '../context.ts';
 import { withJson, withNodes } from '../flags.ts';
 import type { LoadName } from './load.ts';

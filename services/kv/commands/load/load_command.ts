@@ -1,24 +1,22 @@
-/** `flood`, `burst`, `mixed` and `storm`: a k6 load on the standing cluster, with or without chaos, and what came of it. */
+/** `flood`, `burst`, `mixed` and `storm`: a k6 load on the standing cluster, with or without chaos. */
 
 import { randomInt } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { listText } from '../../../../basics/list_text.ts';
 import { Prng } from '../../../../basics/prng.ts';
-import { note, print, printJson } from '../../../../orchestrator/commands/cli/context.ts';
-import { obtainTools } from '../../../../orchestrator/commands/cli/obtain_tools.ts';
-import { verdictLine } from '../../../../orchestrator/commands/verify/output.ts';
-import type { Verification } from '../../../../orchestrator/commands/verify/verification.ts';
-import { GamedayError } from '../../../../orchestrator/model/error.ts';
-import { EXIT, type ExitCode } from '../../../../orchestrator/model/exit_code.ts';
-import { clusterOptions } from '../cluster_commands.ts';
+import { note, print, printJson, type StandingNodes, startJob, verdictLine, type Verification, GamedayError, EXIT, type ExitCode } from '../../../../orchestrator/index.ts';
 import type { BombarderContext } from '../context.ts';
-import { LocalCluster } from '../local_cluster.ts';
+import { openOwnCluster } from '../data_directory.ts';
 import { NodeClient } from '../node_client.ts';
 import { verify } from '../verify.ts';
 import { Chaos, type ChaosEvent, paceForKills } from './chaos.ts';
-import { type K6RunResult, runK6 } from './k6_run.ts';
-import { describeLoad, type LoadName, type LoadRequest } from './load.ts';
+import { describeLoad, k6Input, type LoadName, type LoadRequest } from './load.ts';
 import { LoadProgressLine } from './progress.ts';
-import { isClean, type LoadResult, resultLines, row } from './result.ts';
+import { historySeconds, isClean, type LoadResult, loadResult, resultLines, row } from './result.ts';
+
+/** The number of loads whose files are kept. */
+const LOADS_KEPT = 10;
 
 export interface LoadFlags {
   readonly nodes?: readonly string[];
@@ -31,25 +29,45 @@ export interface LoadFlags {
 }
 
 export async function loadCommand(context: BombarderContext, name: LoadName, flags: LoadFlags): Promise<ExitCode> {
-  const cluster = LocalCluster.at(await clusterOptions(context));
-  const request = requestOf(name, flags, cluster);
+  const cluster = await openOwnCluster(context);
+  const request = makeRequest(name, flags, cluster);
   const answering = await readyNodes(request, cluster);
-  const binary = (await obtainTools(context, ['k6'])).get('k6')!.path;
+  const job = await startJob(context, { command: 'bombarder', name, tools: ['k6'], kept: LOADS_KEPT });
   const seed = randomInt(2 ** 32);
   note(context, `${name}: ${describeLoad(request)}`);
   const progress = new LoadProgressLine(context.terminal, request.count);
   const ended = new AbortController();
-  const chaos = flags.chaos && newChaos(context, { cluster, flags: flags.chaos, seed, progress, ended: ended.signal });
+  const chaos =
+    flags.chaos &&
+    new Chaos({
+      cluster,
+      intervalSeconds: flags.chaos.intervalSeconds,
+      random: new Prng(seed),
+      signal: AbortSignal.any([context.signals.signal, ended.signal]),
+      onEvent: (event) => progress.chaos(event),
+    });
   let chaosRun: Promise<void> | undefined;
-  let run: K6RunResult;
+  let startedAt = performance.now();
+  let run: LoadOutcome['run'];
   try {
-    const onRunning = () => {
-      chaosRun = chaos?.run();
-      // `chaosRun` is awaited below. Until then, its failure must not be an unhandled rejection.
-      chaosRun?.catch(() => undefined);
-    };
-    run = await runK6(binary, { context, request, seed, progress, onRunning });
+    const historyFile = join(job.directory, 'history.ndjson');
+    const summary = await job.runLoad({
+      script: join(context.root, 'loadtests', 'kv', `${name}.ts`),
+      environment: { GAMEDAY_LOAD: JSON.stringify(k6Input(request, { id: job.id, seed })), K6_NO_USAGE_REPORT: 'true' },
+      historyFile,
+      onRunning() {
+        startedAt = performance.now();
+        chaosRun = chaos?.run();
+        // `chaosRun` is awaited below. Until then, its failure must not be an unhandled rejection.
+        chaosRun?.catch(() => undefined);
+      },
+      onProgress: ({ operations }) => progress.show(operations, performance.now() - startedAt),
+    });
+    const measured = (performance.now() - startedAt) / 1000;
+    const history = existsSync(historyFile) ? readFileSync(historyFile, 'utf8').split('\n') : [];
+    run = { result: loadResult(summary, request.count, historySeconds(history) ?? measured), directory: job.directory };
   } finally {
+    progress.end();
     ended.abort();
     await chaosRun;
   }
@@ -60,7 +78,7 @@ export async function loadCommand(context: BombarderContext, name: LoadName, fla
   return exitCodeOf(outcome);
 }
 
-function requestOf(name: LoadName, flags: LoadFlags, cluster: LocalCluster): LoadRequest {
+function makeRequest(name: LoadName, flags: LoadFlags, cluster: StandingNodes): LoadRequest {
   const { nodes, count, concurrency, burst, readShare, chaos } = flags;
   const local = cluster.nodes.map(({ url }) => url);
   const foreign = nodes?.find((url) => !local.includes(url));
@@ -82,14 +100,14 @@ function requestOf(name: LoadName, flags: LoadFlags, cluster: LocalCluster): Loa
 }
 
 /** Returns the nodes that answer, whose states are compared after the load. With chaos all three must run, so that one may die. */
-async function readyNodes({ targets, chaos }: LoadRequest, cluster: LocalCluster): Promise<string[]> {
+async function readyNodes({ targets, chaos }: LoadRequest, cluster: StandingNodes): Promise<string[]> {
   const statuses = await Promise.all(targets.map((url) => new NodeClient(url).status()));
   const answering = targets.filter((_, position) => statuses[position] !== undefined);
   const hosts = targets.map((url) => new URL(url).host).join(', ');
   if (answering.length === 0)
     throw new GamedayError('CLUSTER_UNUSABLE', `no answer from ${hosts}: run \`bombarder cluster start\``);
   if (!chaos) return answering;
-  const missing = cluster.nodes.filter((node) => cluster.process(node) === undefined);
+  const missing = cluster.stopped();
   if (missing.length > 0) {
     const names = listText(missing.map(({ index }) => `node ${index}`));
     throw new GamedayError(
@@ -100,29 +118,11 @@ async function readyNodes({ targets, chaos }: LoadRequest, cluster: LocalCluster
   return answering;
 }
 
-function newChaos(
-  context: BombarderContext,
-  given: {
-    readonly cluster: LocalCluster;
-    readonly flags: NonNullable<LoadFlags['chaos']>;
-    readonly seed: number;
-    readonly progress: LoadProgressLine;
-    readonly ended: AbortSignal;
-  },
-): Chaos {
-  return new Chaos({
-    cluster: given.cluster,
-    intervalSeconds: given.flags.intervalSeconds,
-    random: new Prng(given.seed),
-    signal: AbortSignal.any([context.signals.signal, given.ended]),
-    onEvent: (event) => given.progress.chaos(event),
-  });
-}
-
 interface LoadOutcome {
   readonly name: LoadName;
   readonly request: LoadRequest;
-  readonly run: K6RunResult;
+  /** `directory` holds k6's log, its summary and the history of operations. */
+  readonly run: { readonly result: LoadResult; readonly directory: string };
   readonly verification: Verification;
   readonly chaos: readonly ChaosEvent[] | undefined;
   /** The number of kills that `--kills` requires. */
@@ -134,17 +134,17 @@ export function exitCodeOf(
 ) {
   const { run, verification, promised = 0, chaos } = outcome;
   if (!isClean(run.result) || verification.result === 'different') return EXIT.fail;
-  return verification.result === 'inconclusive' || killsOf(chaos) < promised ? EXIT.inconclusive : EXIT.pass;
+  return verification.result === 'inconclusive' || countKills(chaos) < promised ? EXIT.inconclusive : EXIT.pass;
 }
 
-function killsOf(events: readonly ChaosEvent[] | undefined): number {
+function countKills(events: readonly ChaosEvent[] | undefined): number {
   return (events ?? []).filter(({ step }) => step === 'killed').length;
 }
 
 function document({ name, request, run, verification, chaos, promised }: LoadOutcome) {
   const { targets, count, concurrency } = request;
   const kills =
-    chaos === undefined ? {} : { chaos: { promised_kills: promised, kills: killsOf(chaos), events: chaos } };
+    chaos === undefined ? {} : { chaos: { promised_kills: promised, kills: countKills(chaos), events: chaos } };
   return {
     load: name,
     nodes: targets,
@@ -172,7 +172,7 @@ function showOutcome(
 }
 
 function chaosLine(events: readonly ChaosEvent[], promised: number): string {
-  const kills = killsOf(events);
+  const kills = countKills(events);
   const recoveries = events.flatMap(({ recoveryMs }) => recoveryMs ?? []);
   const slowest = recoveries.length === 0 ? '' : `, back within ${(Math.max(...recoveries) / 1000).toFixed(1)} s each`;
   const few = kills < promised ? `: fewer than the ${promised} required, so the result is inconclusive` : '';

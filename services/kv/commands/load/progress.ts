@@ -1,6 +1,6 @@
 /** Shows the progress of a load: a live line on a terminal, with events above it; elsewhere a plain line now and then. */
 import { CLEAR_LINE } from '../../../../basics/text_stream.ts';
-import { shorten, type Terminal, widthOf } from '../../../../orchestrator/commands/cli/terminal.ts';
+import { shorten, type Terminal, widthOf } from '../../../../orchestrator/index.ts';
 import type { ChaosEvent } from './chaos.ts';
 
 /** Without a terminal, the interval between two lines. */

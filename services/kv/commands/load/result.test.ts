@@ -1,11 +1,12 @@
 import { describe, expect, test } from '@jest/globals';
 import pc from 'picocolors';
+import { type LoadSummary, parseLoadSummary } from '../../../../orchestrator/programs/k6/summary.ts';
 import { exitCodeOf } from './load_command.ts';
 import { historySeconds, loadResult, resultLines } from './result.ts';
 
 /** As `--summary-export` writes it. */
 const summary = (ok: number, failed: number, more: Record<string, unknown> = {}) =>
-  JSON.stringify({
+  parseLoadSummary(JSON.stringify({
     metrics: {
       'operations{outcome:ok}': { count: ok, rate: 1, thresholds: { 'count>=0': false } },
       'operations{outcome:failed}': { count: failed, rate: 0, thresholds: { 'count>=0': false } },
@@ -17,9 +18,9 @@ const summary = (ok: number, failed: number, more: Record<string, unknown> = {})
       duplicate_writes: { count: 0, rate: 0 },
       ...more,
     },
-  });
+  }))!;
 
-const lines = (text: string, planned: number) => resultLines(loadResult(text, planned, 2)!, pc.createColors(false));
+const lines = (parsed: LoadSummary, planned: number) => resultLines(loadResult(parsed, planned, 2), pc.createColors(false));
 
 describe('what a load came to', () => {
   test('all succeeded', () => {
@@ -39,13 +40,11 @@ describe('what a load came to', () => {
     const text = lines(summary(100, 0, { stale_reads: { count: 2, rate: 1 } }), 100).join('\n');
     expect(text).toContain('✘ 2 acknowledged writes were not found');
   });
-
-  test('a file that k6 did not write is no result', () => expect(loadResult('{}', 1, 1)).toBeUndefined());
 });
 
 describe('exit code', () => {
   const outcome = (ok: number, change: object = {}) => ({
-    run: { result: loadResult(summary(ok, 100 - ok), 100, 1)! },
+    run: { result: loadResult(summary(ok, 100 - ok), 100, 1) },
     verification: { result: 'equal', index: 1, sentence: '', nodes: [] } as Parameters<
       typeof exitCodeOf
     >[0]['verification'],
@@ -59,7 +58,7 @@ describe('exit code', () => {
   test.each([
     ['all succeeded', outcome(100), 0],
     ['one did not', outcome(99), 1],
-    ['some were cut off', { ...outcome(100), run: { result: loadResult(summary(90, 0), 100, 1)! } }, 1],
+    ['some were cut off', { ...outcome(100), run: { result: loadResult(summary(90, 0), 100, 1) } }, 1],
     ['the states differ', outcome(100, { verification: { result: 'different' } }), 1],
     ['the states could not be compared', outcome(100, inconclusive), 3],
     ['as many kills as promised', outcome(100, { chaos: [kill, kill], promised: 2 }), 0],

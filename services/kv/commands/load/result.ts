@@ -1,7 +1,6 @@
-/** Computes a load's figures from k6's summary and history, and formats them. Pure. */
+/** Computes a load's figures from k6's summary and history, and formats them. */
 
-import type { Colors } from '../../../../orchestrator/commands/cli/terminal.ts';
-import { parseLoadSummary } from '../../../../orchestrator/programs/k6/summary.ts';
+import { type Colors, type LoadSummary } from '../../../../orchestrator/index.ts';
 
 export interface LoadResult {
   readonly planned: number;
@@ -22,16 +21,13 @@ export interface LoadResult {
   readonly duplicate_writes: number;
 }
 
-/** Undefined when the text is not a summary that k6 wrote. `seconds` as measured. */
-export function loadResult(summary: string, planned: number, seconds: number): LoadResult | undefined {
-  const parsed = parseLoadSummary(summary);
-  if (parsed === null) return undefined;
-  const values = new Map(parsed.metrics.map((metric) => [metric.name, metric.values]));
+export function loadResult(summary: LoadSummary, planned: number, seconds: number): LoadResult {
+  const values = new Map(summary.metrics.map((metric) => [metric.name, metric.values]));
   const count = (name: string) => values.get(name)?.count ?? 0;
   const succeeded = count('operations{outcome:ok}');
   const failed = count('operations{outcome:failed}');
   const trend = values.get('operation_duration');
-  const attempts = parsed.metrics.flatMap(({ name, values: { count: times = 0 } }) => {
+  const attempts = summary.metrics.flatMap(({ name, values: { count: times = 0 } }) => {
     const outcome = /^attempts\{outcome:(\w+)\}$/.exec(name)?.[1];
     return outcome !== undefined && times > 0 ? [[outcome, times] as const] : [];
   });
@@ -61,12 +57,12 @@ function rounded(value: number): number {
   return Math.round(value * 1000) / 1000;
 }
 
-/** Seconds from the first start to the last end in a history; undefined when it has none. `lines` as k6 wrote them. */
+/** Returns the seconds from the first start to the last end in a history, or undefined if it has no operations. */
 export function historySeconds(lines: Iterable<string>): number | undefined {
   let first = Number.POSITIVE_INFINITY;
   let last = Number.NEGATIVE_INFINITY;
   for (const line of lines) {
-    const { start, end, process } = parsed(line);
+    const { start, end, process } = parseLine(line);
     // Process 0 is the preparation, before the load.
     if (start === undefined || process === 0) continue;
     first = Math.min(first, start);
@@ -75,9 +71,9 @@ export function historySeconds(lines: Iterable<string>): number | undefined {
   return last > first ? (last - first) / 1000 : undefined;
 }
 
-function parsed(line: string): { readonly start?: number; readonly end?: number | null; readonly process?: number } {
+function parseLine(line: string): { readonly start?: number; readonly end?: number | null; readonly process?: number } {
   try {
-    return JSON.parse(line) as ReturnType<typeof parsed>;
+    return JSON.parse(line) as ReturnType<typeof parseLine>;
   } catch {
     return {};
   }

@@ -1,13 +1,7 @@
 /** Describes the changes between two polls of a cluster as events. */
-import { durationLiteral } from '../../../../orchestrator/model/units.ts';
+import { durationLiteral } from '../../../../orchestrator/index.ts';
+import type { WatchText } from '../../../../api/watch.ts';
 import type { ClusterView, NodeView } from './poll.ts';
-
-export interface ClusterEvent {
-  /** Epoch ms. */
-  readonly at: number;
-  readonly severity: 'good' | 'bad' | 'neutral';
-  readonly text: string;
-}
 
 export class EventLog {
   #before: ClusterView | undefined;
@@ -15,24 +9,12 @@ export class EventLog {
   #leader: { readonly name: string; readonly term: number } | undefined;
   #leaderlessSince: number | undefined;
   readonly #silentSince = new Map<string, number>();
-  readonly #kept: number;
-  #events: readonly ClusterEvent[] = [];
 
-  /** @param kept how many events are remembered */
-  constructor(kept = 100) {
-    this.#kept = kept;
-  }
-
-  /** The newest first. */
-  get events(): readonly ClusterEvent[] {
-    return this.#events;
-  }
-
-  /** @returns the new events, in order */
-  add(view: ClusterView): readonly ClusterEvent[] {
+  /** Returns the events since the previous view, in order. */
+  add(view: ClusterView): readonly WatchText[] {
     const before = this.#before;
     this.#before = view;
-    const found = [
+    return [
       ...view.nodes.flatMap((node) =>
         this.#nodeEvents(
           before?.nodes.find(({ url }) => url === node.url),
@@ -42,42 +24,35 @@ export class EventLog {
       ),
       ...this.#leaderEvents(view),
     ];
-    this.#events = [...found.toReversed(), ...this.#events].slice(0, this.#kept);
-    return found;
-  }
-
-  /** Epoch ms since when a node has not answered. */
-  silentSince(url: string): number | undefined {
-    return this.#silentSince.get(url);
   }
 
   get leaderlessSince(): number | undefined {
     return this.#leaderlessSince;
   }
 
-  #nodeEvents(before: NodeView | undefined, node: NodeView, at: number): ClusterEvent[] {
+  #nodeEvents(before: NodeView | undefined, node: NodeView, at: number): WatchText[] {
     const name = nameOf(node);
     if (node.status === null) {
       if (this.#silentSince.has(node.url)) return [];
       this.#silentSince.set(node.url, at);
       const text = before?.status ? `${name} stopped answering` : `${name} does not answer`;
-      return [{ at, severity: 'bad', text }];
+      return [{ severity: 'bad', text }];
     }
     const silentSince = this.#silentSince.get(node.url);
     this.#silentSince.delete(node.url);
     if (silentSince !== undefined)
       return [
-        { at, severity: 'good', text: `${name} answers again, after ${durationLiteral(seconds(at - silentSince))}` },
+        { severity: 'good', text: `${name} answers again, after ${durationLiteral(seconds(at - silentSince))}` },
       ];
-    return [...restart(before, node, at), ...syncChange(before, node, at), ...divergence(before, node, at)];
+    return [...restart(before, node), ...syncChange(before, node), ...divergence(before, node)];
   }
 
-  #leaderEvents(view: ClusterView): ClusterEvent[] {
+  #leaderEvents(view: ClusterView): WatchText[] {
     const { at, leader, term } = view;
     if (leader === null || term === null) {
       const known = this.#leaderlessSince !== undefined;
       this.#leaderlessSince ??= at;
-      return known ? [] : [{ at, severity: 'bad', text: 'there is no leader: writes wait' }];
+      return known ? [] : [{ severity: 'bad', text: 'there is no leader: writes wait' }];
     }
     this.#leaderlessSince = undefined;
     const name = nameOf(view.nodes[leader]!);
@@ -87,33 +62,33 @@ export class EventLog {
     const from = before === undefined || before.name === name ? '' : ` (before: ${before.name})`;
     const what =
       before === undefined ? `${name} leads in term ${term}` : `${name} became leader in term ${term}${from}`;
-    return [{ at, severity: 'neutral', text: what }];
+    return [{ text: what }];
   }
 }
 
-function restart(before: NodeView | undefined, node: NodeView, at: number): ClusterEvent[] {
+function restart(before: NodeView | undefined, node: NodeView): WatchText[] {
   const uptime = node.status!.uptime_seconds;
   const younger = before?.status != null && uptime < before.status.uptime_seconds;
-  return younger ? [{ at, severity: 'neutral', text: `${nameOf(node)} was restarted` }] : [];
+  return younger ? [{ text: `${nameOf(node)} was restarted` }] : [];
 }
 
-function syncChange(before: NodeView | undefined, node: NodeView, at: number): ClusterEvent[] {
+function syncChange(before: NodeView | undefined, node: NodeView): WatchText[] {
   const was = before?.follower?.status;
   const is = node.follower?.status;
   if (was === undefined || is === undefined || was === is) return [];
-  const severity = is === 'healthy' ? 'good' : is === 'desynced' ? 'bad' : 'neutral';
+  const severity = is === 'healthy' ? 'good' : is === 'desynced' ? 'bad' : undefined;
   const words = {
     healthy: 'is in sync',
     lagging: 'lags',
     desynced: 'is out of sync',
     snapshotting: 'takes a snapshot',
   };
-  return [{ at, severity, text: `${nameOf(node)} ${words[is]}, lag ${node.follower!.lag}` }];
+  return [{ severity, text: `${nameOf(node)} ${words[is]}, lag ${node.follower!.lag}` }];
 }
 
-function divergence(before: NodeView | undefined, node: NodeView, at: number): ClusterEvent[] {
+function divergence(before: NodeView | undefined, node: NodeView): WatchText[] {
   if (node.agreement !== 'different' || before?.agreement === 'different') return [];
-  return [{ at, severity: 'bad', text: `${nameOf(node)} HAS A DIFFERENT STATE than the other nodes` }];
+  return [{ severity: 'bad', text: `${nameOf(node)} HAS A DIFFERENT STATE than the other nodes` }];
 }
 
 export function nameOf({ node, address }: NodeView): string {

@@ -1,58 +1,34 @@
-/** `bombarder watch`: a live screen for the key-value store, with terms and log positions. `gameday watch kv` shows it, too. */
+/** Polls a key-value cluster for `bombarder watch` and `gameday watch kv`. */
 
-import { type Context, commandFor, withProgramNames } from '../../../../orchestrator/commands/cli/context.ts';
-import type { SystemScreen } from '../../../../orchestrator/commands/watch/command.ts';
-import { type Frame, type Keyboard, keepWatching } from '../../../../orchestrator/commands/watch/loop.ts';
-import type { ExitCode } from '../../../../orchestrator/model/exit_code.ts';
+import type { WatchPoll } from '../../../../api/watch.ts';
+import { type ExitCode, keepWatching } from '../../../../orchestrator/index.ts';
 import { nodesOf } from '../cluster_commands.ts';
 import type { BombarderContext } from '../context.ts';
 import { EventLog } from './events.ts';
 import { ClusterPoller } from './poll.ts';
-import { type NextCommands, renderLine, renderScreen } from './screen.ts';
+import { describeCluster, type NextCommands } from './view.ts';
 
-/** The commands that the screen suggests for the cluster of `bombarder cluster start`. */
-const NEXT = { verify: 'bombarder verify', resync: 'bombarder cluster resync --target ADDR' };
-
-export interface WatchOptions {
-  readonly title: string;
-  readonly urls: readonly string[];
-  readonly intervalSeconds: number;
-  readonly next: NextCommands;
-}
-
-/** The screen for the cluster of `gameday up kv`. */
-export const kvScreen: SystemScreen = ({ context, name, urls }, title, intervalSeconds) => {
-  const next = {
-    verify: commandFor(context, 'verify', name),
-    resync: `bombarder cluster resync --leader ${urls[0]} --target ADDR`,
-  };
-  return watchCommand(context, { title, urls, intervalSeconds, next });
-};
-
-export function watchCommand(context: Context, options: WatchOptions, keyboard?: Keyboard): Promise<ExitCode> {
-  const { title, urls, intervalSeconds, next: commands } = options;
+/** @param urls at least one node; the others are found through it */
+function watchNodes(urls: readonly string[], next: NextCommands): WatchPoll {
   const poller = new ClusterPoller(urls);
   const log = new EventLog();
-  const next = () => ({
-    verify: withProgramNames(context, commands.verify),
-    resync: withProgramNames(context, commands.resync),
+  return async () => describeCluster(await poller.poll(), log, next);
+}
+
+/** Polls the cluster of `gameday up kv`. */
+export function watchStandingCluster(urls: readonly string[]): WatchPoll {
+  return watchNodes(urls, {
+    verify: 'gameday verify kv',
+    resync: `bombarder cluster resync --leader ${urls[0]} --target ADDR`,
   });
-  const poll = async (): Promise<Frame> => {
-    const view = await poller.poll();
-    const events = log.add(view).map(({ at, text }) => `${new Date(at).toISOString()}  * ${text}`);
-    return {
-      lines: () => [...events, renderLine(view, log)],
-      screen: (screen) => renderScreen(view, log, { ...screen, title, next: next() }),
-    };
-  };
-  return keepWatching(context, intervalSeconds, poll, keyboard);
 }
 
 /** `bombarder watch`. */
-export async function watchClusterCommand(
+export async function watchCommand(
   context: BombarderContext,
   flags: { readonly leader?: string; readonly interval: number },
 ): Promise<ExitCode> {
   const urls = await nodesOf(context, flags.leader === undefined ? undefined : [flags.leader]);
-  return watchCommand(context, { title: 'bombarder watch', urls, intervalSeconds: flags.interval, next: NEXT });
+  const poll = watchNodes(urls, { verify: 'bombarder verify', resync: 'bombarder cluster resync --target ADDR' });
+  return keepWatching(context, { title: 'bombarder watch', intervalSeconds: flags.interval }, poll);
 }

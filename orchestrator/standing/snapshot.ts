@@ -1,8 +1,9 @@
 /** Reads the current state of any system from a Prometheus and from the nodes. */
-import type { SystemManifest } from '../../../api/system.ts';
-import { bridgeUrlOf } from '../../model/bridge.ts';
-import { instanceOf } from '../../model/node_address.ts';
-import type { PromApi } from '../../programs/prometheus/api.ts';
+import type { SystemManifest } from '../../api/system.ts';
+import { bridgeUrlOf } from '../model/bridge.ts';
+import { instanceOf } from '../model/node_address.ts';
+import { messageOf } from '../../basics/message_of.ts';
+import { PromApi } from '../programs/prometheus/api.ts';
 import {
   findTraffic,
   LATE_MS,
@@ -10,13 +11,13 @@ import {
   type Traffic,
   trafficOfLoad,
   trafficOfNodes,
-} from '../../report/live/traffic.ts';
-import { NodeClient } from '../../run/cluster/node_client.ts';
-import { askStatuses, statusOf } from '../../run/cluster/node_statuses.ts';
+} from '../report/live/traffic.ts';
+import { NodeClient } from '../run/cluster/node_client.ts';
+import { askStatuses, statusOf } from '../run/cluster/node_statuses.ts';
 
 /** A figure that is not known is undefined. */
 export interface Snapshot {
-  /** What k6 counts; without a load, the requests that the nodes count. */
+  /** The source of the rates: k6's operations or, without a load, the requests that the nodes count. */
   readonly of: Traffic['of'];
   readonly perSecond?: number;
   readonly failedPerSecond?: number;
@@ -30,7 +31,7 @@ export interface Snapshot {
     readonly roles: readonly string[];
     readonly lag?: number;
   }[];
-  /** Firing ones first. */
+  /** Firing alerts come before pending ones. */
   readonly alerts: readonly {
     readonly name: string;
     readonly node?: string;
@@ -39,8 +40,7 @@ export interface Snapshot {
   }[];
 }
 
-export interface Watched {
-  readonly api: Pick<PromApi, 'query' | 'alerts'>;
+interface Watched {
   readonly manifest: SystemManifest;
   readonly nodes: readonly { readonly index: number; readonly url: string }[];
   /** Set if the manifest has `connect`. */
@@ -51,17 +51,27 @@ export interface Watched {
   readonly loadFrom?: number;
 }
 
-export async function takeSnapshot(watched: Watched): Promise<Snapshot> {
-  const { api, manifest, nodes, bridgeUrl, nodeStatusUrl, loadFrom } = watched;
+const ANSWER_MS = 5000;
+
+/** Resolves with the snapshot, or with the reason why the Prometheus at `url` gave none. */
+export function trySnapshot(url: string, watched: Watched): Promise<Snapshot | string> {
+  const api = new PromApi(url, { timeoutMs: ANSWER_MS });
+  return takeSnapshot(api, watched)
+    .catch(messageOf)
+    .finally(() => api.close());
+}
+
+async function takeSnapshot(api: PromApi, watched: Watched): Promise<Snapshot> {
+  const { manifest, nodes, bridgeUrl, nodeStatusUrl, loadFrom } = watched;
   const loadMs = loadFrom === undefined ? undefined : Date.now() - loadFrom;
   const traffic = (await findTraffic(api, trafficOfLoad(loadMs ?? 0))) ?? trafficOfNodes(manifest);
   const { succeeded, failed, latencies } = await presentRates(api, traffic);
   const [budget] = loadMs === undefined ? [] : await api.query(budgetLeft(loadMs), Date.now() - LATE_MS);
   const lags = manifest.metrics?.lag === undefined ? [] : await api.query(manifest.metrics.lag);
-  const told = nodeStatusUrl === undefined ? undefined : await askStatuses(nodeStatusUrl);
+  const reported = nodeStatusUrl === undefined ? undefined : await askStatuses(nodeStatusUrl);
   const described = nodes.map(async ({ index, url }) => {
     const client = new NodeClient(manifest, url, bridgeUrl && bridgeUrlOf(bridgeUrl, index));
-    const status = told ? told[index]! : await statusOf(client, Object.keys(manifest.roles ?? {}));
+    const status = reported ? reported[index]! : await statusOf(client, Object.keys(manifest.roles ?? {}));
     // A metric may have a label `node` of its own.
     const ofInstance = lags.find(
       ({ labels }) => !/^\d+$/.test(labels.node ?? '') && labels.instance === instanceOf(url),

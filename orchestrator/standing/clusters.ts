@@ -2,26 +2,25 @@
 
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan, LinkPlan, PortPlan, SystemManifest } from '../../../api/system.ts';
-import { portOwner } from '../../../basics/port_owner.ts';
-import { makeFolder } from '../../files/data_directory.ts';
-import { replaceFile } from '../../files/replace_file.ts';
-import { BRIDGE } from '../../model/bridge.ts';
-import { GamedayError } from '../../model/error.ts';
-import type { DialledLink } from '../../model/links.ts';
-import { setWords } from '../../model/parameters.ts';
-import { shellWord } from '../../model/shell_word.ts';
-import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
-import { AdoptedProcess } from '../../programs/process/adopted.ts';
-import { Child, type ChildOptions } from '../../programs/process/child.ts';
-import { isRunning } from '../../programs/process/identity.ts';
-import { causeIn, tailOf } from '../../programs/process/log_cause.ts';
-import { isPortFree } from '../../programs/process/ports.ts';
-import { ProcessTree } from '../../programs/process/process_tree.ts';
-import { ProcessRegistry, type RegisteredProcess, readRegistry } from '../../programs/process/registry.ts';
-import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../../run/cluster/readiness.ts';
-import type { ClusterNode, ClusterOptions } from '../../run/cluster/types.ts';
-import { ProcessCluster } from './cluster.ts';
+import type { ClusterPlan, LinkPlan, SystemManifest } from '../../api/system.ts';
+import { makeFolder } from '../files/data_directory.ts';
+import { replaceFile } from '../files/replace_file.ts';
+import { BRIDGE } from '../model/bridge.ts';
+import { GamedayError } from '../model/error.ts';
+import type { DialledLink } from '../model/links.ts';
+import { setWords } from '../model/parameters.ts';
+import { shellWord } from '../model/shell_word.ts';
+import { REMAINS_GRACE_MS } from '../model/stop_timeout.ts';
+import { Child, type ChildOptions } from '../programs/process/child.ts';
+import { isRunning } from '../programs/process/identity.ts';
+import { causeIn, tailOf } from '../programs/process/log_cause.ts';
+import { ProcessTree } from '../programs/process/process_tree.ts';
+import { type RegisteredProcess, readRegistry } from '../programs/process/registry.ts';
+import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../run/cluster/readiness.ts';
+import type { ClusterNode, ClusterOptions } from '../run/cluster/types.ts';
+import { ProcessCluster } from '../backends/processes/cluster.ts';
+import { type ClusterFolders, openRegistry, registryFile, StandingNodes } from './nodes.ts';
+import { assignPorts, refuseTakenPorts } from './ports.ts';
 
 /** The content of `cluster.json`: the cluster to which the data on disk belong. */
 export interface StandingCluster extends Pick<ClusterPlan, 'parameters' | 'programFolders'> {
@@ -57,10 +56,10 @@ export interface StandingObserver {
   readonly link?: string;
 }
 
-/** The observers, of which some have been started. */
+/** The observers of a cluster, while only some of them have been started. */
 export interface Observation {
   readonly observers: readonly StandingObserver[];
-  /** Starts the others, once the nodes are ready: they would take the nodes' start for an outage. */
+  /** Starts the rest. Call it when the nodes are ready, since these would report the nodes' start as an outage. */
   readonly complete: () => Promise<void>;
 }
 
@@ -100,6 +99,7 @@ export interface UpOptions extends Pick<ClusterPlan, 'parameters' | 'programFold
 /** A cluster that an earlier command started, and that this process now controls. */
 export interface AttachedCluster {
   readonly cluster: ProcessCluster;
+  readonly control: StandingNodes;
   readonly standing: StandingCluster;
   readonly faultToken: string | undefined;
 }
@@ -124,7 +124,7 @@ export class StandingClusters {
     return readCluster(base, system)?.manifestFile === manifestFile ? base : this.#base;
   }
 
-  /** Undefined if the system has neither a running cluster nor kept data. */
+  /** Returns undefined if the system has neither a running cluster nor kept data. */
   read(system: string): StandingCluster | undefined {
     return readCluster(this.baseOf(system), system);
   }
@@ -136,8 +136,8 @@ export class StandingClusters {
     return readdirSync(folder).filter((name) => existsSync(join(folder, name, 'cluster.json')));
   }
 
-  /** Why a node has ended, as far as the end of its log says it. */
-  causeOf(system: string, node: number): string | undefined {
+  /** Returns why a node has ended, if the end of its log says so. */
+  exitCause(system: string, node: number): string | undefined {
     return causeIn(tailOf(join(this.#folder(system), 'logs', `node_${node}.log`), LOG_LINES));
   }
 
@@ -148,7 +148,7 @@ export class StandingClusters {
   async up(options: UpOptions): Promise<StandingCluster> {
     const { manifest, count, hostNodes } = options;
     const { commandFor = (command, rest = '') => `gameday ${command} ${manifest.name} ${rest}`.trimEnd() } = options;
-    const ports = portsOf(manifest, count, options.firstPort);
+    const ports = assignPorts(manifest, count, options.firstPort);
     // A bridge whose nodes have all ended is a leftover.
     if (this.running(manifest.name).some(({ name }) => name !== BRIDGE)) {
       throw new GamedayError(
@@ -159,15 +159,11 @@ export class StandingClusters {
     this.#refuseOtherData(manifest, ports, hostNodes, commandFor('down', '--delete-data'));
     this.#refuseOtherParameters(options, commandFor('down', '--delete-data'));
     await this.#endLeftovers(manifest.name);
-    await refuseTakenPorts(manifest, count, ports, (port) => commandFor('up', `--port ${port}`));
-    const directory = this.#folder(manifest.name);
+    await refuseTakenPorts({ manifest, count, ports }, (port) => commandFor('up', `--port ${port}`));
+    const folders = this.#folders(manifest.name);
+    const { directory, dataDirectory, logDirectory } = folders;
     makeFolder(directory);
-    const registry = new ProcessRegistry({
-      file: this.#registryFile(manifest.name),
-      runId: `up-${manifest.name}`,
-      runDirectory: directory,
-      detached: true,
-    });
+    const registry = openRegistry(folders);
     const children: Child[] = [];
     const spawn = async (options: ChildOptions) => {
       const child = await Child.start(options, registry);
@@ -183,12 +179,11 @@ export class StandingClusters {
       .map((own, index) => ({ index, url: `http://127.0.0.1:${own[manifest.ports[0]!.name]}`, ports: own }));
     // After a failed start on other ports, Prometheus would take the nodes of that start for dead ones.
     if (this.read(manifest.name) === undefined)
-      rmSync(join(directory, 'observers', 'tsdb'), { recursive: true, force: true });
-    const observation = await options.observe?.(nodes, join(directory, 'observers'), spawn).catch(giveUp);
+      rmSync(join(this.observersFolder(manifest.name), 'tsdb'), { recursive: true, force: true });
+    const observation = await options.observe?.(nodes, this.observersFolder(manifest.name), spawn).catch(giveUp);
     const observers = observation?.observers;
     let links: StandingLinks | undefined;
     const { openLinks, faultToken, home, manifestFile, tools, parameters, programFolders, onMissing } = options;
-    const logDirectory = join(directory, 'logs');
     const cluster = await ProcessCluster.start({
       manifest,
       count,
@@ -196,9 +191,9 @@ export class StandingClusters {
       ports,
       logDirectory,
       hostNodes,
-      otlpEndpoint: collectorOf(observers),
+      otlpEndpoint: collectorUrl(observers),
       home,
-      dataDirectory: join(directory, 'nodes'),
+      dataDirectory,
       readyTimeoutMs: readyTimeoutMs(manifest),
       signal: options.signal,
       onReady: options.onReady,
@@ -246,44 +241,31 @@ export class StandingClusters {
 
   /** Takes over the running cluster; undefined if none runs. Processes started through it outlive this command, like those of `up`. */
   attach(manifest: SystemManifest, home: string): AttachedCluster | undefined {
-    const running = this.running(manifest.name);
     const standing = this.read(manifest.name);
-    if (running.length === 0 || standing === undefined) return undefined;
-    const directory = this.#folder(manifest.name);
-    const registry = new ProcessRegistry({
-      file: this.#registryFile(manifest.name),
-      runId: `up-${manifest.name}`,
-      runDirectory: directory,
-      detached: true,
-      inherited: running,
+    if (this.running(manifest.name).length === 0 || standing === undefined) return undefined;
+    const tokenFile = this.#tokenFile(manifest.name);
+    const faultToken = existsSync(tokenFile) ? readFileSync(tokenFile, 'utf8') : undefined;
+    const { tools, parameters, programFolders, hostNodes } = standing;
+    const control = new StandingNodes({
+      ...this.#folders(manifest.name),
+      manifest,
+      home,
+      faultToken,
+      tools,
+      parameters,
+      programFolders,
+      hostNodes,
+      count: standing.nodes.length,
+      ports: [...standing.nodes, ...(standing.backing ?? [])].map(({ ports }) => ports),
+      links: standing.links?.plan,
+      otlpEndpoint: collectorUrl(standing.observers),
     });
-    const token = existsSync(this.#tokenFile(manifest.name))
-      ? { faultToken: readFileSync(this.#tokenFile(manifest.name), 'utf8') }
-      : {};
-    const cluster = ProcessCluster.of(
-      {
-        manifest,
-        registry,
-        home,
-        ...token,
-        count: standing.nodes.length,
-        tools: standing.tools,
-        parameters: standing.parameters,
-        programFolders: standing.programFolders,
-        hostNodes: standing.hostNodes,
-        dataDirectory: join(directory, 'nodes'),
-        logDirectory: join(directory, 'logs'),
-        onUnexpectedExit: () => undefined,
-        links: standing.links?.plan,
-        otlpEndpoint: collectorOf(standing.observers),
-      },
-      [...standing.nodes, ...(standing.backing ?? [])].map(({ ports }) => ports),
-    );
-    for (const node of cluster.all) {
-      const process = running.find(({ name }) => name === node.name);
-      if (process) node.adopt(new AdoptedProcess(process));
-    }
-    return { cluster, standing, faultToken: token.faultToken };
+    return { cluster: control.cluster, control, standing, faultToken };
+  }
+
+  /** The folder of the programs of `up --observe`. Their live page looks there for the faults that were injected by hand. */
+  observersFolder(system: string): string {
+    return join(this.#folder(system), 'observers');
   }
 
   /** Deletes the cluster's folder. The nodes must have ended. */
@@ -332,7 +314,12 @@ export class StandingClusters {
   }
 
   #registryFile(system: string): string {
-    return join(this.#folder(system), 'processes.json');
+    return registryFile(this.#folder(system));
+  }
+
+  #folders(system: string): ClusterFolders {
+    const directory = this.#folder(system);
+    return { name: system, directory, dataDirectory: join(directory, 'nodes'), logDirectory: join(directory, 'logs') };
   }
 
   #folder(system: string): string {
@@ -340,7 +327,7 @@ export class StandingClusters {
   }
 }
 
-/** Undefined if the file is missing or damaged, as after a full disk, so that running processes can still be ended. */
+/** Returns undefined if the file is missing or damaged, as after a full disk, so that running processes can still be ended. */
 function readCluster(base: string, system: string): StandingCluster | undefined {
   try {
     return JSON.parse(readFileSync(join(base, 'up', system, 'cluster.json'), 'utf8')) as StandingCluster;
@@ -349,7 +336,7 @@ function readCluster(base: string, system: string): StandingCluster | undefined 
   }
 }
 
-function collectorOf(observers: readonly StandingObserver[] = []): string | undefined {
+function collectorUrl(observers: readonly StandingObserver[] = []): string | undefined {
   return observers.find(({ name }) => name === 'collector')?.url;
 }
 
@@ -357,63 +344,3 @@ function standingNode({ url, place }: ClusterNode): StandingCluster['nodes'][num
   return { index: place.index, url, ports: place.ports };
 }
 
-/** Ports by name, of the nodes and then of the backing servers: the documented ones, or all moved so that node 0's first port is `firstPort`. */
-export function portsOf(manifest: SystemManifest, count: number, firstPort?: number): Record<string, number>[] {
-  const offset = firstPort === undefined ? 0 : firstPort - manifest.ports[0]!.first;
-  const named = (plans: readonly PortPlan[], times: number) =>
-    Array.from({ length: times }, (_, place) =>
-      Object.fromEntries(plans.map(({ name, first }) => [name, first + offset + place])),
-    );
-  const { backing } = manifest;
-  const ports = [...named(manifest.ports, count), ...named(backing?.ports ?? [], backing?.count.default ?? 0)];
-  const outside = ports.flatMap((own) => Object.values(own)).find((port) => port < 1 || port > 65_535);
-  if (outside !== undefined)
-    throw new GamedayError('USAGE', `--port ${firstPort}: a node would get port ${outside}, but ports are 1 to 65535`);
-  return ports;
-}
-
-async function refuseTakenPorts(
-  manifest: SystemManifest,
-  count: number,
-  ports: readonly Readonly<Record<string, number>>[],
-  commandWith: (port: string) => string,
-): Promise<void> {
-  const nameOf = (place: number) => (place < count ? `node ${place}` : `${manifest.backing?.name} ${place - count}`);
-  const taken = await takenPorts(ports, nameOf);
-  if (taken.length === 0) return;
-  const free = await firstFreePort(manifest, count, ports[0]![manifest.ports[0]!.name]!);
-  const remedy = `stop that process, or choose other ports: \`${commandWith(String(free ?? '<port>'))}\``;
-  throw new GamedayError('PORT_IN_USE', `${taken.join('\n')}\n${remedy}`);
-}
-
-/** A sentence for each port that is in use, naming its process. `ports` is by node and name; undefined entries are skipped. */
-export async function takenPorts(
-  ports: readonly (Readonly<Record<string, number>> | undefined)[],
-  nameOf = (place: number) => `node ${place}`,
-): Promise<string[]> {
-  const taken: string[] = [];
-  for (const [place, own] of ports.entries()) {
-    for (const [name, port] of Object.entries(own ?? {})) {
-      if (await isPortFree(port)) continue;
-      const holder = portOwner(port);
-      const who = holder
-        ? `held by process ${holder.pid} (${holder.command.slice(0, 120)})`
-        : 'held by a process that cannot be seen from here';
-      taken.push(`port ${port} (${name} of ${nameOf(place)}) is ${who}`);
-    }
-  }
-  return taken;
-}
-
-/** Finds a first port at which all of the cluster's ports are free, in steps that keep the documented digits: 18080, 28080 … */
-export async function firstFreePort(
-  manifest: SystemManifest,
-  count: number,
-  from: number,
-): Promise<number | undefined> {
-  for (let first = from + 10_000; first < 60_000; first += 10_000) {
-    const ports = portsOf(manifest, count, first).flatMap((own) => Object.values(own));
-    if ((await Promise.all(ports.map(isPortFree))).every(Boolean)) return first;
-  }
-  return undefined;
-}

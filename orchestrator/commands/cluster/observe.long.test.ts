@@ -5,11 +5,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { until } from '../../../../basics/until.ts';
-import { PromApi } from '../../../programs/prometheus/api.ts';
-import { loadDashboards } from '../../../report/dashboards.ts';
-import { checkPanels, windowOf } from '../../../report/panels.ts';
-import { Playground, portForUp, root } from '../../../testing/cli.ts';
+import { until } from '../../../basics/until.ts';
+import { PromApi } from '../../programs/prometheus/api.ts';
+import { loadDashboards } from '../../report/dashboards.ts';
+import { checkPanels, windowOf } from '../../report/panels.ts';
+import { Playground, portForUp, root } from '../../testing/cli.ts';
 
 const text = async (url: string) => (await fetch(url)).text();
 const has = (url: string, ...parts: string[]) =>

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { StandingClusters } from './standing.ts';
+import { StandingClusters } from './clusters.ts';
 
 test('a damaged cluster.json, as after a full disk, keeps nobody from ending the cluster', () => {
   const base = mkdtempSync(join(tmpdir(), 'standing-'));

@@ -1,21 +1,17 @@
-/** Writes the report as HTML and as Markdown, and its pictures as files. */
+/** Writes a report on many runs as HTML and as Markdown, and its pictures as files. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { html, type Markup } from '../../../../basics/markup.ts';
-import { RUN_FILES } from '../../../../orchestrator/model/record.ts';
-import type { Result } from '../../../../orchestrator/model/verdict.ts';
-import { asWritten } from '../../../../orchestrator/report/as_written.ts';
-import { OUTCOMES } from '../../../../orchestrator/report/input.ts';
-import { loadAssets } from '../../../../orchestrator/report/page/assets.ts';
-import { renderFrame } from '../../../../orchestrator/report/page/frame.ts';
-import { renderTable } from '../../../../orchestrator/report/page/table.ts';
-import type { Block, Cell, Section } from './sections.ts';
+import { RUN_FILES } from '../../model/record.ts';
+import type { Result } from '../../model/verdict.ts';
+import { asWritten } from '../../report/as_written.ts';
+import { OUTCOMES } from '../../report/input.ts';
+import { html, type Markup } from '../../../basics/markup.ts';
+import { loadAssets } from '../../report/page/assets.ts';
+import { renderFrame } from '../../report/page/frame.ts';
+import { renderTable } from '../../report/page/table.ts';
 
-const TITLE = 'QR-Avalanche at scale';
 /** Cells of up to this many characters stay on one line. */
 const UNBROKEN_MAX = 14;
-const FOOT =
-  'All figures are simulated, with a machine for each process. Memory is an estimate, so no run here can show a leak. docs/guides/simulation.md has the model and its error.';
 
 export interface Headline {
   readonly result: Result;
@@ -23,22 +19,43 @@ export interface Headline {
   readonly reasons: readonly string[];
 }
 
-export async function writeScaleReport(
-  directory: string,
-  headline: Headline,
-  sections: readonly Section[],
-): Promise<void> {
+export type Cell = string | { readonly text: string; readonly href: string };
+
+export interface Picture {
+  /** The name of its file, without `.svg`. */
+  readonly name: string;
+  readonly title: string;
+  readonly svg: Markup;
+}
+
+/** A paragraph, a picture or a table. */
+export type Block = string | Picture | { readonly head: readonly string[]; readonly rows: readonly (readonly Cell[])[] };
+
+export interface Section {
+  readonly title: string;
+  readonly blocks: readonly Block[];
+}
+
+export interface SummaryReport extends Headline {
+  readonly title: string;
+  /** What the reader should know about all figures. */
+  readonly remark: string;
+  readonly sections: readonly Section[];
+}
+
+export async function writeSummaryReport(directory: string, report: SummaryReport): Promise<void> {
+  const { title, sections } = report;
   for (const block of sections.flatMap(({ blocks }) => blocks))
     if (typeof block === 'object' && 'svg' in block)
       writeFileSync(join(directory, `${block.name}.svg`), block.svg.text);
-  writeFileSync(join(directory, RUN_FILES.reportMarkdown), markdownOf(headline, sections));
+  writeFileSync(join(directory, RUN_FILES.reportMarkdown), renderMarkdown(report));
   writeFileSync(
     join(directory, RUN_FILES.reportHtml),
-    renderFrame(TITLE, pageOf(headline, sections), await loadAssets()),
+    renderFrame(title, renderPage(report), await loadAssets()),
   );
 }
 
-function pageOf({ result, sentence, reasons }: Headline, sections: readonly Section[]): Markup {
+function renderPage({ title, remark, result, sentence, reasons, sections }: SummaryReport): Markup {
   const { word, symbol } = OUTCOMES[result];
   // Beside a column of long notes, figures would be broken into several lines.
   const whole = (text: string) => (text.length > UNBROKEN_MAX ? text : text.replaceAll(' ', '\u00a0'));
@@ -55,13 +72,13 @@ function pageOf({ result, sentence, reasons }: Headline, sections: readonly Sect
   };
   return html`<header class="top" data-outcome="${result}">
 <p class="verdict"><span class="symbol" aria-hidden="true">${symbol}</span> <span class="word">${word}</span></p>
-<div class="about"><h1>${TITLE}</h1><p class="sentence">${sentence}</p>
-<ul class="further">${reasons.map((reason) => html`<li>${reason}</li>`)}</ul><p class="facts">${FOOT}</p></div>
+<div class="about"><h1>${title}</h1><p class="sentence">${sentence}</p>
+<ul class="further">${reasons.map((reason) => html`<li>${reason}</li>`)}</ul><p class="facts">${remark}</p></div>
 </header>
 <main>${sections.map(({ title, blocks }) => html`<section><h2>${title}</h2>${blocks.map(block)}</section>`)}</main>`;
 }
 
-function markdownOf({ result, sentence, reasons }: Headline, sections: readonly Section[]): string {
+function renderMarkdown({ title, remark, result, sentence, reasons, sections }: SummaryReport): string {
   const cell = (each: Cell) => (typeof each === 'string' ? asWritten(each) : `[${each.text}](${each.href})`);
   const block = (each: Block) => {
     if (typeof each === 'string') return asWritten(each);
@@ -70,8 +87,8 @@ function markdownOf({ result, sentence, reasons }: Headline, sections: readonly 
     return rows.map((row) => `| ${row.join(' | ')} |`).join('\n');
   };
   const parts = [
-    `# ${TITLE}`,
-    `**${OUTCOMES[result].word}.** ${sentence} ${FOOT}`,
+    `# ${title}`,
+    `**${OUTCOMES[result].word}.** ${sentence} ${remark}`,
     reasons.map((reason) => `- ${asWritten(reason)}`).join('\n'),
     ...sections.flatMap(({ title, blocks }) => [`## ${title}`, ...blocks.map(block)]),
   ];

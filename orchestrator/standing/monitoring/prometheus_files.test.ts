@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import type { SystemManifest } from '../../../../api/system.ts';
-import { readRuleFile } from '../../../inputs/rules/file.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { readRuleFile } from '../../inputs/rules/file.ts';
 import { writeStandingFiles } from './prometheus_files.ts';
 
-const root = join(import.meta.dirname, '../../../..');
+const root = join(import.meta.dirname, '../../..');
 const home = mkdtempSync(join(tmpdir(), 'standing-'));
 afterAll(() => rmSync(home, { recursive: true }));
 

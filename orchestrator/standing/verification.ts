@@ -1,8 +1,8 @@
 /** Compares the states of all nodes at one applied index, for any system. */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ReportedState } from '../../../api/system.ts';
-import { listText } from '../../../basics/list_text.ts';
+import type { ReportedState } from '../../api/system.ts';
+import { listText } from '../../basics/list_text.ts';
 import { type Agreement, StateAgreement } from './agreement.ts';
 
 /** How long to wait for an index at which every node has been seen. */

@@ -3,7 +3,7 @@
  * at once. So each hash is kept by index until one index has been seen at every node. Under constant writes that is a checkpoint,
  * an index at which all nodes take a hash.
  */
-import { groupBy } from '../../../basics/group_by.ts';
+import { groupBy } from '../../basics/group_by.ts';
 
 /** The state of a node after applying `index`. */
 export interface IndexedHash {

@@ -3,7 +3,10 @@ import pc from 'picocolors';
 import type { NodeStatus } from '../../api.ts';
 import { EventLog } from './events.ts';
 import type { ClusterView, NodeView } from './poll.ts';
-import { conditionOf, renderLine, renderScreen } from './screen.ts';
+import { describeCluster } from './view.ts';
+import { renderScreen } from '../../../../orchestrator/commands/watch/screen.ts';
+
+const NEXT = { verify: 'gameday verify kv', resync: 'gameday bombarder cluster resync --target ADDR' };
 
 const NOON = Date.parse('2026-01-31T12:00:00');
 
@@ -58,10 +61,10 @@ function drawn(
   colors = pc.createColors(false),
 ): string[] {
   const log = new EventLog();
-  for (const look of looks) log.add(look);
-  const last = looks.at(-1)!;
-  const next = { verify: 'gameday verify kv', resync: 'gameday bombarder cluster resync --target ADDR' };
-  return renderScreen(last, log, { title: 'bombarder watch', width, height, colors, next, now: last.at + 2000 });
+  const views = looks.map((look) => describeCluster(look, log, NEXT));
+  const events = views.flatMap(({ events = [] }, poll) => events.map((event) => ({ ...event, at: looks[poll]!.at })));
+  const screen = { title: 'bombarder watch', width, height, colors, now: looks.at(-1)!.at + 2000 };
+  return renderScreen(views.at(-1)!, events.reverse(), screen);
 }
 
 describe('the screen', () => {
@@ -80,7 +83,7 @@ describe('the screen', () => {
     const lines = drawn(later, width, height);
     expect(lines).toHaveLength(height);
     for (const line of lines) expect(line.length).toBeLessThanOrEqual(width);
-    expect(lines.at(-1)).toBe('q leaves');
+    expect(lines.at(-1)).toMatch(/q quits$/);
   });
 
   test('80 × 24 shows every column, and what happened', () => {
@@ -90,8 +93,8 @@ describe('the screen', () => {
     expect(text).toMatch(/node +role +term +commit +applied +lag +heard +entries +ops\/s +state/);
     expect(text).toMatch(/^1 +leader +4 +123456 +123456 +– +– +100000 +312 +✔ same$/m);
     expect(text).toMatch(/^0 +no answer/m);
-    expect(text).toContain('     2s ago  node 1 became leader in term 4 (before: node 0)');
-    expect(text).toContain('     2s ago  node 0 stopped answering');
+    expect(text).toContain('2s ago      node 1 became leader in term 4 (before: node 0)');
+    expect(text).toContain('2s ago      node 0 stopped answering');
   });
 
   test('colour only where there is a terminal for it', () => {
@@ -101,7 +104,7 @@ describe('the screen', () => {
 });
 
 describe('one sentence says how the cluster is', () => {
-  const of = (nodes: readonly NodeView[]) => conditionOf(view(nodes), new EventLog());
+  const of = (nodes: readonly NodeView[]) => describeCluster(view(nodes), new EventLog(), NEXT).sections[0]![0]!;
   const following = node(1, 'follower');
 
   test.each([
@@ -179,7 +182,7 @@ describe('what changed', () => {
 });
 
 test('without a terminal: one line a look', () => {
-  expect(renderLine(healthy(), new EventLog())).toMatch(
-    /^2026-01-31T\S+Z {2}HEALTHY: all 3 nodes serve, node 0 leads in term 4 {2}\(3\/3 up, applied 123456, 937 ops\/s\)$/,
+  expect(describeCluster(healthy(), new EventLog(), NEXT).line).toBe(
+    'HEALTHY: all 3 nodes serve, node 0 leads in term 4  (3/3 up, applied 123456, 937 ops/s)',
   );
 });

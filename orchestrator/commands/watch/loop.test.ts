@@ -1,9 +1,9 @@
 import { EventEmitter } from 'node:events';
 import { expect, test } from '@jest/globals';
-import type { Context } from '../../../../orchestrator/commands/cli/context.ts';
-import { createTerminal } from '../../../../orchestrator/commands/cli/terminal.ts';
-import { EXIT } from '../../../../orchestrator/model/exit_code.ts';
-import { watchCommand } from './watch.ts';
+import type { Context } from '../cli/context.ts';
+import { createTerminal } from '../cli/terminal.ts';
+import { EXIT } from '../../model/exit_code.ts';
+import { keepWatching } from './loop.ts';
 
 test('it ends when the reader of its output has gone, as with `| head`', async () => {
   let lines = 0;
@@ -18,9 +18,8 @@ test('it ends when the reader of its output has gone, as with `| head`', async (
     terminal: createTerminal(closedPipe, closedPipe, {}),
     signals: { signal: new AbortController().signal },
   } as unknown as Context;
-  expect(
-    await watchCommand(context, { title: 'watch', urls: [], intervalSeconds: 60, next: { verify: '', resync: '' } }),
-  ).toBe(EXIT.pass);
+  const poll = async () => ({ sections: [], columns: [], nodes: [], line: 'well' });
+  expect(await keepWatching(context, { title: 'watch', intervalSeconds: 60 }, poll)).toBe(EXIT.pass);
   expect(lines).toBeGreaterThan(0);
   expect(closedPipe.listenerCount('error')).toBe(0);
 });

@@ -2,40 +2,28 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isSwitchedOff } from '../../../../tools/locate.ts';
-import type { Observation, StandingObserver } from '../../../backends/processes/standing.ts';
-import { scrapeTimes } from '../../../model/scrape_times.ts';
-import { readRoutes, rehearsalOf } from '../../../programs/alertmanager/routes.ts';
-import { dashboardLink } from '../../../programs/grafana/server.ts';
-import { startGrafana } from '../../../programs/grafana/start.ts';
-import { reservePorts } from '../../../programs/process/ports.ts';
-import { isReady, type ServerPlace, startServer } from '../../../programs/process/server.ts';
-import { standingPage } from '../../../report/live/standing_page.ts';
-import type { Tools } from '../../../run/options.ts';
-import { type Context, note } from '../../cli/context.ts';
-import { obtainOptionalTools, obtainTools } from '../../cli/obtain_tools.ts';
-import { ADDRESSES, type Addresses, observerPrograms, TRACING_TOOLS } from './programs.ts';
+import type { Observation, StandingObserver } from '../clusters.ts';
+import { scrapeTimes } from '../../model/scrape_times.ts';
+import { readRoutes, rehearsalOf } from '../../programs/alertmanager/routes.ts';
+import { dashboardLink } from '../../programs/grafana/server.ts';
+import { startGrafana } from '../../programs/grafana/start.ts';
+import { reservePorts } from '../../programs/process/ports.ts';
+import { isReady, type ServerPlace, startServer } from '../../programs/process/server.ts';
+import { standingPage } from '../../report/live/standing_page.ts';
+import type { Tools } from '../../run/options.ts';
+import { ADDRESSES, type Addresses, observerPrograms } from './programs.ts';
 import { type WatchedCluster, writeStandingFiles } from './prometheus_files.ts';
 import { startWithRulesLast } from './prometheus_start.ts';
 
 export interface ObserversOptions extends WatchedCluster, ServerPlace {
   readonly tools: Tools;
+  note(text: string): void;
 }
 
 const ANSWER_MS = 2000;
 
-/** Prometheus, and those of the other tools that can be had. The collector and Jaeger come together or not at all. */
-export async function obtainObserverTools(context: Context): Promise<Tools> {
-  const needed = await obtainTools(context, ['prometheus']);
-  const isTraced = !TRACING_TOOLS.some((name) => isSwitchedOff(name, { environment: process.env }));
-  const others = await obtainOptionalTools(context, ['alertmanager', ...(isTraced ? TRACING_TOOLS : []), 'grafana']);
-  const tools = new Map([...needed, ...others]);
-  if (!TRACING_TOOLS.every((name) => tools.has(name))) for (const name of TRACING_TOOLS) tools.delete(name);
-  return tools;
-}
-
 /** Starts what can run before the nodes do. If it or `complete` rejects, the caller must stop those that were started. */
-export async function startObservers(context: Context, options: ObserversOptions): Promise<Observation> {
+export async function startObservers(options: ObserversOptions): Promise<Observation> {
   const { root, directory, tools } = options;
   const reserved = await reservePorts(ADDRESSES.length);
   await reserved.release();
@@ -44,7 +32,7 @@ export async function startObservers(context: Context, options: ObserversOptions
   ) as Addresses;
   mkdirSync(directory, { recursive: true });
   // Grafana comes first: whether it starts decides where the links of alerts lead.
-  const grafana = await startClusterGrafana(context, options, at);
+  const grafana = await startClusterGrafana(options, at);
   const others = {
     alertmanager: tools.has('alertmanager') ? at.alertmanager : undefined,
     spanMetrics: tools.has('otelcol-contrib') ? at.spanMetrics : undefined,
@@ -74,7 +62,6 @@ export async function startObservers(context: Context, options: ObserversOptions
 }
 
 async function startClusterGrafana(
-  context: Context,
   options: ObserversOptions,
   at: Addresses,
 ): Promise<StandingObserver | undefined> {
@@ -90,20 +77,20 @@ async function startClusterGrafana(
     sharedDashboards: ['cluster', 'soak', ...(isTraced ? (['traces'] as const) : [])] as const,
     ownDashboards: (manifest.files.dashboards ?? []).map((file) => join(home, file)),
   };
-  const grafana = await startGrafana({ root: context.root, note: (text) => note(context, text) }, tool, shown, options);
+  const grafana = await startGrafana(options, tool, shown, options);
   if (grafana === undefined) return undefined;
   const { name, url, readyUrl } = grafana;
   return { name, url, readyUrl, link: dashboardLink(url, 'cluster', { from: 'now-15m', to: 'now' }) };
 }
 
-export function answers({ readyUrl }: StandingObserver): Promise<boolean> {
+export function observerAnswers({ readyUrl }: StandingObserver): Promise<boolean> {
   return isReady(readyUrl);
 }
 
-/** The program's URL for the output of `up`, with a remark if it serves no web page. */
+/** Returns the program's URL for the output of `up`, with a remark if it serves no web page. */
 export async function describeObserver(observer: StandingObserver): Promise<string> {
   const { name, url, link = url } = observer;
-  if (!(await answers(observer))) return 'does not answer';
+  if (!(await observerAnswers(observer))) return 'does not answer';
   if (name === 'collector') return `${url} (takes OTLP/HTTP)`;
   if (name === 'grafana' || name === 'page') return link;
   const page = await fetch(url, { signal: AbortSignal.timeout(ANSWER_MS) })

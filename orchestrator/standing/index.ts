@@ -1,0 +1,14 @@
+/** Standing clusters: nodes that keep running between commands, with the programs that watch them. */
+
+export { type AttachedCluster, type StandingCluster, StandingClusters, type UpOptions } from './clusters.ts';
+export { cleanUpKilledRuns, thawKilledRuns } from './killed_runs.ts';
+export { linkOpener } from './links.ts';
+export { describeObserver, observerAnswers, startObservers } from './monitoring/observers.ts';
+export { TRACING_TOOLS } from './monitoring/programs.ts';
+export { withTemporaryPrometheus } from './monitoring/temporary_prometheus.ts';
+export { assertStopped, STOP_GRACE_MS, StandingNodes } from './nodes.ts';
+export { assignPorts } from './ports.ts';
+export { type Snapshot, trySnapshot } from './snapshot.ts';
+export { stateReader } from './state_reader.ts';
+export { readStatus, type SystemStatus } from './status.ts';
+export { compareStates, type Verification } from './verification.ts';

@@ -1,0 +1,53 @@
+/** For `down --all`: lets each backend remove what its killed runs have left, such as containers and pods. */
+
+import { join } from 'node:path';
+import { backendOfRun } from '../backends/choice.ts';
+import { errorRecord, errorText } from '../model/error.ts';
+import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { thawLeftDisks } from '../programs/disk/node_disks.ts';
+import type { Host } from '../run/backend.ts';
+import { isLocked, type RunDirectory, readRecord, runsIn } from '../run/directory.ts';
+
+export interface CleanUp {
+  /** A sentence for each run that had left something. */
+  readonly done: readonly string[];
+  /** Messages about the runs that could not be cleaned up. */
+  readonly failed: readonly string[];
+}
+
+/** Call this before ending the processes, since one that writes to a frozen disk survives SIGKILL. */
+export async function thawKilledRuns(bases: readonly string[], note: (text: string) => void): Promise<void> {
+  for (const { id, path } of bases.flatMap(runsIn)) {
+    if (isLocked(path)) continue;
+    await thawLeftDisks(join(path, RUN_FILES.nodes)).catch((error: unknown) =>
+      note(`could not thaw the disks of ${id}: ${errorText(errorRecord(error))}`),
+    );
+  }
+}
+
+/** @param bases the `.gameday` directories to search */
+export async function cleanUpKilledRuns(bases: readonly string[], host: Host): Promise<CleanUp> {
+  const done: string[] = [];
+  const failed: string[] = [];
+  for (const directory of bases.flatMap(runsIn)) {
+    const record = isLocked(directory.path) ? undefined : recordIfReadable(directory);
+    if (record === undefined) continue;
+    try {
+      const sentence = await backendOfRun(record)?.cleanUp?.({ directory, record }, host);
+      if (sentence !== undefined) done.push(`${record.id}: ${sentence}`);
+    } catch (error) {
+      host.signal.throwIfAborted();
+      failed.push(`could not clean up after ${record.id}: ${errorText(errorRecord(error))}`);
+      failed.push(`if nothing of it is left, delete ${directory.path}`);
+    }
+  }
+  return { done, failed };
+}
+
+function recordIfReadable(directory: RunDirectory): RunRecord | undefined {
+  try {
+    return readRecord(directory);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,26 @@
+/** The proxies between the nodes of a standing cluster. */
+
+import { join } from 'node:path';
+import { reservePorts } from '../programs/process/ports.ts';
+import { startToxiproxy, type ToxiproxyApi } from '../programs/toxiproxy.ts';
+import type { UpOptions } from './clusters.ts';
+
+/** @param binary the path of `toxiproxy-server` */
+export function linkOpener(binary: string, workingDirectory: string): UpOptions['openLinks'] {
+  // If the nodes are retried on other ports, they get new links from the same Toxiproxy process.
+  let api: ToxiproxyApi | undefined;
+  return async (ways, logDirectory, spawn) => {
+    if (api === undefined) {
+      const reserved = await reservePorts(1);
+      await reserved.release();
+      ({ api } = await startToxiproxy({
+        binary,
+        apiPort: reserved.ports[0]!,
+        spawn,
+        workingDirectory,
+        logFile: join(logDirectory, 'toxiproxy.log'),
+      }));
+    }
+    return { api: api.url, plan: await api.openLinks(ways) };
+  };
+}

@@ -1,0 +1,98 @@
+/** Asks the processes of a standing cluster how they are. */
+
+import type { SystemManifest } from '../../api/system.ts';
+import { manifestOfServers } from '../backends/processes/node.ts';
+import { BRIDGE, bridgeUrlOf } from '../model/bridge.ts';
+import { sidecarName } from '../model/sidecar_name.ts';
+import type { RegisteredProcess } from '../programs/process/registry.ts';
+import { isReady } from '../programs/process/server.ts';
+import { NodeClient } from '../run/cluster/node_client.ts';
+import type { StandingClusters } from './clusters.ts';
+import { observerAnswers } from './monitoring/observers.ts';
+
+export interface SystemStatus {
+  readonly system: string;
+  readonly nodes: readonly NodeStatus[];
+  /** Servers that the nodes need; absent when there are none. */
+  readonly backing?: readonly ServerStatus[];
+  /** Present if the manifest has `connect`. */
+  readonly bridge?: ServerStatus;
+  /** The programs that `up --observe` started. */
+  readonly observers?: readonly ServerStatus[];
+}
+
+interface ServerStatus {
+  readonly name: string;
+  readonly url: string;
+  /** The page to open, if it is not `url`. */
+  readonly link?: string;
+  readonly pid: number | null;
+  readonly ready: boolean;
+}
+
+interface NodeStatus {
+  readonly node: number;
+  readonly url: string;
+  readonly pid: number | null;
+  readonly ready: boolean;
+  readonly roles: readonly string[];
+  /** Why the node has ended, according to its log. */
+  readonly cause?: string;
+  /** Present if the manifest has `sidecars`. */
+  readonly sidecars?: readonly { readonly name: string; readonly pid: number | null }[];
+}
+
+export async function readStatus(clusters: StandingClusters, manifest: SystemManifest): Promise<SystemStatus> {
+  const { name: system } = manifest;
+  const standing = clusters.read(system);
+  const running = clusters.running(system);
+  const { bridgeUrl } = standing ?? {};
+  const nodes = (standing?.nodes ?? []).map(async ({ index, url }): Promise<NodeStatus> => {
+    const pid = running.find(({ name }) => name === `node ${index}`)?.pid ?? null;
+    const sidecars =
+      manifest.sidecars &&
+      Object.keys(manifest.sidecars).map((name) => ({
+        name,
+        pid: running.find((process) => process.name === sidecarName(name, `node ${index}`))?.pid ?? null,
+      }));
+    if (pid === null) {
+      const cause = running.length === 0 ? undefined : clusters.exitCause(system, index);
+      return { node: index, url, pid, ready: false, roles: [], cause, sidecars };
+    }
+    const client = new NodeClient(manifest, url, bridgeUrl && bridgeUrlOf(bridgeUrl, index));
+    const ready = (sidecars ?? []).every((sidecar) => sidecar.pid !== null) && (await client.isReady());
+    const roles = await Promise.all(
+      Object.keys(manifest.roles ?? {}).map(async (role) => ((await client.hasRole(role)) ? [role] : [])),
+    );
+    return { node: index, url, pid, ready, roles: roles.flat(), sidecars };
+  });
+  const backing = (standing?.backing ?? []).map(async ({ index, url }): Promise<ServerStatus> => {
+    const name = `${manifest.backing!.name} ${index}`;
+    const pid = running.find((process) => process.name === name)?.pid ?? null;
+    const client = new NodeClient(manifestOfServers(manifest, manifest.backing!), url);
+    return { name, url, pid, ready: pid !== null && (await client.isReady()) };
+  });
+  const observers = standing?.observers?.map(async (observer): Promise<ServerStatus> => {
+    const pid = running.find(({ name }) => name === observer.name)?.pid ?? null;
+    return {
+      name: observer.name,
+      url: observer.url,
+      link: observer.link,
+      pid,
+      ready: pid !== null && (await observerAnswers(observer)),
+    };
+  });
+  return {
+    system,
+    nodes: await Promise.all(nodes),
+    bridge: bridgeUrl === undefined ? undefined : await bridgeStatus(bridgeUrl, running),
+    observers: observers && (await Promise.all(observers)),
+    backing: backing.length === 0 ? undefined : await Promise.all(backing),
+  };
+}
+
+async function bridgeStatus(url: string, running: readonly RegisteredProcess[]): Promise<ServerStatus> {
+  const pid = running.find(({ name }) => name === BRIDGE)?.pid ?? null;
+  return { name: BRIDGE, url, pid, ready: pid !== null && (await isReady(`${url}/state`)) };
+}
+
