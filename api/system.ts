@@ -12,8 +12,8 @@ import type { WatchPoll } from './watch.ts';
 export type { OwnChecker, OwnCheckerInput, RecordedOperation, ReportedState, SystemCheckers } from './checkers.ts';
 export type { ByParameters, Claims, IsolationLevel, SearchSpace } from './claims.ts';
 export type { CommandHost, CommandModule } from './commands.ts';
-export type { WatchColumn, WatchPoll, WatchRow, WatchText, WatchView } from './watch.ts';
 export type { Connection, LogMessages, StoredEntries, TransactionAnswers, TransactionStep } from './connection.ts';
+export type { WatchColumn, WatchPoll, WatchRow, WatchText, WatchView } from './watch.ts';
 
 /** The address, ports and data directory of one node of a running cluster. */
 export interface NodePlace {

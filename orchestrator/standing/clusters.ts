@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, SystemManifest } from '../../api/system.ts';
+import { ProcessCluster } from '../backends/processes/cluster.ts';
 import { makeFolder } from '../files/data_directory.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { BRIDGE } from '../model/bridge.ts';
@@ -18,7 +19,6 @@ import { ProcessTree } from '../programs/process/process_tree.ts';
 import { type RegisteredProcess, readRegistry } from '../programs/process/registry.ts';
 import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../run/cluster/readiness.ts';
 import type { ClusterNode, ClusterOptions } from '../run/cluster/types.ts';
-import { ProcessCluster } from '../backends/processes/cluster.ts';
 import { type ClusterFolders, openRegistry, registryFile, StandingNodes } from './nodes.ts';
 import { assignPorts, refuseTakenPorts } from './ports.ts';
 
@@ -343,4 +343,3 @@ function collectorUrl(observers: readonly StandingObserver[] = []): string | und
 function standingNode({ url, place }: ClusterNode): StandingCluster['nodes'][number] {
   return { index: place.index, url, ports: place.ports };
 }
-

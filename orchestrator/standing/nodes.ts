@@ -85,6 +85,7 @@ export class StandingNodes {
       await Promise.all(started().map((node) => node.terminate(STOP_GRACE_MS)));
       throw error;
     }
+    for (const node of stopped) node.release();
     return started().map(({ index }) => index);
   }
 
@@ -92,6 +93,7 @@ export class StandingNodes {
   async startNode(index: number, { signal = new AbortController().signal, isReplaced = false } = {}): Promise<void> {
     const node = this.nodes[index]!;
     await this.#launch(node, isReplaced);
+    node.release();
     await this.#untilReady([node], { signal, onReady() {} });
   }
 
@@ -120,7 +122,6 @@ export class StandingNodes {
   async #launch(node: ProcessNode, isReplaced: boolean): Promise<void> {
     makeFolder(this.#options.directory);
     await (isReplaced ? node.rejoin() : node.start());
-    node.release();
   }
 
   #untilReady(nodes: readonly ProcessNode[], options: Omit<ReadyOptions, 'readyTimeoutMs'>): Promise<void> {

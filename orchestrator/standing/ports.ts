@@ -62,11 +62,7 @@ export async function refuseTakenPorts(
 }
 
 /** Finds a first port at which all of the cluster's ports are free, in steps that keep the documented digits: 18080, 28080 … */
-async function firstFreePort(
-  manifest: SystemManifest,
-  count: number,
-  from: number,
-): Promise<number | undefined> {
+async function firstFreePort(manifest: SystemManifest, count: number, from: number): Promise<number | undefined> {
   for (let first = from + 10_000; first < 60_000; first += 10_000) {
     const ports = assignPorts(manifest, count, first).flatMap((own) => Object.values(own));
     if ((await Promise.all(ports.map(isPortFree))).every(Boolean)) return first;

@@ -1,8 +1,8 @@
 /** Reads the current state of any system from a Prometheus and from the nodes. */
 import type { SystemManifest } from '../../api/system.ts';
+import { messageOf } from '../../basics/message_of.ts';
 import { bridgeUrlOf } from '../model/bridge.ts';
 import { instanceOf } from '../model/node_address.ts';
-import { messageOf } from '../../basics/message_of.ts';
 import { PromApi } from '../programs/prometheus/api.ts';
 import {
   findTraffic,

@@ -95,4 +95,3 @@ async function bridgeStatus(url: string, running: readonly RegisteredProcess[]):
   const pid = running.find(({ name }) => name === BRIDGE)?.pid ?? null;
   return { name: BRIDGE, url, pid, ready: pid !== null && (await isReady(`${url}/state`)) };
 }
-

@@ -3,7 +3,18 @@
 import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { withTimeLimit } from '../../basics/time_limit.ts';
-import { type Context, note, print, printJson, withProgramNames, GamedayError, EXIT, type ExitCode, interruptedBy, suggestion } from '../../orchestrator/index.ts';
+import {
+  type Context,
+  EXIT,
+  type ExitCode,
+  GamedayError,
+  interruptedBy,
+  note,
+  print,
+  printJson,
+  suggestion,
+  withProgramNames,
+} from '../../orchestrator/index.ts';
 import { unreachedBranches } from '../coverage.ts';
 import { describePlan, milliseconds } from '../describe.ts';
 import { EMPTY_TALLY, type Found, runFleet, type Tally } from '../fleet.ts';

@@ -2,7 +2,17 @@
 
 import { availableParallelism } from 'node:os';
 import { withTimeLimit } from '../../basics/time_limit.ts';
-import { type Context, print, printJson, withProgramNames, GamedayError, EXIT, type ExitCode, interruptedBy, suggestion } from '../../orchestrator/index.ts';
+import {
+  type Context,
+  EXIT,
+  type ExitCode,
+  GamedayError,
+  interruptedBy,
+  print,
+  printJson,
+  suggestion,
+  withProgramNames,
+} from '../../orchestrator/index.ts';
 import { searchSpaces } from '../exhaustive/search.ts';
 import type { Explored } from '../space.ts';
 import { type SimulatedSystem, simulatedSystem, simulatedSystemNames } from '../systems.ts';

@@ -9,8 +9,8 @@ import { isRunning } from '../../programs/process/identity.ts';
 import { isPortFree, reservePorts } from '../../programs/process/ports.ts';
 import { ProcessRegistry, readRegistry } from '../../programs/process/registry.ts';
 import type { ClusterOptions } from '../../run/cluster/types.ts';
-import { ProcessCluster } from './cluster.ts';
 import { StandingClusters } from '../../standing/clusters.ts';
+import { ProcessCluster } from './cluster.ts';
 import { stubSystem } from './testing/stub_system.ts';
 
 let directory: string;

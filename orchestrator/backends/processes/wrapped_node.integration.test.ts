@@ -15,9 +15,9 @@ import { assertInForeground } from '../../run/cluster/readiness.ts';
 import { NodeFaultState } from '../../run/faults/node_faults.ts';
 import { processFaults } from '../../run/faults/process.ts';
 import type { Finding } from '../../run/faults/types.ts';
+import { StandingClusters } from '../../standing/clusters.ts';
 import { ProcessCluster } from './cluster.ts';
 import type { ProcessNode } from './node.ts';
-import { StandingClusters } from '../../standing/clusters.ts';
 import { stubSystem } from './testing/stub_system.ts';
 
 /** The server, in a session of its own and without the environment. */

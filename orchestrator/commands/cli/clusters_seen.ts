@@ -1,8 +1,8 @@
 /** Finds the standing clusters and leftover processes that are known from the working directory. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { StandingClusters } from '../../standing/index.ts';
 import { findLeftovers, type Leftover, type LeftoverSearch } from '../../programs/process/leftovers.ts';
+import { StandingClusters } from '../../standing/index.ts';
 import type { Context } from './context.ts';
 
 /** A standing cluster that is running, or whose data are kept. */

@@ -6,12 +6,12 @@ import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { endLeftovers, removeJudgeCopies } from '../../programs/process/leftovers.ts';
 import { isLocked } from '../../run/directory.ts';
 import { removeAbandonedServerFolders } from '../../run/observe/server_folder.ts';
+import { assertStopped, cleanUpKilledRuns, STOP_GRACE_MS, thawKilledRuns } from '../../standing/index.ts';
+import { hostOf } from '../cli/backend_choice.ts';
 import { clusterNamed } from '../cli/cluster_choice.ts';
 import { allClusters, basesSeen, clustersSeen, leftoversOf, leftoversSeen } from '../cli/clusters_seen.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';
 import { manifestHere } from '../cli/system_choice.ts';
-import { assertStopped, cleanUpKilledRuns, STOP_GRACE_MS, thawKilledRuns } from '../../standing/index.ts';
-import { hostOf } from '../cli/backend_choice.ts';
 
 export interface DownFlags {
   readonly system?: string;
@@ -44,7 +44,9 @@ export async function downCommand(context: Context, word: string | undefined, fl
     const copies = basesSeen(context).reduce((sum, base) => sum + removeJudgeCopies(base, isLocked), 0);
     if (copies > 0) note(context, `deleted ${copies} temporary ${copies === 1 ? 'folder' : 'folders'}`);
   }
-  const { done, failed } = flags.all ? await cleanUpKilledRuns(basesSeen(context), hostOf(context)) : { done: [], failed: [] };
+  const { done, failed } = flags.all
+    ? await cleanUpKilledRuns(basesSeen(context), hostOf(context))
+    : { done: [], failed: [] };
   for (const line of done) print(context, line);
   for (const line of failed) note(context, line);
   assertStopped(left);

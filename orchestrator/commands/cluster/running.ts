@@ -1,8 +1,8 @@
 /** Finds the running cluster that a command is about, and words the hints for clusters and nodes that are down. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import type { StandingCluster } from '../../standing/index.ts';
 import { GamedayError } from '../../model/error.ts';
+import type { StandingCluster } from '../../standing/index.ts';
 import { standingSystem } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor } from '../cli/context.ts';

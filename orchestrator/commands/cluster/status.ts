@@ -17,7 +17,8 @@ export async function statusCommand(
   system: string | undefined,
   flags: { readonly json: boolean },
 ): Promise<ExitCode> {
-  const seen = system === undefined ? await askSystems(context, systemsSeen(context)) : [await askSystem(context, system)];
+  const seen =
+    system === undefined ? await askSystems(context, systemsSeen(context)) : [await askSystem(context, system)];
   if (flags.json) printJson(context, { systems: seen.map(({ status }) => status) });
   else for (const each of seen) print(context, table(each));
   return EXIT.pass;

@@ -1,19 +1,20 @@
 /** `up`: starts a standing cluster. */
-import { describeObserver, startObservers } from '../../standing/index.ts';
+
 import type { SystemManifest } from '../../../api/system.ts';
 import { systemTools, toolPaths } from '../../inputs/manifest/systems.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { hostingMistake, processesOf } from '../../model/hosting.ts';
 import { parameterValues } from '../../model/parameters.ts';
+import { describeObserver, startObservers } from '../../standing/index.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note, print, programName } from '../cli/context.ts';
 import type { SetFlags } from '../cli/flags.ts';
 import { obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';
 import { manifestHere, oneSystem } from '../cli/system_choice.ts';
 import { readyText } from '../run/progress.ts';
-import { obtainObserverTools, prepareForFaults } from './up_preparation.ts';
 import { notRunningError, replacementHint } from './running.ts';
+import { obtainObserverTools, prepareForFaults } from './up_preparation.ts';
 
 export interface UpFlags extends SetFlags {
   readonly nodes?: number;
@@ -65,7 +66,14 @@ export async function upCommand(command: Context, word: string | undefined, flag
     programFolders,
     observe: observerTools
       ? (nodes, directory, spawn) =>
-          startObservers({ ...watching, note: (text) => note(context, text), tools: observerTools, nodes, directory, spawn })
+          startObservers({
+            ...watching,
+            note: (text) => note(context, text),
+            tools: observerTools,
+            nodes,
+            directory,
+            spawn,
+          })
       : undefined,
     firstPort: flags.port,
     ...prepared,

@@ -2,11 +2,11 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { isSwitchedOff } from '../../../tools/locate.ts';
-import type { Tools } from '../../run/options.ts';
-import { linkOpener, TRACING_TOOLS, type UpOptions } from '../../standing/index.ts';
 import { GamedayError } from '../../model/error.ts';
 import { hasLinks } from '../../model/links.ts';
 import { newFaultToken } from '../../run/faults/run_faults.ts';
+import type { Tools } from '../../run/options.ts';
+import { linkOpener, TRACING_TOOLS, type UpOptions } from '../../standing/index.ts';
 import type { Context } from '../cli/context.ts';
 import { obtainOptionalTools, obtainTools } from '../cli/obtain_tools.ts';
 
@@ -42,4 +42,3 @@ export async function obtainObserverTools(context: Context): Promise<Tools> {
   if (!TRACING_TOOLS.every((name) => tools.has(name))) for (const name of TRACING_TOOLS) tools.delete(name);
   return tools;
 }
-

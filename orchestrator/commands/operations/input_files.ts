@@ -21,9 +21,6 @@ export function readYamlFile(path: string, name: string): unknown {
     return document?.toJS(ALL_ALIASES);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new GamedayError(
-      'USAGE',
-      `${name} ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${message}`}`,
-    );
+    throw new GamedayError('USAGE', `${name} ${code === 'ENOENT' ? 'does not exist' : `cannot be read: ${message}`}`);
   }
 }

@@ -1,11 +1,11 @@
 /** Writes a report on many runs as HTML and as Markdown, and its pictures as files. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { html, type Markup } from '../../../basics/markup.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import type { Result } from '../../model/verdict.ts';
 import { asWritten } from '../../report/as_written.ts';
 import { OUTCOMES } from '../../report/input.ts';
-import { html, type Markup } from '../../../basics/markup.ts';
 import { loadAssets } from '../../report/page/assets.ts';
 import { renderFrame } from '../../report/page/frame.ts';
 import { renderTable } from '../../report/page/table.ts';
@@ -29,7 +29,10 @@ export interface Picture {
 }
 
 /** A paragraph, a picture or a table. */
-export type Block = string | Picture | { readonly head: readonly string[]; readonly rows: readonly (readonly Cell[])[] };
+export type Block =
+  | string
+  | Picture
+  | { readonly head: readonly string[]; readonly rows: readonly (readonly Cell[])[] };
 
 export interface Section {
   readonly title: string;
@@ -49,10 +52,7 @@ export async function writeSummaryReport(directory: string, report: SummaryRepor
     if (typeof block === 'object' && 'svg' in block)
       writeFileSync(join(directory, `${block.name}.svg`), block.svg.text);
   writeFileSync(join(directory, RUN_FILES.reportMarkdown), renderMarkdown(report));
-  writeFileSync(
-    join(directory, RUN_FILES.reportHtml),
-    renderFrame(title, renderPage(report), await loadAssets()),
-  );
+  writeFileSync(join(directory, RUN_FILES.reportHtml), renderFrame(title, renderPage(report), await loadAssets()));
 }
 
 function renderPage({ title, remark, result, sentence, reasons, sections }: SummaryReport): Markup {

@@ -2,10 +2,10 @@
 
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
+import { compareStates, stateReader } from '../../standing/index.ts';
 import type { Context } from '../cli/context.ts';
 import { runningCluster } from '../cluster/running.ts';
 import { printVerification } from './output.ts';
-import { compareStates, stateReader } from '../../standing/index.ts';
 
 export async function verifyCommand(
   context: Context,
@@ -17,4 +17,3 @@ export async function verifyCommand(
     throw new GamedayError('USAGE', `the states of ${name} cannot be compared: its manifest has no \`checkers.state\``);
   return printVerification(context, await compareStates(urls, stateReader(manifest), context.signals.signal), flags);
 }
-

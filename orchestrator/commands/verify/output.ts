@@ -2,9 +2,9 @@
 
 import { printableLine } from '../../../basics/printable.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import type { Verification } from '../../standing/index.ts';
 import { type Context, print, printJson } from '../cli/context.ts';
 import { columns } from '../cli/terminal.ts';
-import type { Verification } from '../../standing/index.ts';
 
 /** @returns the exit code for the result */
 export function printVerification(

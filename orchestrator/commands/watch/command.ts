@@ -6,6 +6,7 @@ import type { ExitCode } from '../../model/exit_code.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { isLocked, type RunDirectory, readRecord } from '../../run/directory.ts';
 import { livePrometheus } from '../../run/prometheus/current_state.ts';
+import { observerAnswers, trySnapshot, withTemporaryPrometheus } from '../../standing/index.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, note, print, programName } from '../cli/context.ts';
 import { obtainTools } from '../cli/obtain_tools.ts';
@@ -13,14 +14,9 @@ import { oneSystem } from '../cli/system_choice.ts';
 import { type RunningCluster, runningCluster } from '../cluster/running.ts';
 import { keepWatching } from './loop.ts';
 import { snapshotView } from './snapshot_view.ts';
-import { observerAnswers, trySnapshot, withTemporaryPrometheus } from '../../standing/index.ts';
 
 /** With a system's name, its standing cluster takes precedence over its runs. Without a name, the newest run does. */
-export async function watchCommand(
-  context: Context,
-  word: string | undefined,
-  interval: number,
-): Promise<ExitCode> {
+export async function watchCommand(context: Context, word: string | undefined, interval: number): Promise<ExitCode> {
   const runs = context.directories.ofProject().filter(isUnderWay);
   const named = runs.find(({ id }) => id.startsWith(word ?? ''));
   if (named !== undefined) return watchRun(context, named, interval);

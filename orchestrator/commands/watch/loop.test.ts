@@ -1,8 +1,8 @@
 import { EventEmitter } from 'node:events';
 import { expect, test } from '@jest/globals';
+import { EXIT } from '../../model/exit_code.ts';
 import type { Context } from '../cli/context.ts';
 import { createTerminal } from '../cli/terminal.ts';
-import { EXIT } from '../../model/exit_code.ts';
 import { keepWatching } from './loop.ts';
 
 test('it ends when the reader of its output has gone, as with `| head`', async () => {

@@ -39,7 +39,9 @@ export function renderScreen(view: WatchView, events: readonly PastEvent[], scre
 }
 
 function paint(text: string, severity: WatchText['severity'], colors: Colors): string {
-  return severity === undefined ? text : { good: colors.green, warning: colors.yellow, bad: colors.red }[severity](text);
+  return severity === undefined
+    ? text
+    : { good: colors.green, warning: colors.yellow, bad: colors.red }[severity](text);
 }
 
 function renderRow({ label, text, severity }: WatchRow, { width, colors }: Screen): string {

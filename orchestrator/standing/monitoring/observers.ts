@@ -2,7 +2,6 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Observation, StandingObserver } from '../clusters.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
 import { readRoutes, rehearsalOf } from '../../programs/alertmanager/routes.ts';
 import { dashboardLink } from '../../programs/grafana/server.ts';
@@ -11,6 +10,7 @@ import { reservePorts } from '../../programs/process/ports.ts';
 import { isReady, type ServerPlace, startServer } from '../../programs/process/server.ts';
 import { standingPage } from '../../report/live/standing_page.ts';
 import type { Tools } from '../../run/options.ts';
+import type { Observation, StandingObserver } from '../clusters.ts';
 import { ADDRESSES, type Addresses, observerPrograms } from './programs.ts';
 import { type WatchedCluster, writeStandingFiles } from './prometheus_files.ts';
 import { startWithRulesLast } from './prometheus_start.ts';
@@ -61,10 +61,7 @@ export async function startObservers(options: ObserversOptions): Promise<Observa
   };
 }
 
-async function startClusterGrafana(
-  options: ObserversOptions,
-  at: Addresses,
-): Promise<StandingObserver | undefined> {
+async function startClusterGrafana(options: ObserversOptions, at: Addresses): Promise<StandingObserver | undefined> {
   const { tools, home, manifest } = options;
   const tool = tools.get('grafana');
   if (tool === undefined) return undefined;

@@ -40,4 +40,3 @@ export async function withTemporaryPrometheus<T>(
     tidyAway(path);
   }
 }
-

@@ -1,7 +1,7 @@
 /** `cluster start`, `stop` and `status`. */
 
 import { relative } from 'node:path';
-import { GamedayError, note, print, printJson, columns, EXIT, type ExitCode } from '../../../orchestrator/index.ts';
+import { columns, EXIT, type ExitCode, GamedayError, note, print, printJson } from '../../../orchestrator/index.ts';
 import type { NodeStatus, RaftHealth } from '../api.ts';
 import type { BombarderContext } from './context.ts';
 import { openOwnCluster, storePort } from './data_directory.ts';

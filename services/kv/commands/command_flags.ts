@@ -1,6 +1,13 @@
 /** The flags and help of the commands `cluster`, `verify` and `watch`. */
 import type { Command } from 'commander';
-import { integerFrom, type Cli, examples, section, intervalOption, variablesHelp } from '../../../orchestrator/index.ts';
+import {
+  type Cli,
+  examples,
+  integerFrom,
+  intervalOption,
+  section,
+  variablesHelp,
+} from '../../../orchestrator/index.ts';
 import { runBombarder } from './context.ts';
 import { NODES, nodeAddress, nodeUrl, withJson, withNodes } from './flags.ts';
 

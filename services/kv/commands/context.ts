@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { type Cli, type Context, type ExitCode } from '../../../orchestrator/index.ts';
+import type { Cli, Context, ExitCode } from '../../../orchestrator/index.ts';
 
 /** The context of a command of `bombarder`. */
 export interface BombarderContext extends Context {

@@ -1,7 +1,14 @@
 /** The program `bombarder` and the list of its commands. */
 
 import { Command } from 'commander';
-import { type Cli, COMPLETION_SUMMARY, examples, pointToOwnHelp, withHelp, declareCompletion } from '../../../orchestrator/index.ts';
+import {
+  type Cli,
+  COMPLETION_SUMMARY,
+  declareCompletion,
+  examples,
+  pointToOwnHelp,
+  withHelp,
+} from '../../../orchestrator/index.ts';
 import { commands } from '../../index.ts';
 import {
   addClusterCommands,

@@ -2,7 +2,18 @@
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { note, pathWord, print, printJson, type Colors, type Verification, GamedayError, EXIT, type ExitCode, durationLiteral } from '../../../orchestrator/index.ts';
+import {
+  type Colors,
+  durationLiteral,
+  EXIT,
+  type ExitCode,
+  GamedayError,
+  note,
+  pathWord,
+  print,
+  printJson,
+  type Verification,
+} from '../../../orchestrator/index.ts';
 import type { FollowerSync, SyncStatus } from '../api.ts';
 import { nodesOf } from './cluster_commands.ts';
 import type { BombarderContext } from './context.ts';

@@ -1,7 +1,7 @@
 /** `bombarder verify`: compares the states of key-value nodes, which it reads from their `/status`. */
 
 import type { ReportedState } from '../../../api/system.ts';
-import { printVerification, compareStates, type Verification, type ExitCode } from '../../../orchestrator/index.ts';
+import { compareStates, type ExitCode, printVerification, type Verification } from '../../../orchestrator/index.ts';
 import type { NodeStatus } from '../api.ts';
 import { nodesOf } from './cluster_commands.ts';
 import type { BombarderContext } from './context.ts';

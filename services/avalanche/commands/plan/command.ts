@@ -1,7 +1,18 @@
 /** `plan`: estimates the size and cost of a run from scenarios and a price file. It contacts no cloud. */
 
 import { resolve } from 'node:path';
-import { type Context, pathWord, print, printJson, GamedayError, loadInputReaders, EXIT, type ExitCode, hostingMistake, type Scenario } from '../../../../orchestrator/index.ts';
+import {
+  type Context,
+  EXIT,
+  type ExitCode,
+  GamedayError,
+  hostingMistake,
+  loadInputReaders,
+  pathWord,
+  print,
+  printJson,
+  type Scenario,
+} from '../../../../orchestrator/index.ts';
 import type { CloudName } from './clouds.ts';
 import { HOST_NODES } from './figures.ts';
 import { PHASES, phaseOf } from './phases.ts';
@@ -63,7 +74,12 @@ function chooseClouds(path: string, name: string, wanted: CloudName | undefined)
   return clouds;
 }
 
-async function resolveRun(context: Context, read: ReturnType<typeof scenarioReader>, word: string, changes: Changes): Promise<Run> {
+async function resolveRun(
+  context: Context,
+  read: ReturnType<typeof scenarioReader>,
+  word: string,
+  changes: Changes,
+): Promise<Run> {
   const { name, file } = findScenario(context, word);
   const { scenario, manifest } = await read(file);
   const size = { nodes: changes.nodes ?? scenario.nodes, hostNodes: changes.hostNodes ?? scenario.hostNodes ?? 1 };

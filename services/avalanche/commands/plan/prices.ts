@@ -75,4 +75,3 @@ export function readPrices(path: string, name = path): Cloud[] {
   const { clouds } = SCHEMA.parse(content);
   return CLOUDS.flatMap((each) => (clouds[each] === undefined ? [] : [{ name: each, ...clouds[each] }]));
 }
-

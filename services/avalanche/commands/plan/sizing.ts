@@ -1,6 +1,6 @@
 /** Computes a run's resources on any cloud: pods, memory, traffic, volumes and hours. */
 import { plannedOperations, rateAt } from '../../../../loadtests/profiles.ts';
-import { type LoadPlan } from '../../../../orchestrator/index.ts';
+import type { LoadPlan } from '../../../../orchestrator/index.ts';
 import { extrapolationsOf, HOST_NODES, ratePeakOf, STORED_BYTES_PER_TRANSACTION, useOf } from './figures.ts';
 
 export const GIB = 2 ** 30;

@@ -5,7 +5,26 @@ import { availableParallelism, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { counted } from '../../../../basics/counted.ts';
 import { wrap } from '../../../../basics/wrap.ts';
-import { type Context, note, pathWord, print, printJson, exitCodeOfError, resultPaints, widthOf, GamedayError, EXIT, type ExitCode, suggestion, RUN_FILES, formatSeconds, type Firing, type Headline, startJob, writeSummaryReport } from '../../../../orchestrator/index.ts';
+import {
+  type Context,
+  EXIT,
+  type ExitCode,
+  exitCodeOfError,
+  type Firing,
+  formatSeconds,
+  GamedayError,
+  type Headline,
+  note,
+  pathWord,
+  print,
+  printJson,
+  RUN_FILES,
+  resultPaints,
+  startJob,
+  suggestion,
+  widthOf,
+  writeSummaryReport,
+} from '../../../../orchestrator/index.ts';
 import { CATALOGUE, type Planned } from './catalogue.ts';
 import { fitsOf, seriesOf } from './findings.ts';
 import { runAll, type ScaleRun } from './runs.ts';

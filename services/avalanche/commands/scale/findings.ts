@@ -1,6 +1,12 @@
 /** Computes results across runs: peaks, fits, and the series that the rules judge. */
 
-import { processesOf, type Resource, type SimulationFigures, mean, type WrittenSeries } from '../../../../orchestrator/index.ts';
+import {
+  mean,
+  processesOf,
+  type Resource,
+  type SimulationFigures,
+  type WrittenSeries,
+} from '../../../../orchestrator/index.ts';
 import { HARDWARE } from '../../../../simulator/cluster/hardware.ts';
 import type { MadeRun, ScaleRun } from './runs.ts';
 

@@ -1,6 +1,14 @@
 /** The pictures of the report. */
 
-import { describeNodes, shareOf, injectionName, mean, formatSeconds, formatValue, type Picture } from '../../../../orchestrator/index.ts';
+import {
+  describeNodes,
+  formatSeconds,
+  formatValue,
+  injectionName,
+  mean,
+  type Picture,
+  shareOf,
+} from '../../../../orchestrator/index.ts';
 import { CONFIRMED_HOSTILE_SHARE_MAX, HOSTILE_SHARE_MAX, pollParameters, toleratedBy } from '../../core/parameters.ts';
 import type { Fit, Point } from './findings.ts';
 import { type Axis, axisUpTo, COLOURS, Plot } from './plot.ts';

@@ -4,7 +4,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { mapConcurrently } from '../../../../basics/map_concurrently.ts';
-import { gamedayCommand, RUN_FILES, type RunRecord, type SimulationFigures, type Result } from '../../../../orchestrator/index.ts';
+import {
+  gamedayCommand,
+  type Result,
+  RUN_FILES,
+  type RunRecord,
+  type SimulationFigures,
+} from '../../../../orchestrator/index.ts';
 import type { Planned } from './catalogue.ts';
 
 export interface ScaleRun extends Planned {

@@ -1,14 +1,17 @@
 /** The report as headings, sentences, tables and pictures. */
 import { relative } from 'node:path';
-import { processesOf, RUN_FILES, sampledText, formatValue, type Block, type Cell, type Section, type Firing } from '../../../../orchestrator/index.ts';
-import { coresOf, type Fit, type Fits, growthOf, linearFitOf, madeOf, peakOf } from './findings.ts';
 import {
-  acceptedOverTime,
-  latencyFit,
-  latencyHeatMap,
-  safeRegionPicture,
-  throughputFit,
-} from './pictures.ts';
+  type Block,
+  type Cell,
+  type Firing,
+  formatValue,
+  processesOf,
+  RUN_FILES,
+  type Section,
+  sampledText,
+} from '../../../../orchestrator/index.ts';
+import { coresOf, type Fit, type Fits, growthOf, linearFitOf, madeOf, peakOf } from './findings.ts';
+import { acceptedOverTime, latencyFit, latencyHeatMap, safeRegionPicture, throughputFit } from './pictures.ts';
 import type { MadeRun, ScaleRun } from './runs.ts';
 
 const SYMBOLS = { pass: '✔', fail: '✘', error: '✘', inconclusive: '?' };

@@ -1,7 +1,7 @@
 /** Kills nodes of the local cluster at random while the load goes on, one at a time, and starts each again. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Prng } from '../../../../basics/prng.ts';
-import { type StandingNodes } from '../../../../orchestrator/index.ts';
+import type { StandingNodes } from '../../../../orchestrator/index.ts';
 import { NodeClient } from '../node_client.ts';
 
 export interface ChaosOptions {
@@ -81,7 +81,8 @@ export class Chaos {
     const role = (await new NodeClient(node.url).status())?.role ?? 'unknown';
     const killedAt = performance.now();
     this.#dead = node.index;
-    if (await cluster.kill(node.index)) this.#event({ step: 'killed', node: node.index, role, atMs: killedAt - startedAt });
+    if (await cluster.kill(node.index))
+      this.#event({ step: 'killed', node: node.index, role, atMs: killedAt - startedAt });
     await this.#wait(downMs(intervalSeconds));
     await cluster.startNode(node.index);
     this.#dead = undefined;

@@ -2,7 +2,15 @@
 
 import { type Command, Option } from 'commander';
 import { BURST, FLOOD, MIXED, STORM } from '../../../../loadtests/kv/defaults.ts';
-import { integerFrom, type Cli, millisecondsFrom, secondsFrom, examples, section, GamedayError } from '../../../../orchestrator/index.ts';
+import {
+  type Cli,
+  examples,
+  GamedayError,
+  integerFrom,
+  millisecondsFrom,
+  secondsFrom,
+  section,
+} from '../../../../orchestrator/index.ts';
 import { runBombarder } from '../context.ts';
 import { withJson, withNodes } from '../flags.ts';
 import type { LoadName } from './load.ts';

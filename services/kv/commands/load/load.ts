@@ -1,5 +1,5 @@
 /** The request of a load command, and its translation into k6's input. */
-import { type LoadInput } from '../../../../orchestrator/index.ts';
+import type { LoadInput } from '../../../../orchestrator/index.ts';
 
 /** `flood`, `burst`, `mixed`, `storm`: each is a k6 script of that name. */
 export type LoadName = 'flood' | 'burst' | 'mixed' | 'storm';

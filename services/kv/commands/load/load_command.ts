@@ -5,7 +5,18 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listText } from '../../../../basics/list_text.ts';
 import { Prng } from '../../../../basics/prng.ts';
-import { note, print, printJson, type StandingNodes, startJob, verdictLine, type Verification, GamedayError, EXIT, type ExitCode } from '../../../../orchestrator/index.ts';
+import {
+  EXIT,
+  type ExitCode,
+  GamedayError,
+  note,
+  print,
+  printJson,
+  type StandingNodes,
+  startJob,
+  type Verification,
+  verdictLine,
+} from '../../../../orchestrator/index.ts';
 import type { BombarderContext } from '../context.ts';
 import { openOwnCluster } from '../data_directory.ts';
 import { NodeClient } from '../node_client.ts';

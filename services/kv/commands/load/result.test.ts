@@ -6,21 +6,24 @@ import { historySeconds, loadResult, resultLines } from './result.ts';
 
 /** As `--summary-export` writes it. */
 const summary = (ok: number, failed: number, more: Record<string, unknown> = {}) =>
-  parseLoadSummary(JSON.stringify({
-    metrics: {
-      'operations{outcome:ok}': { count: ok, rate: 1, thresholds: { 'count>=0': false } },
-      'operations{outcome:failed}': { count: failed, rate: 0, thresholds: { 'count>=0': false } },
-      'attempts{outcome:ok}': { count: ok, rate: 1 },
-      'attempts{outcome:refused}': { count: 7, rate: 1 },
-      'attempts{outcome:timeout}': { count: 0, rate: 0 },
-      operation_duration: { avg: 4, min: 1, med: 3.25, max: 250.4, 'p(90)': 8, 'p(95)': 9.5, 'p(99)': 31.7 },
-      stale_reads: { count: 0, rate: 0 },
-      duplicate_writes: { count: 0, rate: 0 },
-      ...more,
-    },
-  }))!;
+  parseLoadSummary(
+    JSON.stringify({
+      metrics: {
+        'operations{outcome:ok}': { count: ok, rate: 1, thresholds: { 'count>=0': false } },
+        'operations{outcome:failed}': { count: failed, rate: 0, thresholds: { 'count>=0': false } },
+        'attempts{outcome:ok}': { count: ok, rate: 1 },
+        'attempts{outcome:refused}': { count: 7, rate: 1 },
+        'attempts{outcome:timeout}': { count: 0, rate: 0 },
+        operation_duration: { avg: 4, min: 1, med: 3.25, max: 250.4, 'p(90)': 8, 'p(95)': 9.5, 'p(99)': 31.7 },
+        stale_reads: { count: 0, rate: 0 },
+        duplicate_writes: { count: 0, rate: 0 },
+        ...more,
+      },
+    }),
+  )!;
 
-const lines = (parsed: LoadSummary, planned: number) => resultLines(loadResult(parsed, planned, 2), pc.createColors(false));
+const lines = (parsed: LoadSummary, planned: number) =>
+  resultLines(loadResult(parsed, planned, 2), pc.createColors(false));
 
 describe('what a load came to', () => {
   test('all succeeded', () => {

@@ -1,6 +1,6 @@
 /** Computes a load's figures from k6's summary and history, and formats them. */
 
-import { type Colors, type LoadSummary } from '../../../../orchestrator/index.ts';
+import type { Colors, LoadSummary } from '../../../../orchestrator/index.ts';
 
 export interface LoadResult {
   readonly planned: number;

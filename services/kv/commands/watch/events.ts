@@ -1,6 +1,7 @@
 /** Describes the changes between two polls of a cluster as events. */
-import { durationLiteral } from '../../../../orchestrator/index.ts';
+
 import type { WatchText } from '../../../../api/watch.ts';
+import { durationLiteral } from '../../../../orchestrator/index.ts';
 import type { ClusterView, NodeView } from './poll.ts';
 
 export class EventLog {
@@ -41,9 +42,7 @@ export class EventLog {
     const silentSince = this.#silentSince.get(node.url);
     this.#silentSince.delete(node.url);
     if (silentSince !== undefined)
-      return [
-        { severity: 'good', text: `${name} answers again, after ${durationLiteral(seconds(at - silentSince))}` },
-      ];
+      return [{ severity: 'good', text: `${name} answers again, after ${durationLiteral(seconds(at - silentSince))}` }];
     return [...restart(before, node), ...syncChange(before, node), ...divergence(before, node)];
   }
 

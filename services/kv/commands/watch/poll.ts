@@ -1,6 +1,6 @@
 /** Polls all nodes of a key-value cluster, and derives rates and agreement from successive polls. */
 
-import { StateAgreement, recordState } from '../../../../orchestrator/index.ts';
+import { recordState, StateAgreement } from '../../../../orchestrator/index.ts';
 import type { FollowerSync, NodeStatus, RaftHealth } from '../../api.ts';
 import { NodeClient } from '../node_client.ts';
 import { stateOf } from '../verify.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 import pc from 'picocolors';
+import { renderScreen } from '../../../../orchestrator/commands/watch/screen.ts';
 import type { NodeStatus } from '../../api.ts';
 import { EventLog } from './events.ts';
 import type { ClusterView, NodeView } from './poll.ts';
 import { describeCluster } from './view.ts';
-import { renderScreen } from '../../../../orchestrator/commands/watch/screen.ts';
 
 const NEXT = { verify: 'gameday verify kv', resync: 'gameday bombarder cluster resync --target ADDR' };
 

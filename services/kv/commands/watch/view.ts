@@ -30,7 +30,11 @@ const NONE: WatchText = { text: '–' };
 export function describeCluster(view: ClusterView, log: EventLog, commands: NextCommands): WatchView {
   const events = log.add(view);
   // The most severe condition that applies is shown.
-  const { severity, text, next = '' } = inconsistency(view) ?? leaderLoss(view, log) ?? degradation(view) ?? health(view);
+  const {
+    severity,
+    text,
+    next = '',
+  } = inconsistency(view) ?? leaderLoss(view, log) ?? degradation(view) ?? health(view);
   const up = view.nodes.filter(({ status }) => status !== null).length;
   const applied = Math.max(0, ...view.nodes.map(({ status }) => status?.applied_index ?? 0));
   const rate = view.nodes.reduce((sum, node) => sum + (node.operationsPerSecond ?? 0), 0);
@@ -161,4 +165,3 @@ function shortAge(milliseconds: number): string {
   if (seconds < 10) return `${seconds.toFixed(1)}s`;
   return seconds < 120 ? `${Math.round(seconds)}s` : `${Math.round(seconds / 60)}m`;
 }
-
