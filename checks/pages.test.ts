@@ -6,7 +6,7 @@ import { projectFiles } from './selection.ts';
 
 const root = join(import.meta.dirname, '..');
 /** `gameday init` writes them into a user's folder, with other links. */
-const pages = projectFiles(root, '**/*.md').filter((page) => !page.startsWith('orchestrator/inputs/init/templates/'));
+const pages = projectFiles(root, '**/*.md').filter((page) => !page.startsWith('orchestrator/init/templates/'));
 
 test('every link in the documentation leads somewhere', () => {
   expect(linksIn(root, 'README.md').length).toBeGreaterThan(10);

@@ -43,7 +43,7 @@ const COPIED = [
 /** Folders of which the package has the pages only. */
 const DESCRIBED = ['benchmarks', 'deploy', 'examples', 'grafana', 'simulator'];
 /** TypeScript that stays as it is: k6 runs it, or `gameday init` writes it into a home. */
-const KEPT_TYPESCRIPT = ['examples', 'loadtests', 'orchestrator/inputs/init/templates'];
+const KEPT_TYPESCRIPT = ['examples', 'loadtests', 'orchestrator/init/templates'];
 const LEFT_OUT =
   /(^|\/)(testing|testdata|tests|\.gameday|node_modules|browser)(\/|$)|\.test\.\w+$|tsconfig[\w.]*\.json$/;
 
@@ -77,7 +77,7 @@ function compile() {
 
 function isWanted(source) {
   const path = relative(root, source).replaceAll(sep, '/');
-  const isTemplate = path.startsWith('orchestrator/inputs/init/templates');
+  const isTemplate = path.startsWith('orchestrator/init/templates');
   if (LEFT_OUT.test(path) && !isTemplate) return false;
   return !path.endsWith('.ts') || KEPT_TYPESCRIPT.some((folder) => path.startsWith(`${folder}/`));
 }

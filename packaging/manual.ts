@@ -5,7 +5,7 @@ import { marked } from 'marked';
 import { relativeLinksOf } from '../orchestrator/inputs/runbook_links.ts';
 
 /** `gameday init` writes them into a user's folder, with other links. */
-export const TEMPLATES = 'orchestrator/inputs/init/templates';
+export const TEMPLATES = 'orchestrator/init/templates';
 
 export const CLONE_NOTE =
   "> Commands on this page that run Gameday's npm scripts or benchmarks, or name a file of its repository, need a clone of Gameday.";

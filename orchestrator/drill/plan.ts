@@ -39,5 +39,3 @@ export function planDrills(rules: Alerts, chosen: readonly string[]): Drill[] {
 export function healthyBeside(drill: string): string {
   return `${posix.dirname(drill)}/healthy`;
 }
-
-export { expectedRunMs as expectedMs } from '../model/expected_time.ts';

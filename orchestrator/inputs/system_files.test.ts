@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, realpathSync, renameSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { writeHome } from './init/home.ts';
+import { writeHome } from '../init/home.ts';
 import { keepOwnFiles, ownFilesOf, type RunLocation } from './system_files.ts';
 
 const top = realpathSync(mkdtempSync(join(tmpdir(), 'own-files-')));

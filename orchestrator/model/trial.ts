@@ -1,4 +1,4 @@
-/** A trial: a scenario that is run without Prometheus, and of which only the safety checkers are asked. */
+/** A trial is a scenario that is run without Prometheus. Only the safety checkers judge it. */
 
 import type { ConnectionMethods } from './bridge.ts';
 
@@ -8,7 +8,7 @@ export interface Objection {
   readonly checker: string;
   /** The alert that fires for it in an ordinary run. */
   readonly alert: string;
-  /** A clause: `13 acknowledged writes are lost`. */
+  /** A clause such as `13 acknowledged writes are lost`. */
   readonly text: string;
   /** When the first operation that proves it began, in milliseconds from the start of the load. */
   readonly firstAtMs?: number;
@@ -18,7 +18,7 @@ export interface TrialResult {
   readonly objections: readonly Objection[];
   /** The checkers that had a result. */
   readonly judged: readonly string[];
-  /** Why a checker had none, by its name. */
+  /** For each checker without a result, the reason. */
   readonly undecided: Readonly<Record<string, string>>;
   /** The operations in the history. */
   readonly operations: number;

@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
 import { describeWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
-import { writeRepository } from '../../inputs/init/testing/repository.ts';
+import { writeRepository } from '../../init/testing/repository.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';
 

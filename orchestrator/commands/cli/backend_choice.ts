@@ -17,7 +17,7 @@ export function hostOf(context: Context): Host {
   };
 }
 
-/** Chooses the systems and the backend. The context has the systems as they are on that backend. */
+/** Chooses the systems and the backend. The returned context has the manifests as that backend adapts them. */
 export async function chooseBackend(
   command: Context,
   flags: SystemFlags & BackendFlagValues,

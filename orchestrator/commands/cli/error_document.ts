@@ -11,7 +11,7 @@ import type { Cli } from './cli.ts';
 import { withProgramNames } from './context.ts';
 import { exitCodeOfError } from './exit_code.ts';
 
-/** Causes can form a circle. */
+/** A chain of causes is cut here, because it can form a cycle. */
 const CAUSES_MAX = 10;
 
 export interface ErrorDocument {
@@ -40,7 +40,7 @@ export function showError(
   return code;
 }
 
-/** The error as it is written to stderr. */
+/** Formats the error for stderr. */
 export function complaint(cli: Cli, error: unknown, isVerbose: boolean): string {
   return cli.terminal.errColors.red(withProgramNames(cli, describeError(error, isVerbose)));
 }

@@ -14,13 +14,16 @@ export function exitCodeOfRun(record: RunRecord, warnInconclusive: boolean): Exi
   return exitCodeOfVerdict(record.verdict, warnInconclusive);
 }
 
-/** The exit code of a verdict alone. `recheck` uses it, since an interruption of the stored run is no interruption of the command. */
+/**
+ * Returns the exit code of a verdict alone. `recheck` uses it, since an interruption of the stored run is no
+ * interruption of the command.
+ */
 export function exitCodeOfVerdict({ result }: Verdict, warnInconclusive: boolean): ExitCode {
   if (result === 'inconclusive') return warnInconclusive ? EXIT.pass : EXIT.inconclusive;
   return result === 'fail' ? EXIT.fail : EXIT.pass;
 }
 
-/** The exit code that most needs attention among those of several runs. */
+/** Returns the most severe of the exit codes of several runs. */
 export function worstExitCode(codes: readonly ExitCode[]): ExitCode {
   const order: readonly ExitCode[] = [
     EXIT.SIGHUP,

@@ -36,5 +36,3 @@ export function inconclusiveOption(): Option {
     .choices(['fail', 'warn'])
     .default('fail');
 }
-
-export { remoteWriteOf } from './remote_write.ts';

@@ -1,4 +1,4 @@
-/** Makes the context of a command that runs in this process, and guards the process against ending without it. */
+/** Creates the context of a command, and makes sure that a crash of this process also ends its children. */
 
 import { resolve } from 'node:path';
 import { DataDirectory } from '../../files/data_directory.ts';

@@ -6,11 +6,14 @@
 import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { GamedayError } from '../../model/error.ts';
-import { type Context, MANIFEST } from './context.ts';
-import type { Flags } from './script_files.ts';
-import { contextOf, manifestHere } from './system_choice.ts';
+import { type Context, isInside, MANIFEST, note } from './context.ts';
+import { contextOf, manifestHere, type SystemFlags } from './system_choice.ts';
 
-export interface Resolved<Given> {
+interface Flags extends SystemFlags {
+  readonly targets?: readonly string[];
+}
+
+interface Resolved<Given> {
   /** The words, with the path of a scenario in the place of each script. */
   readonly words: readonly string[];
   /** The flags, with `system` if a manifest was written. */
@@ -30,7 +33,7 @@ export async function withScriptScenarios<Given extends Flags>(
 ): Promise<Resolved<Given>> {
   const scripts = words.filter(isScript).map((word) => existingScript(command, word));
   if (scripts.length === 0) return { words, flags: given, context: command };
-  const { needsScenario, writeManifest, writeScenario } = await import('./script_files.ts');
+  const { writeScriptScenario } = await import('../../init/index.ts');
   const hasManifest = given.system !== undefined || manifestHere(command) !== undefined;
   const flags = hasManifest ? given : { ...given, system: await writeManifest(command, scripts[0]!, given) };
   const context = await contextOf(command, flags);
@@ -38,13 +41,35 @@ export async function withScriptScenarios<Given extends Flags>(
   if (manifestFile === undefined) throw needsScenario(words.find(isScript)!);
   const [manifest] = await context.systems.manifests();
   const files = new Map<string, string>();
-  for (const script of scripts) files.set(script, await writeScenario(context, manifest!, home, script));
+  for (const script of scripts)
+    files.set(script, await writeScriptScenario(surroundings(context), manifest!, home, script));
   const scriptOf = new Map([...files].map(([script, file]) => [file, script]));
   return {
     words: words.map((word) => (isScript(word) ? files.get(resolve(command.workingDirectory, word))! : word)),
     flags,
     context: { ...command, scripts: { scriptOf, hasManifest } },
   };
+}
+
+/** Writes a manifest for the working directory, says what it describes, and returns its path. */
+async function writeManifest(context: Context, script: string, { targets }: Flags): Promise<string> {
+  if (isInside(context) && targets === undefined) throw needsScenario(basename(script));
+  const { writeScriptManifest } = await import('../../init/index.ts');
+  const { summaryText } = await import('../init/command.ts');
+  const { file, summary } = await writeScriptManifest(surroundings(context), script, targets);
+  note(context, `There is no ${MANIFEST} here, so this is used; \`gameday init\` keeps it:\n${summaryText(summary)}\n`);
+  return file;
+}
+
+function surroundings({ workingDirectory, systems, directories }: Context) {
+  return { workingDirectory, takenNames: systems.names(), data: directories.data };
+}
+
+function needsScenario(word: string): GamedayError {
+  return new GamedayError(
+    'USAGE',
+    `${word} is a script, and Gameday's own systems run scenarios: \`gameday list\` shows them`,
+  );
 }
 
 function existingScript({ workingDirectory }: Context, word: string): string {

@@ -51,7 +51,10 @@ export class SignalWatch {
     timer.unref();
   }
 
-  /** Leaves it to another process to end in order or by force, until `ended` settles. */
+  /**
+   * Forwards signals to another process until `ended` settles. That process decides whether to end in order or by
+   * force.
+   */
   passOn<T>(send: (signal: InterruptionSignal) => void, ended: Promise<T>): Promise<T> {
     this.#passOn = send;
     return ended.finally(() => {

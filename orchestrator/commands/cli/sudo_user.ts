@@ -36,7 +36,7 @@ export function giveFilesAtExit(root: string, environment: NodeJS.ProcessEnv): v
   const written = new Set<string>();
   onWritten(({ path, isNew }) => {
     written.add(resolve(path));
-    // So that the user can go on working there, even if this process is killed.
+    // A new file is given at once, so that the user can go on working there even if this process is killed.
     if (isNew) user.give(path);
   });
   const finish = () => {
@@ -55,7 +55,7 @@ function outermost(paths: ReadonlySet<string>): string[] {
   return [...paths].filter((path) => !isInside(path));
 }
 
-/** All of a tree, only its top, or only what this command has created in it. */
+/** What is given to the user: a whole tree, only its top folder, or only what this command has created in it. */
 type Extent = 'tree' | 'top' | 'new';
 
 export class SudoUser {
@@ -68,7 +68,10 @@ export class SudoUser {
     this.#since = since;
   }
 
-  /** Gives away a file or a tree, if it lies where the user could have made it. @returns the number of changed entries */
+  /**
+   * Makes the user the owner of a file or a tree, if it lies where the user could have created it. Returns the number
+   * of changed entries.
+   */
   give(path: string, extent: Extent = 'tree'): number {
     let count = 0;
     tidy(`give ${path} to the user of sudo`, () => {
@@ -85,15 +88,17 @@ export class SudoUser {
   /** The caches are the user's if sudo has kept `HOME`, as it does on macOS. */
   giveCaches(environment: NodeJS.ProcessEnv): void {
     const { HOME: home = sep } = environment;
-    const giveWithWay = (path: string, extent: Extent) => {
-      const way = [];
-      for (let folder = dirname(path); folder.startsWith(home + sep); folder = dirname(folder)) way.unshift(folder);
-      for (const folder of way) this.give(folder, 'top');
+    const giveWithAncestors = (path: string, extent: Extent) => {
+      const ancestors = [];
+      for (let folder = dirname(path); folder.startsWith(home + sep); folder = dirname(folder))
+        ancestors.unshift(folder);
+      for (const folder of ancestors) this.give(folder, 'top');
       return this.give(path, extent);
     };
-    const hasObtained = giveWithWay(dirname(cacheDirectory(environment)), 'tree') > 0;
+    const hasObtained = giveWithAncestors(dirname(cacheDirectory(environment)), 'tree') > 0;
     if (!hasObtained) return;
-    for (const folder of CLIENT_FOLDERS.map((name) => join(home, name)).filter(existsSync)) giveWithWay(folder, 'new');
+    for (const folder of CLIENT_FOLDERS.map((name) => join(home, name)).filter(existsSync))
+      giveWithAncestors(folder, 'new');
   }
 
   #choose({ path, stats, parent, depth }: Entry): Choice {
@@ -128,7 +133,10 @@ function hasRegistry(folder: string): boolean {
   return existsSync(`${folder}/${RUN_FILES.processes}`);
 }
 
-/** Nodes that still run need their files, and root mounts only images that are its own. */
+/**
+ * A folder must stay root's while its nodes run, or while it has a disk image: root mounts only images that are its
+ * own.
+ */
 function isInUse(folder: string): boolean {
   const names = readdirSync(folder);
   const isImage = (name: string) => name.endsWith(IMAGE_ENDING) && lstatSync(join(folder, name)).uid === 0;

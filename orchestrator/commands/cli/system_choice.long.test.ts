@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { homeFiles, writeHome } from '../../inputs/init/home.ts';
+import { homeFiles, writeHome } from '../../init/home.ts';
 
 const top = realpathSync(mkdtempSync(join(tmpdir(), 'choice-')));
 const store = join(top, 'project/store');

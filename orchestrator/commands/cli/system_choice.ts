@@ -1,6 +1,6 @@
 /**
- * Which systems a command is about: those that `--system` names, else the one of the manifest in the working directory, else Gameday's own.
- * Names of Gameday's own systems, scenarios and alerts mean the same in every folder.
+ * Chooses the systems that a command is about: those that `--system` names, else that of the manifest in the working
+ * directory, else Gameday's own. Names of Gameday's own systems, scenarios and alerts mean the same in every folder.
  */
 
 import { existsSync, readFileSync } from 'node:fs';
@@ -40,7 +40,10 @@ function isPath(word: string): boolean {
  */
 const LOOKS_LIKE_A_MANIFEST = /\bdefault\b|\bmodule\.exports\b|\bSystemManifest\b|\bversion: *1\b/;
 
-/** The absolute path of the manifest in the working directory. Ignores those in `services/`, whose home is the project's root. */
+/**
+ * Returns the absolute path of the manifest in the working directory. It ignores those in `services/`, whose home is
+ * the project's root.
+ */
 export function manifestHere({
   root,
   workingDirectory,
@@ -61,7 +64,7 @@ function withSystems(context: Context, systems: Systems): Context {
   return { ...chosen, catalogue: new ScenarioCatalogue(home, options) };
 }
 
-/** The context of the chosen systems. Throws MANIFEST_INVALID and SYSTEM_UNKNOWN. */
+/** Returns the context of the chosen systems. Throws MANIFEST_INVALID and SYSTEM_UNKNOWN. */
 export async function contextOf(context: Context, { system }: SystemFlags, named: Named = {}): Promise<Context> {
   return system === undefined ? contextHere(context, named) : (await oneSystem(context, system)).context;
 }
@@ -99,23 +102,26 @@ async function areOwnAlerts(context: Context, here: Context, names: readonly str
   return names.every((name) => own.alerts.has(name));
 }
 
-/** The one system that the command line names, by its name or by its manifest. @throws MANIFEST_INVALID, SYSTEM_UNKNOWN */
+/**
+ * Returns the one system that the command line names, by its name or by its manifest.
+ * @throws MANIFEST_INVALID, SYSTEM_UNKNOWN
+ */
 export async function oneSystem(context: Context, word: string): Promise<ChosenSystem> {
-  if (isPath(word)) return systemOf(context, word);
+  if (isPath(word)) return loadSystem(context, word);
   const here = manifestHere(context);
   const isOwn = context.systems.names().includes(word);
-  if (here !== undefined && !isOwn && (await isNamed(context, here, word))) return systemOf(context, here);
+  if (here !== undefined && !isOwn && (await isNamed(context, here, word))) return loadSystem(context, here);
   const { clustersSeen } = await import('./clusters_seen.ts');
   const { manifestFile } = clustersSeen(context).find(({ name }) => name === word) ?? {};
-  if (manifestFile !== undefined) return systemOf(context, manifestFile);
+  if (manifestFile !== undefined) return loadSystem(context, manifestFile);
   if (!isOwn)
     for (const other of context.directories.data.others())
-      if (await isNamed(context, other.manifestFile, word)) return systemOf(context, other.manifestFile);
+      if (await isNamed(context, other.manifestFile, word)) return loadSystem(context, other.manifestFile);
   if (!isOwn) throw unknownSystem(word, [...(await namesHere(context, here)), ...context.systems.names()]);
   return { context, name: word };
 }
 
-async function systemOf(context: Context, manifestFile: string): Promise<ChosenSystem> {
+async function loadSystem(context: Context, manifestFile: string): Promise<ChosenSystem> {
   const { workingDirectory } = context;
   const word = pathFrom(workingDirectory, resolve(workingDirectory, manifestFile));
   const chosen = withSystems(context, await Systems.file(word, workingDirectory));

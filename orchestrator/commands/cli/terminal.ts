@@ -1,6 +1,7 @@
 /** The CLI's output: results go to stdout, progress and errors to stderr. */
 import { printableLine } from '../../../basics/printable.ts';
 import { type Colors, createColors, type OutputStream, TextStream } from '../../../basics/text_stream.ts';
+import { wrap } from '../../../basics/wrap.ts';
 
 export type { Colors, OutputStream };
 
@@ -30,7 +31,7 @@ export function createTerminal(
   };
 }
 
-/** Columns of the terminal. A file or a pipe has no width, so nothing is cut there. */
+/** Returns the width of the terminal. A file or a pipe has no width, so nothing is cut there. */
 export function widthOf({ isTTY, columns }: OutputStream): number {
   return isTTY ? columns || 80 : Number.POSITIVE_INFINITY;
 }
@@ -41,7 +42,7 @@ export function shorten(text: string, width: number): string {
   return line.length <= width ? line : `${line.slice(0, Math.max(0, width - 1))}…`;
 }
 
-/** Left-aligned columns, two spaces apart, the last one unpadded. Cells have no colour; `paint` adds it to the finished cell. */
+/** Formats left-aligned columns, two spaces apart. The cells must have no colour: `paint` adds it after the padding. */
 export function columns(
   cellsOfRows: readonly (readonly string[])[],
   paint: (cell: string, column: number, row: number) => string = (cell) => cell,
@@ -59,4 +60,16 @@ export function columns(
         .trimEnd(),
     )
     .join('\n');
+}
+
+/** Formats each row as a dim label, and a text that is wrapped beside it. */
+export function labelledLines(
+  rows: readonly (readonly [label: string, text: string])[],
+  labelWidth: number,
+  { width, colors }: { readonly width: number; readonly colors: Colors },
+): string[] {
+  return rows.map(([label, text]) => {
+    const lines = wrap(printableLine(text), width - labelWidth, 0);
+    return colors.dim(label.padEnd(labelWidth)) + lines.replaceAll('\n', `\n${' '.repeat(labelWidth)}`);
+  });
 }

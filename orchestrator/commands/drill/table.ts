@@ -3,11 +3,10 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { type DrillOutcome, oneLine, stepSentence } from '../../drill/index.ts';
 import { formatDuration } from '../../model/duration.ts';
-import type { Result } from '../../model/verdict.ts';
 import { type Colors, columns, resultPaints } from '../cli/terminal.ts';
+import { SYMBOL } from '../run/verdict_table.ts';
 
 const HEAD = ['alert', 'fault', 'expected', 'fired after', 'resolved after', 'without fault'];
-const SYMBOL: Readonly<Record<Result, string>> = { pass: '✔', fail: '✘', inconclusive: '?' };
 
 export function drillTable(outcomes: readonly DrillOutcome[], colors: Colors): string {
   const paints = resultPaints(colors);

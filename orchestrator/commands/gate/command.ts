@@ -9,8 +9,8 @@ import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { type Context, note, pathWord, print, printJson } from '../cli/context.ts';
 import { worstExitCode } from '../cli/exit_code.ts';
-import { remoteWriteOf } from '../cli/flags.ts';
 import { obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';
+import { remoteWriteOf } from '../cli/remote_write.ts';
 import { contextOf } from '../cli/system_choice.ts';
 import { columns, resultPaints } from '../cli/terminal.ts';
 

@@ -1,19 +1,24 @@
-/** `init`: describes a user's system to Gameday. Each of its modes has a file beside this one. */
+/** `init`: describes a user's system to Gameday. */
+import { join } from 'node:path';
+import { createHome, type InitOptions, type Summary } from '../../init/index.ts';
+import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { type Context, commandOn, MANIFEST, pathWord, print } from '../cli/context.ts';
+import { columns } from '../cli/terminal.ts';
 
-import { resolve } from 'node:path';
-import type { ExitCode } from '../../model/exit_code.ts';
-import type { Context } from '../cli/context.ts';
-import { initFromExample } from './from_example.ts';
-import { initFromRepository, searchRepository } from './from_repository.ts';
-import { initFromTemplate } from './from_template.ts';
-import { checkDirectory, type InitFlags } from './options.ts';
+export async function initCommand(context: Context, word: string, flags: InitOptions): Promise<ExitCode> {
+  const { workingDirectory, systems, terminal } = context;
+  const home = await createHome({ workingDirectory, takenNames: systems.names() }, word, flags);
+  const { green, bold } = terminal.outColors;
+  print(context, `${green('✔')} ${home.name}: created in ${pathWord(context, home.directory)}`);
+  for (const path of home.paths) print(context, `  ${path}`);
+  if (home.summary !== undefined) print(context, `\n${summaryText(home.summary)}`);
+  print(context, `\n${bold('Next')}`);
+  if (home.preparation !== undefined) print(context, `  ${home.preparation}`);
+  for (const next of home.commands) print(context, `  ${commandOn(context, next, join(home.directory, MANIFEST))}`);
+  return EXIT.pass;
+}
 
-export async function initCommand(context: Context, word: string, flags: InitFlags): Promise<ExitCode> {
-  const destination = { word, directory: resolve(context.workingDirectory, word) };
-  checkDirectory(word, destination.directory);
-  if (flags.from !== undefined) return initFromExample(context, destination, flags.from, flags);
-  const search = searchRepository(context, destination, flags);
-  return 'repository' in search
-    ? initFromRepository(context, destination, flags, search.repository)
-    : initFromTemplate(context, destination, flags, search.note);
+export function summaryText({ rows, notes }: Summary): string {
+  const table = columns(rows.map(([label, text]) => [`  ${label}`, text]));
+  return [table, notes.join('\n')].filter((block) => block !== '').join('\n\n');
 }

@@ -1,9 +1,9 @@
 /** The flags and help of `init`. */
 import { type Command, Option } from 'commander';
 import { commaSeparated } from '../../backends/flag_values.ts';
+import type { InitOptions } from '../../init/index.ts';
 import type { Cli } from '../cli/cli.ts';
 import { examples } from '../cli/help.ts';
-import type { InitFlags } from './options.ts';
 
 export function declareInit(command: Command, cli: Cli): void {
   const each = (file: string, earlier: readonly string[] = []) => [...earlier, file];
@@ -49,7 +49,7 @@ export function declareInit(command: Command, cli: Cli): void {
         'gameday init my-system --targets http://10.0.0.1:8080,http://10.0.0.2:8080',
       ),
     )
-    .action((word: string | undefined, flags: InitFlags) =>
+    .action((word: string | undefined, flags: InitOptions) =>
       cli.run(async (context) => (await import('./command.ts')).initCommand(context, word ?? '.', flags)),
     );
 }

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { satisfies } from 'semver';
-import { exampleNames } from '../../inputs/init/examples.ts';
+import { exampleNames } from '../../init/examples.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
 let folder: string;

@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import { obtain } from '../../../tools/obtain.ts';
 import { assertLocalDocker } from '../../backends/compose/engine.ts';
-import { type Files, RULES, SCRIPT, writeRepository } from '../../inputs/init/testing/repository.ts';
+import { type Files, RULES, SCRIPT, writeRepository } from '../../init/testing/repository.ts';
 import { commandLine } from '../testing/command_line.ts';
 
 const PATH = process.env.PATH;

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { Ajv } from 'ajv';
 import { parse } from 'yaml';
+import { exportRemarks } from '../../inputs/export/remarks.ts';
 import { exportRules } from '../../inputs/rules/export.ts';
 import { commandLine } from '../testing/command_line.ts';
-import { exportRemarks } from './remarks.ts';
 
 const exported = (...words: string[]) => commandLine(['rules', 'export', ...words]);
 

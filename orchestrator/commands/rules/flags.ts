@@ -4,20 +4,21 @@ import { InvalidArgumentError, Option } from 'commander';
 import { duration, integerFrom } from '../../backends/flag_values.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { Cli } from '../cli/cli.ts';
+import { withSystem } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 import type { ExportFlags } from './command.ts';
 
 export function declareRules(command: Command, cli: Cli): void {
   const several = (text: string, before: readonly string[]) => [...before, text];
-  command
+  const exporting = command
     .command('export')
     .description('Write the alert rules of a system for a production Prometheus')
     .addOption(
       new Option('--format <format>', 'Rule file of Prometheus, or PrometheusRule of its Kubernetes operator')
         .choices(['prometheus', 'prometheusrule'])
         .makeOptionMandatory(),
-    )
-    .option('--system <name or path>', 'System to use: its name, or the path of its manifest')
+    );
+  withSystem(exporting)
     .option('--scenario <scenario>', 'Take the objectives of this scenario, and its system unless --system is given')
     .option('--objective <name=value>', 'Set an objective, e.g. write_p99=50ms; may be repeated', several, [])
     .addOption(

@@ -1,4 +1,4 @@
-/** The checkers' results for the terminal: one line each, with the first example of what is wrong. */
+/** Formats the checkers' results for the terminal: one line each, with the first example of what is wrong. */
 
 import { CHECKERS_IN_RUN_ORDER, recordedResult } from '../../../checkers/list.ts';
 import type { RunRecord } from '../../model/record.ts';

@@ -38,7 +38,7 @@ import { viewerHost } from '../runs/viewer_host.ts';
 import { type EndedRun, nextSteps, resultText, withFigures } from './ending.ts';
 import { createLauncher } from './launcher.ts';
 import { RunProgress } from './progress.ts';
-import { repeatOf } from './repeat.ts';
+import { commandToRepeat } from './repeat.ts';
 import { suiteTable } from './suite_table.ts';
 
 export interface RunFlags extends SystemFlags, SetFlags, BackendFlagValues {
@@ -203,7 +203,7 @@ export async function runOne(
     ...options,
     remoteWrite: (await parent?.reach(options.remoteWrite)) ?? options.remoteWrite,
     seed,
-    repeat: plan.backend.features.includes('load') ? repeatOf(context, plan, seed) : undefined,
+    repeat: plan.backend.features.includes('load') ? commandToRepeat(context, plan, seed) : undefined,
     signal: context.signals.signal,
     emit,
     program: programName(context),

@@ -17,7 +17,7 @@ import { type Figures, readFigures } from '../../report/figures.ts';
 import { originOf, pausesText, spanText } from '../../report/input.ts';
 import type { StoredRun } from '../../run/backend.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
-import { type Colors, resultPaints } from '../cli/terminal.ts';
+import { type Colors, labelledLines, resultPaints } from '../cli/terminal.ts';
 import { figureRows, type Row } from './figure_lines.ts';
 import { SYMBOL, verdictTable } from './verdict_table.ts';
 
@@ -26,13 +26,13 @@ export interface EndedRun extends StoredRun {
 }
 
 export interface Page {
-  /** Of the terminal; infinite for a file, where nothing is cut. */
+  /** The width of the terminal. It is infinite for a file, where nothing is cut. */
   readonly width: number;
   readonly colors: Colors;
 }
 
 const LABEL_WIDTH = 14;
-/** The lines that a screen of 24 has left for reasons. */
+/** A screen of 24 lines has this many left for the reasons. */
 const REASON_LINES_MAX = 10;
 /** The width at which the viewer of a CI log is assumed to break lines. */
 const LOG_WIDTH = 100;
@@ -41,7 +41,7 @@ export async function withFigures(run: StoredRun): Promise<EndedRun> {
   return { ...run, figures: await readFigures(run.record, run.directory.path) };
 }
 
-/** From the criteria to the reasons, or to what kept the run from a verdict. */
+/** Formats the criteria, the figures, and the verdict with its reasons, or says what kept the run from a verdict. */
 export function resultText(place: Place, { record, figures }: Omit<EndedRun, 'directory'>, page: Page): string {
   const { colors } = page;
   const { gravest, further } = reasonLines(record, page.width);
@@ -50,7 +50,7 @@ export function resultText(place: Place, { record, figures }: Omit<EndedRun, 'di
   const blocks = [
     record.verdict ? [verdictTable(record, page.width, colors)] : [],
     further.length === 0 ? [] : [colors.dim('further reasons'), ...further],
-    labelled([...(figures === null ? [] : figureRows(figures)), ...faultRows(record)], page),
+    labelledLines([...(figures === null ? [] : figureRows(figures)), ...faultRows(record)], LABEL_WIDTH, page),
     [
       ...(record.verdict ? [headline(record, page), ...gravest, ...above] : []),
       ...(pauses === undefined ? [] : [indented(pauses, page.width)]),
@@ -65,7 +65,8 @@ export function resultText(place: Place, { record, figures }: Omit<EndedRun, 'di
 }
 
 /**
- * Where the report is, and the commands that open and repeat the run. Users copy them, so they are not broken.
+ * Formats the path of the report, and the commands that open and repeat the run. Users copy them, so they are not
+ * wrapped.
  * @param name how the user named the run: a downloaded folder is not found by its id
  */
 export function nextSteps(place: Place, { record, directory }: StoredRun, name = record.id): string {
@@ -78,14 +79,7 @@ export function nextSteps(place: Place, { record, directory }: StoredRun, name =
   ].join('\n');
 }
 
-function labelled(rows: readonly Row[], { width, colors }: Page): string[] {
-  return rows.map(([label, text]) => {
-    const lines = wrap(printableLine(text), width - LABEL_WIDTH, 0);
-    return colors.dim(label.padEnd(LABEL_WIDTH)) + lines.replaceAll('\n', `\n${' '.repeat(LABEL_WIDTH)}`);
-  });
-}
-
-/** When faults were in force, since the reasons refer to them. */
+/** Says when faults were in force, since the reasons refer to them. */
 function faultRows(record: RunRecord): Row[] {
   const injected = record.faults.filter(({ injectedAt }) => injectedAt !== undefined);
   const [first] = injected;
@@ -124,7 +118,7 @@ function reasonLines({ verdict }: RunRecord, width: number): { gravest: string[]
   return { gravest: lines.slice(0, count), further: lines.slice(count) };
 }
 
-/** A sentence below a verdict. A line break in a label's value does not start a line of its own. */
+/** Indents and wraps a sentence below a verdict. A line break in a label's value does not start a new line. */
 export function indented(sentence: string, width: number): string {
   return `  ${wrap(printableLine(sentence), width - 2, 4)}`;
 }

@@ -1,4 +1,4 @@
-/** What the clients saw, for the end of a run: throughput, latency and availability. */
+/** Formats what the clients saw, for the end of a run: throughput, latency and availability. */
 import { counted } from '../../../basics/counted.ts';
 import { formatSeconds, formatValue } from '../../model/format.ts';
 import type { Figures } from '../../report/figures.ts';

@@ -1,4 +1,7 @@
-/** Makes the links of a rehearsed page open on this machine. Without a base, an alert has only their paths. */
+/**
+ * Makes the links in the notifications of `drill --page` work on this machine. Without a base URL, an alert has only
+ * their paths.
+ */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { findPage } from '../../inputs/pages.ts';
@@ -13,7 +16,10 @@ export interface PagedRun {
   readonly live?: string;
 }
 
-/** A line for each link in the annotations. A drill has no Grafana, so its own pages stand in for the dashboard. */
+/**
+ * Returns a line for each link in the annotations. A drill has no Grafana, so the run's own pages replace the
+ * dashboard.
+ */
 export function linkLines(annotations: Readonly<Record<string, string>>, run: PagedRun): string[] {
   const { dashboard_url: dashboard, runbook_url: runbook } = annotations;
   return [

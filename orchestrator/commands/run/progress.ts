@@ -190,7 +190,9 @@ export class RunProgress {
     this.#line('fault', paint(text));
   }
 
-  /** The time is that of the report. Rules look three seconds back, so the line comes that much later. */
+  /**
+   * Shows the time that the report will have. Rules look three seconds back, so the line is printed that much later.
+   */
   #alert({ step, firing, loadStartedAt }: RunEvent & { type: 'alert' }): void {
     const { red, yellow, green } = this.#terminal.errColors;
     const { from, forbiddenAt = from, resolvedAt = from, expectation, summary } = firing;
@@ -198,7 +200,7 @@ export class RunProgress {
       printableLine(`${clock(roundedToSeconds(at - loadStartedAt))} ${firingName(firing)} ${text}`);
     if (step === 'resolved') {
       const text = line(resolvedAt, `is resolved after ${durationLiteral(roundedToSeconds(resolvedAt - from))}`);
-      // The end of a forbidden alert does not save the run.
+      // A forbidden alert fails the run even if it resolves, so this line is not green.
       this.#line('alert', expectation?.kind === 'forbidden' ? text : green(text));
     } else if (expectation?.kind === 'forbidden') {
       const verb = step === 'fired' ? 'fires' : 'still fires';
@@ -284,7 +286,7 @@ function describeFault(step: (RunEvent & { type: 'fault' })['step'], outcome: Fa
   }
 }
 
-/** 83000 → `1:23`. */
+/** Formats 83000 as `1:23`. */
 function clock(milliseconds: number): string {
   const seconds = Math.max(0, Math.floor(milliseconds / 1000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { repeatOf } from './repeat.ts';
+import { commandToRepeat } from './repeat.ts';
 
 const project = mkdtempSync(join(tmpdir(), 'gameday-repeat-'));
 const home = join(project, 'my home');
@@ -16,7 +16,7 @@ afterAll(() => rmSync(project, { recursive: true }));
 function repeat(workingDirectory: string, file: string, flags: readonly string[] = []): string {
   const systems = { home, manifestFile: join(home, 'system.ts') };
   const place = { root: '/opt/gameday', workingDirectory, systems, catalogue: new ScenarioCatalogue(home) };
-  return repeatOf(place, { loaded: { file } as LoadedScenario, arguments: flags }, 7);
+  return commandToRepeat(place, { loaded: { file } as LoadedScenario, arguments: flags }, 7);
 }
 
 test('the manifest and the paths in flags are relative to the working directory', () => {

@@ -1,4 +1,4 @@
-/** The command that repeats a run, in a form that also works in another checkout of the project. */
+/** Builds the command that repeats a run, in a form that also works in another checkout of the project. */
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { runCommandText } from '../../model/repetition.ts';
 import { pathFrom } from '../../model/shell_word.ts';
@@ -10,7 +10,7 @@ type Place = Pick<Context, 'root' | 'workingDirectory' | 'isCalledByNpm' | 'cata
   readonly systems: Pick<Context['systems'], 'home' | 'manifestFile'>;
 };
 
-export function repeatOf(place: Place, plan: Pick<PlannedRun, 'loaded' | 'arguments'>, seed: number): string {
+export function commandToRepeat(place: Place, plan: Pick<PlannedRun, 'loaded' | 'arguments'>, seed: number): string {
   const { catalogue, workingDirectory, scripts } = place;
   const { home, manifestFile } = place.systems;
   const { file } = plan.loaded;

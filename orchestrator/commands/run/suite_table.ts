@@ -1,4 +1,7 @@
-/** The end of several runs: one line each, then why each one did not pass. Failures come last, where a log ends. */
+/**
+ * Summarizes several runs: one line for each, then the reasons of those that did not pass. Failures come last, where a
+ * log ends.
+ */
 import { counted } from '../../../basics/counted.ts';
 import { formatValue } from '../../model/format.ts';
 import { repeatCommand } from '../../model/repetition.ts';

@@ -50,7 +50,7 @@ function notJudgedLine(alerts: readonly string[], width: number): string {
   return line(count);
 }
 
-/** One line for each finding that passed. The others follow the verdict as whole sentences. */
+/** Returns a line for each finding that passed. The others follow the verdict as whole sentences. */
 function evidence({ verdict }: RunRecord, width: number, colors: Colors): string[] {
   if (verdict!.evidence === undefined) return [];
   const paints = resultPaints(colors);
@@ -65,7 +65,7 @@ function evidence({ verdict }: RunRecord, width: number, colors: Colors): string
   return ['', colors.dim('evidence'), ...lines];
 }
 
-/** The slowest traces. They come before the table, so that the verdict stays on the screen. */
+/** Formats the slowest traces. They come before the table, so that the verdict stays on the screen. */
 function traces(record: RunRecord, width: number, colors: Colors): string[] {
   return (record.verdict!.slowTraces ?? []).flatMap((slow) => [
     colors.bold(wrap(slowTitle(slow), width, 2)),
@@ -91,7 +91,7 @@ function othersRow(met: readonly CriterionResult[]): string[][] {
   return [row(counted(met.length, 'other alert'), { ...first, stretch: undefined }, why)];
 }
 
-/** `silent outside faults`, `firing during leader-dies within 10s`. */
+/** Returns a text such as `silent outside faults` or `firing during leader-dies within 10s`. */
 export function expectation({ expect, during, outside, withinMs, stretch }: CriterionResult): string {
   const parts = [
     expect,
@@ -103,7 +103,7 @@ export function expectation({ expect, during, outside, withinMs, stretch }: Crit
   return parts.join(' ');
 }
 
-/** The first clause of the reason for a pass. Other reasons follow the table in full. */
+/** Returns the first clause of the reason for a pass. Other reasons follow the table in full. */
 function shortReason({ result, reason }: CriterionResult): string {
   return result === 'pass' ? reason.split(/[,;] /)[0]! : 'see below';
 }

@@ -1,9 +1,9 @@
 /** Formats the result of a search for the terminal. */
 import { counted, grouped } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
-import { wrap } from '../../../basics/wrap.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { FindingResult, Incident, SearchResult } from '../../search/index.ts';
+import { labelledLines } from '../cli/terminal.ts';
 import type { Page } from '../run/ending.ts';
 import { SYMBOL } from '../run/verdict_table.ts';
 
@@ -127,10 +127,7 @@ function fileRows({ scenario, report, directory }: FindingResult, { path, run }:
 }
 
 /** Leaves out the rows without a text. */
-function labelled(rows: readonly Row[], { width, colors }: Page): string[] {
-  return rows.flatMap(([label, text]) => {
-    if (!text) return [];
-    const lines = wrap(printableLine(text), width - LABEL_WIDTH, 0);
-    return colors.dim(label.padEnd(LABEL_WIDTH)) + lines.replaceAll('\n', `\n${' '.repeat(LABEL_WIDTH)}`);
-  });
+function labelled(rows: readonly Row[], page: Page): string[] {
+  const filled = rows.flatMap(([label, text]) => (text ? [[label, text] as const] : []));
+  return labelledLines(filled, LABEL_WIDTH, page);
 }

@@ -1,7 +1,7 @@
 /** The home of the stand-in `shop`: ordinary k6 scripts, one rule file, and a scenario that a test chooses. */
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { homeFiles, writeHome } from '../../inputs/init/home.ts';
+import { homeFiles, writeHome } from '../../init/home.ts';
 
 export const SHOP_NODE = join(import.meta.dirname, 'node.ts');
 

@@ -3,11 +3,11 @@
 import { statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { readText } from '../../files/read_text.ts';
-import { filesOf, sourcesOf } from '../../programs/k6/imports.ts';
-import { DEFAULT_FILES } from '../compose/reading.ts';
+import { readText } from '../files/read_text.ts';
+import { DEFAULT_FILES } from '../inputs/compose/reading.ts';
+import { filesOf, sourcesOf } from '../programs/k6/imports.ts';
 
-/** Folders of other people's code, of build output and of tools. */
+/** The search skips third-party code, build output and the folders of tools. */
 const SKIPPED =
   '**/{node_modules,vendor,third_party,dist,target,coverage,venv,.venv,.git,.gameday,.devcontainer,.next,.cache,.terraform}/**';
 const DEPTH_MAX = 7;
@@ -18,7 +18,9 @@ const IMPORTS_K6 = /(from\s*|require\()['"]k6(\/[\w/-]+)?['"]/;
 const IS_ENTRY = /\bexport\s+(default\b|(const|let|var)\s+options\b|\{[^}]*\b(default|options)\b)|\bexports\.default\b/;
 const HAS_GROUPS = /^[\s{]*"?groups"?:/m;
 const HAS_RULE = /(^[\s-]*|[{,]\s*)"?(alert|record)"?:/m;
-/** Helm's templates, rules inside a ConfigMap, and the rules of Grafana and Loki are not Prometheus' to read. */
+/**
+ * Matches rules that Prometheus cannot read: Helm's templates, rules inside a ConfigMap, and those of Grafana and Loki.
+ */
 const OTHER_RULES =
   /\{\{[^}]*(\s\$?\.(Values|Release|Chart)\b|\binclude ")|^kind:\s*ConfigMap|^apiVersion:\s*1\s*$|\}\s*\|[=~]\s*["`]/m;
 
@@ -34,7 +36,10 @@ export class Repository {
       .map((file) => join(folder, file));
   }
 
-  /** The Compose files that lie highest up. If some have a default name, those that `docker compose` would take. */
+  /**
+   * Returns the Compose files that are closest to the root. If some have a default name, it returns those that `docker
+   * compose` would take.
+   */
   composeFiles(): string[] {
     const all = this.#files.filter((file) => COMPOSE_NAME.test(basename(file)) && !file.includes('.override.'));
     const highest = all.filter((file) => depthOf(file) === depthOf(all[0]!));
@@ -43,10 +48,10 @@ export class Repository {
     return usual.length > 0 ? usual.filter(isFirstInFolder) : highest;
   }
 
-  /** The scripts that k6 can run, without the modules that they import. */
+  /** Returns the scripts that k6 can run, without the modules that they import. */
   scripts(): string[] {
     const modules = this.#files.filter((file) => /\.(js|mjs|ts)$/.test(file) && !file.endsWith('.d.ts'));
-    const texts = new Map(modules.map((file) => [file, textOf(file)]));
+    const texts = new Map(modules.map((file) => [file, readOrEmpty(file)]));
     // Following the imports of every module of a large repository would take long.
     const likely = modules.filter(
       (file) => IMPORTS_K6.test(texts.get(file)!) || /\bexport .*\boptions\b/.test(texts.get(file)!),
@@ -56,14 +61,13 @@ export class Repository {
     return entries.filter((file) => !imported.has(file));
   }
 
-  /** All files that have rules. */
   filesWithRules(): string[] {
     return this.#yaml((text) => HAS_GROUPS.test(text) && HAS_RULE.test(text));
   }
 
-  /** Those of them that Prometheus reads. */
+  /** Returns the files with rules that Prometheus can read. */
   ruleFiles(): string[] {
-    return this.filesWithRules().filter((file) => !OTHER_RULES.test(textOf(file)));
+    return this.filesWithRules().filter((file) => !OTHER_RULES.test(readOrEmpty(file)));
   }
 
   prometheusFiles(): string[] {
@@ -71,7 +75,7 @@ export class Repository {
   }
 
   #yaml(matches: (text: string) => boolean): string[] {
-    return this.#files.filter((file) => /\.(ya?ml|rules)$/.test(file) && matches(textOf(file)));
+    return this.#files.filter((file) => /\.(ya?ml|rules)$/.test(file) && matches(readOrEmpty(file)));
   }
 }
 
@@ -79,7 +83,7 @@ function isK6Script(file: string): boolean {
   try {
     return sourcesOf(file).some((source) => IMPORTS_K6.test(source));
   } catch {
-    // It imports a folder, which k6 cannot.
+    // The file imports a folder, which k6 cannot do.
     return false;
   }
 }
@@ -88,8 +92,8 @@ function depthOf(file: string): number {
   return file.split(sep).length;
 }
 
-/** Empty for a file that is too large, or that this user may not read. */
-function textOf(file: string): string {
+/** Returns an empty text for a file that is too large, or that this user may not read. */
+function readOrEmpty(file: string): string {
   try {
     return statSync(file).size > BYTES_MAX ? '' : readText(file);
   } catch {

@@ -6,9 +6,9 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, w
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import type { RunRecord } from '../../model/record.ts';
+import type { RunRecord } from '../model/record.ts';
 
-const GAMEDAY = resolve(import.meta.dirname, '../../../bin/gameday.mjs');
+const GAMEDAY = resolve(import.meta.dirname, '../../bin/gameday.mjs');
 const top = realpathSync(mkdtempSync(join(tmpdir(), 'gameday homes ü-')));
 afterAll(() => rmSync(top, { recursive: true }));
 

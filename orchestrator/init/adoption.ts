@@ -2,18 +2,18 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import type { ComposeNodes } from '../../../api/system.ts';
-import { groupBy } from '../../../basics/group_by.ts';
-import { listText } from '../../../basics/list_text.ts';
-import { GamedayError } from '../../model/error.ts';
-import { addressVariables, writtenAddresses } from '../../programs/k6/address_variables.ts';
-import { sourcesOf } from '../../programs/k6/imports.ts';
-import { type Layout, layoutOf, namedEndpoint } from '../compose/layout.ts';
-import type { ComposeProject } from '../compose/project.ts';
-import { readProject } from '../compose/reading.ts';
-import { readScrapeJobs, type ScrapeJob } from '../compose/scrape_jobs.ts';
-import { endpointAt, whyLeftOut } from '../compose/services.ts';
-import type { FileRule } from '../rules/file.ts';
+import type { ComposeNodes } from '../../api/system.ts';
+import { groupBy } from '../../basics/group_by.ts';
+import { listText } from '../../basics/list_text.ts';
+import { type Layout, layoutOf, namedEndpoint } from '../inputs/compose/layout.ts';
+import type { ComposeProject } from '../inputs/compose/project.ts';
+import { readProject } from '../inputs/compose/reading.ts';
+import { readScrapeJobs, type ScrapeJob } from '../inputs/compose/scrape_jobs.ts';
+import { endpointAt, whyLeftOut } from '../inputs/compose/services.ts';
+import type { FileRule } from '../inputs/rules/file.ts';
+import { GamedayError } from '../model/error.ts';
+import { addressVariables, writtenAddresses } from '../programs/k6/address_variables.ts';
+import { sourcesOf } from '../programs/k6/imports.ts';
 import {
   chooseEntry,
   chooseNodes,
@@ -24,10 +24,10 @@ import {
   mountedScripts,
 } from './compose_nodes.ts';
 import type { HomeOptions } from './home.ts';
-import type { Repository } from './search.ts';
+import type { Repository } from './repository.ts';
 import { jobsNamedBy, readTeamRules } from './team_rules.ts';
 
-/** What the user has said. Paths are absolute. */
+/** The user's choices. Paths are absolute. */
 export interface AdoptionRequest extends Pick<HomeOptions, 'command' | 'targets'> {
   /** The folder of the manifest. */
   readonly home: string;
@@ -45,16 +45,16 @@ export interface Adoption extends Pick<HomeOptions, 'command' | 'targets'> {
   readonly otherScripts: readonly string[];
   readonly ruleFiles: readonly string[];
   readonly rules: readonly FileRule[];
-  /** Absent where the nodes are not scraped. */
+  /** It is absent if the nodes are not scraped. */
   readonly metricsPath?: string | undefined;
-  /** With absolute paths. */
+  /** Its paths are absolute. */
   readonly compose?: ComposeNodes;
   readonly layout?: Layout;
-  /** What the user should know, a sentence each. */
+  /** Sentences about what the user should know. */
   readonly notes: readonly string[];
 }
 
-/** Scripts by their names, from the likeliest first test to the least likely. */
+/** Patterns for the names of scripts, from the likeliest first test to the least likely. */
 const SCRIPT_RANKS = [/load/i, /smoke/i, /^(?!.*(stress|soak|spike|break|endurance))/i, /./];
 
 /** @throws USAGE, RULES_INVALID */
@@ -155,7 +155,9 @@ function inCompose(
   return { compose, layout, metricsPath };
 }
 
-/** The configuration that the project mounts, else the first one that scrapes a service which a run starts. */
+/**
+ * Chooses the configuration that the project mounts, or else the first one that scrapes a service which a run starts.
+ */
 function choosePrometheus(project: ComposeProject, repository: Repository): { prometheus?: string; jobs: ScrapeJob[] } {
   const mounted = mountedConfiguration(project);
   for (const prometheus of mounted === undefined ? repository.prometheusFiles() : [mounted]) {
@@ -167,7 +169,10 @@ function choosePrometheus(project: ComposeProject, repository: Repository): { pr
   return { jobs: [] };
 }
 
-/** Gives each service the job of the rules that has its name in it. The only service gets their most frequent job. */
+/**
+ * Gives each service the job in the rules whose name contains the service's name. A single service gets the most
+ * frequent job.
+ */
 function guessedJobs(words: readonly string[], named: readonly string[]): Pick<ComposeNodes, 'jobs'> {
   const pairs = words.flatMap((word) => {
     const service = word.split(':')[0]!;

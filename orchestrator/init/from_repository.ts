@@ -2,39 +2,47 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { counted } from '../../../basics/counted.ts';
-import { listText } from '../../../basics/list_text.ts';
-import { adoptedFiles } from '../../inputs/init/adopted_files.ts';
-import { type Adoption, adopt } from '../../inputs/init/adoption.ts';
-import { nearestName } from '../../inputs/init/home.ts';
-import { Repository } from '../../inputs/init/search.ts';
-import { jobsNamedBy } from '../../inputs/init/team_rules.ts';
-import { isBelow } from '../../inputs/system_files.ts';
-import { GamedayError } from '../../model/error.ts';
-import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { addressVariables } from '../../programs/k6/address_variables.ts';
-import { type Context, pathWord, print } from '../cli/context.ts';
-import { columns } from '../cli/terminal.ts';
-import { checkedName, type Destination, type InitFlags, nodesOf } from './options.ts';
-import { printNextSteps, writeFiles } from './writing.ts';
+import { counted } from '../../basics/counted.ts';
+import { listText } from '../../basics/list_text.ts';
+import { isBelow } from '../inputs/system_files.ts';
+import { GamedayError } from '../model/error.ts';
+import { addressVariables } from '../programs/k6/address_variables.ts';
+import { adoptedFiles } from './adopted_files.ts';
+import { type Adoption, adopt } from './adoption.ts';
+import { nearestName } from './home.ts';
+import {
+  checkedName,
+  checkedNodeOptions,
+  type Destination,
+  type InitOptions,
+  pathWord,
+  type Surroundings,
+} from './options.ts';
+import { Repository } from './repository.ts';
+import { jobsNamedBy } from './team_rules.ts';
+import { type CreatedHome, type Summary, writeFiles } from './writing.ts';
 
-/** The repository to adopt; else `init` writes the template, with a note if it has searched. */
-export type Search = { readonly repository: Repository } | { readonly note?: string };
+/** Either the repository to adopt, or a note that says why the template is written instead. */
+type Search = { readonly repository: Repository } | { readonly note?: string };
 
-/** Takes the repository around the files that the flags name, else the destination if it has a Compose file and a script. */
-export function searchRepository(context: Context, { word, directory }: Destination, flags: InitFlags): Search {
+/**
+ * Chooses the repository around the files that the flags name, or else the destination if it has a Compose file and a
+ * script.
+ */
+export function searchRepository(destination: Destination, flags: InitOptions): Search {
+  const { word, directory } = destination;
   const { compose = [], script, rules = [], service, command, targets } = flags;
   const named = [...compose, ...(script === undefined ? [] : [script]), ...rules];
   if (named.length > 0 || service !== undefined)
-    return { repository: new Repository(folderAround(context.workingDirectory, named)) };
+    return { repository: new Repository(folderAround(destination.workingDirectory, named)) };
   if ((command ?? targets) !== undefined || !existsSync(directory)) return {};
   const repository = new Repository(directory);
-  const [foundFile] = repository.composeFiles().map((file) => pathWord(context, file));
-  const [foundScript] = repository.scripts().map((file) => pathWord(context, file));
+  const [foundFile] = repository.composeFiles().map((file) => pathWord(destination, file));
+  const [foundScript] = repository.scripts().map((file) => pathWord(destination, file));
   if (foundFile !== undefined && foundScript !== undefined) return { repository };
   const found = foundFile ?? foundScript;
   if (found === undefined) return { note: 'No Compose file and no k6 script were found, so this is a template.' };
-  const init = word === '.' ? 'gameday init' : `gameday init ${pathWord(context, directory)}`;
+  const init = word === '.' ? 'gameday init' : `gameday init ${pathWord(destination, directory)}`;
   const [lacking, next] =
     foundScript === undefined
       ? ['k6 script', `\`${init} --compose ${found} --script FILE\``]
@@ -44,7 +52,10 @@ export function searchRepository(context: Context, { word, directory }: Destinat
   };
 }
 
-/** The working directory. If a file lies outside it, the root of the Git repository, or else that file's folder. */
+/**
+ * Returns the working directory. If a file lies outside it, returns the root of that file's Git repository, or else its
+ * folder.
+ */
 function folderAround(workingDirectory: string, words: readonly string[]): string {
   const outside = words.map((word) => resolve(workingDirectory, word)).find((file) => !isBelow(workingDirectory, file));
   if (outside === undefined || !existsSync(outside)) return workingDirectory;
@@ -54,16 +65,14 @@ function folderAround(workingDirectory: string, words: readonly string[]): strin
 }
 
 export async function initFromRepository(
-  context: Context,
   destination: Destination,
-  flags: InitFlags,
+  flags: InitOptions,
   repository: Repository,
-): Promise<ExitCode> {
-  const { workingDirectory } = context;
-  const { directory: home } = destination;
+): Promise<CreatedHome> {
+  const { workingDirectory, directory: home, takenNames: taken } = destination;
   const file = (flag: string) => (word: string) => existingFile(flag, word, workingDirectory);
   const request = {
-    ...nodesOf(flags, workingDirectory, home),
+    ...checkedNodeOptions(flags, workingDirectory, home),
     home,
     workingDirectory,
     compose: flags.compose?.map(file('--compose')),
@@ -72,17 +81,14 @@ export async function initFromRepository(
     service: flags.service,
   };
   const adoption = await adopt(request, repository);
-  const taken = context.systems.names();
   const name =
-    flags.name === undefined ? nameOf(adoption, repository.folder, taken) : checkedName(flags.name, false, taken);
-  const remedy = `Move them, or choose another directory, as in \`gameday init gameday --script ${pathWord(context, adoption.script)}\``;
-  writeFiles(context, destination, name, adoptedFiles(name, home, adoption), remedy);
-  print(context, `\n${summaryOf(context, adoption)}`);
-  printNextSteps(context, destination, [
-    'run',
-    ...adoption.otherScripts.slice(0, 3).map((other) => `run ${pathWord(context, other)}`),
-  ]);
-  return EXIT.pass;
+    flags.name === undefined
+      ? suggestedName(adoption, repository.folder, taken)
+      : checkedName(flags.name, false, taken);
+  const remedy = `Move them, or choose another directory, as in \`gameday init gameday --script ${pathWord(destination, adoption.script)}\``;
+  const written = writeFiles(destination, name, adoptedFiles(name, home, adoption), remedy);
+  const others = adoption.otherScripts.slice(0, 3).map((other) => `run ${pathWord(destination, other)}`);
+  return { ...written, summary: summarize(destination, adoption), commands: ['run', ...others] };
 }
 
 function existingFile(flag: string, word: string, workingDirectory: string): string {
@@ -100,17 +106,20 @@ function scriptNamed(word: string, workingDirectory: string): string {
   throw new GamedayError('USAGE', `--script ${word}: expected a k6 script that ends with .js, .mjs or .ts`);
 }
 
-/** That of the folder. Outside Compose a system's name is its job, so there the rules' job comes first. */
-export function nameOf({ layout, rules }: Adoption, folder: string, taken: readonly string[]): string {
+/**
+ * Names the system after its folder. Outside Compose a system's name is also its job, so there the job in the rules is
+ * preferred.
+ */
+export function suggestedName({ layout, rules }: Adoption, folder: string, taken: readonly string[]): string {
   const [job] = layout === undefined ? jobsNamedBy(rules) : [];
   const name = nearestName(job ?? basename(folder));
   return [...taken, 'gameday'].includes(name) ? `my-${name}` : name;
 }
 
-/** What was found, and what was made of it. */
-export function summaryOf(context: Context, adoption: Adoption): string {
+/** Says what was found, and how it is used. */
+export function summarize(surroundings: Surroundings, adoption: Adoption): Summary {
   const { compose, layout, script, ruleFiles, rules, notes } = adoption;
-  const paths = (files: readonly string[]) => listText(files.map((file) => pathWord(context, file)));
+  const paths = (files: readonly string[]) => listText(files.map((file) => pathWord(surroundings, file)));
   const variables = listText(addressVariables(script).map(({ name }) => name));
   const alerts = counted(rules.filter(({ alert }) => alert).length, 'alert');
   const jobs = [...new Set(layout?.scrapes.map(({ labels, path }) => `${path} as job="${labels.job}"`))];
@@ -131,6 +140,5 @@ export function summaryOf(context: Context, adoption: Adoption): string {
       ruleFiles.length === 0 ? 'none were found: k6 alone judges the load' : `${alerts} in ${paths(ruleFiles)}`,
     ],
   ];
-  const table = columns(rows.flatMap((row) => (row ? [[`  ${row[0]}`, row[1]!]] : [])));
-  return notes.length === 0 ? table : `${table}\n\n${notes.join('\n')}`;
+  return { rows: rows.flatMap((row) => (row ? [[row[0]!, row[1]!] as const] : [])), notes };
 }

@@ -1,12 +1,18 @@
 /** What a team's rule files say about the jobs that they watch, and which of their alerts a run cannot judge. */
 
-import { readText } from '../../files/read_text.ts';
-import { GamedayError } from '../../model/error.ts';
-import { EXIT } from '../../model/exit_code.ts';
-import { formatProblem } from '../../model/problems.ts';
-import type { AlertNotJudged } from '../../model/scenario.ts';
-import { type LabelMatcher, labelMatchers, readExpression, type Selector, selectorsOf } from '../rules/expression.ts';
-import { type FileRule, readRuleFile } from '../rules/file.ts';
+import { readText } from '../files/read_text.ts';
+import {
+  type LabelMatcher,
+  labelMatchers,
+  readExpression,
+  type Selector,
+  selectorsOf,
+} from '../inputs/rules/expression.ts';
+import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
+import { GamedayError } from '../model/error.ts';
+import { EXIT } from '../model/exit_code.ts';
+import { formatProblem } from '../model/problems.ts';
+import type { AlertNotJudged } from '../model/scenario.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -19,7 +25,7 @@ export function readTeamRules(files: readonly string[]): FileRule[] {
   return read.flatMap(({ groups }) => groups.flatMap(({ rules }) => rules));
 }
 
-/** The values that the rules give as `job="…"`, the most frequent first. */
+/** Returns the values that the rules give as `job="…"`, the most frequent first. */
 export function jobsNamedBy(rules: readonly FileRule[]): string[] {
   const selectors = rules.flatMap(({ expr }) => selectorsIn(expr));
   const named = selectors
@@ -30,8 +36,8 @@ export function jobsNamedBy(rules: readonly FileRule[]): string[] {
 }
 
 /**
- * The alerts that would fire in every run, whatever the system does: a watchdog, and one about the absence of a target
- * that a run does not have.
+ * Returns the alerts that would fire in every run, whatever the system does: watchdogs, and alerts on the absence of a
+ * target that a run does not have.
  * @param targets the labels of each scraped target
  */
 export function unfitAlerts(rules: readonly FileRule[], targets: readonly Labels[]): AlertNotJudged[] {
@@ -54,7 +60,7 @@ function whyUnfit(expr: string, targets: readonly Labels[]): string | undefined 
   return selectors.length > 0 && isLacking.every(Boolean) ? 'a run does not have its target' : undefined;
 }
 
-/** None for an expression that cannot be read: `gameday check` and a run say what is wrong with it. */
+/** Returns no selector for an expression that cannot be read. `gameday check` and a run say what is wrong with it. */
 function selectorsIn(expr: string): readonly Selector[] {
   const expression = readExpression(expr);
   return expression.unreadAt === undefined ? selectorsOf(expression) : [];

@@ -1,22 +1,25 @@
-/** The texts of a manifest and of a scenario that point to a team's files where they are. */
+/** Generates a manifest and a scenario that point to a team's files where they are. */
 
 import { parse, relative, sep } from 'node:path';
 import { stringify } from 'yaml';
-import type { AlertNotJudged } from '../../model/scenario.ts';
-import { sourcesOf } from '../../programs/k6/imports.ts';
-import { STAND_IN } from '../../programs/k6/own_load.ts';
-import { namedStatuses } from '../../programs/k6/statuses.ts';
-import { needsRate } from '../scenario/script_load.ts';
+import { needsRate } from '../inputs/scenario/script_load.ts';
+import type { AlertNotJudged } from '../model/scenario.ts';
+import { sourcesOf } from '../programs/k6/imports.ts';
+import { STAND_IN } from '../programs/k6/own_load.ts';
+import { namedStatuses } from '../programs/k6/statuses.ts';
 import type { Adoption } from './adoption.ts';
 import { type HomeFile, nearestName, quoted } from './home.ts';
 import { unfitAlerts } from './team_rules.ts';
 
-/** With more of them on lines of their own, manifest and scenario would exceed 20 lines. */
+/** With more criteria on lines of their own, manifest and scenario together would exceed 20 lines. */
 const CRITERION_LINES_MAX = 4;
-/** Below this, a run without the objective is inconclusive; with it, the run fails. */
+/** Below this availability a run without the objective would be inconclusive. With the objective it fails. */
 const AVAILABILITY = '95%';
 
-/** The manifest, and a scenario for the script. @param home absolute */
+/**
+ * Returns the manifest, and a scenario for the script.
+ * @param home an absolute path
+ */
 export function adoptedFiles(name: string, home: string, adoption: Adoption): HomeFile[] {
   const { script, rules, layout } = adoption;
   const targets = layout?.scrapes.map(({ labels }) => labels) ?? [{ job: name }];
@@ -75,13 +78,13 @@ function pathFromHome(home: string, file: string): string {
 
 export interface ScriptScenario {
   readonly system: string;
-  /** Absolute, as is `script`. */
+  /** `home` and `script` are absolute paths. */
   readonly home: string;
   readonly script: string;
   readonly unfit: readonly AlertNotJudged[];
 }
 
-/** A scenario in which the script makes its load, nothing is broken, and all alerts must stay silent. */
+/** Returns a scenario in which the script makes the load, no fault is injected, and all alerts must stay silent. */
 export function scenarioText({ system, home, script, unfit }: ScriptScenario): string {
   const pace = { rate: `${STAND_IN.ratePerSecond}/s`, duration: `${STAND_IN.durationMs / 1000}s` };
   const load = { script: pathFromHome(home, script), ...(needsRate(script) && pace) };

@@ -1,13 +1,14 @@
-/** The flags of `init`, and the checks that all its modes share. */
+/** The options of `init`, and the checks that all its modes share. */
 
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
-import { type HomeOptions, nearestName } from '../../inputs/init/home.ts';
-import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../../inputs/manifest/targets.ts';
-import { GamedayError } from '../../model/error.ts';
-import { withoutPassword } from '../../model/node_address.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/manifest/targets.ts';
+import { GamedayError } from '../model/error.ts';
+import { withoutPassword } from '../model/node_address.ts';
+import { pathFrom, shellWord } from '../model/shell_word.ts';
+import { type HomeOptions, nearestName } from './home.ts';
 
-export interface InitFlags {
+export interface InitOptions {
   readonly name?: string;
   readonly from?: string;
   readonly command?: string;
@@ -18,17 +19,29 @@ export interface InitFlags {
   readonly service?: string;
 }
 
-/** The folder that gets the files. */
-export interface Destination {
-  /** As on the command line. */
+/** The surroundings of the command. */
+export interface Surroundings {
+  /** Relative paths are resolved, and printed, from here. */
+  readonly workingDirectory: string;
+  /** The names of Gameday's own systems, which a user's system cannot have. */
+  readonly takenNames: readonly string[];
+}
+
+export interface Destination extends Surroundings {
+  /** The folder that gets the files, as the user has typed it. */
   readonly word: string;
-  /** Absolute. */
+  /** The absolute path of that folder. */
   readonly directory: string;
 }
 
-/** `--command` and `--targets`, checked. */
-export function nodesOf(
-  flags: InitFlags,
+/** Returns the path as the user can type it. */
+export function pathWord({ workingDirectory }: Surroundings, path: string): string {
+  return shellWord(pathFrom(workingDirectory, path));
+}
+
+/** Checks `--command` and `--targets`. */
+export function checkedNodeOptions(
+  flags: InitOptions,
   workingDirectory: string,
   home: string,
 ): Pick<HomeOptions, 'command' | 'targets'> {
@@ -46,12 +59,12 @@ export function checkDirectory(word: string, directory: string): void {
     throw new GamedayError('USAGE', `${word}: ${place} is a file: choose another directory`);
 }
 
-/** Also true for a dangling symbolic link. */
+/** A dangling symbolic link exists, too. */
 function entryExists(place: string): boolean {
   try {
     return lstatSync(place, { throwIfNoEntry: false }) !== undefined;
   } catch {
-    // ENOTDIR: something above it is a file.
+    // The error is ENOTDIR if an ancestor is a file.
     return false;
   }
 }

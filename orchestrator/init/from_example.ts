@@ -2,15 +2,13 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { writeHomeLibrary } from '../../files/home_library.ts';
-import { exampleFiles, exampleNames, examplePackages, PACKAGE_FILE } from '../../inputs/init/examples.ts';
-import { GamedayError } from '../../model/error.ts';
-import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { suggestion } from '../../model/problems.ts';
-import { shellWord } from '../../model/shell_word.ts';
-import { type Context, pathWord } from '../cli/context.ts';
-import { checkedName, type Destination, type InitFlags } from './options.ts';
-import { printNextSteps, writeFiles } from './writing.ts';
+import { writeHomeLibrary } from '../files/home_library.ts';
+import { GamedayError } from '../model/error.ts';
+import { suggestion } from '../model/problems.ts';
+import { shellWord } from '../model/shell_word.ts';
+import { exampleFiles, exampleNames, examplePackages, PACKAGE_FILE } from './examples.ts';
+import { checkedName, type Destination, type InitOptions, pathWord } from './options.ts';
+import { type CreatedHome, writeFiles } from './writing.ts';
 
 const NPM = {
   lockFile: 'package-lock.json',
@@ -25,36 +23,31 @@ const INSTALLERS = [
   { lockFile: 'yarn.lock', program: 'yarn', verb: 'add', folderFlag: '--cwd', devFlag: '--dev' },
 ];
 
-/** The package manager of the project around the folder. npm would damage what another one has installed. */
+/** Returns the package manager of the project around the folder. npm would damage what another one has installed. */
 function installerFor(folder: string): typeof NPM {
   const found = INSTALLERS.find(({ lockFile }) => existsSync(join(folder, lockFile)));
   const isTop = existsSync(join(folder, '.git')) || dirname(folder) === folder;
   return found ?? (isTop ? NPM : installerFor(dirname(folder)));
 }
 
-export function initFromExample(
-  context: Context,
-  destination: Destination,
-  example: string,
-  flags: InitFlags,
-): ExitCode {
+export function initFromExample(destination: Destination, example: string, flags: InitOptions): CreatedHome {
   const known = exampleNames();
   if (!known.includes(example))
     throw new GamedayError('USAGE', `--from "${example}": expected ${known.join(', ')}${suggestion(example, known)}`);
   const { directory } = destination;
-  const name = checkedName(flags.name ?? example, false, context.systems.names());
+  const name = checkedName(flags.name ?? example, false, destination.takenNames);
   const hasPackageFile = existsSync(join(directory, PACKAGE_FILE));
   const files = exampleFiles(example, name).filter(({ path }) => !(hasPackageFile && path === PACKAGE_FILE));
-  writeFiles(context, destination, name, files);
+  const written = writeFiles(destination, name, files);
   writeHomeLibrary(directory);
   const installer = hasPackageFile ? installerFor(directory) : NPM;
-  const place = directory === context.workingDirectory ? [] : [installer.folderFlag, pathWord(context, directory)];
+  const place =
+    directory === destination.workingDirectory ? [] : [installer.folderFlag, pathWord(destination, directory)];
   const install = [
     installer.program,
     // Yarn takes the folder only before the verb.
     ...(installer.program === 'yarn' ? [...place, installer.verb] : [installer.verb, ...place]),
     ...(hasPackageFile ? [installer.devFlag, ...examplePackages(example).map(shellWord)] : []),
   ];
-  printNextSteps(context, destination, ['run'], install.join(' '));
-  return EXIT.pass;
+  return { ...written, preparation: install.join(' '), commands: ['run'] };
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFile
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { existingFiles, homeFiles, nearestName, titleOf, writeHome } from './home.ts';
+import { alertPrefix, existingFiles, homeFiles, nearestName, writeHome } from './home.ts';
 
 let directory: string;
 beforeEach(() => {
@@ -80,5 +80,5 @@ test.each([
 });
 
 test('alerts begin with the name, as names of alerts are written', () => {
-  expect(titleOf('my-store-2')).toBe('MyStore2');
+  expect(alertPrefix('my-store-2')).toBe('MyStore2');
 });

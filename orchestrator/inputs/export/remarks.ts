@@ -2,15 +2,15 @@
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { LATER_DOCUMENT } from '../../inputs/rules/documents.ts';
-import type { Export, ExportOptions, LeftOut } from '../../inputs/rules/export.ts';
-import { type FileRule, type RuleFile, warningsOf } from '../../inputs/rules/file.ts';
-import { LINKS, pathOfLink } from '../../inputs/rules/link_bases.ts';
-import { SAMPLES_IN_RANGE_MIN } from '../../inputs/rules/short_range.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { formatProblem } from '../../model/problems.ts';
+import { LATER_DOCUMENT } from '../rules/documents.ts';
+import type { Export, ExportOptions, LeftOut } from '../rules/export.ts';
+import { type FileRule, type RuleFile, warningsOf } from '../rules/file.ts';
+import { LINKS, pathOfLink } from '../rules/link_bases.ts';
+import { SAMPLES_IN_RANGE_MIN } from '../rules/short_range.ts';
 
-/** One sentence each. */
+/** Returns a sentence for each remark. */
 export function exportRemarks(result: Export, options: ExportOptions): string[] {
   const { groups, leftOut, changes, files } = result;
   const rules = groups.flatMap((group) => group.rules);

@@ -5,8 +5,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { makeFolder } from '../../files/data_directory.ts';
-import { noteWritten } from '../../files/housekeeping.ts';
+import { makeFolder } from '../files/data_directory.ts';
+import { noteWritten } from '../files/housekeeping.ts';
 
 export interface HomeOptions {
   readonly name: string;
@@ -32,7 +32,7 @@ const TEMPLATE_NAME = 'mysystem';
  */
 const REGION = /^ *\/\/ #region (\w+)\n([\s\S]*?)^ *\/\/ #endregion\n(\n?)/gm;
 
-/** All files of the home, in reading order. */
+/** Returns all files of the home, in reading order. */
 export function homeFiles(options: HomeOptions): HomeFile[] {
   return globSync('**/*.*', { cwd: TEMPLATES })
     .map((path) => path.replaceAll(sep, '/'))
@@ -40,7 +40,7 @@ export function homeFiles(options: HomeOptions): HomeFile[] {
     .map((path) => {
       const target = path
         .replaceAll(TEMPLATE_NAME, options.name)
-        .replaceAll(titleOf(TEMPLATE_NAME), titleOf(options.name));
+        .replaceAll(alertPrefix(TEMPLATE_NAME), alertPrefix(options.name));
       const text = readFileSync(join(TEMPLATES, path), 'utf8');
       return {
         path: target,
@@ -49,7 +49,7 @@ export function homeFiles(options: HomeOptions): HomeFile[] {
     });
 }
 
-/** The paths, relative to the home, of the files that already exist. */
+/** Returns the relative paths of the files that already exist. */
 export function existingFiles(directory: string, files: readonly HomeFile[]): string[] {
   return files.map(({ path }) => path).filter((path) => existsSync(join(directory, path)));
 }
@@ -63,14 +63,14 @@ export function writeHome(directory: string, files: readonly HomeFile[]): void {
   }
 }
 
-/** The prefix of a system's alert names: `my-system` → `MySystem`. */
-export function titleOf(name: string): string {
+/** Returns the prefix of a system's alert names: `MySystem` for `my-system`. */
+export function alertPrefix(name: string): string {
   return name.replaceAll(/(^|-)([a-z0-9])/g, (_, _dash, letter: string) => letter.toUpperCase());
 }
 
 const NAME = /^[a-z][a-z0-9-]{0,39}$/;
 
-/** The closest valid system name; `name` itself if it is valid, and `otherwise` if nothing of it is. */
+/** Returns the closest valid name of a system: `name` itself if it is valid, and `otherwise` if no part of it is. */
 export function nearestName(name: string, otherwise = TEMPLATE_NAME): string {
   if (NAME.test(name)) return name;
   const words = name.replaceAll(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase();
@@ -86,7 +86,7 @@ function rank(path: string): number {
 }
 
 function named(text: string, name: string): string {
-  return text.replaceAll(TEMPLATE_NAME, name).replaceAll(titleOf(TEMPLATE_NAME), titleOf(name));
+  return text.replaceAll(TEMPLATE_NAME, name).replaceAll(alertPrefix(TEMPLATE_NAME), alertPrefix(name));
 }
 
 function manifest(text: string, { command, targets }: HomeOptions): string {
@@ -107,7 +107,7 @@ function manifest(text: string, { command, targets }: HomeOptions): string {
     .replace(/arguments: \[.*\]/, () => `arguments: [${parameters.map(quoted).join(', ')}]`);
 }
 
-/** A string literal of TypeScript. */
+/** Formats a text as a string literal of TypeScript. */
 export function quoted(text: string): string {
   return `'${text.replaceAll('\\', '\\\\').replaceAll("'", "\\'").replaceAll('\n', '\\n')}'`;
 }

@@ -1,21 +1,25 @@
 /** The alert for dead nodes in an export. Its runbook is Gameday's, so the repository of a user's system needs a copy. */
 import { join, posix } from 'node:path';
-import { type RuleSource, readRuleFile } from '../../inputs/rules/file.ts';
-import { pathOfLink, RUNBOOK_LINK } from '../../inputs/rules/link_bases.ts';
-import { isInRepository } from '../../inputs/rules/links.ts';
-import { nodeRules, type WatchedNodes } from '../../inputs/rules/node_rules.ts';
 import { NODE_ALERT } from '../../model/other_alerts.ts';
-import type { Context } from '../cli/context.ts';
+import type { Systems } from '../manifest/systems.ts';
+import { type RuleSource, readRuleFile } from '../rules/file.ts';
+import { pathOfLink, RUNBOOK_LINK } from '../rules/link_bases.ts';
+import { isInRepository } from '../rules/links.ts';
+import { nodeRules, type WatchedNodes } from '../rules/node_rules.ts';
 
 const RUNBOOK = `docs/runbooks/${NODE_ALERT}.md`;
 
-export interface NodeAlert {
+interface NodeAlert {
   readonly source: RuleSource;
   readonly remarks: readonly string[];
 }
 
 /** @param own the system's rule files */
-export function nodeAlert({ root, systems }: Context, nodes: WatchedNodes, own: readonly RuleSource[]): NodeAlert {
+export function nodeAlert(
+  { root, systems }: { readonly root: string; readonly systems: Systems },
+  nodes: WatchedNodes,
+  own: readonly RuleSource[],
+): NodeAlert {
   const expected =
     nodes.count === undefined
       ? 'as many as in the last day: without --nodes, it is silent if your Prometheus has no such job'
@@ -27,7 +31,7 @@ export function nodeAlert({ root, systems }: Context, nodes: WatchedNodes, own: 
   return { source: nodeRules(root, nodes, null), remarks: [...remarks, advice] };
 }
 
-/** The folder of the system's runbooks, as its links name it. */
+/** Returns the folder of the system's runbooks, as its links name it. */
 function runbookFolder(own: readonly RuleSource[]): string {
   const rules = own.flatMap((source) => readRuleFile(source).groups.flatMap((group) => group.rules));
   const [path] = rules.flatMap((rule) => pathOfLink(rule, RUNBOOK_LINK) ?? []);

@@ -3,22 +3,22 @@
 import { existsSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { listText } from '../../../basics/list_text.ts';
-import { GamedayError } from '../../model/error.ts';
-import { type Layout, namedEndpoint } from '../compose/layout.ts';
-import type { ComposeProject, Service } from '../compose/project.ts';
-import { readRulePatterns, type ScrapeJob } from '../compose/scrape_jobs.ts';
-import { endpointAt, mainPort, programOf, runsK6, tcpPorts, whyLeftOut } from '../compose/services.ts';
+import { listText } from '../../basics/list_text.ts';
+import { type Layout, namedEndpoint } from '../inputs/compose/layout.ts';
+import type { ComposeProject, Service } from '../inputs/compose/project.ts';
+import { readRulePatterns, type ScrapeJob } from '../inputs/compose/scrape_jobs.ts';
+import { endpointAt, mainPort, programOf, runsK6, tcpPorts, whyLeftOut } from '../inputs/compose/services.ts';
+import { GamedayError } from '../model/error.ts';
 
 type Entry = Layout['entry'];
 
 const PROXY = /^(nginx.*|openresty|haproxy|caddy|envoy|traefik|kong|varnish)$/;
-/** Programs that back a service, or help to look at it. */
+/** Matches databases, brokers and monitoring tools, which are not the service under test. */
 const BACKING =
   /postgres|postgis|timescale|mysql|mariadb|mssql|mongo|redis|valkey|memcached|rabbitmq|kafka|zookeeper|redpanda|nats|elasticsearch|opensearch|kibana|clickhouse|cassandra|influx|minio|localstack|keycloak|mailhog|mailpit|adminer|pgadmin|jaeger|all-in-one|zipkin|tempo|loki|opentelemetry|pushgateway|exporter/;
 const PROMETHEUS_FILE = '/etc/prometheus/prometheus.yml';
 
-/** The project's services that `docker compose up` starts and a run may start. */
+/** Returns the services that `docker compose up` starts, and that a run may start. */
 function usualServices({ services }: ComposeProject): [string, Service][] {
   return Object.entries(services).filter(
     ([name, service]) => whyLeftOut(name, service) === undefined && (service.profiles ?? []).length === 0,
@@ -26,8 +26,9 @@ function usualServices({ services }: ComposeProject): [string, Service][] {
 }
 
 /**
- * The service that takes the load: where the project's k6 service or the script sends it, else the only one that may.
- * @param variable in which the script expects its address
+ * Chooses the service that takes the load: the one to which the project's k6 service or the script sends it, or else
+ * the only candidate.
+ * @param variable the variable in which the script expects its address
  * @param written the addresses in the script's text
  * @throws USAGE
  */
@@ -55,8 +56,8 @@ export function chooseEntry(project: ComposeProject, variable: string | undefine
 }
 
 /**
- * The nodes as the manifest names them: the scraped services that are the team's own, else all scraped ones. Without a
- * Prometheus, the entry, or the services behind it if it is a proxy.
+ * Chooses the nodes: the scraped services that are the team's own, or else all scraped ones. Without a Prometheus it
+ * takes the entry, or the services behind it if the entry is a proxy.
  */
 export function chooseNodes(project: ComposeProject, entry: Entry, jobs: readonly ScrapeJob[]): string[] {
   const { services } = project;
@@ -76,21 +77,21 @@ export function chooseNodes(project: ComposeProject, entry: Entry, jobs: readonl
   });
 }
 
-/** `api`, with the port and the path where the Compose file does not imply them. */
+/** Returns a name such as `api`, with the port and the path if the Compose file does not imply them. */
 export function endpointWord({ services }: ComposeProject, { service, port, path }: Entry): string {
   return `${service}${mainPort(services[service]!) === port ? '' : `:${port}`}${path}`;
 }
 
-function prometheusOf({ services }: ComposeProject): Service | undefined {
+function prometheusService({ services }: ComposeProject): Service | undefined {
   return Object.entries(services).find(([name, service]) => [name, programOf(service)].includes('prometheus'))?.[1];
 }
 
-/** The path of the configuration in the container of Prometheus. */
-function configurationOf({ command }: Service): string {
+/** Returns the path of the configuration in the container of Prometheus. */
+function configurationPath({ command }: Service): string {
   return /--config\.file[= ](\S+)/.exec(command?.join(' ') ?? '')?.[1] ?? PROMETHEUS_FILE;
 }
 
-/** The place on this machine of a path in a service's container; undefined if no bind mount covers it. */
+/** Maps a path in a service's container to this machine. Returns undefined if no bind mount covers it. */
 function hostPath({ volumes = [] }: Service, path: string): string | undefined {
   const covering = volumes.filter(
     ({ type, target }) => type === 'bind' && !posix.relative(target, path).startsWith('..'),
@@ -99,19 +100,19 @@ function hostPath({ volumes = [] }: Service, path: string): string | undefined {
   return closest && join(closest.source!, posix.relative(closest.target, path));
 }
 
-/** The `prometheus.yml` that the project mounts into its Prometheus. */
+/** Returns the `prometheus.yml` that the project mounts into its Prometheus. */
 export function mountedConfiguration(project: ComposeProject): string | undefined {
-  const service = prometheusOf(project);
-  const file = service && hostPath(service, configurationOf(service));
+  const service = prometheusService(project);
+  const file = service && hostPath(service, configurationPath(service));
   return file !== undefined && existsSync(file) ? file : undefined;
 }
 
-/** The rule files that the project's Prometheus loads. Throws USAGE. */
+/** Returns the rule files that the project's Prometheus loads. Throws USAGE. */
 export function mountedRules(project: ComposeProject): string[] {
-  const service = prometheusOf(project);
+  const service = prometheusService(project);
   const configuration = mountedConfiguration(project);
   if (service === undefined || configuration === undefined) return [];
-  const patterns = readRulePatterns(configuration).map((each) => posix.resolve(configurationOf(service), '..', each));
+  const patterns = readRulePatterns(configuration).map((each) => posix.resolve(configurationPath(service), '..', each));
   // Each file may have a mount of its own, so the patterns are matched against the paths in the container.
   const mounted = (service.volumes ?? []).flatMap(({ type, source = '', target }) => {
     if (type !== 'bind' || !existsSync(source)) return [];
@@ -127,7 +128,7 @@ function globPattern(glob: string): RegExp {
   return new RegExp(`^${escaped.replaceAll('*', '[^/]*').replaceAll('?', '[^/]')}$`);
 }
 
-/** The scripts that the project's k6 services run. */
+/** Returns the scripts that the project's k6 services run. */
 export function mountedScripts({ services }: ComposeProject): string[] {
   const loaders = Object.entries(services).filter(([name, service]) => runsK6(name, service));
   return loaders.flatMap(([, service]) =>
@@ -135,7 +136,7 @@ export function mountedScripts({ services }: ComposeProject): string[] {
   );
 }
 
-/** The build contexts that hold the folder, so that `COPY . .` would take its runs along. */
+/** Returns the build contexts that contain the folder. `COPY . .` would copy its runs into the image. */
 export function contextsAround({ services }: ComposeProject, folder: string): string[] {
   const contexts = Object.values(services).flatMap(({ build }) => build?.context ?? []);
   return [...new Set(contexts)].filter((context) => !relative(context, folder).startsWith('..'));

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { commandLine } from './testing/command_line.ts';
+import { commandLine } from '../testing/command_line.ts';
 
 let directory: string;
 beforeEach(() => {

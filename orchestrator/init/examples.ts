@@ -2,17 +2,17 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { DATA_FOLDER } from '../../files/data_directory.ts';
+import { DATA_FOLDER } from '../files/data_directory.ts';
 import type { HomeFile } from './home.ts';
 
-const EXAMPLES = join(import.meta.dirname, '../../../examples');
+const EXAMPLES = join(import.meta.dirname, '../../examples');
 export const PACKAGE_FILE = 'package.json';
 
 export function exampleNames(): string[] {
   return globSync(`*/${PACKAGE_FILE}`, { cwd: EXAMPLES }).map(dirname).sort();
 }
 
-/** The files of an example for a system called `name`. None of them refers to a path outside the home. */
+/** Returns the files of an example, for a system called `name`. None of them refers to a path outside the home. */
 export function exampleFiles(example: string, name: string): HomeFile[] {
   const folder = join(EXAMPLES, example);
   const paths = ['README.md', ...globSync(['*.ts', 'scenarios/*.yaml'], { cwd: folder }).sort(), PACKAGE_FILE];
@@ -26,7 +26,7 @@ export function exampleFiles(example: string, name: string): HomeFile[] {
   }));
 }
 
-/** The drivers that an example imports, as `npm install` takes them. */
+/** Returns the packages that an example imports, as arguments for `npm install`. */
 export function examplePackages(example: string): string[] {
   const text = readFileSync(join(EXAMPLES, example, PACKAGE_FILE), 'utf8');
   const { dependencies } = JSON.parse(text) as { readonly dependencies: Readonly<Record<string, string>> };
