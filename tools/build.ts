@@ -8,7 +8,7 @@ import type { Surroundings } from './surroundings.ts';
 export interface BuildOptions {
   readonly surroundings: Surroundings;
   readonly signal: AbortSignal;
-  /** How far it is, in words for a person; at least once a second while Go compiles. */
+  /** Reports the progress in words, at least once a second while Go compiles. */
   readonly onStep: (step: string) => void;
 }
 
@@ -24,10 +24,10 @@ export interface Compilation extends Omit<GoDistribution['build'], 'module'> {
 export const NO_GO = 'Go is not installed: get it from https://go.dev/dl';
 
 const STEP_INTERVAL_MS = 1000;
-/** The first packages say little about the rest. */
+/** No time is estimated before this, because the first packages say little about the rest. */
 const ESTIMATE_AFTER_S = 30;
 
-/** The largest packages of Prometheus: each takes as long as so many others. Most of them come last. */
+/** The largest packages of Prometheus, each with its compile time in ordinary packages. Most of them come last. */
 const LARGE: Readonly<Record<string, number>> = {
   runtime: 40,
   'github.com/pb33f/libopenapi/datamodel/high/base': 35,
@@ -39,8 +39,8 @@ const LARGE: Readonly<Record<string, number>> = {
 };
 
 /**
- * The builds of one call of `obtain`. They run one after the other: each uses all cores, and the next one finds compiled what
- * both need. Progress is about all of them.
+ * Runs the builds of one call of `obtain` one after the other: each uses all cores, and the next reuses the packages that both
+ * need. The progress covers all builds.
  */
 export class Builds {
   /** Import paths of the packages that are still to be compiled. */
@@ -64,7 +64,7 @@ export class Builds {
     return this.compile(go, { ...settings, folder: join(import.meta.dirname, module), packages, output }, options);
   }
 
-  /** Throws an Error that says why it cannot. */
+  /** Compiles the packages. Throws an Error with the reason if that fails. */
   async compile(go: string, compilation: Compilation, options: BuildOptions): Promise<void> {
     const { folder, packages, output, tags, ldflags, cgo } = compilation;
     // The binaries hold no debugging information, so the compiler need not write any.
@@ -102,21 +102,21 @@ export class Builds {
   }
 }
 
-/** `from source, 412 of 1391 packages in 92 s, about 4 min left` */
+/** Describes the progress: `from source, 412 of 1391 packages in 92 s, about 4 min left`. */
 export function describeBuild(compiled: ReadonlySet<string>, missing: ReadonlySet<string>, seconds: number): string {
   const done = `from source, ${compiled.size} of ${compiled.size + missing.size} packages in ${Math.round(seconds)} s`;
   if (missing.size === 0) return `${done}, linking`;
   if (seconds < ESTIMATE_AFTER_S || compiled.size === 0) return done;
-  return `${done}, about ${Math.ceil((seconds * workOf(missing)) / workOf(compiled) / 60)} min left`;
+  return `${done}, about ${Math.ceil((seconds * weightedCount(missing)) / weightedCount(compiled) / 60)} min left`;
 }
 
-function workOf(packages: ReadonlySet<string>): number {
+function weightedCount(packages: ReadonlySet<string>): number {
   return [...packages].reduce((sum, name) => sum + (LARGE[name] ?? 1), 0);
 }
 
 /**
- * Runs Go in a module. `onLine` gets the modules that it downloads and the packages that it compiles. Resolves with the lines
- * of its output; throws an Error with what it complained about.
+ * Runs Go in a module, and resolves with the lines of its output. `onLine` gets the modules that it downloads and the packages
+ * that it compiles. Throws an Error with Go's message.
  */
 export async function runGo(
   go: string,
@@ -131,7 +131,7 @@ export async function runGo(
   try {
     const { code, output } = await runClient(go, parameters, {
       workingDirectory: cwd,
-      // The compiler collects garbage less often: a fifth less time for the large packages, and up to 800 MB for one.
+      // With GOGC=400 the compiler needs a fifth less time for the large packages, and up to 800 MB for one.
       environment: { GOGC: '400', ...surroundings.environment, CGO_ENABLED: cgo ? '1' : '0', GOWORK: 'off' },
       signal: deadline.signal,
       onErrorLine(line) {

@@ -1,7 +1,4 @@
-/**
- * The lock for writing to the folder that tools are kept in. Plain JavaScript, because a clone needs it to obtain the
- * Node that runs TypeScript.
- */
+/** Locks the tool cache for writing. This is plain JavaScript, because a clone needs it to obtain the Node that runs TypeScript. */
 import { mkdir, mkdtemp, open, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -15,7 +12,7 @@ const TEMPORARY = '.tmp-';
  * @type {typeof import('./cache.d.mts').lockCache}
  */
 export async function lockCache({ name, version }, environment, signal, onWait) {
-  // Imported here: where a clone's dependencies are not installed yet, the rest of this file still works.
+  // The import is dynamic, so that the rest of this file works in a clone whose dependencies are not installed yet.
   const { tryLock } = await import('fs-native-extensions');
   const home = join(cacheDirectory(environment), name);
   await mkdir(home, { recursive: true });

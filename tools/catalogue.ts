@@ -1,6 +1,6 @@
 /**
- * The tools that Gameday runs, never ships: where each comes from and which versions will do. A further tool is one more row.
- * Only the pinned version is ever downloaded, and it is the one that the tests run.
+ * Lists the tools that Gameday runs but does not ship, with their sources and accepted versions. A new tool is one more row. Only
+ * the pinned version, which the tests run, is ever downloaded.
  */
 import type {
   BinaryDistribution,
@@ -228,7 +228,7 @@ export const catalogue: readonly Distribution[] = [
         'darwin-arm64': 'otelcol-contrib_0.139.0_darwin_arm64.tar.gz',
       },
     },
-    // The version that Jaeger is built on, so that what they share is compiled once.
+    // This is the version that Jaeger is built on, so that their shared packages are compiled once.
     build: { module: 'tracing', tags: [], ldflags: '-s -w -X main.version=0.139.0' },
   },
   {
@@ -311,7 +311,7 @@ export function isOptional(distribution: Distribution): distribution is Optional
   return 'isOptional' in distribution;
 }
 
-/** Whether it has a page on how to install it, which all have that are neither built nor taken from npm. */
+/** Whether the distribution has a page on how to install it. Those that are neither built nor taken from npm have one. */
 export function hasInstructions(
   distribution: Distribution,
 ): distribution is Extract<Distribution, { instructions: string }> {
@@ -332,13 +332,13 @@ export function toolNames(distribution: Distribution): ToolName[] {
   return Object.keys(distribution.tools) as ToolName[];
 }
 
-/** The tool's path in the folder of its distribution. */
+/** Returns the tool's path in the folder of its distribution. */
 export function placeOf(distribution: Distribution, tool: ToolName): string {
   const { folder, file } = distribution.tools[tool] ?? {};
   return folder ?? file ?? tool;
 }
 
-/** `GAMEDAY_K6`, `GAMEDAY_PROMETHEUS` …: the environment variable that names a binary of one's own. */
+/** Returns the environment variable with which users name their own binary, such as `GAMEDAY_K6`. */
 export function variableOf(tool: ToolName): string {
   return `GAMEDAY_${tool.toUpperCase().replaceAll('-', '_')}`;
 }

@@ -15,7 +15,7 @@ export interface ClientOptions {
 
 /** What a client wrote, as trimmed lines without the empty ones. */
 export interface ClientResult {
-  /** Null if a signal ended it. */
+  /** The exit code, or null if a signal ended the client. */
   readonly code: number | null;
   readonly output: readonly string[];
   readonly errors: readonly string[];
@@ -24,7 +24,10 @@ export interface ClientResult {
 /** How long a client may take to end after SIGTERM. */
 const GRACE_MS = 2000;
 
-/** After an abort it rejects with the signal's reason, but only once the client has ended, so that its files can be removed. */
+/**
+ * Runs a client to its end. After an abort it rejects with the signal's reason, but only once the client has ended, so that its
+ * files can be removed.
+ */
 export async function runClient(
   program: string,
   words: readonly string[],
@@ -53,8 +56,8 @@ export async function runClient(
   signal.addEventListener('abort', end, { once: true });
   // A second Ctrl-C ends this process at once.
   process.once('exit', kill);
-  const output = linesOf(child.stdout);
-  const errors = linesOf(child.stderr, onErrorLine);
+  const output = collectLines(child.stdout);
+  const errors = collectLines(child.stderr, onErrorLine);
   try {
     const code = await new Promise<number | null>((resolve, reject) => {
       child.once('error', reject);
@@ -69,8 +72,8 @@ export async function runClient(
   }
 }
 
-/** A list that fills as the lines come. */
-function linesOf(input: NodeJS.ReadableStream, onLine?: (line: string) => void): string[] {
+/** Returns an array to which the stream's lines are added as they arrive. */
+function collectLines(input: NodeJS.ReadableStream, onLine?: (line: string) => void): string[] {
   const lines: string[] = [];
   createInterface({ input }).on('line', (text) => {
     const line = text.trim();

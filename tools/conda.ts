@@ -8,12 +8,12 @@ import { findOnPath } from './locate.ts';
 import { cacheDirectory } from './places.mjs';
 import type { Surroundings } from './surroundings.ts';
 
-/** The quickest first. All take the same arguments. */
+/** The clients of conda, the quickest first. All take the same arguments. */
 const CLIENTS = ['micromamba', 'mamba', 'conda'];
 
 export interface CondaClient {
   readonly path: string;
-  /** Variables on top of the user's. */
+  /** Variables that are added to the user's. */
   readonly variables: Readonly<Record<string, string>>;
 }
 
@@ -22,7 +22,7 @@ interface CondaOptions {
   readonly signal: AbortSignal;
 }
 
-/** The user's client on the PATH; undefined if there is none, or if `GAMEDAY_MICROMAMBA` names another. */
+/** Returns the user's client on the PATH, or undefined if there is none, or if `GAMEDAY_MICROMAMBA` names another. */
 export async function findConda(surroundings: Surroundings): Promise<string | undefined> {
   if (surroundings.environment[variableOf('micromamba')]) return undefined;
   const paths = await Promise.all(CLIENTS.map((client) => findOnPath(client, surroundings)));

@@ -1,4 +1,4 @@
-/** An abort signal that fires when what is awaited does not happen in time; the reason says what that was. */
+/** An abort signal that fires if an expected event does not happen in time. Its reason names that event. */
 export class Deadline {
   readonly signal: AbortSignal;
   readonly #controller = new AbortController();
@@ -10,7 +10,7 @@ export class Deadline {
     this.#total = setTimeout(() => this.#controller.abort(new Error(complaint)), totalMs);
   }
 
-  /** Starts waiting for the next thing to happen; replaces what was awaited before. */
+  /** Starts waiting for the next event, in place of the one before. */
   expect(withinMs: number, complaint: string): void {
     clearTimeout(this.#current);
     this.#current = setTimeout(() => this.#controller.abort(new Error(complaint)), withinMs);

@@ -43,7 +43,7 @@ export interface Tool {
   readonly packaged?: (environment: Environment) => string;
   /** The program to run instead of the one at `path`, which may be a package's wrapper. */
   readonly unwrap?: (path: string, environment: Environment) => Promise<string>;
-  /** Tries a binary of another version than the pinned one. Resolves with what it fails at; undefined if it will do. */
+  /** Tests a binary of another version than the pinned one. Resolves with why it fails, or with undefined if it passes. */
   readonly selfTest?: (
     binary: { readonly path: string; readonly version: string },
     environment: Environment,
@@ -72,7 +72,7 @@ export interface Site {
 }
 
 export interface Release {
-  /** GitHub unless given. */
+  /** The site with the release; GitHub by default. */
   readonly site?: Site;
   /** The release's folder on that site. */
   readonly path: string;
@@ -94,21 +94,21 @@ export interface BinaryDistribution extends Source<Tool> {
   readonly instructions: string;
 }
 
-/** A large program that only people look at. It is not downloaded in CI. */
+/** A large program that only serves people who watch a run. It is not downloaded in CI. */
 export interface OptionalDistribution extends BinaryDistribution {
   readonly isOptional: true;
 }
 
 /** Programs written in Go: one release archive, or built from the module in `tools/<name>/`. */
 export interface GoDistribution extends Source<Tool & { readonly goPackage: string }> {
-  /** Absent when it is always built. */
+  /** The release is absent for a distribution that is always built. */
   readonly release?: Release;
   readonly build: {
     /** Folder of `tools/` whose go.mod and go.sum pin it. */
     readonly module: string;
     readonly tags: readonly string[];
     readonly ldflags: string;
-    /** Part of it is written in C, and needs a compiler for that. */
+    /** Set if part of the program is written in C, so that the build needs a C compiler. */
     readonly cgo?: true;
   };
 }

@@ -34,7 +34,7 @@ export const grafana: OptionalDistribution = {
   instructions: 'https://grafana.com/grafana/download',
 };
 
-/** The folder in which the deb and rpm packages keep Grafana. Their wrapper reads the same variable. */
+/** Returns the folder in which the deb and rpm packages keep Grafana. Their wrapper reads the same variable. */
 export function packageHome({ GRAFANA_HOME }: Environment): string {
   return GRAFANA_HOME || '/usr/share/grafana';
 }
@@ -44,16 +44,16 @@ const HOME_IN_WRAPPER = /^GRAFANA_HOME="?(?:\$\{GRAFANA_HOME:-)?(\/[^"}\n]+)/m;
 const WRAPPER_BYTES_MAX = 4096;
 
 /**
- * The binary behind the wrapper of the deb and rpm packages; any other path is returned as it is. The wrapper always passes
+ * Returns the binary behind the wrapper of the deb and rpm packages; any other path is returned as it is. The wrapper always passes
  * /etc/grafana/grafana.ini, which only root and the service may read.
  */
 async function unwrap(path: string, environment: Environment): Promise<string> {
-  const text = await startOf(path).catch(() => '');
+  const text = await readStart(path).catch(() => '');
   const home = text.startsWith('#!') ? HOME_IN_WRAPPER.exec(text)?.[1] : undefined;
   return home === undefined ? path : join(environment.GRAFANA_HOME || home, 'bin/grafana');
 }
 
-async function startOf(path: string): Promise<string> {
+async function readStart(path: string): Promise<string> {
   await using file = await open(path);
   const { buffer, bytesRead } = await file.read(Buffer.alloc(WRAPPER_BYTES_MAX));
   return buffer.toString('utf8', 0, bytesRead);

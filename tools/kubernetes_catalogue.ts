@@ -25,7 +25,8 @@ export const kubernetesCatalogue: readonly GoDistribution[] = [
     version: KUBERNETES_VERSION,
     accepts: '>=1.30.0',
     tools: {
-      // Without the suffix that clouds give their builds, such as `-eks-1552ad0`: semver would take it for a prerelease.
+      // The pattern leaves out the suffix that clouds give their builds, such as `-eks-1552ad0`, which semver would take for a
+      // prerelease.
       kubectl: {
         // Without a context, the kubectl of Google's SDK would ask the current one's cluster for its version.
         versionArguments: ['version', '--context=no context', '--client'],
@@ -62,7 +63,7 @@ export const kubernetesCatalogue: readonly GoDistribution[] = [
   {
     name: 'chaos_mesh',
     version: CHAOS_MESH_VERSION,
-    // Its definitions of resources come from the pinned module, and must fit.
+    // Only this version is accepted, because the custom resource definitions come from the pinned module.
     accepts: CHAOS_MESH_VERSION,
     tools: Object.fromEntries(
       ['chaos-controller-manager', 'chaos-daemon'].map((name) => [
@@ -74,7 +75,7 @@ export const kubernetesCatalogue: readonly GoDistribution[] = [
         },
       ]),
     ),
-    // It is released as images only.
+    // Chaos Mesh is released only as images, so it is always built.
     build: {
       module: 'testing/chaos_mesh',
       tags: [],

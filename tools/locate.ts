@@ -7,12 +7,12 @@ import { cachedPath, type Surroundings } from './surroundings.ts';
 
 export type Source = 'environment' | 'running' | 'path' | 'cache' | 'release' | 'conda-forge' | 'built' | 'npm';
 
-/** One way that was tried in vain, in words for a person. */
+/** A failed attempt to find or obtain a tool, in words for the user. */
 export interface Attempt {
   /** `GAMEDAY_K6`, `PATH`, `cache`, `release`, `conda-forge`, `go build`, `npm`. */
   readonly way: string;
   readonly reason: string;
-  /** A binary is there, and its version is out of range or has failed the self-test. */
+  /** Set if a binary exists, but its version is out of range or it has failed the self-test. */
   readonly isPresent?: true;
   readonly hasFailedSelfTest?: true;
 }
@@ -23,14 +23,14 @@ export interface LocatedTool {
   readonly path: string;
   readonly source: Source;
   readonly inRange: boolean;
-  /** It is not the pinned version, and has passed the tool's self-test. */
+  /** Set if the binary is not the pinned version, and has passed the tool's self-test. */
   readonly isSelfTested?: true;
 }
 
 export interface Location {
   readonly tool?: LocatedTool;
   readonly attempts: readonly Attempt[];
-  /** True when the environment names a binary that does not work: an explicit wish is not silently replaced. */
+  /** True if the environment names a binary that does not work. No other binary is then used in its place. */
   readonly final: boolean;
 }
 
@@ -109,7 +109,7 @@ export async function locate(
   return { attempts: [...attempts, cached], final: false };
 }
 
-/** Only the pinned version's folder counts: another release of Gameday may have left others. */
+/** Looks in the cache. Only the pinned version's folder counts, since another release of Gameday may have left others. */
 export async function locateInCache(
   name: ToolName,
   distribution: Distribution,
@@ -118,7 +118,7 @@ export async function locateInCache(
   return accept(name, distribution, cachedPath(distribution, name, surroundings), 'cache');
 }
 
-/** The tool, unless it has a self-test for versions other than the pinned one, and fails it. */
+/** Returns the tool, unless it has a self-test for versions other than the pinned one, and fails it. */
 async function selfTested(
   found: LocatedTool | Attempt,
   way: string,
@@ -150,7 +150,7 @@ async function unwrapped(name: ToolName, path: string, { environment }: Surround
   return (await distributionOf(name).tools[name]?.unwrap?.(path, environment)) ?? path;
 }
 
-/** The binary at `path`, if it runs and its version is in range. */
+/** Returns the binary at `path`, if it runs and its version is in range. */
 async function accept(
   name: ToolName,
   distribution: Distribution,
@@ -165,7 +165,7 @@ async function accept(
   return { way, reason: `${path} is version ${version}, not in the range ${distribution.accepts}`, isPresent: true };
 }
 
-/** The pinned version always is, and needs no library to say so. */
+/** Whether a version is accepted. The pinned version always is, so semver need not be loaded for it. */
 async function isAccepted(version: string, distribution: Distribution): Promise<boolean> {
   return version === distribution.version || (await import('semver')).satisfies(version, distribution.accepts);
 }

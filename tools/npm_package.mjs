@@ -1,6 +1,7 @@
 /**
- * Tools that come as npm packages: `tools/<name>/package.json` and its lock file pin them, npm gets them, with the user's own
- * registry, proxy and certificates. Plain JavaScript, because a clone needs it to obtain the Node that runs TypeScript.
+ * Obtains tools that come as npm packages. `tools/<name>/package.json` and its lock file pin them, and npm fetches them with the
+ * user's own registry, proxy and certificates. This is plain JavaScript, because a clone needs it to obtain the Node that runs
+ * TypeScript.
  */
 import { execFile, spawn } from 'node:child_process';
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
@@ -85,8 +86,8 @@ export async function installPackage(name, directory, { environment, signal, onS
 }
 
 /**
- * An optional package that npm cannot get is left out without an error, so the one for this platform is not optional in the
- * copy, and those for others are not in it. Resolves with its name and version.
+ * Copies the pinning files, with this platform's package made mandatory and those of other platforms removed, because npm silently
+ * skips an optional package that it cannot get. Resolves with that package's name and version.
  */
 async function copyPin(name, directory, platform) {
   const read = async (file) => JSON.parse(await readFile(join(HERE, name, file), 'utf8'));
@@ -122,7 +123,7 @@ async function runNpm(cwd, { environment, signal, onStep }) {
   try {
     const code = await new Promise((resolve, reject) => child.once('error', reject).once('close', resolve));
     signal.throwIfAborted();
-    // Codes come first, the cause after them, then the stack.
+    // npm prints its codes first, then the cause, then the stack.
     const cause = errors.find((line) => line && !/^(code|syscall|errno|path|dest|file) /.test(line));
     if (code !== 0) throw new Error(`npm ci failed: ${cause ?? `exit code ${code}`}`);
   } catch (error) {

@@ -17,7 +17,10 @@ export function cacheDirectory({ XDG_CACHE_HOME, HOME }) {
   return join(XDG_CACHE_HOME || join(HOME || homeDirectory(), '.cache'), 'gameday', 'tools');
 }
 
-/** `/` for a user whom the system does not know, as containers have it: whatever cannot be written there is then reported. */
+/**
+ * Returns the home directory, or `/` for a user whom the system does not know, as in containers. A write that fails there is then
+ * reported.
+ */
 function homeDirectory() {
   try {
     return homedir();

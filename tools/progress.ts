@@ -7,7 +7,7 @@ export interface ProgressRenderer {
   end(): void;
 }
 
-/** Least time between two plain lines of the same step. */
+/** The shortest time between two plain lines of the same step. */
 const PLAIN_INTERVAL_MS = 15_000;
 const LIVE_INTERVAL_MS = 100;
 
@@ -56,7 +56,7 @@ function liveLine(stream: TextStream, now: () => number): ProgressRenderer {
   };
 }
 
-/** `k6: downloading k6-v1.2.3-linux-amd64.tar.gz, 12.3 of 45.6 MB (27 %)` */
+/** Describes a step: `k6: downloading k6-v1.2.3-linux-amd64.tar.gz, 12.3 of 45.6 MB (27 %)`. */
 export function describeProgress({ label, step, detail, bytes, totalBytes }: ToolProgress): string {
   if (step === 'ready') return detail;
   if (step === 'explaining') return `${label}: ${detail}`;

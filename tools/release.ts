@@ -39,7 +39,7 @@ export async function fetchRelease(
   const listUrl = releaseUrl(distribution, checksums ?? `${archive}.sha256`, surroundings);
   await download(listUrl, get, async (chunk) => void list.push(chunk));
   const text = Buffer.concat(list).toString('utf8');
-  const expected = checksums === undefined ? onlyChecksum(text) : checksumOf(text, archive);
+  const expected = checksums === undefined ? onlyChecksum(text) : findChecksum(text, archive);
   if (!expected) throw new Error(`${listUrl} has no checksum for ${archive}`);
 
   const url = releaseUrl(distribution, archive, surroundings);
@@ -55,8 +55,8 @@ export async function fetchRelease(
   await rm(file, { force: true });
 }
 
-/** The sha256 of `file` in lines of `<hex>  <file>` or `<hex> *<file>`. */
-export function checksumOf(list: string, file: string): string | undefined {
+/** Returns the sha256 of `file` in lines of `<hex>  <file>` or `<hex> *<file>`. */
+function findChecksum(list: string, file: string): string | undefined {
   for (const line of list.split('\n')) {
     const [, sum, name] = /^([0-9a-f]{64})\s+\*?(?:\.\/)?(\S+)\s*$/i.exec(line) ?? [];
     if (sum && name === file) return sum.toLowerCase();
@@ -64,7 +64,7 @@ export function checksumOf(list: string, file: string): string | undefined {
   return undefined;
 }
 
-/** The sum in a file for one archive. A name may follow it; Grafana writes that of its build there, which is not the archive's. */
+/** Returns the sum in a file for one archive. A name may follow it; Grafana writes that of its build there, which is not the archive's. */
 function onlyChecksum(text: string): string | undefined {
   return /^([0-9a-f]{64})(?:\s|$)/i.exec(text)?.[1]?.toLowerCase();
 }
@@ -116,13 +116,16 @@ async function download(
     if (total !== undefined && received !== total) throw new Error(`ended after ${received} of ${total} bytes`);
   } catch (error) {
     signal.throwIfAborted();
-    throw new Error(`${url}: ${causeOf(deadline.signal.aborted ? deadline.signal.reason : error)}`, { cause: error });
+    throw new Error(`${url}: ${rootCause(deadline.signal.aborted ? deadline.signal.reason : error)}`, { cause: error });
   } finally {
     deadline.end();
   }
 }
 
-/** HTTPS_PROXY, HTTP_PROXY and NO_PROXY are honoured; trusted are Node's roots, NODE_EXTRA_CA_CERTS and the system's store. */
+/**
+ * Returns a client that honours HTTPS_PROXY, HTTP_PROXY and NO_PROXY. It trusts Node's roots, NODE_EXTRA_CA_CERTS and the system's
+ * store.
+ */
 function httpClient({ environment, limits }: Surroundings): { dispatcher: Dispatcher } & AsyncDisposable {
   const connect = { ca: trustedCertificates(environment), timeout: limits.response + 5000 };
   const dispatcher = new EnvHttpProxyAgent({
@@ -132,7 +135,7 @@ function httpClient({ environment, limits }: Surroundings): { dispatcher: Dispat
     connect,
     proxyTls: connect,
     requestTls: connect,
-    // Time is kept by Deadline, whose messages say what was waited for.
+    // `Deadline` handles the timeouts, because its messages say what was awaited.
     headersTimeout: 0,
     bodyTimeout: 0,
   });
@@ -183,7 +186,7 @@ async function unpackInto(directory: string, file: string, wanted: ReadonlySet<s
   return wanted;
 }
 
-/** Name of the tool that lies at `path`, at most one folder deep, or undefined. */
+/** Returns the name of the tool at `path`, which may be one folder deep, or undefined. */
 function toolAt(path: string, wanted: ReadonlySet<string>): string | undefined {
   const [, name] = /^(?:\.\/)?(?:[^/]+\/)?([^/]+)$/.exec(path) ?? [];
   return name && wanted.has(name) ? name : undefined;
@@ -215,9 +218,12 @@ async function unpackZip(file: string, directory: string, wanted: ReadonlySet<st
   return found;
 }
 
-/** fetch says "fetch failed" and hides the reason in `cause`, several addresses their reasons in `errors`. */
-function causeOf(error: unknown): string {
+/**
+ * Finds the real reason for an error. fetch only says "fetch failed", and hides the reason in `cause`, or in `errors` if it tried
+ * several addresses.
+ */
+function rootCause(error: unknown): string {
   const { message, code, cause, errors } = error as Error & { code?: string; errors?: unknown[] };
   const deeper = cause ?? errors?.[0];
-  return deeper ? causeOf(deeper) : message || code || String(error);
+  return deeper ? rootCause(deeper) : message || code || String(error);
 }

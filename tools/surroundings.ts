@@ -10,7 +10,7 @@ export interface Surroundings {
   readonly platform: string;
   /** The Node that runs this program. */
   readonly node: { readonly path: string; readonly version: string };
-  /** Milliseconds. */
+  /** The time limits of a download, in milliseconds. */
   readonly limits: Limits;
 }
 

@@ -1,4 +1,4 @@
-/** Requests to the bridge. Each uses a new connection and no proxy. */
+/** Sends requests to the bridge, each on a new connection and without a proxy. `url` is always a node's URL at the bridge. */
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { withTimeLimit } from '../../basics/time_limit.ts';
@@ -20,7 +20,7 @@ interface BridgeRequest {
 
 /** A request to the bridge has failed. The message is the driver's, or says that the bridge does not answer. */
 export class BridgeCallError extends Error {
-  /** False if the driver has certainly not got the call. Otherwise its outcome is unknown. */
+  /** This is false if the driver has certainly not received the call. Otherwise the call's outcome is unknown. */
   readonly isSent: boolean;
 
   constructor(message: string, isSent: boolean, cause?: unknown) {
@@ -29,7 +29,7 @@ export class BridgeCallError extends Error {
   }
 }
 
-/** The body of a successful answer. @throws BridgeCallError */
+/** Returns the body of a successful answer. Throws BridgeCallError. */
 export async function askBridge(
   url: string,
   { method = 'GET', body, timeoutMs, signal }: BridgeRequest,
@@ -39,11 +39,7 @@ export async function askBridge(
   return text(response).catch((cause: unknown) => Promise.reject(unanswered(cause)));
 }
 
-/**
- * Calls a method of the node's connection.
- * @param url the node's URL at the bridge
- * @throws BridgeCallError
- */
+/** Calls a method of the node's connection. Throws BridgeCallError. */
 export async function callAtBridge<Method extends keyof Calls>(
   url: string,
   method: Method,
@@ -54,20 +50,17 @@ export async function callAtBridge<Method extends keyof Calls>(
   return JSON.parse(await askBridge(`${url}/calls/${encodeURIComponent(method)}`, call));
 }
 
-/** What the node's connection offers. @param url the node's URL at the bridge */
+/** Returns the methods that the node's connection offers. */
 export async function methodsAtBridge(url: string, signal?: AbortSignal): Promise<ConnectionMethods> {
   return JSON.parse(await askBridge(`${url}/methods`, { timeoutMs: METHODS_MS, signal }));
 }
 
-/** Whether the node says now that it is the leader. @param url the node's URL at the bridge */
+/** Whether the node says now that it is the leader. */
 export async function isLeaderAtBridge(url: string): Promise<boolean> {
   return (await askBridge(`${url}/ready`, { timeoutMs: ROLE_MS })) === LEADER;
 }
 
-/**
- * Every entry that the node stores; none if its connection cannot write entries. Rejects if the list is not complete.
- * @param url the node's URL at the bridge
- */
+/** Yields every entry that the node stores, or none if its connection cannot write entries. Rejects if the list is not complete. */
 export function entriesAtBridge(
   url: string,
   signal: AbortSignal,
@@ -75,7 +68,7 @@ export function entriesAtBridge(
   return linesOf(`${url}/entries`, signal);
 }
 
-/** The messages of a log, oldest first. Rejects if the list is not complete. @param url the node's URL at the bridge */
+/** Yields the messages of a log, oldest first. Rejects if the list is not complete. */
 export function logAtBridge(url: string, name: string, signal: AbortSignal): AsyncIterable<string> {
   return linesOf(`${url}/logs/${encodeURIComponent(name)}`, signal);
 }

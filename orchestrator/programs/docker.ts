@@ -9,7 +9,7 @@ export interface DockerOptions {
   readonly workingDirectory?: string;
   readonly signal?: AbortSignal;
   readonly input?: Readable;
-  /** Variables that the shell's own override. */
+  /** Default values of variables. The shell's own values override them. */
   readonly defaults?: Readonly<Record<string, string>>;
   /** Whether the result has stderr after stdout, as a container's log needs. */
   readonly withStderr?: boolean;
@@ -42,7 +42,7 @@ const REMEDIES: readonly (readonly [pattern: RegExp, remedy: string, reason?: ty
 /** Resolves with the output of `docker`. Throws COMPOSE. */
 export async function docker(words: readonly string[], options: DockerOptions = {}): Promise<string> {
   const { workingDirectory, signal, input, defaults, withStderr } = options;
-  // A command without a signal, such as one that cleans up, is kept from the terminal's Ctrl-C.
+  // A command without an abort signal, such as a clean-up, must not receive the terminal's Ctrl-C.
   const detached = signal === undefined;
   const child = spawn('docker', words, {
     cwd: workingDirectory,
@@ -66,7 +66,7 @@ export async function docker(words: readonly string[], options: DockerOptions = 
   return withStderr ? stdout + stderr : stdout;
 }
 
-/** The error for a command that has failed with this output. */
+/** Returns the error for a command that has failed with this output. */
 export function dockerError(what: string, output: string): GamedayError {
   const lines = output.trim().split('\n');
   for (const [pattern, remedy, reason] of REMEDIES)
@@ -75,7 +75,7 @@ export function dockerError(what: string, output: string): GamedayError {
   return new GamedayError('COMPOSE', `${what} failed: ${lines.slice(-5).join('\n')}`);
 }
 
-/** Stops a container in order. Resolves with `killed` if it took longer than `timeoutMs`. */
+/** Stops a container gracefully. Resolves with `killed` if that took longer than `timeoutMs`. */
 export async function stopContainer(container: string, timeoutMs: number): Promise<'killed' | undefined> {
   await docker(['stop', '-t', String(timeoutMs / 1000), container]);
   const code = await docker(['inspect', '--format', '{{.State.ExitCode}}', container]);

@@ -73,7 +73,7 @@ export async function startToxiproxy(options: ToxiproxyOptions): Promise<{ child
   }
 }
 
-/** The proxy through which `from` dials `to`. */
+/** Returns the proxy through which `from` dials `to`. */
 export function proxyName({ from, to }: Link): string {
   return `node_${from}-node_${to}`;
 }
@@ -108,7 +108,7 @@ export class ToxiproxyApi {
     return (await this.#ask('GET', '/proxies')) as Record<string, Proxy>;
   }
 
-  /** The bytes of each stream so far. A connection counts once it is closed. */
+  /** Returns the bytes of each stream so far. A connection counts only once it is closed. */
   async closedBytes(): Promise<(stream: Stream) => StreamBytes> {
     const bytes = new Map<string, number>();
     for (const { name, series, value } of samplesOf(await this.#askForText('GET', '/metrics'))) {

@@ -1,6 +1,6 @@
 /**
- * Support for a user's own certificate authority. Node trusts the file `NODE_EXTRA_CA_CERTS` by itself, which covers
- * readiness checks, manifest hooks and the checkers' reads. Go programs need another variable.
+ * Makes Go programs trust a user's own certificate authority. Node trusts the file `NODE_EXTRA_CA_CERTS` by itself, which covers
+ * readiness checks, manifest hooks and the checkers' reads, but Go needs another variable.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
 /**
- * The variable that makes k6 and Prometheus trust that file too, in addition to the system's certificate folder. Go reads one
+ * Returns the variable that makes k6 and Prometheus trust that file too, in addition to the system's certificate folder. Go reads one
  * file only, so the certificates of the shell's `SSL_CERT_FILE` are joined with it.
  * @param directory returns the folder for the joined file, if one is needed
  */
@@ -35,7 +35,10 @@ export function temporaryTrust(shell: NodeJS.ProcessEnv): { readonly variables: 
   return { variables, [Symbol.dispose]: () => void (folder && rmSync(folder, { recursive: true, force: true })) };
 }
 
-/** Without the private key that the file may also hold. Node and Go pass over a file that they cannot read, too. */
+/**
+ * Returns the certificates in a file, without the private key that it may also hold. An unreadable file is ignored, as Node and Go
+ * do.
+ */
 function certificatesIn(file: string): string[] {
   try {
     return readFileSync(file, 'utf8').match(CERTIFICATE) ?? [];

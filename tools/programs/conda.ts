@@ -1,24 +1,24 @@
-/** A program from conda-forge, with the whole environment that it needs. */
+/** Installs a program from conda-forge, with the whole environment that it needs. */
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { type CondaClient, createEnvironment } from '../conda.ts';
 import { obtainConda, type ToolProgress, whyNoConda } from '../obtain.ts';
 import type { CondaName } from './name.ts';
 import { ProgramCache } from './program_cache.ts';
-import { type Errand, type Program, Unobtainable } from './types.ts';
+import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
 const STEP_INTERVAL_MS = 1000;
 
-export async function fromConda(wanted: CondaName, errand: Errand): Promise<Program> {
-  const cache = new ProgramCache('conda', errand);
+export async function fromConda(wanted: CondaName, context: InstallContext): Promise<Program> {
+  const cache = new ProgramCache('conda', context);
   const key = `${wanted.name}+${wanted.version ?? 'any'}`;
   const kept = await cache.find(key);
   if (kept !== undefined) return kept;
-  const onProgress = ({ step, detail }: ToolProgress) => step === 'downloading' && errand.onStep(step, detail);
-  const client = await obtainConda({ ...errand, onProgress });
+  const onProgress = ({ step, detail }: ToolProgress) => step === 'downloading' && context.onStep(step, detail);
+  const client = await obtainConda({ ...context, onProgress });
   if ('remedy' in client) throw new Unobtainable(whyNoConda(client), client.remedy);
   return cache.add(key, async (prefix) => {
-    await install(client, wanted, prefix, errand);
+    await install(client, wanted, prefix, context);
     return installed(wanted.name, prefix);
   });
 }
@@ -27,18 +27,18 @@ async function install(
   client: CondaClient,
   { name, version }: CondaName,
   prefix: string,
-  errand: Errand,
+  context: InstallContext,
 ): Promise<void> {
   const startedAt = Date.now();
   const show = () => {
     const seconds = Math.round((Date.now() - startedAt) / 1000);
-    errand.onStep('installing', `from conda-forge with ${basename(client.path)}, once (${seconds} s)`);
+    context.onStep('installing', `from conda-forge with ${basename(client.path)}, once (${seconds} s)`);
   };
   show();
   const timer = setInterval(show, STEP_INTERVAL_MS);
   try {
     // For conda, `=16.1` matches 16.1 and 16.1.2, but not 16.10.
-    await createEnvironment(client, version === undefined ? name : `${name}=${version}`, prefix, errand);
+    await createEnvironment(client, version === undefined ? name : `${name}=${version}`, prefix, context);
   } catch (error) {
     const search = `${client.path} search --override-channels -c conda-forge ${name}`;
     throw new Unobtainable(

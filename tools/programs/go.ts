@@ -1,4 +1,4 @@
-/** A program that is built from a Go module, once. */
+/** Builds a program from a Go module, once. */
 import { createHash } from 'node:crypto';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -8,27 +8,27 @@ import { findOnPath, locate, locateInCache } from '../locate.ts';
 import { obtainAvailable } from '../obtain.ts';
 import type { GoName } from './name.ts';
 import { ProgramCache } from './program_cache.ts';
-import { type Errand, type Program, Unobtainable } from './types.ts';
+import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
-export async function fromGo(wanted: GoName, errand: Errand): Promise<Program> {
-  const cache = new ProgramCache('go', errand);
+export async function fromGo(wanted: GoName, context: InstallContext): Promise<Program> {
+  const cache = new ProgramCache('go', context);
   // Two modules may have binaries of one name.
   const hash = createHash('sha256').update(wanted.name).digest('hex').slice(0, 8);
   const key = `${binaryName(wanted)}+${wanted.version}+${hash}`;
-  const kept = (await cache.find(key)) ?? (await fromCatalogue(wanted, errand));
+  const kept = (await cache.find(key)) ?? (await fromCatalogue(wanted, context));
   if (kept !== undefined) return kept;
-  const go = await findOnPath('go', errand.surroundings);
+  const go = await findOnPath('go', context.surroundings);
   if (go === undefined) throw new Unobtainable('there is no go on the PATH', 'install Go (https://go.dev/dl)');
-  return cache.add(key, (folder, scratch) => build(go, wanted, { folder, scratch }, errand));
+  return cache.add(key, (folder, scratch) => build(go, wanted, { folder, scratch }, context));
 }
 
 /** The binary has its name in the catalogue, such as `etcd`, or else the name that `go install` would give it. */
 export function binaryName({ name }: GoName): string {
   const withoutMajor = name.replace(/\/v\d+$/, '');
-  return toolOf(name) ?? withoutMajor.slice(withoutMajor.lastIndexOf('/') + 1);
+  return findTool(name) ?? withoutMajor.slice(withoutMajor.lastIndexOf('/') + 1);
 }
 
-function toolOf(goPackage: string): ToolName | undefined {
+function findTool(goPackage: string): ToolName | undefined {
   return catalogue
     .filter(isGo)
     .flatMap((distribution) =>
@@ -37,9 +37,12 @@ function toolOf(goPackage: string): ToolName | undefined {
     .at(0);
 }
 
-/** The version that the catalogue pins comes as Gameday's own tools do, usually as a download. */
-async function fromCatalogue(wanted: GoName, { surroundings, signal, onStep }: Errand): Promise<Program | undefined> {
-  const name = toolOf(wanted.name);
+/** Obtains the version that the catalogue pins in the same way as Gameday's own tools, usually as a download. */
+async function fromCatalogue(
+  wanted: GoName,
+  { surroundings, signal, onStep }: InstallContext,
+): Promise<Program | undefined> {
+  const name = findTool(wanted.name);
   if (name === undefined) return undefined;
   const distribution = distributionOf(name);
   const { version } = distribution;
@@ -61,10 +64,10 @@ async function build(
   go: string,
   wanted: GoName,
   { folder, scratch }: { readonly folder: string; readonly scratch: string },
-  { surroundings, signal, onStep }: Errand,
+  { surroundings, signal, onStep }: InstallContext,
 ): Promise<Program> {
   const options: BuildOptions = {
-    // The Go that is installed builds it: another toolchain is not fetched unasked.
+    // The installed Go builds the program. No other toolchain is fetched unless the user asks for that.
     surroundings: { ...surroundings, environment: { GOTOOLCHAIN: 'local', ...surroundings.environment } },
     signal,
     onStep: (detail) => onStep('building', detail),
@@ -104,7 +107,7 @@ async function resolve(go: string, { name, version }: GoName, scratch: string, o
   return chosen;
 }
 
-/** Rethrows Go's complaint with a remedy, and without the temporary folder, which means nothing to the user. */
+/** Rethrows Go's error with a remedy, and without the temporary folder, which means nothing to the user. */
 function refusal(scratch: string, remedy: string): (error: Error) => never {
   return ({ message }) => {
     throw new Unobtainable(message.replace(` in ${scratch}`, ''), remedy);

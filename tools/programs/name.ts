@@ -1,4 +1,4 @@
-/** The names in a manifest's `programs`. */
+/** Parses the names in a manifest's `programs`. */
 
 export type ProgramName = CondaName | GoName | PathName;
 
@@ -27,7 +27,7 @@ const PLAIN = /^\w[\w.+-]*$/;
 /** k6 and Grafana are under the AGPL, so they are run and never built. */
 const NEVER_BUILT = /^(go\.k6\.io\/|github\.com\/grafana\/(grafana|x?k6))/i;
 
-/** The parts of a name, or a sentence on what is wrong with it. */
+/** Returns the parts of a name, or a sentence on what is wrong with it. */
 export function parseProgramName(text: string): ProgramName | string {
   const wrong = (expected: string) => `${JSON.stringify(text)} is not the name of a program: expected ${expected}`;
   if (text.startsWith('conda:')) {

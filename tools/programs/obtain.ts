@@ -6,7 +6,7 @@ import { fromConda } from './conda.ts';
 import { binaryName, fromGo } from './go.ts';
 import { type ProgramName, parseProgramName } from './name.ts';
 import { fromPath } from './path.ts';
-import { type Errand, type Program, Unobtainable } from './types.ts';
+import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
 export type { Program } from './types.ts';
 
@@ -37,7 +37,7 @@ export async function obtainPrograms(texts: readonly string[], options: ObtainOp
   return programs;
 }
 
-/** The folders that go in front of the PATH of the nodes. */
+/** Returns the folders that go in front of the PATH of the nodes. */
 export function programFolders(programs: readonly Program[] = []): string[] {
   return programs.filter(({ source }) => source !== 'path').map(({ folder }) => folder);
 }
@@ -45,26 +45,30 @@ export function programFolders(programs: readonly Program[] = []): string[] {
 async function obtainOne(text: string, name: ProgramName, options: ObtainOptions): Promise<Program> {
   const { surroundings = thisMachine(), signal = new AbortController().signal, onProgress } = options;
   const label = name.from === 'go' ? binaryName(name) : name.name;
-  const errand: Errand = { surroundings, signal, onStep: (step, detail) => onProgress?.({ label, step, detail }) };
+  const context: InstallContext = {
+    surroundings,
+    signal,
+    onStep: (step, detail) => onProgress?.({ label, step, detail }),
+  };
   try {
-    const program = await take(name, errand);
-    errand.onStep('ready', `${program.name} ${program.version ?? 'of an unknown version'} (${program.source})`);
+    const program = await take(name, context);
+    context.onStep('ready', `${program.name} ${program.version ?? 'of an unknown version'} (${program.source})`);
     return program;
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof Unobtainable)) throw error;
-    errand.onStep('failed', '');
+    context.onStep('failed', '');
     throw new ProgramUnavailableError(`cannot obtain ${text}: ${error.message}\nWhat to do: ${error.remedy}.`);
   }
 }
 
-function take(name: ProgramName, errand: Errand): Promise<Program> {
+function take(name: ProgramName, context: InstallContext): Promise<Program> {
   switch (name.from) {
     case 'conda':
-      return fromConda(name, errand);
+      return fromConda(name, context);
     case 'go':
-      return fromGo(name, errand);
+      return fromGo(name, context);
     case 'path':
-      return fromPath(name, errand);
+      return fromPath(name, context);
   }
 }

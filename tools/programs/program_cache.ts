@@ -8,7 +8,7 @@ import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import { lockCache } from '../cache.mjs';
 import { cacheDirectory } from '../places.mjs';
-import { type Errand, type Program, Unobtainable } from './types.ts';
+import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
 const RECEIPT = '.json';
 
@@ -16,15 +16,15 @@ export class ProgramCache {
   /** The path below the tool cache. */
   readonly #name: string;
   readonly #home: string;
-  readonly #errand: Errand;
+  readonly #context: InstallContext;
 
-  constructor(kind: 'conda' | 'go', errand: Errand) {
+  constructor(kind: 'conda' | 'go', context: InstallContext) {
     this.#name = join('programs', kind);
-    this.#home = join(cacheDirectory(errand.surroundings.environment), this.#name);
-    this.#errand = errand;
+    this.#home = join(cacheDirectory(context.surroundings.environment), this.#name);
+    this.#context = context;
   }
 
-  /** Undefined if the program is missing, or if the cache was moved or cleaned since it was installed. */
+  /** Returns undefined if the program is missing, or if the cache was moved or cleaned since it was installed. */
   async find(key: string): Promise<Program | undefined> {
     try {
       const program = JSON.parse(await readFile(join(this.#home, key + RECEIPT), 'utf8')) as Program;
@@ -57,7 +57,7 @@ export class ProgramCache {
   }
 
   #lock() {
-    const { surroundings, signal, onStep } = this.#errand;
+    const { surroundings, signal, onStep } = this.#context;
     const onWait = () => onStep('waiting', 'for another run, which is obtaining a program');
     return lockCache({ name: this.#name, version: '' }, surroundings.environment, signal, onWait).catch(
       (error: Error) => {

@@ -1,4 +1,4 @@
-/** What the ways to obtain a manifest's programs share. */
+/** The types that the sources of a manifest's programs share. */
 import type { ToolProgress } from '../obtain.ts';
 import type { Surroundings } from '../surroundings.ts';
 
@@ -12,7 +12,7 @@ export interface Program {
   readonly folder: string;
 }
 
-export interface Errand {
+export interface InstallContext {
   readonly surroundings: Surroundings;
   readonly signal: AbortSignal;
   readonly onStep: (step: ToolProgress['step'], detail: string) => void;

@@ -1,10 +1,10 @@
-/** Plays a k6 after the tested one, with the real binary behind it. */
+/** Stands in for a k6 that is newer than the tested one, with the real binary behind it. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * What later releases do otherwise, as their source shows it. From 1.4, the relative imports of a script on stdin start at `/`. From
- * 2.1, a lone `vus` is a number of iterations, and native histograms are a feature; the old variable is to be removed.
+ * Imitates how later releases differ, as their source shows. From 1.4, the relative imports of a script on stdin start at `/`.
+ * From 2.1, a lone `vus` is a number of iterations, and native histograms are a feature; the old variable is to be removed.
  */
 const DIFFERENCES = String.raw`
 export K6_AUTO_EXTENSION_RESOLUTION=false K6_PROMETHEUS_RW_TREND_AS_NATIVE_HISTOGRAM=false

@@ -12,7 +12,7 @@ export class NatsServer {
   #configuration: object;
   #child: ChildProcess | undefined;
 
-  /** @param configuration beside where it listens; JetStream with syncs unless it says otherwise */
+  /** `configuration` is all but the address. By default the server has JetStream with syncs. */
   constructor(port: number, directory: string, configuration: object = {}) {
     this.port = port;
     this.#directory = directory;
@@ -23,7 +23,7 @@ export class NatsServer {
     return `127.0.0.1:${this.port}`;
   }
 
-  /** @param configuration in the place of the one before */
+  /** Starts the server. A `configuration` replaces the previous one. */
   async start(configuration = this.#configuration): Promise<this> {
     this.#configuration = configuration;
     const binary = (await obtain(['nats-server'])).get('nats-server')!.path;

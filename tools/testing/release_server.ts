@@ -10,13 +10,13 @@ import { create } from 'tar';
 /** A local server on a free port that ends with its connections. */
 export interface LocalServer extends AsyncDisposable {
   readonly url: string;
-  /** Paths that were asked for; of a proxy: the hosts. */
+  /** The paths that were requested, or for a proxy the hosts. */
   readonly requests: string[];
 }
 
 type Behaviour = (path: string, response: ServerResponse) => void;
 
-/** Plays github.com: serves `files` by base name, and `checksums` lists them all unless a file of that name is given. */
+/** Stands in for github.com. It serves `files` by base name, and `checksums` lists them all unless a file of that name is given. */
 export function serveRelease(files: ReadonlyMap<string, Buffer>, override?: Behaviour): Promise<LocalServer> {
   const requests: string[] = [];
   const sums = [...files]
@@ -84,7 +84,7 @@ async function listen(
   };
 }
 
-/** A shell script that plays a tool: prints `output` whatever it is asked. */
+/** Returns a shell script that stands in for a tool, and always prints `output`. */
 export function fakeBinary(output: string): string {
   return `#!/bin/sh\ncat <<'END'\n${output}\nEND\n`;
 }

@@ -10,7 +10,7 @@ import { estimate } from './statistics.ts';
 export const PAIRS_MIN = 4;
 export const PAIRS_MAX = 10;
 /** The time limit of a round, chosen so that two rounds and the calibration fit into ten minutes. */
-export const ROUND_MS_MAX = 280_000;
+const ROUND_MS_MAX = 280_000;
 
 export interface SequenceOptions {
   /** Measures one trial for each of these sides, in their order. */
@@ -24,7 +24,7 @@ export interface SequenceOptions {
 }
 
 /** Applies the condition of `RegressionOver10Percent` to one round. Here it only decides whether to go on measuring. */
-export function looksWorse({ change, lower }: Estimate): boolean {
+function looksWorse({ change, lower }: Estimate): boolean {
   return change >= 0.1 && lower > 0;
 }
 

@@ -85,7 +85,7 @@ export class AlertBook {
     }));
   }
 
-  /** The routing of the alerts, merged by alert name. */
+  /** Returns the routing of the alerts, merged by alert name. */
   byName(): Record<string, Routing> {
     const nameOf = (fingerprint: string) => this.#entries.get(fingerprint)?.labels.alertname ?? [];
     const named = [...groupBy(this.alerts(), ({ labels }) => labels.alertname ?? '')].map(([name, alerts]) => {

@@ -5,7 +5,7 @@
 import { parse } from 'yaml';
 import type { ListedAlert } from './alert_book.ts';
 
-/** A GET of Alertmanager's API, by its path after `/api/v2/`. */
+/** Sends a GET to Alertmanager's API. The path is the part after `/api/v2/`. */
 export type Ask = <Answer>(path: string) => Promise<Answer>;
 
 type Texts = Readonly<Record<string, string>>;
@@ -43,7 +43,7 @@ export async function findInhibitors(
   return found;
 }
 
-/** The labels, by fingerprint, of the alerts that match one side of the rule. */
+/** Returns the labels, by fingerprint, of the alerts that match one side of the rule. */
 async function matching(ask: Ask, rule: InhibitRule, side: Side): Promise<Map<string, Texts>> {
   const written = (operator: string, values: Texts = {}) =>
     Object.entries(values).map(([name, value]) => `${name}${operator}${JSON.stringify(value)}`);

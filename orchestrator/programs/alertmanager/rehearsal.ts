@@ -1,4 +1,4 @@
-/** A real Alertmanager between the Prometheus of a run and a receiver on this machine. */
+/** Runs a real Alertmanager between the Prometheus of a run and a receiver on this machine. */
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -61,7 +61,7 @@ export class Rehearsal {
       {
         name: 'alertmanager',
         command: binary,
-        // Without the last flag it listens for peers on all interfaces.
+        // Without the last flag, Alertmanager listens for peers on all interfaces.
         arguments: ['--web.listen-address=127.0.0.1:0', '--cluster.listen-address='],
         environment: {},
         workingDirectory: directory,

@@ -28,7 +28,7 @@ export function routesError(file: string, reason: string): GamedayError {
 export function readRoutes(file: string): Routes {
   let found: unknown;
   try {
-    found = contentOf(readText(file, YAML_LIMITS.rules.bytes));
+    found = parseContent(readText(file, YAML_LIMITS.rules.bytes));
   } catch (error) {
     if (hasCode(error, 'INPUT_TOO_LARGE')) throw routesError(`${file}:${error.details.line!}`, error.message);
     throw routesError(file, (error as NodeJS.ErrnoException).code === 'ENOENT' ? 'no such file' : messageOf(error));
@@ -43,7 +43,7 @@ export function readRoutes(file: string): Routes {
 }
 
 /** Parses the YAML. Error messages do not quote the file, which may hold secrets. */
-function contentOf(text: string): unknown {
+function parseContent(text: string): unknown {
   // Labels are strings as written: `release: 1.10` is not a number.
   const { documents, lines } = parseYaml(text, YAML_LIMITS.rules, {
     merge: true,
@@ -61,7 +61,7 @@ function contentOf(text: string): unknown {
 const KEPT = ['inhibit_rules', 'time_intervals', 'mute_time_intervals'];
 
 /**
- * The YAML for a rehearsal: the same routes, groups and inhibitions, without waiting times, addresses or credentials.
+ * Returns the YAML for a rehearsal: the same routes, groups and inhibitions, without waiting times, addresses or credentials.
  * Without `url` no receiver is notified.
  */
 export function rehearsalOf({ configuration }: Routes, url?: string): string {
@@ -79,11 +79,11 @@ export function dropsAlerts(receiver: Fields): boolean {
   return !Object.values(receiver).some((each) => Array.isArray(each) && each.length > 0);
 }
 
-/** Alertmanager's default. */
+/** This is Alertmanager's default `group_wait`. */
 const GROUP_WAIT_MS = 30_000;
 
 /**
- * The shortest `group_wait` of the routes that lead to the receiver. A route inherits its receiver and `group_wait`
+ * Returns the shortest `group_wait` of the routes that lead to the receiver. A route inherits its receiver and `group_wait`
  * from its parent.
  */
 export function groupWaitMs({ configuration }: Routes, receiver: string): number {

@@ -5,7 +5,7 @@ import { findProgram } from './system_programs.ts';
 export interface DiskMachine {
   readonly platform: string;
   readonly isRoot: boolean;
-  /** False for the root of a user namespace, and of a container that is not privileged. */
+  /** Whether this process may mount disks. Root of a user namespace, or of an unprivileged container, may not. */
   mayMount(): boolean;
   hasLoopDevices(): boolean;
   hasProgram(name: string): boolean;
@@ -22,7 +22,7 @@ const PACKAGES = {
 };
 const CAP_SYS_ADMIN = 21n;
 
-/** The reason why nodes cannot have disks of their own here, with the next step. Undefined if they can. */
+/** Returns why nodes cannot have disks of their own here, with the next step, or undefined if they can. */
 export function whyNoOwnDisks(machine: DiskMachine = thisMachine()): string | undefined {
   if (machine.platform !== 'linux') {
     const name = machine.platform === 'darwin' ? 'macOS' : machine.platform;

@@ -68,8 +68,8 @@ export class Disk {
   }
 
   /**
-   * Drops all that is not on the disk yet. The node's processes must be stopped, or they see errors that no power failure shows.
-   * @returns the function that brings the disk back, once those processes are gone
+   * Drops all data that has not been synced. The node's processes must be stopped first, or they would see errors that no power
+   * failure causes. Returns the function that brings the disk back once those processes are gone.
    */
   async cutPower(): Promise<() => Promise<PowerLoss>> {
     const before = await this.#begin('without power', () =>
@@ -96,7 +96,7 @@ export class Disk {
   }
 
   /**
-   * Blocks every write. Resolves with the function that ends this, unless `endStall` has.
+   * Blocks every write. Resolves with the function that ends the stall; `endStall` may end it earlier.
    * @param beforeThaw called while the writes still wait
    */
   async stall(beforeThaw?: () => void): Promise<() => Promise<void>> {
@@ -123,7 +123,7 @@ export class Disk {
   }
 
   /**
-   * Ends the stall, if there is one: a process that waits for the disk obeys no signal. Never rejects, since the function
+   * Ends the stall, if there is one, because a process that waits for the disk ignores signals. It never rejects: the function
    * from `stall` reports a failure.
    */
   async endStall(): Promise<void> {
@@ -134,14 +134,17 @@ export class Disk {
     try {
       await byHolder();
     } catch (error) {
-      // The holder may have been killed with the disk still frozen.
+      // The process that held the freeze may have been killed while the disk was frozen.
       if (!(await this.#image.thaw())) throw new Error(`something else ended the stall: ${messageOf(error)}`);
     } finally {
       this.#fault = undefined;
     }
   }
 
-  /** Takes all free space, and what becomes free later. Resolves, once a write was refused, with the function that gives it back. */
+  /**
+   * Allocates all free space, and any that becomes free later. Once a write has been refused, it resolves with the function that
+   * frees the space.
+   */
   async fill(): Promise<() => Promise<void>> {
     const filler = await this.#begin('full', () => this.#image.guarded(Filler.open));
     let refilled = Promise.resolve();
@@ -173,7 +176,7 @@ export class Disk {
     if (this.#image.exists) await this.#image.dissolve();
   }
 
-  /** Like `remove`, but the files go too. */
+  /** Like `remove`, but deletes the files too. */
   async discard(): Promise<void> {
     await this.#thawed;
     if (this.#image.exists) await this.#image.discard();
@@ -192,7 +195,7 @@ export class Disk {
   }
 }
 
-/** Takes several rounds if the node frees space meanwhile. */
+/** Fills the disk. This takes several rounds if the node frees space meanwhile. */
 async function fillUp(filler: Filler): Promise<void> {
   for (let round = 0; round < FILL_ROUNDS_MAX; round += 1) {
     await filler.grow();

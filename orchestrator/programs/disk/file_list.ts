@@ -1,4 +1,4 @@
-/** The regular files below a folder, to see what a node has written and what a fault has taken. */
+/** Lists the regular files below a folder, to see what a node has written and what a fault has lost. */
 import { type Dirent, lstatSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -7,7 +7,7 @@ export interface FileState {
   readonly changedAt: number;
 }
 
-/** By the path from the folder. */
+/** The state of each file, by its path relative to the folder. */
 export type FileList = ReadonlyMap<string, FileState>;
 
 /** Follows no symbolic link, and skips what a running node deletes meanwhile. */
@@ -15,7 +15,7 @@ export function listFiles(folder: string): FileList {
   const files = new Map<string, FileState>();
   const folders = [''];
   for (const parent of folders) {
-    for (const entry of entriesOf(join(folder, parent))) {
+    for (const entry of readEntries(join(folder, parent))) {
       const path = join(parent, entry.name);
       if (entry.isDirectory()) folders.push(path);
       const stats = entry.isFile() ? lstatSync(join(folder, path), { throwIfNoEntry: false }) : undefined;
@@ -25,7 +25,7 @@ export function listFiles(folder: string): FileList {
   return files;
 }
 
-function entriesOf(folder: string): Dirent[] {
+function readEntries(folder: string): Dirent[] {
   try {
     return readdirSync(folder, { withFileTypes: true });
   } catch (error) {
@@ -46,7 +46,7 @@ export interface FileLoss {
   readonly bytes: number;
 }
 
-/** The files that are shorter or gone. Lost overwrites do not show in a file's size. */
+/** Returns the files that are shorter or gone. Lost overwrites do not show in a file's size. */
 export function lossesBetween(before: FileList, after: FileList): FileLoss[] {
   return [...before]
     .map(([path, { bytes }]) => ({ path, bytes: bytes - (after.get(path)?.bytes ?? 0) }))

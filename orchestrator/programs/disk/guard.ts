@@ -1,6 +1,6 @@
 /**
- * The guard of all that harms a file system. A shutdown, a freeze, a filling and an unmount hit whichever file system holds a path,
- * and that is the machine's own if a mount is missing. So they take no path, only a descriptor that was checked here.
+ * Guards every operation that harms a file system. A shutdown, freeze, fill or unmount hits whichever file system holds a path,
+ * and that is the machine's own if a mount is missing. So these operations take no path, only a descriptor that was checked here.
  */
 import { constants, readdirSync, readFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
@@ -41,14 +41,14 @@ export async function onOwnDisk<T>(
   }
 }
 
-/** The loop device that holds the image, such as `/dev/loop3`. */
+/** Returns the loop device that holds the image, such as `/dev/loop3`. */
 export async function loopDeviceOf(image: string): Promise<string | undefined> {
   for (const name of readdirSync('/sys/block').filter((each) => /^loop\d+$/.test(each)))
     if (await isBackedBy(`/sys/block/${name}`, image)) return `/dev/${name}`;
   return undefined;
 }
 
-/** @param device its folder in /sys */
+/** Whether a loop device, given by its folder in /sys, holds the image. */
 async function isBackedBy(device: string, image: string): Promise<boolean> {
   const file = backingFile(device);
   if (file === image) return true;

@@ -11,7 +11,10 @@ import { runProgram } from './system_programs.ts';
 
 export const IMAGE_ENDING = '.ext4';
 const MODE = 0o600;
-/** No blocks are kept for root, so a full disk is full for all. Nothing is zeroed, so the image stays sparse. */
+/**
+ * The flags of `mkfs.ext4`. No blocks are reserved for root, so a full disk is full for every user. Nothing is zeroed, so the
+ * image stays sparse.
+ */
 const FORMAT = ['-q', '-F', '-m0', `-b${BLOCK_BYTES}`, '-E', 'lazy_itable_init=1,lazy_journal_init=1,nodiscard'];
 const MOUNT_OPTIONS = 'nosuid,nodev,noinit_itable';
 /** The place of the label in an image of ext4. */
@@ -24,20 +27,20 @@ export class DiskImage {
   readonly folder: string;
   readonly file: string;
 
-  /** @param folder its parent must exist */
+  /** The folder's parent must exist. */
   constructor(folder: string) {
     this.folder = join(realpathSync(dirname(folder)), basename(folder));
     this.file = this.folder + IMAGE_ENDING;
   }
 
-  /** The images that root has made in this folder. One that came with a download or a clone is never mounted. */
+  /** Returns the images that root has made in this folder. One that came with a download or a clone is never mounted. */
   static in(parent: string): DiskImage[] {
     if (!lstatSync(parent, { throwIfNoEntry: false })?.isDirectory()) return [];
     const isMadeHere = (name: string) => {
       const file = join(parent, name);
       const stats = lstatSync(file);
       const isOfRoot = stats.isFile() && stats.uid === 0 && (stats.mode & 0o777) === MODE;
-      // Only root can read the label, and others cannot mount.
+      // Only root can read the label. Other users skip that check, since they cannot mount the image anyway.
       return isOfRoot && (process.geteuid?.() !== 0 || labelIn(file) === labelFor(file));
     };
     return readdirSync(parent)
@@ -76,10 +79,7 @@ export class DiskImage {
     await this.#mount();
   }
 
-  /**
-   * Thaws the disk of a killed run, whose mount may be in another namespace, or gone.
-   * @returns whether it was frozen
-   */
+  /** Thaws the disk of a killed run, whose mount may be in another namespace, or gone. Resolves with whether it was frozen. */
   async thaw(): Promise<boolean> {
     if (await this.#isMounted()) return this.guarded(thaw);
     if ((await loopDeviceOf(this.file)) === undefined) return false;
@@ -87,7 +87,7 @@ export class DiskImage {
     return this.guarded((disk) => thaw(disk).finally(() => unmount(disk)));
   }
 
-  /** Turns the disk into a plain folder with the same files. The image goes last, so that this can be repeated after a crash. */
+  /** Turns the disk into a plain folder with the same files. The image is deleted last, so that this can be repeated after a crash. */
   async dissolve(): Promise<void> {
     const isUnpacked = !(await this.#isMounted()) && existsSync(this.folder) && readdirSync(this.folder).length > 0;
     if (!isUnpacked) {
@@ -141,7 +141,10 @@ export class DiskImage {
   }
 }
 
-/** Ties an image to its file. An archive can give a copy the same owner and mode, but neither the inode nor the time of birth. */
+/**
+ * Returns a label that ties an image to its file. A copy from an archive can have the same owner and mode, but not the same inode
+ * and creation time.
+ */
 function labelFor(file: string): string {
   const { ino, birthtimeNs } = lstatSync(file, { bigint: true });
   return createHash('sha256').update(`${ino} ${birthtimeNs}`).digest('hex').slice(0, LABEL.length);

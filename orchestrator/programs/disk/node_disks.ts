@@ -1,4 +1,4 @@
-/** The disks of all nodes of a run. */
+/** Handles the disks of all nodes of a run together. */
 import { counted } from '../../../basics/counted.ts';
 import { GamedayError } from '../../model/error.ts';
 import { whyNoOwnDisks } from './availability.ts';
@@ -7,7 +7,7 @@ import { DiskImage } from './image.ts';
 
 const GIBIBYTES = { default: 4, min: 0.0625, max: 1024 };
 
-/** The size of each disk. An image takes only the space that was written. */
+/** Returns the size of each disk. An image takes only the space that was written. */
 export function diskBytes(environment: NodeJS.ProcessEnv): number {
   const given = environment.GAMEDAY_DISK_GIB;
   const gibibytes = given ? Number(given) : GIBIBYTES.default;
@@ -29,7 +29,10 @@ export async function forEachDisk(
   );
 }
 
-/** Acts on all at once, and rejects with the first error only when all have ended: a clean-up must not overtake an action. */
+/**
+ * Runs the action on all items at once. It rejects with the first error only after all have ended, so that no clean-up begins
+ * while an action still runs.
+ */
 export async function forAll<T, R>(items: readonly T[], action: (item: T) => Promise<R>): Promise<R[]> {
   const results = await Promise.allSettled(items.map(action));
   return results.map((result) => {

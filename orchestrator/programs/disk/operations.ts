@@ -1,4 +1,4 @@
-/** What is done to a whole file system. Each function takes a descriptor from `guard.ts`, and passes on that same descriptor. */
+/** Operations on a whole file system. Each function takes a descriptor from `guard.ts`, and acts only through that descriptor. */
 import { constants } from 'node:fs';
 import { type FileHandle, open, statfs } from 'node:fs/promises';
 import { LOOP_MAJOR, type OwnDescriptor } from './guard.ts';
@@ -50,7 +50,7 @@ function ioctl(disk: OwnDescriptor, ...requests: readonly number[]): Started {
   return startProgram(language, [...IOCTL_SCRIPTS[language], ...requests.map(String)], disk);
 }
 
-/** The path of the open folder in this process. It leads to the same file system whatever is mounted or renamed meanwhile. */
+/** Returns the path of the open folder in this process. It leads to the same file system whatever is mounted or renamed meanwhile. */
 export function pathOf(disk: OwnDescriptor): string {
   return `/proc/self/fd/${disk}`;
 }
@@ -61,8 +61,8 @@ export async function shutDown(disk: OwnDescriptor): Promise<void> {
 }
 
 /**
- * Syncs, and then blocks every write. A process of its own holds the freeze, and ends it even if this one is killed.
- * @returns the thaw, which rejects if something else has thawed the disk before
+ * Syncs, and then blocks every write. A separate process holds the freeze, and ends it even if this process is killed. Returns the
+ * function that thaws the disk, which rejects if something else has thawed it before.
  */
 export async function freeze(disk: OwnDescriptor): Promise<() => Promise<unknown>> {
   const holder = ioctl(disk, REQUEST.freeze, REQUEST.thaw);
@@ -70,7 +70,7 @@ export async function freeze(disk: OwnDescriptor): Promise<() => Promise<unknown
   return holder.finish;
 }
 
-/** @returns whether the disk was frozen */
+/** Thaws the disk, and resolves with whether it was frozen. */
 export function thaw(disk: OwnDescriptor): Promise<boolean> {
   return ioctl(disk, REQUEST.thaw)
     .finish()
@@ -114,7 +114,7 @@ export class Filler {
     }
   }
 
-  /** Takes the space that is free now. ext4 keeps what it has reserved when it runs out. */
+  /** Allocates the space that is free now. ext4 keeps a partial allocation when it runs out of space. */
   async grow(): Promise<void> {
     const { bavail, blocks, bsize } = await statfs(`/proc/self/fd/${this.#file.fd}`);
     if (bavail === 0) return;

@@ -15,9 +15,9 @@ export function findProgram(name: string): string | undefined {
 export const INHERITED = '/proc/self/fd/3';
 
 export interface Started {
-  /** Resolves when the program has printed something, or has ended well. */
+  /** Resolves when the program has printed something, or has exited with 0. */
   readonly answered: Promise<unknown>;
-  /** Closes the program's input, and resolves with its output when it has ended well. */
+  /** Closes the program's input, and resolves with its output if it exits with 0. */
   finish(): Promise<string>;
 }
 

@@ -1,4 +1,4 @@
-/** Reads dashboards, and makes them fit for Grafana's file provisioning, which takes less than its import does. */
+/** Reads dashboards, and adapts them to Grafana's file provisioning, which accepts less than its import dialog does. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -26,7 +26,7 @@ interface Variable {
 }
 
 export interface Dashboards {
-  /** Their uids and their titles all differ. */
+  /** No two of these dashboards have the same uid or title. */
   readonly dashboards: readonly DashboardJson[];
   /** A sentence for each file that is left out. */
   readonly problems: readonly string[];
@@ -39,7 +39,7 @@ const TAG = 'gameday';
 /** What Grafana accepts as a uid. */
 const UID = /^[\w-]{1,40}$/;
 
-/** The files of dashboards that are about every system. */
+/** Returns the files of dashboards that are about every system. */
 export function sharedDashboardFiles(root: string, names: readonly SharedDashboard[]): string[] {
   return names.map((name) => join(root, 'grafana/dashboards', `${name}.json`));
 }
@@ -95,7 +95,7 @@ function withoutInputs({ __inputs: inputs = [], ...dashboard }: DashboardJson): 
   return JSON.parse(text) as DashboardJson;
 }
 
-/** The dashboard with all its queries of Prometheus sent to the data source `uid`, whichever it was made with. */
+/** Returns the dashboard with all its queries of Prometheus sent to the data source `uid`, whichever it was made with. */
 export function withDataSource(dashboard: DashboardJson, uid: string): DashboardJson {
   const changed = JSON.parse(JSON.stringify(dashboard), (key, value) =>
     key === 'datasource' && isFixedPrometheus(value) ? { type: 'prometheus', uid } : value,

@@ -1,4 +1,4 @@
-/** Writes what a Grafana of Gameday's loads at its start: the files of `grafana/provisioning/`, fitted to what is watched, and the dashboards. */
+/** Writes what Grafana loads at its start: the dashboards, and the files of `grafana/provisioning/` adapted to the watched system. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
@@ -8,19 +8,19 @@ export interface Provisioned {
   /** The root of Gameday's own files. */
   readonly root: string;
   readonly prometheusUrl: string;
-  /** Grafana builds its steps and `$__rate_interval` on it. */
+  /** Grafana derives its query steps and `$__rate_interval` from this interval. */
   readonly scrapeIntervalMs: number;
   readonly jaegerUrl?: string;
-  /** The first is Grafana's home page. */
+  /** The first dashboard is Grafana's home page. */
   readonly dashboards: readonly DashboardJson[];
 }
 
-/** @returns the environment variables with which Grafana finds and reads the files */
+/** Writes the files, and returns the environment variables with which Grafana finds and reads them. */
 export function writeProvisioning(directory: string, provisioned: Provisioned): Record<string, string | undefined> {
   const { root, prometheusUrl, scrapeIntervalMs, jaegerUrl } = provisioned;
   const provisioning = join(directory, 'provisioning');
   const dashboards = join(directory, 'dashboards');
-  // Grafana logs an error for each folder that it misses.
+  // Grafana logs an error for each of these folders that is missing.
   for (const folder of ['alerting', 'plugins', 'datasources', 'dashboards'])
     mkdirSync(join(provisioning, folder), { recursive: true });
   const read = (file: string) => readFileSync(join(root, 'grafana/provisioning', file), 'utf8');
@@ -28,7 +28,7 @@ export function writeProvisioning(directory: string, provisioned: Provisioned): 
 
   const sources = parseDocument(read('datasources/prometheus.yml'));
   const source = ['datasources', 0];
-  // The only Prometheus here. A panel that names no data source gets the default one.
+  // This is the only data source for Prometheus. As the default, it also serves panels that name no data source.
   sources.setIn([...source, 'isDefault'], true);
   sources.setIn([...source, 'jsonData', 'timeInterval'], `${Math.ceil(scrapeIntervalMs / 1000)}s`);
   if (jaegerUrl === undefined) sources.deleteIn([...source, 'jsonData', 'exemplarTraceIdDestinations']);

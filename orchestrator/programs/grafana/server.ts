@@ -9,7 +9,7 @@ import { type Provisioned, writeProvisioning } from './provisioning.ts';
 
 export interface GrafanaOptions extends Provisioned {
   readonly installation: Installation;
-  /** It is emptied, and then holds Grafana's settings and data. */
+  /** This folder is emptied, and then holds Grafana's settings and data. */
   readonly directory: string;
   /** The port on 127.0.0.1. */
   readonly port: number;
@@ -25,7 +25,7 @@ const SETTINGS = {
   GF_SERVER_ENFORCE_DOMAIN: 'true',
   GF_AUTH_ANONYMOUS_ENABLED: 'true',
   GF_AUTH_ANONYMOUS_ORG_ROLE: 'Viewer',
-  // It lets a viewer use Explore, where exemplars lead, and change a panel without saving it.
+  // This setting lets a viewer use Explore, where exemplars lead, and change a panel without saving it.
   GF_USERS_VIEWERS_CAN_EDIT: 'true',
   GF_AUTH_DISABLE_LOGIN_FORM: 'true',
   GF_AUTH_BASIC_ENABLED: 'false',
@@ -85,13 +85,13 @@ export function grafanaProgram(options: GrafanaOptions): ServerProgram {
 }
 
 export interface View {
-  /** Milliseconds since 1970, or Grafana's words, such as `now-15m`. */
+  /** Epoch milliseconds, or a relative time such as `now-15m`. */
   readonly from: number | string;
   readonly to: number | string;
   readonly runId?: string;
 }
 
-/** The link to a dashboard. Its links to the others keep the time and the variables. */
+/** Returns the link to a dashboard. Its links to the others keep the time and the variables. */
 export function dashboardLink(grafanaUrl: string, dashboard: SharedDashboard, { from, to, runId }: View): string {
   const query = new URLSearchParams({ from: timeText(from), to: timeText(to) });
   if (runId !== undefined) query.set('var-run_id', runId);

@@ -1,4 +1,7 @@
-/** Says whether this machine can give a run namespaces, and if not, what to do. It tries them, in namespaces that end at once. */
+/**
+ * Says whether this machine can give a run namespaces, and if not, what to do. It finds out by creating namespaces that end at
+ * once.
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { type Namespace, unshareWords } from './own.ts';
@@ -8,9 +11,9 @@ export interface Machine {
   readonly platform: string;
   readonly isRoot: boolean;
   has(program: SystemProgram): boolean;
-  /** The value of a setting below `/proc/sys`; undefined if the kernel lacks it. */
+  /** Returns the value of a setting below `/proc/sys`, or undefined if the kernel lacks it. */
   setting(path: string): string | undefined;
-  /** Runs a command. Returns undefined if it succeeds, otherwise its complaint. */
+  /** Runs a command. Returns undefined if it succeeds, otherwise its error message. */
   attempt(words: readonly string[]): string | undefined;
 }
 
@@ -42,7 +45,7 @@ const RESTRICTIONS = [
 /** sudo has a `PATH` of its own, which lacks a Node from nvm. */
 const AS_ROOT = 'run Gameday as root: put `sudo env "PATH=$PATH"` before the command';
 
-/** True, or the reason why a run cannot have a namespace of this kind. */
+/** Returns true, or the reason why a run cannot have a namespace of this kind. */
 export function namespaceAvailable(kind: Namespace, machine = THIS_MACHINE): true | string {
   const { platform, isRoot } = machine;
   if (platform !== 'linux')

@@ -1,9 +1,8 @@
 /**
- * A network namespace and an address for each member of a cluster. A bridge in the namespace of this process joins
- * them, so its clients reach all members, and members reach each other.
- *
- * This process holds each namespace by an open file. So a namespace has no name on the machine, and is gone once this
- * process and the member's have ended.
+ * Gives each member of a cluster a network namespace and an address. A Linux bridge device in this process's namespace joins them,
+ * so that its clients reach all members, and members reach each other.
+ * This process holds each namespace by an open file. So a namespace has no name on the machine, and is gone once this process and
+ * the member's have ended.
  */
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { isInOwn } from './own.ts';
@@ -24,7 +23,7 @@ export class NodeNetwork {
 
   private constructor() {}
 
-  /** Nothing is left when it rejects. */
+  /** Creates the namespaces. If it rejects, none is left. */
   static async create(count: number): Promise<NodeNetwork> {
     assertOwnNetwork();
     const network = new NodeNetwork();
@@ -51,25 +50,25 @@ export class NodeNetwork {
   }
 
   host(position: number): string {
-    return addressOf(position);
+    return memberAddress(position);
   }
 
-  /** The source address of the member's Ethernet frames. */
+  /** Returns the source address of the member's Ethernet frames. */
   hardwareAddress(position: number): string {
-    return hardwareAddressOf(addressOf(position));
+    return toHardwareAddress(memberAddress(position));
   }
 
-  /** The file that stands for the member's namespace. */
+  /** Returns the file that stands for the member's namespace. */
   file(position: number): string {
     return `/proc/${process.pid}/fd/${this.#descriptors[position]}`;
   }
 
-  /** The words that run a command in the member's namespace, with the same process id. */
+  /** Returns the words that run a command in the member's namespace, with the same process id. */
   wrap(position: number, words: readonly string[]): string[] {
     return [systemProgram('nsenter'), `--net=${this.file(position)}`, '--', ...words];
   }
 
-  /** Removes the bridge, so that this process can make another. The members' addresses then have no route. */
+  /** Removes the bridge device, so that this process can make another. The members' addresses then have no route. */
   async close(): Promise<void> {
     try {
       await runProgram([systemProgram('ip'), 'link', 'delete', 'group', String(GROUP)]);
@@ -86,7 +85,7 @@ function assertOwnNetwork(): void {
   if (route !== undefined) throw new Error(`the network of this process is in use: it has the route ${route.trim()}`);
 }
 
-/** With forwarding, a member that dials the internet gets an error at once, since there is no route. */
+/** Turns forwarding on. A member that dials the internet then gets an error at once, since there is no route. */
 function refuseOtherAddresses(): void {
   try {
     writeFileSync('/proc/sys/net/ipv4/ip_forward', '1');
@@ -95,16 +94,16 @@ function refuseOtherAddresses(): void {
   }
 }
 
-function addressOf(position: number): string {
+function memberAddress(position: number): string {
   const number = FIRST_MEMBER + position;
   return `10.77.${number >> 8}.${number & 255}`;
 }
 
-function portOf(position: number): string {
+function bridgePortName(position: number): string {
   return `member${position}`;
 }
 
-function hardwareAddressOf(address: string): string {
+function toHardwareAddress(address: string): string {
   const bytes = [2, 0, ...address.split('.').map(Number)];
   return bytes.map((byte) => byte.toString(16).padStart(2, '0')).join(':');
 }
@@ -115,21 +114,24 @@ function up(device: string): string[] {
   return [...withoutIpv6, `link set ${device} up`];
 }
 
-/** Learnt neighbours of all namespaces share one table with the machine's. Its 1024 entries are full at 32 members. */
+/**
+ * Returns commands for permanent ARP entries. Learnt entries of all namespaces share the machine's table of 1024, which 32 members
+ * fill.
+ */
 function neighbours(device: string, addresses: readonly string[]): string[] {
-  return addresses.map((each) => `neighbour add ${each} lladdr ${hardwareAddressOf(each)} dev ${device} nud permanent`);
+  return addresses.map((each) => `neighbour add ${each} lladdr ${toHardwareAddress(each)} dev ${device} nud permanent`);
 }
 
 /** @param pids a process in each member's namespace */
 function bridgeCommands(pids: readonly number[]): string {
   // Without `gso_max_segs`, TCP hands over 64 KB at once, and a rule would drop them as one packet.
   const member = (pid: number, position: number) => [
-    `link add ${portOf(position)} group ${GROUP} master ${BRIDGE} type veth` +
-      ` peer name eth0 address ${hardwareAddressOf(addressOf(position))} gso_max_segs 1 netns ${pid}`,
-    ...up(portOf(position)),
+    `link add ${bridgePortName(position)} group ${GROUP} master ${BRIDGE} type veth` +
+      ` peer name eth0 address ${toHardwareAddress(memberAddress(position))} gso_max_segs 1 netns ${pid}`,
+    ...up(bridgePortName(position)),
   ];
   return lines([
-    `link add ${BRIDGE} group ${GROUP} address ${hardwareAddressOf(GATEWAY)} type bridge mcast_snooping 0`,
+    `link add ${BRIDGE} group ${GROUP} address ${toHardwareAddress(GATEWAY)} type bridge mcast_snooping 0`,
     `address add ${GATEWAY}/${PREFIX_LENGTH} broadcast + dev ${BRIDGE}`,
     ...up(BRIDGE),
     ...pids.flatMap(member),
@@ -137,17 +139,20 @@ function bridgeCommands(pids: readonly number[]): string {
   ]);
 }
 
-/** A bridge sends packets for a member that it has not heard to all, where the rules of others would count them. */
+/**
+ * Returns commands for static forwarding entries. Without one, the bridge device floods a member's packets to all members, whose
+ * rules would count them.
+ */
 function forwardingCommands(count: number): string {
   return lines(
     addresses(count).map(
-      (each, position) => `fdb add ${hardwareAddressOf(each)} dev ${portOf(position)} master static`,
+      (each, position) => `fdb add ${toHardwareAddress(each)} dev ${bridgePortName(position)} master static`,
     ),
   );
 }
 
 function memberCommands(position: number, count: number): string {
-  const own = addressOf(position);
+  const own = memberAddress(position);
   return lines([
     'link set lo up',
     `address add ${own}/${PREFIX_LENGTH} broadcast + dev eth0`,
@@ -159,7 +164,7 @@ function memberCommands(position: number, count: number): string {
 }
 
 function addresses(count: number): string[] {
-  return Array.from({ length: count }, (_, position) => addressOf(position));
+  return Array.from({ length: count }, (_, position) => memberAddress(position));
 }
 
 function lines(commands: readonly string[]): string {

@@ -12,7 +12,7 @@ const LEFT_VARIABLE = 'GAMEDAY_LEFT_NAMESPACES';
 const PROXY_VARIABLE = /^(https?|all)_proxy$/i;
 
 /**
- * The words that start a command in new namespaces. It keeps the process id. Without root it also gets a user
+ * Returns the words that start a command in new namespaces. It keeps the process id. Without root it also gets a user
  * namespace, in which it keeps its user id and has all capabilities: PostgreSQL refuses the id 0.
  */
 export function unshareWords(namespaces: readonly Namespace[], isRoot = process.getuid?.() === 0): string[] {
@@ -20,7 +20,7 @@ export function unshareWords(namespaces: readonly Namespace[], isRoot = process.
   return [systemProgram('unshare'), ...user, ...namespaces.map((kind) => KINDS[kind].flag), '--'];
 }
 
-/** The command line and environment with which a command runs in namespaces for which `isInOwn` holds. */
+/** Returns the command line and environment with which a command runs in namespaces for which `isInOwn` holds. */
 export function inOwn(
   namespaces: readonly Namespace[],
   words: readonly string[],

@@ -33,7 +33,7 @@ export interface WaitingProgram {
   finish(input: string): Promise<string>;
 }
 
-/** The program leads a process group, so that Ctrl-C in the terminal cannot end it halfway. */
+/** Starts a program in a process group of its own, so that Ctrl-C in the terminal cannot end it halfway. */
 export async function startProgram([command, ...words]: readonly string[]): Promise<WaitingProgram> {
   const failure = (why: string) => new GamedayError('PROCESS_START', `${[command, ...words].join(' ')} failed: ${why}`);
   const child = spawn(command!, words, { detached: true });

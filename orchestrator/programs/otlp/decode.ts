@@ -21,7 +21,7 @@ const EXPORT = protobuf
     message Status { string message = 2; int32 code = 3; }`)
   .root.lookupType('Export');
 
-/** Hexadecimal in JSON, bytes in protobuf. */
+/** An id is hexadecimal text in JSON, and bytes in protobuf. */
 type Id = string | Buffer;
 
 interface ResourceSpans {
@@ -47,14 +47,14 @@ export function readExport(body: Buffer, format: 'json' | 'protobuf'): TraceSpan
   const { resourceSpans = [] }: { resourceSpans?: readonly ResourceSpans[] } =
     format === 'json' ? JSON.parse(body.toString()) : EXPORT.toObject(EXPORT.decode(body), { longs: String });
   return resourceSpans.flatMap(({ resource, scopeSpans = [] }) => {
-    const source = printable(sourceOf(resource));
+    const source = printable(sourceName(resource));
     return scopeSpans
-      .flatMap(({ spans = [] }) => spans.map((span) => spanOf(span, source)))
+      .flatMap(({ spans = [] }) => spans.map((span) => toTraceSpan(span, source)))
       .filter(({ from, to }) => from > 0 && to >= from && Number.isFinite(to));
   });
 }
 
-function spanOf(span: OtlpSpan, source: string): TraceSpan {
+function toTraceSpan(span: OtlpSpan, source: string): TraceSpan {
   const hex = (id: Id) => printable(typeof id === 'string' ? id.toLowerCase() : id.toString('hex'));
   const milliseconds = (nanoseconds: string | number) => Math.round(Number(nanoseconds) / 1000) / 1000;
   return {
@@ -69,7 +69,7 @@ function spanOf(span: OtlpSpan, source: string): TraceSpan {
   };
 }
 
-function sourceOf(resource: ResourceSpans['resource']): string {
+function sourceName(resource: ResourceSpans['resource']): string {
   const attribute = (name: string) => resource?.attributes?.find(({ key }) => key === name)?.value?.stringValue;
   const instance = attribute('service.instance.id');
   if (instance === undefined) return attribute('service.name') ?? 'unknown';

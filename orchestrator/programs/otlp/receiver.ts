@@ -41,7 +41,7 @@ export async function receiveSpans(options: SpanReceiverOptions): Promise<SpanRe
     if (!Object.hasOwn(FORMATS, type)) return void response.writeHead(415).end();
     try {
       // The library for protobuf is slow to load, and the nodes wait for the receiver.
-      const [body, { readExport }] = await Promise.all([bodyOf(request), import('./decode.ts')]);
+      const [body, { readExport }] = await Promise.all([readBody(request), import('./decode.ts')]);
       store(readExport(body, FORMATS[type]));
       response.writeHead(200, { 'content-type': type }).end(FORMATS[type] === 'json' ? '{}' : '');
     } catch (error) {
@@ -60,7 +60,7 @@ export async function receiveSpans(options: SpanReceiverOptions): Promise<SpanRe
   };
 }
 
-async function bodyOf(request: IncomingMessage): Promise<Buffer> {
+async function readBody(request: IncomingMessage): Promise<Buffer> {
   const parts: Buffer[] = [];
   let bytes = 0;
   for await (const part of request as AsyncIterable<Buffer>) {

@@ -15,7 +15,7 @@ export interface Account {
 const NO_CAPABILITIES = ['--inh-caps=-all', '--ambient-caps=-all'];
 
 /**
- * The account to change to. Undefined if the command runs as Gameday does: no user is named, it is root, or Gameday is not root.
+ * Returns the account to change to. Undefined if the command runs as Gameday does: no user is named, it is root, or Gameday is not root.
  * @throws PROCESS_START
  */
 export function accountOf(user: string | undefined, ownUid = process.getuid?.()): Account | undefined {
@@ -48,7 +48,7 @@ export function withoutCapabilities(words: readonly string[]): readonly string[]
   return hasAll ? [setpriv() ?? 'setpriv', ...NO_CAPABILITIES, '--', ...words] : words;
 }
 
-/** The variables by which programs learn their account. */
+/** Returns the variables by which programs learn their account. */
 export function variablesOf({ name, home }: Account): Record<string, string> {
   return { USER: name, LOGNAME: name, HOME: home };
 }

@@ -27,7 +27,7 @@ export interface ChildOptions {
   readonly mark?: string;
 }
 
-/** The error for a process that could not be created. */
+/** Returns the error for a process that could not be created. */
 function startError({ name, command, workingDirectory }: ChildOptions, cause: NodeJS.ErrnoException): GamedayError {
   let why = cause.message;
   if (cause.code === 'EACCES') why = `"${command}" is not executable`;
@@ -121,7 +121,7 @@ export class Child {
     return this.#status;
   }
 
-  /** The last lines that this process wrote; empty when the file is gone. */
+  /** Returns the last lines that this process wrote, or an empty result when the file is gone. */
   logTail(lines: number): string {
     return tailOf(this.#log.file, lines, this.#log.start);
   }
@@ -165,7 +165,7 @@ export function signalGroup(pid: number, signal: NodeJS.Signals): void {
 }
 
 /**
- * The child's environment, with `NO_PROXY` extended. A proxy is only for downloading tools, not for loopback or for the
+ * Returns the child's environment, with `NO_PROXY` extended. A proxy is only for downloading tools, not for loopback or for the
  * nodes in `added.NO_PROXY`.
  */
 export function childEnvironment(own: NodeJS.ProcessEnv, added: NodeJS.ProcessEnv): NodeJS.ProcessEnv {

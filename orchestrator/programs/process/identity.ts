@@ -14,7 +14,7 @@ export interface ProcessIdentity {
 export const ENDED_AT_ONCE = '';
 
 /**
- * The identity of a process; undefined if it does not exist. A zombie counts as gone, since it holds no resources and
+ * Returns the identity of a process, or undefined if it does not exist. A zombie counts as gone, since it holds no resources and
  * handles no signals.
  */
 export function identify(pid: number): ProcessIdentity | undefined {

@@ -47,7 +47,7 @@ export function findLeftovers(base: string): LeftoverSearch {
   };
 }
 
-/** The live processes of a registry entry. For a node these are all its descendants, even if its command has ended. */
+/** Returns the live processes of a registry entry. For a node these are all its descendants, even if its command has ended. */
 function liveProcessesOf(entry: Leftover): Leftover[] {
   if (entry.mark === undefined) return isRunning(entry) ? [entry] : [];
   return new ProcessTree([entry]).members().map(({ pid, started }) => ({ ...entry, pid, started }));

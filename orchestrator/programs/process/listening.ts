@@ -1,23 +1,26 @@
-/** The ports on which processes listen, in whichever network namespace they are. */
+/** Finds the ports on which processes listen, in whichever network namespace they are. */
 
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
 /** The tables of `/proc/PID/net`, each with the state of a socket that waits for clients. */
 const TABLES = { tcp: '0A', tcp6: '0A', udp: '07', udp6: '07' };
 
-/** TCP and UDP ports. Undefined if they cannot be seen: outside Linux, or without the right to inspect the processes. */
+/**
+ * Returns the TCP and UDP ports, or undefined if they cannot be seen: outside Linux, or without the right to inspect the
+ * processes.
+ */
 export function listeningPorts(pids: readonly number[]): number[] | undefined {
   if (process.platform !== 'linux') return undefined;
   const ports = new Set<number>();
   try {
-    for (const pid of pids) for (const port of portsOf(pid)) ports.add(port);
+    for (const pid of pids) for (const port of readPorts(pid)) ports.add(port);
   } catch {
     return undefined;
   }
   return [...ports].sort((a, b) => a - b);
 }
 
-function portsOf(pid: number): number[] {
+function readPorts(pid: number): number[] {
   const descriptors = unlessGone(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
   const open = descriptors.map((descriptor) => unlessGone(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)));
   if (!open.some((target) => target?.startsWith('socket:'))) return [];
@@ -30,7 +33,7 @@ function portsOf(pid: number): number[] {
   });
 }
 
-/** Undefined if the process or the descriptor has ended meanwhile. */
+/** Returns the result of `read`, or undefined if the process or the descriptor has ended meanwhile. */
 function unlessGone<T>(read: () => T): T | undefined {
   try {
     return read();

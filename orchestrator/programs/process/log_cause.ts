@@ -12,7 +12,7 @@ const LINES_MAX = 3;
 /** The lowest level of pino and bunyan that is an error. */
 const ERROR_LEVEL = 50;
 
-/** The last lines of a log after the byte offset `start`, without colours; empty if the file cannot be read. */
+/** Returns the last lines of a log after the byte offset `start`, without colours, or an empty result if the file cannot be read. */
 export function tailOf(file: string, lines: number, start = 0): string {
   try {
     const log = readFileSync(file).subarray(start).toString();
@@ -23,19 +23,19 @@ export function tailOf(file: string, lines: number, start = 0): string {
 }
 
 /**
- * The last serious line of text, else the last error of a JSON log, else the last lines of text. Undefined when there
- * is none.
+ * Returns the last line of text that looks like an error, or else the last error of a JSON log, or else the last lines of text. An
+ * empty log gives undefined.
  */
 export function causeIn(log: string): string | undefined {
   const lines = withoutColors(log)
     .split(/[\r\n]/)
     .filter((line) => line.trim() !== '');
-  const records = lines.map(recordOf);
+  const records = lines.map(parseRecord);
   const texts = lines.filter((line, place) => records[place] === undefined && !STACK.test(line));
   return (
     texts.findLast((line) => SERIOUS.test(line))?.trim() ??
     records
-      .flatMap((record) => (record && isError(record) ? [sentenceOf(record)] : []))
+      .flatMap((record) => (record && isError(record) ? [formatRecord(record)] : []))
       .findLast((text) => text !== '') ??
     (texts
       .slice(-LINES_MAX)
@@ -47,7 +47,7 @@ export function causeIn(log: string): string | undefined {
 
 type LogRecord = Readonly<Record<string, unknown>>;
 
-function recordOf(line: string): LogRecord | undefined {
+function parseRecord(line: string): LogRecord | undefined {
   if (!line.startsWith('{')) return undefined;
   try {
     return JSON.parse(line) as LogRecord;
@@ -61,7 +61,7 @@ function isError({ level }: LogRecord): boolean {
 }
 
 /** Formats a JSON record of pino or zap as `msg: err.message`. */
-function sentenceOf({ msg, message = msg, err, error = err }: LogRecord): string {
+function formatRecord({ msg, message = msg, err, error = err }: LogRecord): string {
   const because = typeof error === 'object' && error !== null ? (error as { message?: unknown }).message : error;
   const parts = [message, because].filter((part): part is string => typeof part === 'string' && part !== '');
   const [first = '', second = ''] = parts;

@@ -19,13 +19,13 @@ export function newMark(): string {
   return String(MARK_MIN + randomInt(MARKS));
 }
 
-/** The mark of a process, on Linux only. Undefined if it has none or has ended. */
+/** Returns the mark of a process, on Linux only. Undefined if it has none or has ended. */
 export function markOf(pid: number): string | undefined {
   const limit = /^Max file locks +(\d{15}) /m.exec(procFile(pid, 'limits'))?.[1];
   return limit ?? markIn(procFile(pid, 'environ').split('\0'));
 }
 
-/** @param environment entries of the form `NAME=value` */
+/** Finds the mark among environment entries of the form `NAME=value`. */
 export function markIn(environment: readonly string[]): string | undefined {
   return environment.find((entry) => entry.startsWith(`${MARK_VARIABLE}=`))?.slice(MARK_VARIABLE.length + 1);
 }
@@ -46,7 +46,7 @@ export function withMarkAsLimit(
   return [prlimit, `--locks=${mark}:`, '--', ...words];
 }
 
-/** The file that would be executed for the command; undefined if there is none. */
+/** Returns the file that would be executed for the command, or undefined if there is none. */
 export function findProgram(command: string, path: string, workingDirectory: string): string | undefined {
   const folders = command.includes('/') ? [''] : path.split(delimiter);
   return folders.map((folder) => resolve(workingDirectory, folder, command)).find(isProgram);

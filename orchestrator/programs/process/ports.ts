@@ -1,4 +1,4 @@
-/** Free ports on loopback, held until the moment they are needed. */
+/** Reserves free ports on loopback, and holds them until they are needed. */
 import { randomInt } from 'node:crypto';
 import { createServer, type Server } from 'node:net';
 
@@ -16,7 +16,7 @@ export class PortReservation {
 
   constructor(servers: readonly Server[]) {
     this.#servers = servers;
-    this.ports = servers.map(portOf);
+    this.ports = servers.map(boundPort);
   }
 
   async release(): Promise<void> {
@@ -57,7 +57,7 @@ async function tryListen(port: number): Promise<Server | undefined> {
   });
 }
 
-function portOf(server: Server): number {
+function boundPort(server: Server): number {
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('a TCP server without a port');
   return address.port;

@@ -18,13 +18,13 @@ export interface ProcessRow {
 export interface ProcessTable {
   readonly rows: readonly ProcessRow[];
   /**
-   * The processes that carry a mark.
+   * Returns the processes that carry a mark.
    * @param since `started` of the marked command; older processes are skipped
    */
   marked(mark: string, since: string): readonly ProcessRow[];
 }
 
-/** The most listings of `/proc` for one table, if new processes keep appearing. */
+/** `/proc` is listed at most this often for one table, if new processes keep appearing. */
 const LISTINGS_MAX = 5;
 const PS_COLUMNS = 'pid=,ppid=,pgid=,stat=,lstart=';
 const PS_OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
@@ -67,11 +67,14 @@ function tableFromProc(): ProcessTable {
   return {
     rows,
     marked: (mark, since) =>
-      rows.filter((row) => ticksOf(row.started) >= ticksOf(since) && cachedMarkOf(row.pid) === mark),
+      rows.filter((row) => startTicks(row.started) >= startTicks(since) && cachedMarkOf(row.pid) === mark),
   };
 }
 
-/** The children of `kthreadd`, which are most of `/proc` on many machines. None in a container, where pid 2 is something else. */
+/**
+ * Returns the children of `kthreadd`, which are most of `/proc` on many machines. A container has none, since its pid 2 is
+ * something else.
+ */
 function kernelThreads(): ReadonlySet<number> {
   try {
     if (!/^2 \(kthreadd\) \w 0 0 0 /.test(readFileSync('/proc/2/stat', 'utf8'))) return new Set();
@@ -102,12 +105,12 @@ function bootId(): string {
   return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
 }
 
-/** The start time in ticks since boot; 0 if it is unknown. */
-function ticksOf(started: string): number {
+/** Returns the start time in ticks since boot; 0 if it is unknown. */
+function startTicks(started: string): number {
   return Number(started.split(':')[1]) || 0;
 }
 
-/** Exported so that it is tested on Linux, too. */
+/** Reads the table from `ps`. It is exported so that it is tested on Linux, too. */
 export function tableFromPs(): ProcessTable {
   const rows = rowsFromPs(ps('-A', '-o', PS_COLUMNS));
   let marks: ReadonlyMap<number, string | undefined> | undefined;

@@ -38,7 +38,7 @@ export class ProcessTree {
     this.#readTable = readTable;
   }
 
-  /** The live members, parents before their children. */
+  /** Returns the live members, parents before their children. */
   members(table = this.#readTable()): readonly ProcessRow[] {
     return this.#scan(table, []);
   }
@@ -74,7 +74,7 @@ export class ProcessTree {
     }
   }
 
-  /** SIGCONT, children first: `su` and `sudo` stop themselves when they find their child stopped. */
+  /** Sends SIGCONT, to children first, because `su` and `sudo` stop themselves when they find their child stopped. */
   resume(): void {
     send(this.members().toReversed(), 'SIGCONT');
   }
@@ -91,12 +91,12 @@ export class ProcessTree {
       send(fresh, 'SIGSTOP');
       frozen.push(...fresh);
     }
-    // Children first: the kernel wakes a stopped group whose parent has ended.
+    // Children are killed first, because the kernel wakes a stopped group whose parent has ended.
     send(frozen.toReversed(), 'SIGKILL');
     return frozen;
   }
 
-  /** SIGKILL; resolves with the number of processes when all are gone. */
+  /** Sends SIGKILL, and resolves with the number of processes when all are gone. */
   async kill(): Promise<number> {
     const started = performance.now();
     const killed = this.killNow();
@@ -155,7 +155,7 @@ export class ProcessTree {
         if (isFounded) sessions.add(row.session);
       }
     }
-    const found = [...members.values()].sort((a, b) => depthOf(a, members) - depthOf(b, members));
+    const found = [...members.values()].sort((a, b) => depthInTree(a, members) - depthInTree(b, members));
     this.#known = found;
     return found;
   }
@@ -182,7 +182,7 @@ function includes(processes: readonly ProcessIdentity[], wanted: ProcessIdentity
   return processes.some((other) => isSameProcess(other, wanted));
 }
 
-function depthOf(row: ProcessRow, members: ReadonlyMap<number, ProcessRow>): number {
+function depthInTree(row: ProcessRow, members: ReadonlyMap<number, ProcessRow>): number {
   let depth = 0;
   for (let at = members.get(row.parent); at !== undefined && depth < members.size; at = members.get(at.parent))
     depth += 1;
@@ -208,7 +208,7 @@ function pollAfter(started: number): Promise<void> {
   return delay(Math.min(POLL_MS.max, POLL_MS.min + (performance.now() - started) / 10));
 }
 
-/** The subject of a message: `process 12 is`, `processes 12, 13 are`. */
+/** Returns the subject of a message: `process 12 is`, `processes 12, 13 are`. */
 function describeProcesses(processes: readonly ProcessRow[]): string {
   const pids = processes.map(({ pid }) => pid).join(', ');
   return processes.length === 1 ? `process ${pids} is` : `processes ${pids} are`;

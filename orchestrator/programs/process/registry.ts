@@ -58,7 +58,7 @@ export class ProcessRegistry {
     if (self !== undefined) this.#write();
   }
 
-  /** The marker for a child's environment. */
+  /** Returns the marker for a child's environment. */
   environment(): Record<string, string> {
     return { [RUN_ID_VARIABLE]: this.runId, [RUN_DIRECTORY_VARIABLE]: this.runDirectory };
   }
@@ -68,7 +68,7 @@ export class ProcessRegistry {
     return this.#content.processes;
   }
 
-  /** The processes of this name that any command has started in a detached cluster. Empty in a run. */
+  /** Returns the processes of this name that any command has started in a detached cluster. Empty in a run. */
   sharedAs(name: string): readonly RegisteredProcess[] {
     return this.#isShared ? this.#latest().filter((entry) => entry.name === name) : [];
   }

@@ -7,7 +7,7 @@ import type { Child, ChildOptions } from './child.ts';
 
 export interface ServerProgram extends Pick<ChildOptions, 'name' | 'command' | 'arguments' | 'environment'> {
   readonly url: string;
-  /** Answers 2xx once the program is ready. */
+  /** This URL answers 2xx once the program is ready. */
   readonly readyUrl: string;
   /** How long it may take to start; a minute unless given. */
   readonly startMs?: number;
@@ -24,7 +24,10 @@ const START_MS = 60_000;
 const ANSWER_MS = 2000;
 const POLL_MS = 100;
 
-/** Throws PROCESS_START with the end of the log, or the signal's reason. The program is stopped then. */
+/**
+ * Starts the program and waits until it is ready. Otherwise it stops the program, and throws PROCESS_START with the end of the
+ * log, or the signal's reason.
+ */
 export async function startServer(program: ServerProgram, { directory, spawn, signal }: ServerPlace): Promise<Child> {
   const { url: _, readyUrl, startMs = START_MS, ...command } = program;
   const child = await spawn({

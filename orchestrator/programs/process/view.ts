@@ -9,13 +9,13 @@ import { shellWord } from '../../model/shell_word.ts';
 import { isInOwn } from '../namespaces/own.ts';
 import { findProgram } from './mark.ts';
 
-/** A closed folder, and what is put into its stand-in. */
+/** A folder that the account may not enter, and the paths that stay visible in the empty folder that is mounted over it. */
 export interface Cover {
   readonly folder: string;
   readonly paths: readonly string[];
 }
 
-/** As in the kernel. */
+/** A path may lead through this many symbolic links, as in the kernel. */
 const LINKS_MAX = 40;
 const CAP_SYS_ADMIN = 21n;
 
@@ -25,11 +25,11 @@ export function isClosed(stats: Stats, { uid, gid }: Owner): boolean {
 }
 
 /**
- * The covers that make the paths reachable, outer ones first. None if the account reaches them as they are.
- * @param paths absolute; missing ones and closed folders are ignored
+ * Returns the covers that make the paths reachable, outer ones first. There are none if the account already reaches them.
+ * @param paths absolute paths; missing ones and folders that the account may not enter are ignored
  */
 export function coversFor(paths: readonly string[], account: Owner): Cover[] {
-  const wanted = new Set(paths.flatMap((path) => stationsOf(path, account)));
+  const wanted = new Set(paths.flatMap((path) => resolveWithLinks(path, account)));
   const covers = new Map<string, string[]>();
   for (const path of [...wanted].sort()) {
     let cover: string | undefined;
@@ -44,13 +44,16 @@ export function coversFor(paths: readonly string[], account: Owner): Cover[] {
     .sort((a, b) => a.folder.length - b.folder.length);
 }
 
-/** From the root down. */
+/** Returns the ancestors of a path, from the root down. */
 export function foldersAbove(path: string): string[] {
   return path === dirname(path) ? [] : [...foldersAbove(dirname(path)), dirname(path)];
 }
 
-/** The links on the way to a path, and its end. The way stops at what the account owns, since a node may have laid a link there. */
-function stationsOf(path: string, account: Owner): string[] {
+/**
+ * Resolves a path, and returns the symbolic links on the way and its end. It stops at anything that the account owns, since a node
+ * may have put a link there.
+ */
+function resolveWithLinks(path: string, account: Owner): string[] {
   const links: string[] = [];
   const rest = path.split(sep);
   let place: string = sep;
@@ -69,7 +72,7 @@ function stationsOf(path: string, account: Owner): string[] {
   return isClosed(statSync(place), account) ? links : [...links, place];
 }
 
-/** Undefined for a text that is no path, too. */
+/** Like `lstatSync`, but returns undefined for any error, as for a text that is no path. */
 export function statsOf(path: string): Stats | undefined {
   try {
     return lstatSync(path);
@@ -78,24 +81,27 @@ export function statsOf(path: string): Stats | undefined {
   }
 }
 
-/** False for root in a container that is not privileged. */
+/** Whether this process may mount covers. Root in an unprivileged container may not. */
 export function mayCover(): boolean {
   const [, effective = '0'] = /^CapEff:\s+(\w+)$/m.exec(readFileSync('/proc/self/status', 'utf8')) ?? [];
   return ((BigInt(`0x${effective}`) >> CAP_SYS_ADMIN) & 1n) === 1n;
 }
 
-/** The words that run a command behind the covers, with the same process id. */
+/** Returns the words that run a command behind the covers, with the same process id. */
 export function behindCovers(covers: readonly Cover[], workingDirectory: string, words: readonly string[]): string[] {
   if (covers.length === 0) return [...words];
   const mount = `${shellWord(program('mount'))} --no-mtab --no-canonicalize`;
-  const script = [...covers.flatMap((cover) => linesOf(cover, mount)), `cd ${shellWord(workingDirectory)}`];
+  const script = [...covers.flatMap((cover) => mountCommands(cover, mount)), `cd ${shellWord(workingDirectory)}`];
   // The new namespace must lose a disk when the run unmounts it, or the disk would stay in use.
   const sharing = isInOwn('mount') ? inShell([`${mount} --make-rshared /`]) : [];
   return [...sharing, program('unshare'), '--mount', '--propagation=slave', '--', ...inShell(script), ...words];
 }
 
-/** The shell stays in the covered folder, so it still reaches what lies there. */
-function linesOf({ folder, paths }: Cover, mount: string): string[] {
+/**
+ * Returns the shell commands that mount a cover. The shell's working directory is the covered folder, so it still reaches the
+ * original files.
+ */
+function mountCommands({ folder, paths }: Cover, mount: string): string[] {
   const folders = paths.map((path) => (lstatSync(path).isDirectory() ? path : dirname(path)));
   const show = (path: string) => {
     const [stats, target] = [lstatSync(path), shellWord(path)];
@@ -111,7 +117,10 @@ function linesOf({ folder, paths }: Cover, mount: string): string[] {
   ];
 }
 
-/** Bash passes on variables with names such as `node.name`, which dash drops. With `-p` it reads no file at its start. */
+/**
+ * Runs the lines in Bash, which passes on variables with names such as `node.name`, while dash drops them. With `-p`, Bash reads
+ * no start-up file.
+ */
 function inShell(lines: readonly string[]): string[] {
   const bash = program('bash');
   const shell = isAbsolute(bash) ? [bash, '-p'] : ['/bin/sh'];

@@ -5,14 +5,14 @@ import type { Span } from '../../model/verdict.ts';
 
 /** Probes and role checks give up after this time, so a longer stall looks like an outage. */
 const STALL_MS_MAX = 1000;
-/** A shorter strain is a burst, such as the calls that waited for a paused node. */
+/** Strain must last this long to count. Anything shorter is a burst, such as the calls that waited for a paused node. */
 const LASTING_MS = 3000;
 /** The bridge explains a missed latency objective if it held up this share of the calls for half the objective. */
 const HELD_SHARE_MAX = 0.01;
 
 const BLOCKED = 'a call of the driver blocks it, or the machine is too busy';
 
-/** Why the bridge kept clients from being served within `window`; undefined if it did not. */
+/** Returns why the bridge kept clients from being served within `window`, or undefined if it did not. */
 export function bottleneckOf(strain: Strain, window: Span): string | undefined {
   const stallMs = longestIn(strain.stalls, window);
   if (stallMs >= STALL_MS_MAX) return `the bridge's event loop stood still for ${formatDuration(stallMs)}: ${BLOCKED}`;
@@ -25,12 +25,12 @@ export function bottleneckOf(strain: Strain, window: Span): string | undefined {
   return `for ${formatDuration(crowdedMs)} calls waited in the bridge for a connection to a node that kept answering: ${remedy}`;
 }
 
-/** Whether the bridge was a bottleneck, but never stood still: each call, probe and check of a role had its turn. */
+/** Whether the bridge was a bottleneck without ever stalling, so that every call, probe and role check was still served. */
 export function isOnlyFull(strain: Strain, window: Span): boolean {
   return bottleneckOf(strain, window) !== undefined && longestIn(strain.stalls, window) < STALL_MS_MAX;
 }
 
-/** Why the bridge alone may have missed a latency objective of `limitMs`; undefined if its stalls were too short for that. */
+/** Returns why the bridge alone may have missed a latency objective of `limitMs`, or undefined if its stalls were too short for that. */
 export function delayOf({ stalls }: Strain, window: Span, limitMs: number): string | undefined {
   // A call that arrives in a stall waits for the rest of it.
   const heldMs = lengthsIn(stalls, window).reduce((sum, ms) => sum + Math.max(0, ms - limitMs / 2), 0);

@@ -31,14 +31,17 @@ const START_MS = 60_000;
 const START_POLL_MS = 20;
 const WATCH_MS = 250;
 const ANSWER_MS = 1000;
-/** A bridge that misses this many requests in a row, for about 30 s, is given up. */
+/** The bridge counts as failed after it has missed this many requests in a row, which takes about 30 s. */
 const MISSES_MAX = 13;
-/** If this process was busier during a request, as it is with the checkers, it may have missed the answer itself. */
+/**
+ * If this process's own event loop was busier than this during a request, as with the checkers, a missed answer may be its own
+ * fault.
+ */
 const OWN_BUSY_SHARE = 0.9;
 const STRAIN_MS = 10_000;
 const LOG_LINES = 20;
 
-/** As in `ClusterOptions`. */
+/** The fields of `ClusterOptions` that the bridge needs. */
 interface BridgePlace {
   readonly manifest: SystemManifest;
   readonly registry: ProcessRegistry;
@@ -64,10 +67,7 @@ export class Bridge {
     void this.#watch();
   }
 
-  /**
-   * Resolves when the bridge listens; with undefined if the manifest has no `connect`.
-   * @throws BRIDGE_FAILED
-   */
+  /** Resolves when the bridge listens, or with undefined if the manifest has no `connect`. Throws BRIDGE_FAILED. */
   static async start(
     { manifest, registry, home, dataDirectory, logDirectory, signal }: BridgePlace & { readonly signal: AbortSignal },
     plan: ClusterPlan,
@@ -77,7 +77,13 @@ export class Bridge {
     const addressFile = join(dataDirectory, ADDRESS_FILE);
     // Nodes that run elsewhere may send the driver to addresses that Gameday does not know.
     const isConfined = manifest.elsewhere === undefined;
-    const order: BridgeOrder = { manifestFile, plan, addressFile, isConfined, connections: connectionsOf(process.env) };
+    const order: BridgeOrder = {
+      manifestFile,
+      plan,
+      addressFile,
+      isConfined,
+      connections: readConnectionLimit(process.env),
+    };
     for (const folder of [dataDirectory, logDirectory]) mkdirSync(folder, { recursive: true });
     rmSync(addressFile, { force: true });
     const logFile = logFileIn(logDirectory);
@@ -90,7 +96,8 @@ export class Bridge {
     const deadline = performance.now() + START_MS;
     while (!existsSync(addressFile)) {
       if (child.status !== undefined || signal.aborted || performance.now() > deadline) {
-        const how = child.status === undefined ? `did not start within ${START_MS / 1000} s` : endOf(child.status);
+        const how =
+          child.status === undefined ? `did not start within ${START_MS / 1000} s` : describeExit(child.status);
         await child.stop(0);
         signal.throwIfAborted();
         const cause = causeIn(child.logTail(LOG_LINES));
@@ -128,7 +135,7 @@ export class Bridge {
     return this.#roles;
   }
 
-  /** The options with a signal that also ends a wait when the bridge fails. */
+  /** Returns the options with a signal that also aborts when the bridge fails. */
   guard<Options extends { readonly signal: AbortSignal }>(options: Options): Options {
     return { ...options, signal: AbortSignal.any([options.signal, this.#failure.signal]) };
   }
@@ -157,7 +164,7 @@ export class Bridge {
     this.#process.release();
   }
 
-  /** The bridge has nothing to save, and a driver may ignore signals. */
+  /** Kills the bridge at once: it has nothing to save, and a driver may ignore signals. */
   async stop(): Promise<void> {
     this.#isWatched = false;
     await this.#process.stop(0);
@@ -198,7 +205,7 @@ export class Bridge {
 
   #ended(status: ExitStatus): void {
     const hint = status.code === null ? undefined : 'neither the driver nor the manifest may call `process.exit`';
-    this.#fail(endOf(status), hint);
+    this.#fail(describeExit(status), hint);
   }
 
   #fail(what: string, hint: string | undefined): void {
@@ -211,7 +218,7 @@ function failure(what: string, logFile: string, hint?: string): GamedayError {
   return new GamedayError('BRIDGE_FAILED', `${message}\n  log: ${logFile}`, { hint });
 }
 
-function endOf({ code, signal }: ExitStatus): string {
+function describeExit({ code, signal }: ExitStatus): string {
   if (signal !== null) return `was ended by ${signal}`;
   return code === null ? 'has ended' : `exited with code ${code}`;
 }
@@ -220,7 +227,7 @@ function logFileIn(logDirectory: string): string {
   return join(logDirectory, `${BRIDGE}.log`);
 }
 
-function connectionsOf(environment: NodeJS.ProcessEnv): number {
+function readConnectionLimit(environment: NodeJS.ProcessEnv): number {
   const given = environment[CONNECTIONS_VARIABLE];
   const connections = Number(given || CONNECTIONS);
   if (Number.isInteger(connections) && connections >= 1 && connections <= CONNECTIONS_MAX) return connections;

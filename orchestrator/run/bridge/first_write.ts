@@ -1,4 +1,4 @@
-/** A cluster behind the bridge is ready for load when a write succeeds, what was written can be read, and no two nodes lead. */
+/** Waits until a cluster behind the bridge is ready for load: a write succeeds, it can be read, and there is at most one leader. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../basics/message_of.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
@@ -12,7 +12,7 @@ import { leadershipOf } from './leaders.ts';
 const CALL_MS = 2000;
 const READ_ALL_MS = 30_000;
 const POLL_MS = 100;
-/** The cluster takes writes by then, so a further method has little to wait for. */
+/** The time limit for the other methods is short, because the cluster already takes writes. */
 const METHODS_MS = 15_000;
 
 /** The methods that `untilWritable` has seen work. */
@@ -33,7 +33,7 @@ export async function untilWritable(
   const deadline = performance.now() + readyTimeoutMs;
   const running = nodes.filter(({ state }) => state === 'running');
   for (;;) {
-    const failures = await failuresOf(running, ({ index }) => tryMethods(bridge.urlOf(index), signal));
+    const failures = await tryEachNode(running, ({ index }) => tryMethods(bridge.urlOf(index), signal));
     signal.throwIfAborted();
     await bridge.verify();
     const { isSettled, rivals } = await leadershipOf(running);
@@ -67,7 +67,7 @@ export async function untilMethodsWork(
   const running = nodes.filter(({ state }) => state === 'running');
   const request = { method: 'POST', body: JSON.stringify(names), timeoutMs: CALL_MS * (names.length + 1) } as const;
   for (;;) {
-    const failures = await failuresOf(running, ({ index }) => askBridge(`${bridge.urlOf(index)}/trial`, request));
+    const failures = await tryEachNode(running, ({ index }) => askBridge(`${bridge.urlOf(index)}/trial`, request));
     await bridge.verify();
     if (failures === undefined) return;
     if (performance.now() > deadline) {
@@ -80,8 +80,8 @@ export async function untilMethodsWork(
   }
 }
 
-/** A line for each node; undefined as soon as `attempt` succeeds on one. */
-function failuresOf(
+/** Tries `attempt` on the nodes. Returns undefined as soon as it succeeds on one, and otherwise a line for each node. */
+function tryEachNode(
   nodes: readonly ClusterNode[],
   attempt: (node: ClusterNode) => Promise<unknown>,
 ): Promise<string[] | undefined> {

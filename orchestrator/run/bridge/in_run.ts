@@ -1,4 +1,7 @@
-/** What a run adds to its cluster's bridge: the metric of leaders, a check of the scenario, and the record. */
+/**
+ * Connects a run to its cluster's bridge: exports the metric of leaders, checks the scenario against the connection, and records
+ * strain.
+ */
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
@@ -43,19 +46,19 @@ export async function watchBridge({ bridge }: Cluster, metrics: Metrics, journal
  */
 export async function assertMethods({ bridge, nodes }: Cluster, { scenario, manifest }: LoadedScenario): Promise<void> {
   if (bridge === undefined) return;
-  const methods = await Promise.all(nodes.map(({ index }) => methodsOf(bridge, index)));
+  const methods = await Promise.all(nodes.map(({ index }) => fetchMethods(bridge, index)));
   const lacks = scenario.faults.flatMap((fault) => lackOf(fault, manifest, methods) ?? []);
   if (lacks.length > 0) throw new GamedayError('MANIFEST_ANSWER', lacks.join('\n'));
   const ofLoad = new Set(methods.flatMap(({ calls }) => lacksOfLoad(scenario.load, calls)));
   if (ofLoad.size > 0) throw new GamedayError('LOAD_FAILED', [...ofLoad].join('\n'));
   const { calls } = methods[0]!;
   const used = methodsOfLoad(scenario.load, calls);
-  // The connection's order has `append` before the methods that read what it wrote.
+  // The connection lists `append` before the methods that read what it wrote, so they are tried in that order.
   const untried = calls.filter((name) => used.includes(name) && !TRIED_AT_START.includes(name));
   if (untried.length > 0) await untilMethodsWork(bridge, nodes, untried);
 }
 
-async function methodsOf(bridge: Bridge, index: number): Promise<ConnectionMethods> {
+async function fetchMethods(bridge: Bridge, index: number): Promise<ConnectionMethods> {
   try {
     return await methodsAtBridge(bridge.urlOf(index));
   } catch (error) {
@@ -64,7 +67,7 @@ async function methodsOf(bridge: Bridge, index: number): Promise<ConnectionMetho
   }
 }
 
-/** What the connections lack for the fault, in a sentence. */
+/** Returns what the connections lack for the fault, in a sentence. */
 export function lackOf(
   { name, kind, target, parameters }: Pick<FaultPlan, 'name' | 'kind' | 'target' | 'parameters'>,
   manifest: Pick<SystemManifest, 'roles' | 'operations'>,

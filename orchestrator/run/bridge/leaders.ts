@@ -1,4 +1,4 @@
-/** A cluster in which several nodes say that they lead has not recovered, although each of them is ready. */
+/** Finds out who leads. A cluster in which several nodes say that they lead has not recovered, even if each of them is ready. */
 import { LEADER } from '../../model/bridge.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
 import type { ClusterNode } from '../cluster/types.ts';
@@ -12,7 +12,7 @@ export interface Leadership {
   readonly rivals: readonly number[] | undefined;
 }
 
-/** Only nodes behind the bridge are asked. */
+/** Asks the nodes whether they lead. Only nodes behind the bridge are asked. */
 export async function leadershipOf(nodes: readonly Pick<ClusterNode, 'index' | 'bridgeUrl'>[]): Promise<Leadership> {
   const asked = nodes.filter(({ bridgeUrl }) => bridgeUrl !== undefined);
   const roles = await Promise.all(

@@ -1,4 +1,4 @@
-/** What a connection lacks for a scenario's workload. Pure. */
+/** Finds the methods that a connection lacks for a scenario's workload. */
 import { listText } from '../../../basics/list_text.ts';
 import {
   choicesOf,
@@ -16,7 +16,7 @@ import type { LoadPlan } from '../../model/scenario.ts';
 
 type Load = Pick<LoadPlan, 'workload' | 'mix' | 'readShare'>;
 
-/** A sentence for each lack. @param calls the connection's methods */
+/** Returns a sentence for each thing that is missing. `calls` are the connection's methods. */
 export function lacksOfLoad(load: Load, calls: readonly string[]): string[] {
   const workload = workloadNamed(load.workload);
   if (workload === undefined) return [];
@@ -30,7 +30,7 @@ export function lacksOfLoad(load: Load, calls: readonly string[]): string[] {
   return [`${lack}: add ${missing.length === 1 ? 'it' : 'them'} in the manifest's \`connect\`${instead}`];
 }
 
-/** The methods that the load calls, if every name of its mix stands for one. */
+/** Returns the methods that the load calls, if every name of its mix stands for one. */
 export function methodsOfLoad({ workload: name, mix, readShare }: Load, calls: readonly string[]): string[] {
   const workload = workloadNamed(name);
   if (workload === undefined) return [];

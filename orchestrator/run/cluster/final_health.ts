@@ -1,4 +1,7 @@
-/** Finds the nodes that have not come back after the faults, and says whether the others can speak for the cluster. */
+/**
+ * Finds the nodes that have not come back after the faults, and says whether reads from the others show all that the cluster
+ * holds.
+ */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
@@ -14,7 +17,7 @@ import type { ClusterNode } from './types.ts';
 
 const POLL_MS = 50;
 const PROBE_MS = 2000;
-/** A node that misses one question on a busy machine does not count as failed, even if the time for its recovery is over. */
+/** A node is asked at least this often, even after the time for its recovery, because it may miss one request on a busy machine. */
 const TRIES_MIN = 3;
 
 type Member = Pick<
@@ -27,7 +30,7 @@ export interface FinalHealth<Node> {
   readonly casualties: readonly string[];
   /** The nodes that are ready. */
   readonly nodes: readonly Node[];
-  /** Why what they hold proves nothing; undefined if it does. */
+  /** Why final reads from these nodes would prove nothing; undefined if they are conclusive. */
   readonly unreadable: string | undefined;
   /** Whether all are ready, and yet none answers the manifest's probe. */
   readonly servesNobody: boolean;
@@ -42,7 +45,7 @@ export async function checkFinalHealth<Node extends Member>(
   signal: AbortSignal,
 ): Promise<FinalHealth<Node>> {
   const expected = remainingNodes(members, faults);
-  const absences = await Promise.all(expected.map((member) => absenceOf(member, giveUpAt, signal)));
+  const absences = await Promise.all(expected.map((member) => whyNotReady(member, giveUpAt, signal)));
   const absent = expected.filter((_, position) => absences[position] !== undefined);
   const nodes = expected.filter((member) => member.service === undefined && !absent.includes(member));
   const casualties = absences.filter((absence) => absence !== undefined);
@@ -51,14 +54,17 @@ export async function checkFinalHealth<Node extends Member>(
   if (unhealed !== undefined)
     return { ...found, unreadable: `the fault "${injectionName(unhealed)}" may still be in force` };
   if (absent.length === 0)
-    return { ...found, servesNobody: isProbed(manifest) && !(await comesToServe(nodes, giveUpAt, signal)) };
+    return { ...found, servesNobody: isProbed(manifest) && !(await waitUntilServing(nodes, giveUpAt, signal)) };
   if (await hasServingLeader(nodes, manifest, signal)) return found;
   const names = listText(absent.map(({ name }) => name));
   return { ...found, unreadable: `${names} may hold what the others lack, and no leader serves clients` };
 }
 
-/** The recovery from a fault does not show this: a system may serve during the fault, and hang when a node comes back. */
-async function comesToServe(nodes: readonly Member[], giveUpAt: number, signal: AbortSignal): Promise<boolean> {
+/**
+ * Waits until a client is served. A fault's recovery does not prove this, because a system may serve during the fault and hang
+ * when a node comes back.
+ */
+async function waitUntilServing(nodes: readonly Member[], giveUpAt: number, signal: AbortSignal): Promise<boolean> {
   for (let tries = 1; !(await isAnyServing(nodes, PROBE_MS, signal)); tries += 1) {
     if (tries >= TRIES_MIN && Date.now() >= giveUpAt) return false;
     await delay(POLL_MS, undefined, { signal });
@@ -66,25 +72,25 @@ async function comesToServe(nodes: readonly Member[], giveUpAt: number, signal: 
   return true;
 }
 
-async function absenceOf(member: Member, giveUpAt: number, signal: AbortSignal): Promise<string | undefined> {
+async function whyNotReady(member: Member, giveUpAt: number, signal: AbortSignal): Promise<string | undefined> {
   for (let tries = 1; member.state === 'running'; tries += 1) {
     const answer = await member.readiness();
     if (answer === true) return undefined;
     if (tries >= TRIES_MIN && Date.now() >= giveUpAt)
-      return `${member.name} was not ready again when the run ended (${answer})${causeOf(member)}`;
+      return `${member.name} was not ready again when the run ended (${answer})${causeFromLog(member)}`;
     await delay(POLL_MS, undefined, { signal });
   }
   const { name, state, exitStatus } = member;
   if (exitStatus === undefined) return `${name} was still ${state} when the run ended`;
-  return `${name} stopped by itself (it ${exitText(exitStatus)})${causeOf(member)}`;
+  return `${name} stopped by itself (it ${exitText(exitStatus)})${causeFromLog(member)}`;
 }
 
-function causeOf(member: Member): string {
+function causeFromLog(member: Member): string {
   const cause = causeIn(member.logTail(LOG_LINES));
   return cause === undefined ? '' : `: ${cause}`;
 }
 
-/** What a leader lacks while it serves clients is lost to them, whatever the disk of a dead node holds. */
+/** Whether a leader serves clients. If so, a write that it lacks is lost to them, even if the disk of a dead node has it. */
 async function hasServingLeader(
   nodes: readonly Member[],
   { roles }: Pick<SystemManifest, 'roles'>,

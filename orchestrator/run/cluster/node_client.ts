@@ -83,7 +83,7 @@ export class NodeClient {
   }
 }
 
-/** Why a request got no answer. */
+/** Returns why a request got no answer. */
 function describeRequestError({ code, message }: NodeJS.ErrnoException): string {
   if (code === 'ABORT_ERR') return `no answer within ${READY_TIMEOUT_MS / 1000} s`;
   return code === 'ECONNREFUSED' ? 'connection refused' : message || `${code}`;

@@ -16,7 +16,7 @@ const FOREGROUND_ADVICE =
 /** The number of lines at the end of a log that are searched for the cause of a failed start. */
 export const LOG_LINES = 40;
 
-/** How long the system's nodes may take until all are ready. */
+/** Returns how long the system's nodes may take until all are ready. */
 export function readyTimeoutMs({ readyWithinSeconds = READY_SECONDS }: SystemManifest): number {
   return readyWithinSeconds * 1000;
 }
@@ -82,17 +82,17 @@ export async function staysInForeground(nodes: readonly ClusterNode[]): Promise<
   assertSidecarsRun(nodes);
 }
 
-/** How a process ended, to follow its name. Only its parent learns the exit status. */
+/** Says how a process ended, in words that follow its name. The status is undefined if the process was not a child of this one. */
 export function exitText(status: ExitStatus | undefined): string {
   if (status?.signal) return `was ended by ${status.signal}`;
   return typeof status?.code === 'number' ? `exited with code ${status.code}` : 'ended';
 }
 
-/** The error for a node or a sidecar that ended during the start. */
+/** Returns the error for a node or a sidecar that ended during the start. */
 export function failedStart(node: Pick<ClusterNode, 'name' | 'exitStatus' | 'logFile' | 'logTail'>): GamedayError {
   const status = node.exitStatus;
   const hint = status?.code === 0 ? `\n  Does it put itself into the background? ${FOREGROUND_ADVICE}` : '';
-  const message = `${node.name} ${exitText(status)} before it was ready${causeOf(node)}${hint}`;
+  const message = `${node.name} ${exitText(status)} before it was ready${causeFromLog(node)}${hint}`;
   const isPortTaken = /EADDRINUSE|address already in use/i.test(node.logTail(LOG_LINES));
   return new GamedayError('CLUSTER_START', message, { reason: isPortTaken ? 'EADDRINUSE' : undefined });
 }
@@ -101,7 +101,7 @@ async function notReady(nodes: readonly ClusterNode[], timeoutMs: number, advice
   const answers = await Promise.all(nodes.map((node) => node.readiness()));
   const lacking = nodes.flatMap((node, index) => {
     const answer = answers[index]!;
-    return answer === true ? [] : [`${node.name}: ${answer}${causeOf(node)}`];
+    return answer === true ? [] : [`${node.name}: ${answer}${causeFromLog(node)}`];
   });
   const ready = answers.length - lacking.length;
   return new GamedayError(
@@ -110,8 +110,8 @@ async function notReady(nodes: readonly ClusterNode[], timeoutMs: number, advice
   );
 }
 
-/** The end of an error message: the cause found in the node's log, and the log's path. */
-function causeOf(node: Pick<ClusterNode, 'logFile' | 'logTail'>): string {
+/** Returns the end of an error message: the cause found in the node's log, and the log's path. */
+function causeFromLog(node: Pick<ClusterNode, 'logFile' | 'logTail'>): string {
   const cause = causeIn(node.logTail(LOG_LINES));
   const log = node.logFile === undefined ? '' : `\n  log: ${node.logFile}`;
   return `${cause === undefined ? '' : `: ${cause}`}${log}`;

@@ -43,7 +43,7 @@ export interface ClusterNode {
   readonly exitStatus?: ExitStatus | undefined;
   /** The file with the node's output; undefined if the output is not stored. */
   readonly logFile?: string;
-  /** The last lines of the node's output since its last start. */
+  /** Returns the last lines of the node's output since its last start. */
   logTail(lines: number): string;
 
   isReady(): Promise<boolean>;
@@ -82,7 +82,7 @@ export interface ClusterNode {
 export interface Front {
   /** The base URLs for the script's variable, such as that of a proxy before the nodes. */
   readonly urls: readonly string[];
-  /** For addresses that the script may have in its text, the cluster's own: `{ 'localhost:8080': '127.0.0.1:20480' }`. */
+  /** Maps addresses that may be written in the script to the cluster's own: `{ 'localhost:8080': '127.0.0.1:20480' }`. */
   readonly hosts: Readonly<Record<string, string>>;
 }
 
@@ -116,7 +116,7 @@ export interface ReadyOptions {
 /** The network namespaces of the nodes, by position in the cluster. */
 export interface NodeNetwork {
   host(position: number): string;
-  /** The command line that executes `words` in the node's namespace, in the same process. */
+  /** Returns the command line that executes `words` in the node's namespace, in the same process. */
   wrap(position: number, words: readonly string[]): readonly string[];
 }
 
@@ -136,7 +136,7 @@ export interface ClusterOptions
   readonly tools?: ClusterPlan['tools'];
   /** See `ClusterPlan.hostNodes`. */
   readonly hostNodes?: number;
-  /** Absent: all nodes are on loopback. */
+  /** Without it, all nodes are on loopback. */
   readonly network?: NodeNetwork;
   /** Called when a node or a sidecar exits on its own after all nodes were ready. A sidecar has its own name and its node's index. */
   readonly onUnexpectedExit: (node: Pick<ClusterNode, 'index' | 'name'>, status: ExitStatus) => void;

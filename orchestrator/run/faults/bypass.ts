@@ -120,7 +120,7 @@ export class BypassWatch {
     return sockets;
   }
 
-  /** The sockets that connect two nodes directly across a link that the fault affects. */
+  /** Returns the sockets that connect two nodes directly across a link that the fault affects. */
   #directAmong(sockets: ReadonlyMap<string, Socket>, nodeByPid: ReadonlyMap<number, ClusterNode>): Map<Socket, Bypass> {
     const holderOf = (socket: Socket) => (socket.pid === undefined ? undefined : nodeByPid.get(socket.pid));
     const direct = new Map<Socket, Bypass>();
@@ -153,7 +153,7 @@ export class BypassWatch {
   }
 
   /**
-   * How many more connections the peer ports have closed than the proxies since the last busy poll. This is only a
+   * Returns how many more connections the peer ports have closed than the proxies since the last busy poll. This is only a
    * hint, because the owner of a closed connection is unknown.
    */
   #closedDirectly(sockets: ReadonlyMap<string, Socket>): number {

@@ -31,7 +31,7 @@ export function socketName({ port, peerPort }: Pick<Socket, 'port' | 'peerPort'>
   return `${port}-${peerPort}`;
 }
 
-/** The name of the other end. */
+/** Returns the name of the other end. */
 export function peerName({ port, peerPort }: Socket): string {
   return socketName({ port: peerPort, peerPort: port });
 }
@@ -53,21 +53,21 @@ export function socketHolders(pids: readonly number[]): ReadonlyMap<string, numb
 function socketsFromProc(pids: readonly number[]): Socket[] {
   const holders = socketHolders(pids);
   const tables = ['tcp', 'tcp6'].map((name) => tryRead(() => readFileSync(`/proc/net/${name}`, 'utf8')));
-  // The number of the row, both addresses, the state, five other columns, the inode.
+  // A row has its number, both addresses, the state, five other columns, and the inode.
   const rows = tables.join('').matchAll(/^ *\d+: \w+:(\w+) (\w+):(\w+) (\w+)(?: +\S+){5} +(\d+)/gm);
   return [...rows]
     .filter(([, , , , state]) => state !== LISTEN)
     .map(([, port, peerHost, peerPort, state, inode]) => ({
       port: Number.parseInt(port!, 16),
       peerPort: Number.parseInt(peerPort!, 16),
-      peerHost: hostOf(peerHost!),
+      peerHost: parseHost(peerHost!),
       isOpen: state === ESTABLISHED,
       pid: holders.get(inode!),
     }));
 }
 
 /** `/proc` writes an address in words of four bytes, the lowest byte first. */
-function hostOf(hex: string): string {
+function parseHost(hex: string): string {
   const bytes = Buffer.from(hex, 'hex').swap32();
   return bytes.length === 4 ? bytes.join('.') : bytes.toString('hex').replace(/.{4}(?!$)/g, '$&:');
 }
@@ -89,9 +89,9 @@ function tryRead<T>(read: () => T): T | undefined {
   }
 }
 
-/** Exported so that it is tested on Linux, too. */
+/** Reads the sockets from `lsof`. It is exported so that it is tested on Linux, too. */
 export async function socketsFromLsof(pids: readonly number[]): Promise<Socket[]> {
-  const output = await outputOf('lsof', ['-nP', '-iTCP', '-sTCP:ESTABLISHED', '-Fpn']);
+  const output = await tryRun('lsof', ['-nP', '-iTCP', '-sTCP:ESTABLISHED', '-Fpn']);
   const sockets: Socket[] = [];
   let pid: number | undefined;
   for (const line of output?.split('\n') ?? []) {
@@ -108,11 +108,11 @@ export async function socketsFromLsof(pids: readonly number[]): Promise<Socket[]
  * because `/proc` has no such counts.
  */
 export async function readByteCounts(ports: readonly number[]): Promise<ReadonlyMap<string, ByteCounts> | undefined> {
-  const output = await outputOf('ss', ['-tinH', 'state', 'established']);
+  const output = await tryRun('ss', ['-tinH', 'state', 'established']);
   if (output === undefined) return undefined;
   const wanted = new Set(ports);
   const carried = new Map<string, ByteCounts>();
-  // The queues and both addresses; the counts are on a second line, which leaves out those that are 0.
+  // The first line has the queues and both addresses. The second has the counts, except those that are 0.
   for (const [, own, peer, counts] of output.matchAll(/^\d+ +\d+ +\S+:(\d+) +\S+:(\d+).*\n\s+(.*)$/gm)) {
     const port = Number(own);
     if (!wanted.has(port)) continue;
@@ -124,8 +124,8 @@ export async function readByteCounts(ports: readonly number[]): Promise<Readonly
   return carried;
 }
 
-/** The program's standard output; undefined if the program is missing or fails. */
-async function outputOf(program: string, words: readonly string[]): Promise<string | undefined> {
+/** Returns the program's standard output, or undefined if the program is missing or fails. */
+async function tryRun(program: string, words: readonly string[]): Promise<string | undefined> {
   const ended = await promisify(execFile)(program, words, EXEC_OPTIONS).catch(() => undefined);
   return ended?.stdout;
 }

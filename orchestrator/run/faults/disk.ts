@@ -32,12 +32,15 @@ export function diskFaults(nodeState: RestartListener, hasOwnDisks: boolean): Re
 
 type Start = (node: ClusterNode) => Promise<void>;
 
-function diskOf({ name, disk }: ClusterNode): Disk {
+function requireDisk({ name, disk }: ClusterNode): Disk {
   if (disk === undefined) throw new Error(`${name} has no disk of its own`);
   return disk;
 }
 
-/** Stops all, cuts all, and only then kills: no node sees an error of its disk, or the end of another node. */
+/**
+ * Stops all nodes, cuts the power of all disks, and only then kills the nodes. So no node sees a disk error, or the end of another
+ * node.
+ */
 async function failPower(strike: Strike, start: Start): Promise<Heal> {
   const { nodes } = strike;
   const restores = new Map<ClusterNode, () => Promise<PowerLoss>>();
@@ -58,10 +61,10 @@ async function failPower(strike: Strike, start: Start): Promise<Heal> {
     stopAtOnce(nodes);
     strike.struck();
     // A process that waits for a stalled disk stops only after the thaw, and answers nobody in between.
-    await forAll(nodes, (node) => diskOf(node).endStall());
+    await forAll(nodes, (node) => requireDisk(node).endStall());
     await inTurns(nodes, async (node) => wasPaused.has(node) || node.pause());
-    const written = await inTurns(nodes, (node) => diskOf(node).wasWritten());
-    await inTurns(nodes, async (node) => restores.set(node, await diskOf(node).cutPower()));
+    const written = await inTurns(nodes, (node) => requireDisk(node).wasWritten());
+    await inTurns(nodes, async (node) => restores.set(node, await requireDisk(node).cutPower()));
     const losses = await inTurns(nodes, killAndRestore);
     const cycleMs = performance.now() - began;
     await forAll(nodes, (node) => node.outOfService(strike.signal));
@@ -103,7 +106,7 @@ function powerFinding(
   const kept = nodes.filter((_, index) => !losses[index]!.isWitnessLost);
   if (kept.length > 0) {
     return {
-      noEffect: `a write that was not synced survived on the disk of ${namesOf(kept)}: something else synced it at that moment, so run it again`,
+      noEffect: `a write that was not synced survived on the disk of ${listNames(kept)}: something else synced it at that moment, so run it again`,
     };
   }
   const files = losses
@@ -120,13 +123,13 @@ function powerFinding(
   };
 }
 
-/** A fault of disks to which nobody writes would let every system pass. */
+/** Reports disks to which no node has written, because a fault of those would let every system pass. */
 function unusedDisks(nodes: readonly ClusterNode[], written: readonly boolean[]): Finding | undefined {
   if (written.includes(true)) return undefined;
-  return { noEffect: `${namesOf(nodes)} wrote nothing to disk since the load began: ${WHERE_DATA_BELONG}` };
+  return { noEffect: `${listNames(nodes)} wrote nothing to disk since the load began: ${WHERE_DATA_BELONG}` };
 }
 
-/** A fault that ends a node ends its stall early. */
+/** Stalls the disks. Another fault that ends a node also ends that node's stall. */
 async function stall(strike: Strike): Promise<Heal> {
   const waiting = new Set<ClusterNode>();
   const frozen = new Set(strike.nodes);
@@ -136,7 +139,7 @@ async function stall(strike: Strike): Promise<Heal> {
     for (const node of unseen) if (node.processIds?.(table).some(waitsForThaw)) waiting.add(node);
   };
   const thaw = await injectIntoEach(strike, (node) =>
-    diskOf(node).stall(() => {
+    requireDisk(node).stall(() => {
       frozen.delete(node);
       look([node]);
     }),
@@ -149,7 +152,8 @@ async function stall(strike: Strike): Promise<Heal> {
     ended ??= thaw();
     return ended;
   };
-  // An interrupted run first waits for the heals in progress, and one that starts a node waits for its disk.
+  // An interruption ends the stall at once. The run first waits for the heals in progress, and a heal that starts a node would
+  // wait for its disk.
   const endEarly = () => void end().catch(() => undefined);
   if (strike.signal.aborted) endEarly();
   else strike.signal.addEventListener('abort', endEarly);
@@ -158,15 +162,15 @@ async function stall(strike: Strike): Promise<Heal> {
     const met = strike.nodes.filter((node) => waiting.has(node));
     strike.note(
       met.length > 0
-        ? { effect: `${counted(strike.nodes.length, 'disk')} stayed frozen, and writes of ${namesOf(met)} waited` }
+        ? { effect: `${counted(strike.nodes.length, 'disk')} stayed frozen, and writes of ${listNames(met)} waited` }
         : {
-            noEffect: `no write of ${namesOf(strike.nodes)} met the stall: let it last longer, and ${WHERE_DATA_BELONG}`,
+            noEffect: `no write of ${listNames(strike.nodes)} met the stall: let it last longer, and ${WHERE_DATA_BELONG}`,
           },
     );
   };
 }
 
-/** Whether a thread sleeps in the kernel at the lock of a frozen file system. A kernel that hides the place says `0`. */
+/** Whether a thread sleeps in the kernel at the lock of a frozen file system. A kernel that hides where threads sleep reports `0`. */
 function waitsForThaw(pid: number): boolean {
   const threads = attempt(() => readdirSync(`/proc/${pid}/task`)) ?? [];
   return threads.some((thread) => {
@@ -175,7 +179,7 @@ function waitsForThaw(pid: number): boolean {
   });
 }
 
-/** Undefined if the process or thread has ended meanwhile. */
+/** Returns the result of `read`, or undefined if the process or thread has ended meanwhile. */
 function attempt<T>(read: () => T): T | undefined {
   try {
     return read();
@@ -184,21 +188,21 @@ function attempt<T>(read: () => T): T | undefined {
   }
 }
 
-/** Many programs exit on a full disk. The heal starts them again, as their supervisor would. */
+/** Fills the disks. Many programs exit on a full disk, so the heal starts them again, as their supervisor would. */
 async function fill(strike: Strike, start: Start): Promise<Heal> {
   const { nodes } = strike;
-  const free = await injectIntoEach(strike, (node) => diskOf(node).fill());
+  const free = await injectIntoEach(strike, (node) => requireDisk(node).fill());
   return async () => {
     await free();
-    const written = await forAll(nodes, (node) => diskOf(node).wasWritten());
+    const written = await forAll(nodes, (node) => requireDisk(node).wasWritten());
     const exited = nodes.filter(({ exitStatus }) => exitStatus !== undefined);
     await forAll(exited, start);
-    const restarts = exited.length === 0 ? '' : `; ${namesOf(exited)} exited and had to be started again`;
+    const restarts = exited.length === 0 ? '' : `; ${listNames(exited)} exited and had to be started again`;
     const effect = `${counted(nodes.length, 'disk')} had no free block and refused a write with ENOSPC${restarts}`;
     strike.note((exited.length === 0 ? unusedDisks(nodes, written) : undefined) ?? { effect });
   };
 }
 
-function namesOf(nodes: readonly Pick<ClusterNode, 'name'>[]): string {
+function listNames(nodes: readonly Pick<ClusterNode, 'name'>[]): string {
   return listText(nodes.map(({ name }) => name));
 }

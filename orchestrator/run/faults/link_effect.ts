@@ -34,7 +34,7 @@ export function toxicName({ name }: Pick<Strike, 'name'>, { stream }: Pick<Strea
 
 export class LinkEffects {
   readonly #links: LinkOptions;
-  /** In the order in which they began. Each stays until its effect is known. */
+  /** The injections, in the order in which they began. Each stays until its effect is known. */
   readonly #injections = new Set<Injection>();
   readonly #ownToxics = new Set<string>();
 
@@ -69,8 +69,8 @@ export class LinkEffects {
         await heal();
         // An interrupted run does not wait for evidence.
         if (strike.signal.aborted) return;
-        const [traffic, bypass] = await Promise.all([this.#trafficOf(injection), watch.finish()]);
-        strike.note(findingOf(traffic, bypass, injection));
+        const [traffic, bypass] = await Promise.all([this.#measureTraffic(injection), watch.finish()]);
+        strike.note(describeEffect(traffic, bypass, injection));
       } finally {
         await this.#forget(injection);
       }
@@ -82,7 +82,7 @@ export class LinkEffects {
     return cuts.map(({ stream }) => streamName({ proxy, stream }));
   }
 
-  async #trafficOf(healed: Injection): Promise<Traffic> {
+  async #measureTraffic(healed: Injection): Promise<Traffic> {
     if (healed.isDropping) {
       await untilCounted(this.#links, healed.streams);
       healed.isDropping = false;
@@ -93,7 +93,7 @@ export class LinkEffects {
 
   async #forget(injection: Injection): Promise<void> {
     this.#injections.delete(injection);
-    // If the proxies do not answer, the heals of the other faults say so.
+    // An error is ignored here: if the proxies do not answer, the heals of the other faults report it.
     await this.#updateMeters().catch(() => undefined);
   }
 
@@ -112,7 +112,7 @@ export class LinkEffects {
   }
 }
 
-function findingOf(traffic: Traffic, bypass: Bypass | undefined, { treatment, wasHidden }: Injection): Finding {
+function describeEffect(traffic: Traffic, bypass: Bypass | undefined, { treatment, wasHidden }: Injection): Finding {
   if (bypass !== undefined) {
     const { from, to, port } = bypass;
     return { noEffect: `${from.name} talked to ${to.name} directly (port ${port}) while it lasted: ${ADVICE}` };

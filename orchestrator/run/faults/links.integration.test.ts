@@ -117,7 +117,7 @@ function dial(from: number, to: number): Socket {
 }
 
 /** Milliseconds until `bytes` bytes have come back, or what happened instead. */
-async function echo(from: number, to: number, bytes = 4, patienceMs = SILENCE_MS): Promise<number | string> {
+async function echo(from: number, to: number, bytes = 4, timeoutMs = SILENCE_MS): Promise<number | string> {
   const socket = dial(from, to);
   const started = performance.now();
   const result = new Promise<number | string>((resolve) => {
@@ -130,7 +130,7 @@ async function echo(from: number, to: number, bytes = 4, patienceMs = SILENCE_MS
     socket.on('close', () => resolve('closed'));
   });
   socket.write(Buffer.alloc(bytes, 'x'));
-  const outcome = await Promise.race([result, delay(patienceMs, 'silence', { ref: false })]);
+  const outcome = await Promise.race([result, delay(timeoutMs, 'silence', { ref: false })]);
   socket.destroy();
   return outcome;
 }

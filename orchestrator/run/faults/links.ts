@@ -56,7 +56,7 @@ export function linkFaults(links: LinkOptions | undefined, advice: string): Read
   };
 }
 
-function streamsOf({ from, to }: Link, dialled: readonly Link[]): Stream[] {
+function linkStreams({ from, to }: Link, dialled: readonly Link[]): Stream[] {
   const isDialled = (one: number, other: number) => dialled.some((link) => link.from === one && link.to === other);
   const upstream: Stream = { proxy: proxyName({ from, to }), stream: 'upstream' };
   const downstream: Stream = { proxy: proxyName({ from: to, to: from }), stream: 'downstream' };
@@ -64,7 +64,7 @@ function streamsOf({ from, to }: Link, dialled: readonly Link[]): Stream[] {
 }
 
 function struckStreams({ dialled }: LinkOptions, strike: Strike): Stream[] {
-  return struckLinks(strike, dialled).flatMap((link) => streamsOf(link, dialled));
+  return struckLinks(strike, dialled).flatMap((link) => linkStreams(link, dialled));
 }
 
 /** Adds the same toxic to every stream that the fault affects, and verifies it by reading the proxies back. */
@@ -95,7 +95,7 @@ async function addToxics(
   };
 }
 
-/** The error for a fault that disappeared before it was healed: the run had less of it than the scenario says. */
+/** Returns the error for a fault that disappeared before it was healed: the run had less of it than the scenario says. */
 function lostFault(type: Toxic['type'], lost: readonly Stream[]): GamedayError {
   const where = [...new Set(lost.map(({ proxy }) => proxy))].join(', ');
   return new GamedayError(
@@ -176,7 +176,7 @@ class Stalls {
   async #stallLink(link: Link): Promise<void> {
     const random = new Prng(this.#strike.seed).fork(proxyName(link));
     const { api, dialled } = this.#links;
-    const streams = streamsOf(link, dialled);
+    const streams = linkStreams(link, dialled);
     let held = false;
     const setHeld = async (hold: boolean) => {
       if (hold === held) return;

@@ -97,7 +97,7 @@ async function inject(options: LoopbackLossOptions, strike: Strike, priority: nu
     await remove();
     if (listing === undefined)
       throw new GamedayError('FAULT_NOT_IN_FORCE', 'its rule was removed too early, by something other than Gameday');
-    strike.note(findingOf(packetsIn(listing)));
+    strike.note(describeEffect(packetsIn(listing)));
   };
 }
 
@@ -106,7 +106,7 @@ function lossTable(name: string, priority: number, ports: readonly number[], pro
   return tableText(name, priority, { prerouting: [`${toPorts} ${dropAtRandom(probability)}`] });
 }
 
-function findingOf(packets: number): Finding {
+function describeEffect(packets: number): Finding {
   if (packets > 0) return { effect: effectText('dropped', packets) };
   return {
     noEffect:

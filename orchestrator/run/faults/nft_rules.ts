@@ -1,7 +1,6 @@
 /**
- * The text of the tables that faults put into nftables, and the reading of their counters.
- *
- * All are of the family `inet`. No kernel of WSL2 has the family `bridge`, and its 5.15 has no `netdev` either.
+ * Writes the tables that faults put into nftables, and reads their counters.
+ * All tables are of the family `inet`. No kernel of WSL2 has the family `bridge`, and its 5.15 has no `netdev` either.
  */
 import type { FilterFaultKind } from '../../model/isolation.ts';
 
@@ -30,13 +29,13 @@ export function tableText(name: string, priority: number, chains: Chains): strin
   return `table inet ${name} {\n${texts.join('\n')}\n}\n`;
 }
 
-/** The end of a rule that drops a share of its packets. */
+/** Returns the end of a rule that drops a share of its packets. */
 export function dropAtRandom(probability: number): string {
   const lost = Math.max(1, Math.round(probability * STEPS));
   return `numgen random mod ${STEPS} <= ${lost - 1} counter drop`;
 }
 
-/** The sum of the counters in the output of `nft list`. */
+/** Returns the sum of the counters in the output of `nft list`. */
 export function packetsIn(listing: string): number {
   return [...listing.matchAll(/\bcounter packets (\d+)/g)].reduce((sum, [, packets]) => sum + Number(packets), 0);
 }

@@ -8,9 +8,9 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { inOwn, unshareWords } from '../../programs/namespaces/own.ts';
 import { systemProgram } from '../../programs/namespaces/system_programs.ts';
 import { describeWithNamespaces } from '../../testing/namespaces.ts';
-import type { Experiment, LabResult } from './testing/network_lab.ts';
+import type { Experiment, NetworkResult } from './testing/network_program.ts';
 
-const LAB = join(import.meta.dirname, './testing/network_lab.ts');
+const PROGRAM = join(import.meta.dirname, 'testing/network_program.ts');
 
 type Cut = Omit<Experiment['faults'][number], 'kind'>;
 const cuts = (...faults: Cut[]) => ({
@@ -89,8 +89,8 @@ function withNft(script: string): NodeJS.ProcessEnv {
   return { ...process.env, PATH: `${bin}:${process.env.PATH}` };
 }
 
-function runLab(experiments: Record<string, Experiment>, outer: NodeJS.ProcessEnv) {
-  const { words, environment } = inOwn(['network'], [process.execPath, LAB, JSON.stringify(experiments)], outer);
+function runExperiments(experiments: Record<string, Experiment>, outer: NodeJS.ProcessEnv) {
+  const { words, environment } = inOwn(['network'], [process.execPath, PROGRAM, JSON.stringify(experiments)], outer);
   return run(words, environment);
 }
 
@@ -106,30 +106,30 @@ describeWithNamespaces('a kernel with less of nftables', () => {
   }, 60_000);
 
   test('a fault whose module is missing names it', async () => {
-    const lab = runLab({ loss: EXPERIMENTS.loss }, withNft(nftWithout('numgen')));
-    await expect(lab).rejects.toThrow('sudo modprobe nft_numgen');
+    const running = runExperiments({ loss: EXPERIMENTS.loss }, withNft(nftWithout('numgen')));
+    await expect(running).rejects.toThrow('sudo modprobe nft_numgen');
   }, 60_000);
 });
 
 // A fresh namespace stands in for the machine's, so a broken guard changes nothing.
 describeWithNamespaces('no bridge is made', () => {
   test('in a namespace that Gameday has not made', async () => {
-    const lab = run([...unshareWords(['network']), process.execPath, LAB, '{}']);
-    await expect(lab).rejects.toThrow("the machine's own network is never changed");
+    const running = run([...unshareWords(['network']), process.execPath, PROGRAM, '{}']);
+    await expect(running).rejects.toThrow("the machine's own network is never changed");
   }, 60_000);
 
   test('in a namespace that has a route', async () => {
     const withRoute = ['/bin/sh', '-c', '"$0" route add default dev lo && exec "$@"', systemProgram('ip')];
-    const { words, environment } = inOwn(['network'], [...withRoute, process.execPath, LAB, '{}']);
+    const { words, environment } = inOwn(['network'], [...withRoute, process.execPath, PROGRAM, '{}']);
     await expect(run(words, environment)).rejects.toThrow('the network of this process is in use');
   }, 60_000);
 });
 
 describeWithNamespaces('three members in namespaces, with no more of nftables than WSL2 has', () => {
   const ownRoutes = () => readFileSync('/proc/self/net/route', 'utf8');
-  let lab: LabResult;
+  let observed: NetworkResult;
   let routesBefore: string;
-  const outcome = (name: keyof typeof EXPERIMENTS) => lab.outcomes[name]!;
+  const outcome = (name: keyof typeof EXPERIMENTS) => observed.outcomes[name]!;
   /** The links on which nothing arrived. */
   const silentLinks = (name: keyof typeof EXPERIMENTS) =>
     outcome(name)
@@ -138,12 +138,12 @@ describeWithNamespaces('three members in namespaces, with no more of nftables th
 
   beforeAll(async () => {
     routesBefore = ownRoutes();
-    lab = JSON.parse((await runLab(EXPERIMENTS, withNft(nftWithout(NOT_IN_WSL2)))).stdout);
+    observed = JSON.parse((await runExperiments(EXPERIMENTS, withNft(nftWithout(NOT_IN_WSL2)))).stdout);
   }, 180_000);
 
   test('each has a private address of its own', () => {
-    expect(lab.hosts).toEqual(['10.77.0.10', '10.77.0.11', '10.77.0.12']);
-    expect(lab.seenAs).toEqual(lab.hosts);
+    expect(observed.hosts).toEqual(['10.77.0.10', '10.77.0.11', '10.77.0.12']);
+    expect(observed.seenAs).toEqual(observed.hosts);
   });
 
   test.each([
@@ -161,11 +161,11 @@ describeWithNamespaces('three members in namespaces, with no more of nftables th
   });
 
   test('clients reach all members under every fault', () => {
-    expect(new Set(Object.values(lab.outcomes).map(({ clientsReached }) => clientsReached))).toEqual(new Set([3]));
+    expect(new Set(Object.values(observed.outcomes).map(({ clientsReached }) => clientsReached))).toEqual(new Set([3]));
   });
 
   test('a sender is not told that its packets are dropped', () => {
-    expect(Object.values(lab.outcomes).flatMap(({ sendErrors }) => sendErrors)).toEqual([]);
+    expect(Object.values(observed.outcomes).flatMap(({ sendErrors }) => sendErrors)).toEqual([]);
   });
 
   test('a cut silences connections that were open, and they go on after the heal', () => {
@@ -218,8 +218,8 @@ describeWithNamespaces('three members in namespaces, with no more of nftables th
   });
 
   test("at the end no route leads to a member's address, and the machine's routes are as before", () => {
-    expect(lab.left.routes).toBe(0);
-    expect(lab.left.devices.filter((name) => /gameday|member/.test(name))).toEqual([]);
+    expect(observed.left.routes).toBe(0);
+    expect(observed.left.devices.filter((name) => /gameday|member/.test(name))).toEqual([]);
     expect(ownRoutes()).toBe(routesBefore);
   });
 });

@@ -16,7 +16,7 @@ import type { Fault, Finding, Heal, Strike } from './types.ts';
 type Network = Pick<NodeNetwork, 'count' | 'host' | 'hardwareAddress' | 'wrap'>;
 
 interface Table {
-  /** The member in whose namespace it lies. */
+  /** The member in whose namespace the table lies. */
   readonly member: number;
   readonly chains: Chains;
 }
@@ -31,7 +31,7 @@ interface Filter {
   readonly remedy: string;
 }
 
-/** Two packets of full size, so that one gets through at any rate. */
+/** The burst holds two packets of full size, so that one gets through at any rate. */
 const BURST_BYTES = 3000;
 
 const FILTERS: Readonly<Record<FilterFaultKind, Filter>> = {
@@ -93,7 +93,7 @@ export function filterFaults(network: Network): Readonly<Record<FilterFaultKind,
   };
 }
 
-/** The kernel takes a table as a whole or not at all, and it is in force when `nft` ends. */
+/** Loads the fault's tables. The kernel loads a table atomically, and it is in force when `nft` exits. */
 async function inject(network: Network, filter: Filter, strike: Strike, priority: number): Promise<Heal> {
   const name = `fault-${strike.name}`;
   const nft = ({ member }: Table, ...words: string[]) => network.wrap(member, [systemProgram('nft'), ...words]);
@@ -116,7 +116,7 @@ async function inject(network: Network, filter: Filter, strike: Strike, priority
     if (kept.length < tables.length)
       throw new GamedayError('FAULT_NOT_IN_FORCE', 'its rules were removed too early, by something other than Gameday');
     const text = listings.map((each) => (each.status === 'fulfilled' ? each.value : '')).join('\n');
-    strike.note(findingOf(packetsIn(text), filter));
+    strike.note(describeEffect(packetsIn(text), filter));
   };
 }
 
@@ -135,14 +135,14 @@ async function runTogether(commands: readonly { readonly words: string[]; readon
   if (failed !== undefined) throw failed.reason;
 }
 
-/** `nft` reports a rule that the kernel does not know as a missing file. */
+/** Adds advice about the kernel module, because `nft` reports a rule that the kernel does not know as a missing file. */
 function withModuleAdvice(error: unknown, { module }: Filter): unknown {
   if (!/Could not process rule: (No such file|Operation not supported)/.test(messageOf(error))) return error;
   const advice = `load its module with \`sudo modprobe ${module}\`, or use a kernel that has it`;
   return new GamedayError('FAULT_UNAVAILABLE', `the kernel refused its rules: ${advice}`, { cause: error });
 }
 
-function findingOf(packets: number, { verb, remedy }: Filter): Finding {
+function describeEffect(packets: number, { verb, remedy }: Filter): Finding {
   if (packets > 0) return { effect: effectText(verb, packets) };
   return {
     noEffect: `it struck no packet while it lasted: nodes have to talk to each other at their \`host\`, on a link that no other fault has cut. If they do, ${remedy}`,
@@ -150,7 +150,7 @@ function findingOf(packets: number, { verb, remedy }: Filter): Finding {
 }
 
 /**
- * A table for each member at which a struck link ends.
+ * Returns a table for each member at which a struck link ends.
  * @param rules takes the hardware addresses of the members at which those links begin
  */
 function atReceivers(network: Network, strike: Strike, rules: (senders: string[]) => string[]): Table[] {
@@ -162,7 +162,7 @@ function atReceivers(network: Network, strike: Strike, rules: (senders: string[]
   }));
 }
 
-/** A hardware address also identifies broadcasts, and packets from IP addresses that members give themselves. */
+/** Matches packets by the sender's hardware address. That also covers broadcasts, and IP addresses that members give themselves. */
 function sentBy(hardwareAddresses: readonly string[]): string {
   return `ether saddr { ${hardwareAddresses.join(', ')} }`;
 }

@@ -26,7 +26,7 @@ const REFUSED_MS_MAX = 10_000;
 const SETTINGS = ['disk', 'clock', 'messages', 'hosting'] as const;
 type Setting = (typeof SETTINGS)[number] | 'misbehaviour';
 
-/** The settings that one fault contributes to a node's fault set. */
+/** Returns the settings that one fault contributes to a node's fault set. */
 export function partOf(kind: NodeFaultKind, parameters: FaultParameters): NodeFaultSet {
   const { probability = 1, delayMs = 0, offsetMs, rate, as, share } = parameters;
   switch (kind) {
@@ -88,7 +88,7 @@ export class NodeFaultState {
   readonly #parts = new Map<number, Map<string, NodeFaultSet>>();
   /** The request that is in flight to each node. */
   readonly #inFlight = new Map<number, Promise<void>>();
-  /** For each node: settles when it has taken its faults after its last start, before which it may not listen. */
+  /** Each node's promise settles when the node has accepted its faults after its last start. Until then it may not be listening. */
   readonly #restarts = new Map<number, Promise<unknown>>();
 
   /** Registers faults that an earlier command left on the node, so that later changes keep them. */
@@ -132,7 +132,7 @@ export class NodeFaultState {
     await sent;
   }
 
-  /** Tries again for `withinMs`, as long as the node runs and its error may pass. */
+  /** Retries for `withinMs`, as long as the node runs and the error may be transient. */
   async #sendUntil(node: ClusterNode, withinMs: number, mayPass: (error: unknown) => boolean): Promise<void> {
     const deadline = performance.now() + withinMs;
     for (;;) {
@@ -170,7 +170,7 @@ export class NodeFaultState {
 }
 
 /**
- * The first setting that differs from the wanted set, as JSON; undefined if none does. A setting that is not wanted
+ * Returns the first setting that differs from the wanted set, as JSON, or undefined if none does. A setting that is not wanted
  * must be idle.
  */
 function difference(wanted: NodeFaultSet, inForce: NodeFaultSet): string | undefined {

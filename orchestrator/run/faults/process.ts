@@ -92,7 +92,7 @@ function effectOn({ nodes }: Strike, what: string): string {
   return `${nodes.length === 1 ? 'its' : 'their'} ${count} processes ${what}`;
 }
 
-/** @param waitedMs undefined when an interruption has cut the wait short */
+/** Describes the nodes that had to be killed. `waitedMs` is undefined if an interruption cut the wait short. */
 function describeKills(nodes: readonly ClusterNode[], waitedMs: number | undefined): string {
   const names = listText(nodes.map(({ name }) => name));
   const killed = nodes.length === 1 ? 'was killed' : 'were killed';

@@ -22,11 +22,11 @@ export interface Wait {
 export class RecoveryWatch {
   readonly #clock: Clock;
   readonly #remaining: () => readonly ClusterNode[];
-  /** The number of looks at the nodes that have begun. */
-  #looks = 0;
-  #lastLook: Promise<readonly number[] | undefined> | undefined;
-  /** The last look that found the system recovered. */
-  #lastGood: { readonly look: number; readonly change: Partial<FaultRecord> } | undefined;
+  /** The number of polls of the nodes that have begun. */
+  #polls = 0;
+  #lastPoll: Promise<readonly number[] | undefined> | undefined;
+  /** The last poll that found the system recovered. */
+  #lastGood: { readonly poll: number; readonly change: Partial<FaultRecord> } | undefined;
 
   /** @param remaining the nodes that no permanent fault has lost */
   constructor(clock: Clock, remaining: () => readonly ClusterNode[]) {
@@ -48,15 +48,18 @@ export class RecoveryWatch {
     return false;
   }
 
-  /** Those who wait share their looks. That saves work, and the next fault may strike before each has looked for itself. */
+  /**
+   * Waits until the system has recovered. Concurrent callers share their polls, because the next fault may strike before each
+   * could poll for itself.
+   */
   async system({ signal, isOver, note }: Wait): Promise<void> {
-    const before = this.#looks;
-    const good = () => (this.#lastGood !== undefined && this.#lastGood.look > before ? this.#lastGood : undefined);
+    const before = this.#polls;
+    const good = () => (this.#lastGood !== undefined && this.#lastGood.poll > before ? this.#lastGood : undefined);
     let hasRivals = false;
     for (let seen = before; good() === undefined && !isOver(); ) {
-      if (this.#looks === seen) this.#lastLook = this.#look();
-      seen = this.#looks;
-      const rivalLeaders = await this.#lastLook;
+      if (this.#polls === seen) this.#lastPoll = this.#poll();
+      seen = this.#polls;
+      const rivalLeaders = await this.#lastPoll;
       if (rivalLeaders !== undefined && !hasRivals) note({ rivalLeaders });
       hasRivals ||= rivalLeaders !== undefined;
       if (good() === undefined) await this.#clock.until(this.#clock.now() + POLL_MS, signal);
@@ -65,24 +68,24 @@ export class RecoveryWatch {
   }
 
   /**
-   * The number of ready nodes, such as `2/3`.
-   * @param patience a node that has not answered when this resolves counts as not ready
+   * Returns the number of ready nodes, such as `2/3`.
+   * @param timeout a node that has not answered when this resolves counts as not ready
    */
-  async health(patience?: Promise<unknown>): Promise<string> {
-    const late = patience === undefined ? [] : [patience.then(() => false)];
+  async health(timeout?: Promise<unknown>): Promise<string> {
+    const late = timeout === undefined ? [] : [timeout.then(() => false)];
     return fraction(await Promise.all(this.#remaining().map((node) => Promise.race([node.isReady(), ...late]))));
   }
 
-  /** @returns the nodes that each say they lead, if all are ready and there are several */
-  async #look(): Promise<readonly number[] | undefined> {
-    this.#looks += 1;
-    const look = this.#looks;
+  /** Polls the nodes once. If all are ready and several say that they lead, it returns those. */
+  async #poll(): Promise<readonly number[] | undefined> {
+    this.#polls += 1;
+    const poll = this.#polls;
     const remaining = this.#remaining();
     const ready = await Promise.all(remaining.map((node) => node.isReady()));
     if (!ready.every(Boolean) || remaining.every(({ service }) => service !== undefined)) return undefined;
     const { isSettled, rivals } = await leadershipOf(this.#remaining());
-    if (isSettled && look > (this.#lastGood?.look ?? 0))
-      this.#lastGood = { look, change: { recoveredAt: this.#clock.now(), healthAfter: fraction(ready) } };
+    if (isSettled && poll > (this.#lastGood?.poll ?? 0))
+      this.#lastGood = { poll, change: { recoveredAt: this.#clock.now(), healthAfter: fraction(ready) } };
     return rivals;
   }
 }

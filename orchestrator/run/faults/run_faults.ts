@@ -70,7 +70,7 @@ export class RunFaults {
     this.#options = options;
   }
 
-  /** The options that the cluster must be started with to support the scenario's faults. */
+  /** Returns the options that the cluster must be started with to support the scenario's faults. */
   clusterOptions(): {
     readonly openLinks?: (dialled: readonly DialledLink[]) => Promise<readonly LinkPlan[]>;
     readonly faultToken?: string;
@@ -133,7 +133,7 @@ export class RunFaults {
       onChange,
     });
     this.#running = this.#scheduler.run(schedule, AbortSignal.any([signal, this.#abort.signal]));
-    // Awaited in `finish` or `stop`; until then a rejection is not unhandled.
+    // `finish` or `stop` awaits this promise. Until then, a rejection must not count as unhandled.
     this.#running.catch(() => undefined);
   }
 

@@ -61,9 +61,12 @@ export interface Schedule {
 const TARGET_TIMEOUT_MS = 3000;
 /** An injection that is delayed by no more than this counts as on time. */
 const LATE_MS_MIN = 250;
-/** Before a brisk fault that overlaps another, nodes get this long to say how they are. A silent one would spoil the timing. */
-const PATIENCE_MS = 20;
-/** The longest rest between a recovery and the next round that is overdue. */
+/**
+ * Before a fault in rapid succession that overlaps another, nodes get this long to report their health and role. Waiting for a
+ * silent node would spoil the timing.
+ */
+const HEALTH_TIMEOUT_MS = 20;
+/** The longest pause between a recovery and a round that is already overdue. */
 const REST_MS_MAX = 500;
 
 /** One planned injection. `name` is its key in the scheduler's outcomes. */
@@ -97,7 +100,7 @@ export class FaultScheduler {
   readonly #heals = new Map<Injection, Heal>();
   /** The nodes that each injection was aimed at. */
   readonly #targets = new Map<string, readonly ClusterNode[]>();
-  /** By the name of their fault. */
+  /** The injections, by the name of their fault. */
   readonly #injections = new Map<string, readonly Injection[]>();
   readonly #turns = new Turns<ClusterNode>();
   readonly #recovery: RecoveryWatch;
@@ -168,18 +171,18 @@ export class FaultScheduler {
         signal.throwIfAborted();
         if (dueAt !== undefined)
           await this.#runOne(injection, Math.max(dueAt, schedule.notBefore ?? dueAt), schedule, signal);
-        // In a round that is left out, only the first fault says why.
+        // If a round is skipped, only its first fault records the reason.
         else if (!plan.after!.isEachTime)
           return this.#fail(name, `it follows "${plan.after!.fault}", which was not injected`);
       }
       inForce.resolve(undefined);
-      const rest = this.#followersOf(injection).filter((follower) => follower.plan.after!.isEachTime);
+      const rest = this.#followers(injection).filter((follower) => follower.plan.after!.isEachTime);
       await Promise.all(rest.map((follower) => follower.over.promise));
       over.resolve();
     }
   }
 
-  /** Without a rest, rounds that are overdue would follow each other with no write in between, and so with none to lose. */
+  /** Pauses before an overdue round. Otherwise rounds would follow each other with no write in between, so that none could be lost. */
   async #rest({ plan, round }: Injection, { loadEndsAt }: Schedule, signal: AbortSignal): Promise<void> {
     const { clock, judge } = this.#options;
     if (judge !== 'safety' || round === 0 || plan.after?.isEachTime) return;
@@ -187,19 +190,19 @@ export class FaultScheduler {
     await clock.until(Math.min(clock.now() + restMs, loadEndsAt), signal);
   }
 
-  /** The injection that this one follows. */
+  /** Returns the injection that this one follows. */
   #before({ plan: { after }, round }: Injection): Injection | undefined {
     return after && this.#injections.get(after.fault)![after.isEachTime ? round : 0];
   }
 
-  /** The injections whose start counts from this one. */
-  #followersOf({ plan, round }: Injection): Injection[] {
+  /** Returns the injections whose start counts from this one. */
+  #followers({ plan, round }: Injection): Injection[] {
     return this.#options.plans
       .filter(({ after }) => after?.fault === plan.name)
       .map(({ name, after }) => this.#injections.get(name)![after!.isEachTime ? round : 0]!);
   }
 
-  /** Undefined if it follows an injection that did not happen. */
+  /** Returns when the injection is due, or undefined if it follows one that did not happen. */
   async #dueAt(injection: Injection, { loadStartedAt }: Schedule): Promise<number | undefined> {
     const { atMs, after, repeat } = injection.plan;
     const sinceFirstMs = injection.round * (repeat?.everyMs ?? 0);
@@ -248,8 +251,8 @@ export class FaultScheduler {
   async #healAt(injection: Injection, time: number, signal: AbortSignal): Promise<void> {
     const { name, plan } = injection;
     await this.#options.clock.until(time, signal);
-    // Faults that are planned to meet on a node do so on a slow machine, too.
-    const meeting = this.#followersOf(injection).filter(
+    // The heal waits for followers that are planned to overlap on the same node, so that they also do on a slow machine.
+    const meeting = this.#followers(injection).filter(
       (follower) => meansSame(follower.plan) && follower.plan.after!.waitMs < plan.healAfterMs,
     );
     for (const follower of meeting) await follower.inForce.promise;
@@ -274,7 +277,7 @@ export class FaultScheduler {
       await this.#noteAim(injection, aim, signal);
       signal.throwIfAborted();
       const strike = { name, parameters: plan.parameters, seed: random.fork('strike').seed, signal };
-      return await this.#strike(injection, this.#strikeOf(strike, plan, aim), wait);
+      return await this.#strike(injection, this.#makeStrike(strike, plan, aim), wait);
     } finally {
       release();
     }
@@ -282,14 +285,14 @@ export class FaultScheduler {
 
   async #noteAim({ name, plan }: Injection, aim: Aim, signal: AbortSignal): Promise<void> {
     const { clock, nodes, judge } = this.#options;
-    const isBrisk = judge === 'safety' || plan.after?.isEachTime;
+    const isRapid = judge === 'safety' || plan.after?.isEachTime;
     const isBusy = this.outcomes.some(({ injectedAt, healthAfter, error }) => injectedAt && !(healthAfter ?? error));
-    const patience =
-      isBrisk && isBusy ? clock.until(clock.now() + PATIENCE_MS, signal).catch(() => undefined) : undefined;
+    const timeout =
+      isRapid && isBusy ? clock.until(clock.now() + HEALTH_TIMEOUT_MS, signal).catch(() => undefined) : undefined;
     this.#targets.set(name, aim.nodes);
     const [leadership, healthBefore] = await Promise.all([
-      Promise.race([this.#leadership(plan, aim), ...(patience === undefined ? [] : [patience])]),
-      this.#recovery.health(patience),
+      Promise.race([this.#leadership(plan, aim), ...(timeout === undefined ? [] : [timeout])]),
+      this.#recovery.health(timeout),
     ]);
     this.#update(name, { ...targetFields(aim), ...(leadership ?? {}), healthBefore });
     const deviation = roundingOf(plan.target, nodes.filter(({ service }) => service === undefined).length);
@@ -303,7 +306,7 @@ export class FaultScheduler {
     const injectedAt = clock.now();
     let injected: Injected | undefined;
     const struck = () => {
-      if (injected === undefined) this.#update(name, { injectedAt, ...(plan.isPermanent && lossOf(plan, strike)) });
+      if (injected === undefined) this.#update(name, { injectedAt, ...(plan.isPermanent && lossFields(plan, strike)) });
       injected ??= { injectedAt, service: probed ? this.#recovery.service(wait) : Promise.resolve(true) };
       return injected;
     };
@@ -317,7 +320,10 @@ export class FaultScheduler {
     }
   }
 
-  /** A node that does not run, although no fault explains that. Any fault excuses a node that runs and is not ready. */
+  /**
+   * Finds a node that does not run, although no fault explains that. A node that runs but is not ready does not count, since any
+   * fault can cause that.
+   */
   #downByItself(): ClusterNode | undefined {
     const underWay = [...this.#outcomes].filter(
       ([, { isPermanent, recoveredAt }]) => isPermanent || recoveredAt === undefined,
@@ -326,7 +332,7 @@ export class FaultScheduler {
     return this.#options.nodes.find((node) => !isRunning(node) && !struck.has(node));
   }
 
-  /** Waits for targets that the fault can strike now, and takes its turn on them. */
+  /** Waits for targets that the fault can strike now, and locks them against other faults. */
   async #aim(
     injection: Injection,
     random: Prng,
@@ -354,7 +360,7 @@ export class FaultScheduler {
     }
   }
 
-  #strikeOf(strike: Omit<TargetedStrike, keyof Aim>, plan: FaultPlan, aim: Aim): TargetedStrike {
+  #makeStrike(strike: Omit<TargetedStrike, keyof Aim>, plan: FaultPlan, aim: Aim): TargetedStrike {
     const { nodes } = this.#options;
     const groups = sidesOf(plan, aim.nodes, nodes);
     return groups === undefined ? { ...strike, ...aim } : { ...strike, nodes, groups };
@@ -393,7 +399,7 @@ export class FaultScheduler {
   }
 }
 
-/** The fields of a record that name the targeted nodes. */
+/** Returns the fields of a record that name the targeted nodes. */
 function targetFields({ nodes, groups, silenced }: Aim): Partial<FaultRecord> {
   if (silenced !== undefined) return {};
   if (groups !== undefined) return { groups };
@@ -403,7 +409,7 @@ function targetFields({ nodes, groups, silenced }: Aim): Partial<FaultRecord> {
   return indices.length === 1 ? { node: indices[0] } : { nodes: indices };
 }
 
-function lossOf({ kind }: FaultPlan, { nodes, groups }: TargetedStrike): Pick<FaultRecord, 'lost'> {
+function lossFields({ kind }: FaultPlan, { nodes, groups }: TargetedStrike): Pick<FaultRecord, 'lost'> {
   return {
     lost: lostBy(
       kind,

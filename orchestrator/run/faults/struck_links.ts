@@ -2,7 +2,7 @@ import type { Link } from '../../model/links.ts';
 import type { Strike } from './types.ts';
 
 /**
- * The directed links that a fault affects. With groups, these are the links between members that share no group.
+ * Returns the directed links that a fault affects. With groups, these are the links between members that share no group.
  * Otherwise they are the links from the targets (`out`), to them (`in`), or both.
  * @param dialled the connections; each carries bytes in both directions
  */

@@ -37,7 +37,7 @@ export async function chooseTargets<N extends TargetNode>(
   if (target === 'all') return whole(nodes);
   const remaining = nodes.filter(({ index }) => !lost.has(index));
   if (target === 'any') return pick(remaining.filter(isRunning), random);
-  // A leader that is cut off for good may still say that it leads, beside its successor.
+  // A leader that is cut off for good may still say that it leads, so the nodes that are not lost come first.
   const byPreference = [...remaining, ...nodes.filter(({ index }) => lost.has(index))].filter(isRunning);
   if (target !== 'follower' && target !== 'followers') return withRole(target, byPreference);
   const [leader] = await withRole('leader', byPreference);
@@ -66,7 +66,7 @@ export async function targetsOf<N extends TargetNode>(
 }
 
 /**
- * The two groups that a partition or a latency of `minority` or `majority` separates: the targets still reach each other.
+ * Returns the two groups that a partition or a latency of `minority` or `majority` separates: the targets still reach each other.
  * Backing servers stay with the majority. Undefined for any other fault.
  */
 export function sidesOf(
@@ -89,7 +89,7 @@ export function isRunning({ state }: TargetNode): boolean {
   return state === 'running';
 }
 
-/** Those that are fit, or none if one is not that is not lost. */
+/** Returns the nodes that are fit. It returns none if a node is neither fit nor lost. */
 function allFit<N extends TargetNode>(
   wanted: readonly N[],
   lost: ReadonlySet<number>,
@@ -98,7 +98,7 @@ function allFit<N extends TargetNode>(
   return wanted.every((node) => isFit(node) || lost.has(node.index)) ? wanted.filter(isFit) : [];
 }
 
-/** `size` of the nodes in their order, or none if there are too few. */
+/** Draws `size` of the nodes and returns them in their order, or none if there are too few. */
 function draw<N extends TargetNode>(nodes: readonly N[], size: number, random: Prng): N[] {
   if (size <= 0 || size > nodes.length) return [];
   const [places] = divide([{ share: size / nodes.length, size }], nodes.length, random);
@@ -114,7 +114,7 @@ function pick<N>(nodes: readonly N[], random: Prng): N[] {
   return nodes.length === 0 ? [] : [random.pick(nodes)];
 }
 
-/** The node positions in each group: as listed, or drawn by the seed for groups that are shares. */
+/** Returns the node positions in each group: as listed, or drawn by the seed for groups that are shares. */
 export function divide(groups: readonly FaultGroup[], count: number, random: Prng): number[][] {
   const left = Array.from({ length: count }, (_, index) => index);
   return groups.map((group) => {

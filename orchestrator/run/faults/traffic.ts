@@ -42,7 +42,7 @@ export class TrafficMeter {
     this.#treatment = treatment;
   }
 
-  /** From now on only these streams count. What the others have shown so far is kept. */
+  /** Watches only these streams from now on. What the others have shown so far is kept. */
   async watch(streams: readonly Stream[]): Promise<void> {
     const earlier = this.#watched;
     const isSame = streams.length === earlier.size && streams.every((stream) => earlier.has(streamName(stream)));
@@ -56,7 +56,7 @@ export class TrafficMeter {
     await update;
   }
 
-  /** Call once the fault is removed. */
+  /** Returns whether traffic met the fault. Call it once the fault is removed. */
   async finish(): Promise<Traffic> {
     const deadline = performance.now() + WAIT_MS_MAX[this.#treatment];
     for (;;) {
@@ -69,7 +69,7 @@ export class TrafficMeter {
       await delay(POLL_MS);
     }
     if (this.#countsOpenConnections) return 'none';
-    const ports = [...this.#watched.values()].map(({ stream }) => portOf(this.#proxies, stream));
+    const ports = [...this.#watched.values()].map(({ stream }) => proxyPort(this.#proxies, stream));
     const sockets = [...(await readSockets([])).values()];
     return sockets.some(({ port, isOpen }) => isOpen && ports.includes(port)) ? 'uncounted' : 'none';
   }
@@ -88,7 +88,7 @@ export class TrafficMeter {
     const open = await readByteCounts(this.#proxies.dialled.map(({ port }) => port));
     this.#countsOpenConnections = open !== undefined;
     return (stream) => {
-      const port = portOf(this.#proxies, stream);
+      const port = proxyPort(this.#proxies, stream);
       const sockets = [...(open?.values() ?? [])].filter((socket) => socket.port === port);
       const carried = sockets.map(({ received, sent }) => (stream.stream === 'upstream' ? received : sent));
       return carried.reduce((sum, bytes) => sum + bytes, bytesOf(stream).received);
@@ -107,12 +107,12 @@ export async function untilCounted(proxies: Proxies, streams: readonly Stream[])
   }
 }
 
-/** Dropped are the bytes that a proxy received and did not send. */
+/** Reads the dropped bytes, which are those that a proxy received and did not send. */
 async function readDropped({ api }: Proxies): Promise<Reading> {
   const bytesOf = await api.closedBytes();
   return (stream) => bytesOf(stream).received - bytesOf(stream).sent;
 }
 
-function portOf({ dialled }: Proxies, { proxy }: Stream): number {
+function proxyPort({ dialled }: Proxies, { proxy }: Stream): number {
   return dialled.find((link) => proxyName(link) === proxy)!.port;
 }

@@ -5,7 +5,7 @@ import { deferred } from '../../../basics/deferred.ts';
 export type Release = () => void;
 
 export class Turns<Node> {
-  /** For each node that is being changed: resolves when that is done. */
+  /** Each node that is being changed has a promise that resolves when the change is done. */
   readonly #busy = new Map<Node, Promise<void>>();
 
   get isAnyTaken(): boolean {

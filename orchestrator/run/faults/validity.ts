@@ -3,7 +3,7 @@ import { rivalsText } from '../../model/bridge.ts';
 import { recoveryStart } from '../../model/permanent_faults.ts';
 import type { FaultRecord } from '../../model/record.ts';
 
-/** The reason why a completed injection proves nothing; undefined if it is valid. */
+/** Returns the reason why a completed injection proves nothing, or undefined if it is valid. */
 export function whyInvalid(outcome: FaultRecord, outcomes: readonly FaultRecord[]): string | undefined {
   const { kind, injectedAt, recoveredAt, healthBefore, isPermanent, rivalLeaders } = outcome;
   if (injectedAt === undefined || recoveryStart(outcome) === undefined) return undefined;

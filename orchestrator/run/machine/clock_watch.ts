@@ -57,7 +57,7 @@ export class ClockWatch {
     const wall = this.#clocks.wall();
     const after = this.#clocks.monotonic();
     if (after - before > SAMPLE_MS_MAX) return;
-    // Wall minus monotonic; the wall clock is cut off to whole milliseconds.
+    // The offset of the wall clock from the monotonic one is a range, because the wall clock is truncated to whole milliseconds.
     const offset = { from: wall - after, to: wall + 1 - before, at: after };
     const last = this.#last;
     this.#last = offset;

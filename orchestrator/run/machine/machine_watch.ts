@@ -130,7 +130,7 @@ export class MachineWatch {
         .map((line) => line.split(/\s+/))
         .filter(([name]) => names.includes(name!));
       const ticks = rows[0]!.slice(1).map((_, i) => rows.reduce((sum, row) => sum + Number(row[i + 1]), 0));
-      // user nice system idle iowait irq softirq steal; what guests use is in `user`, too.
+      // The columns are user, nice, system, idle, iowait, irq, softirq and steal. The time of guests is part of `user`.
       const [, , , idle = 0, iowait = 0, , , stolen = 0] = ticks;
       const pids = this.#options.pids();
       return {
@@ -147,12 +147,12 @@ export class MachineWatch {
   }
 }
 
-/** The increase of each counter. Processes and threads that started between the two readings are skipped. */
+/** Returns the increase of each counter. Processes and threads that started between the two readings are skipped. */
 function growth(before: ReadonlyMap<number, number>, now: ReadonlyMap<number, number>): number[] {
   return [...now].flatMap(([id, value]) => (before.has(id) ? [value - before.get(id)!] : []));
 }
 
-/** The process's CPU ticks as a map entry; empty if the process has exited. */
+/** Returns the process's CPU ticks as a map entry, or an empty result if the process has exited. */
 function usedTicks(proc: string, pid: number): [number, number][] {
   const stat = processStat(pid, proc);
   return stat === undefined ? [] : [[pid, stat.ticks]];

@@ -123,7 +123,7 @@ const EXPERIMENTS = {
     return { during, visible, afterDeletion, after, remains: await remains() };
   },
 
-  /** The holder of the freeze is still there. */
+  /** The process that holds the freeze survives. */
   killedInStall: () => dieAfter(() => disk.stall().then(async () => (await blockedWriter()).pid)),
 
   /** The holder of the freeze was killed too, and a writer keeps the namespace alive. */

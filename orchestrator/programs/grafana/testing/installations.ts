@@ -23,14 +23,14 @@ function writeHome(home: string): void {
   for (const file of ['conf/defaults.ini', 'public/views/index.html']) write(join(home, file), '');
 }
 
-/** An unpacked release. Returns the binary. */
+/** Installs an unpacked release, and returns its binary. */
 export function installRelease(home: string, version = grafana.version): string {
   writeHome(home);
   write(join(home, 'data/plugins-bundled/prometheus/plugin.json'), '{}');
   return writeBinary(join(home, 'bin/grafana'), version);
 }
 
-/** The release's `.tar.gz`, made in `folder`. */
+/** Returns the release's `.tar.gz`, made in `folder`. */
 export async function packRelease(folder: string): Promise<Buffer> {
   const top = `grafana-${grafana.version}`;
   installRelease(join(folder, top));
@@ -48,7 +48,10 @@ export function installHomebrew(prefix: string, version: string): string {
   return join(prefix, 'bin');
 }
 
-/** The deb package below `root`. Its wrapper fails, as it does for a user who is not root. Returns the folder for the PATH. */
+/**
+ * Installs the deb package below `root`. Its wrapper fails, as it does for a user who is not root. Returns the folder for the
+ * PATH.
+ */
 export function installDeb(root: string, version: string): string {
   const home = join(root, 'usr/share/grafana');
   installRelease(home, version);

@@ -1,6 +1,6 @@
 /**
- * Plays `grafana server` in tests. It refuses what Grafana's documentation says that Grafana refuses, and serves the few routes
- * by which a test sees what it was given. It draws nothing.
+ * Stands in for `grafana server` in tests. It refuses what Grafana's documentation says that Grafana refuses, and serves the few
+ * routes by which a test sees what it was given. It draws nothing.
  */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -36,7 +36,7 @@ const data = env.GF_PATHS_DATA ?? join(home, 'data');
 mkdirSync(data, { recursive: true });
 writeFileSync(join(data, 'grafana.db'), '');
 
-/** The entries under `key` in all files of one kind of provisioning, with variables of the environment filled in. */
+/** Returns the entries under `key` in all files of one kind of provisioning, with variables of the environment filled in. */
 function provisioned<T>(kind: string, key: string): T[] {
   const folder = join(env.GF_PATHS_PROVISIONING ?? join(home, 'conf/provisioning'), kind);
   const fill = (_: unknown, value: unknown) =>

@@ -9,7 +9,7 @@ import type { Address } from './sockets.ts';
 
 const LOOPBACK = /^(localhost|127\.0\.0\.1|::1)$/;
 
-/** The mistake of dialling this address; undefined if it belongs to a node or a backing server. */
+/** Returns the error for dialling this address, or undefined if it belongs to a node or a backing server. */
 export function strayDial(address: Address, plan: ClusterPlan): Mistake | undefined {
   if (isOfCluster(address, plan)) return undefined;
   const shown = 'path' in address ? address.path : `${address.host}:${address.port}`;

@@ -15,18 +15,18 @@ const ROLE_EVERY_MS = 100;
 const ROLE_MS = 1000;
 /** The role is no longer polled when nobody has asked for this long. */
 const ASKED_MS = 5000;
-/** Waiting for the poll in progress is quicker than opening a second connection. */
+/** One connection is enough for roles: waiting for the poll in progress is quicker than opening a second one. */
 const ROLE_CONNECTIONS = 1;
 const PROBE_CONNECTIONS = 4;
 const OPERATOR_CONNECTIONS = 4;
-/** The reader of all entries sets its own limit, and then goes away. */
+/** This limit is only a fallback. The caller of `readAll` sets its own, and then closes its request. */
 const READ_ALL_MS = 3_600_000;
 
 export interface DrivenNodeOptions {
   readonly open: () => Promise<Session>;
-  /** The most connections of the load. */
+  /** The maximum number of connections for the load. */
   readonly connections: number;
-  /** The same for all nodes. */
+  /** All nodes share this budget. */
   readonly budget: OpeningBudget;
   readonly onCrowded: () => void;
   readonly onMistake: (message: string) => void;
@@ -61,7 +61,7 @@ export class DrivenNode {
     this.#operator = new Pool({ open, size: OPERATOR_CONNECTIONS });
   }
 
-  /** A call of the load. @throws Unsupported, CallError */
+  /** Makes a call for the load. Throws Unsupported or CallError. */
   call(call: MethodCall, timeoutMs: number): Promise<unknown> {
     return this.#perform(this.#load, call, timeoutMs);
   }
@@ -90,10 +90,10 @@ export class DrivenNode {
     return state;
   }
 
-  /** Writes something of Gameday's own, and returns its key. */
+  /** Writes an entry under a key of Gameday's own, and returns that key. */
   async probe(timeoutMs: number): Promise<string> {
     const key = probeKey();
-    const call = MethodCall.probe(writerOf(await this.methods(timeoutMs, this.#probes)), key);
+    const call = MethodCall.probe(writeMethod(await this.methods(timeoutMs, this.#probes)), key);
     if ((await this.#perform(this.#probes, call, timeoutMs)) === 'aborted')
       throw new CallError('rejected', '`transaction` was aborted');
     return key;
@@ -118,12 +118,12 @@ export class DrivenNode {
       this.#hasRole = connection.role !== undefined;
       if (connection.role !== undefined) return checkedRole(await connection.role());
       if (connection.read !== undefined) await connection.read(`${PROBE_PREFIX}0`);
-      else await MethodCall.probe(writerOf(methodsOf(connection)), probeKey()).on(connection);
+      else await MethodCall.probe(writeMethod(methodsOf(connection)), probeKey()).on(connection);
       return undefined;
     });
   }
 
-  /** The role at the last poll: `leader` without `role`, null if the node did not answer. Only the first call waits for the node. */
+  /** Returns the role at the last poll: `leader` without `role`, null if the node did not answer. Only the first call waits for the node. */
   async role(): Promise<string | null> {
     await this.#keepPolling();
     return this.#role;
@@ -145,7 +145,7 @@ export class DrivenNode {
     return this.#hasRole;
   }
 
-  /** Those of the connection that was opened last, so a node that is down has them, too. */
+  /** Returns the methods of the connection that was opened last, so they are known even while the node is down. */
   async methods(timeoutMs: number, pool = this.#operator): Promise<ConnectionMethods> {
     return this.#methods ?? this.#call(pool, 'connect', timeoutMs, methodsOf);
   }
@@ -204,13 +204,13 @@ export class DrivenNode {
   }
 }
 
-/** Each probe has a new key: a blocked write may hold the lock of its key, and `write` may be a plain insert. */
+/** Returns a new key for each probe, because a blocked write may hold the lock of its key, and `write` may be a plain insert. */
 function probeKey(): string {
   return PROBE_PREFIX + randomBytes(8).toString('hex');
 }
 
-/** The method by which a probe writes. Every connection has one of them. */
-function writerOf({ calls }: ConnectionMethods): string {
+/** Returns the method by which a probe writes. Every connection has one of them. */
+function writeMethod({ calls }: ConnectionMethods): string {
   return ['write', 'append', 'transaction'].find((name) => calls.includes(name))!;
 }
 

@@ -19,9 +19,9 @@ import { StrainWatch } from './strain_watch.ts';
 
 /** A line of the log is not repeated within this time. */
 const REPEAT_MS = 5000;
-/** The most lines in that time: a driver may name the key in each message. */
+/** At most this many lines are logged in that time, because a driver may make each message unique by naming the key. */
 const LINES_MAX = 50;
-/** Room for the connections of all of k6's clients at once. */
+/** The backlog must hold the connections of all of k6's clients at once. */
 const BACKLOG = 4096;
 
 const { manifestFile, plan, addressFile, connections, isConfined } = (await json(process.stdin)) as BridgeOrder;

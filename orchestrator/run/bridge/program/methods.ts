@@ -10,9 +10,9 @@ type Parameter = 'name' | 'value' | 'steps';
 
 interface Method {
   readonly parameters: readonly Parameter[];
-  /** What the bridge answers, given what the driver has returned. @throws Mistake */
+  /** Checks what the driver returned, and turns it into the bridge's answer. Throws Mistake. */
   answer(returned: unknown, name: string, given: readonly unknown[]): Promise<unknown>;
-  /** Arguments that touch only Gameday's own data. @param key a new one for a probe */
+  /** Returns arguments that touch only Gameday's own data. `key` is new for each probe. */
   probe(key: string): readonly unknown[];
 }
 
@@ -60,7 +60,7 @@ const METHODS: Readonly<Record<string, Method>> = {
   take: { parameters: ['name'], answer: valueOrNull, probe: () => [PROBE_LOG] },
 };
 
-/** The groups of further ways, with the method that each does the work of. */
+/** Maps each group of alternative methods to the method that its members replace. */
 const WAYS = { writes: 'write', reads: 'read' } as const;
 const WAY = /^(writes|reads)\.(.+)$/;
 
@@ -101,7 +101,7 @@ export class MethodCall {
     this.#given = valueSize === 0 ? given : parameters.map((each, at) => paddedArgument(each, given[at], valueSize));
   }
 
-  /** A call that touches only Gameday's own data. */
+  /** Returns a call that touches only Gameday's own data. */
   static probe(name: string, key: string): MethodCall {
     return new MethodCall(name, methodNamed(name).probe(key));
   }

@@ -32,7 +32,7 @@ function wrong(what: string, answer: unknown, expected: string): Mistake {
   return new Mistake(`${what} returned ${short}: expected ${expected}`);
 }
 
-/** The mistake that an error of the manifest's code shows; undefined if the system may have caused the error. */
+/** Returns the mistake that an error of the manifest's code reveals, or undefined if the system may have caused the error. */
 export function mistakeIn(error: unknown, method: string): Mistake | undefined {
   if (error instanceof Mistake) return error;
   if (!(error instanceof Error)) return undefined;
@@ -48,7 +48,7 @@ export function mistakeIn(error: unknown, method: string): Mistake | undefined {
 
 const NOT_CALLABLE = / is not a (function|constructor)$/;
 
-/** The first line of an error. An error of several addresses, as for `localhost`, has no message of its own. */
+/** Returns the first line of an error. An error of several addresses, as for `localhost`, has no message of its own. */
 export function reasonOf(error: unknown): string {
   if (error instanceof AggregateError && error.message === '') return reasonOf(error.errors[0]);
   const text = error instanceof Error ? error.message || error.constructor.name : inspect(error);
@@ -67,19 +67,19 @@ export function checkedConnection(answer: unknown): Connection {
     throw new Mistake(`the connection that \`connect\` returns lacks ${names}${others}: see docs/guides/connect.md`);
   }
   const methods = FUNCTIONS.map((name) => [name, given[name]] as const);
-  for (const [name, method] of [...methods, ...GROUPS.flatMap((group) => membersOf(group, given[group]))])
+  for (const [name, method] of [...methods, ...GROUPS.flatMap((group) => groupMembers(group, given[group]))])
     if (method !== undefined && typeof method !== 'function')
       throw new Mistake(`\`${name}\` of the connection is not a function`);
   return answer as Connection;
 }
 
-function membersOf(group: string, members: unknown = {}): (readonly [string, unknown])[] {
+function groupMembers(group: string, members: unknown = {}): (readonly [string, unknown])[] {
   if (typeof members !== 'object' || Array.isArray(members))
     throw new Mistake(`\`${group}\` of the connection is not an object of functions by name`);
   return Object.entries(members ?? {}).map(([name, member]) => [`${group}.${name}`, member]);
 }
 
-/** A write that does not return its promise would be acknowledged before the system has seen it. */
+/** Requires a write to return a promise. Otherwise it would be acknowledged before the system has seen it. */
 export function checkedWrite(answer: unknown, method = 'write'): PromiseLike<unknown> {
   if (typeof (answer as Partial<PromiseLike<unknown>> | undefined)?.then === 'function')
     return answer as PromiseLike<unknown>;
@@ -91,13 +91,13 @@ export function checkedValue(answer: unknown, method = 'read'): string | undefin
   throw wrong(`\`${method}\``, answer, 'a text, or null if there is none');
 }
 
-/** Any object would count as true, also a driver's answer that says no. */
+/** Requires a boolean. Any object would count as true, even a driver's answer that means no. */
 export function checkedFlag(answer: unknown): boolean {
   if (typeof answer === 'boolean') return answer;
   throw wrong('`compareAndSet`', answer, 'true if it has stored the value, or false');
 }
 
-/** For each step, the list that a read saw, or null for an append. */
+/** Returns for each step the list that a read saw, or null for an append. */
 export function checkedLists(answer: unknown, steps: readonly TransactionStep[]): (string[] | null)[] | 'aborted' {
   if (answer === 'aborted') return answer;
   if (!Array.isArray(answer) || answer.length !== steps.length)

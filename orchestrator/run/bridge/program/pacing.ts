@@ -1,7 +1,10 @@
-/** Opening a connection costs a driver as much as hundreds of calls, so an outage must not make the bridge do nothing else. */
+/**
+ * Limits how often connections are opened. Opening one costs a driver as much as hundreds of calls, so during an outage the bridge
+ * might do nothing else.
+ */
 import { setTimeout as delay } from 'node:timers/promises';
 
-/** After an attempt, the next one begins no sooner than this many times the work that the process did meanwhile. */
+/** After an attempt, the next one waits for this multiple of the time that the event loop worked during it. */
 const WORK_FACTOR = { opened: 2, failed: 4 };
 const FAILED_MS_MIN = 100;
 const PAUSE_MS_MAX = 500;
@@ -9,7 +12,7 @@ const BUDGET_MS_MAX = 3000;
 
 export interface PacingClock {
   now(): number;
-  /** The milliseconds for which the event loop has worked so far. */
+  /** Returns the milliseconds for which the event loop has worked so far. */
   workMs(): number;
   wait(ms: number): Promise<unknown>;
 }
@@ -51,9 +54,9 @@ export function paced<T>(open: () => Promise<T>, clock = systemClock): () => Pro
 }
 
 /**
- * The time that the bridge may spend on connections which the load could do without: at most half of it, for all nodes
- * together. Node accepts one client in each turn of its event loop. If every turn opened a connection, clients would time
- * out before they are accepted, and come back as new ones.
+ * Limits the time that the bridge spends opening connections that the load could do without, to half of its time for all nodes
+ * together. Node accepts one client in each turn of its event loop. If every turn opened a connection, clients would time out
+ * before they are accepted, and then connect again.
  */
 export class OpeningBudget {
   readonly #clock: Pick<PacingClock, 'now' | 'workMs'>;

@@ -1,18 +1,21 @@
 /**
- * Connections to one node. Each carries one call at a time, so a blocked call holds up no other. A connection whose call
- * hangs is closed. One whose call was rejected is kept for a while, since the node may just have said no.
+ * A pool of connections to one node. Each carries one call at a time, so a blocked call holds up no other. A connection whose call
+ * hangs is closed. One whose call was rejected is kept for a while, since the node may only have refused that call.
  */
 import type { Connection } from '../../../../api/system.ts';
 import { reasonOf } from './mistakes.ts';
 import type { Session } from './session.ts';
 
-/** A call may use its connection this long, even if its caller has stopped waiting, as a last retry soon does. */
+/**
+ * A call may keep its connection for at least this long, even if its caller has given up, as the last retry before a deadline soon
+ * does.
+ */
 const HOLD_MS_MIN = 2000;
 /** After this many rejections in a row the connection itself may be broken, as by an aborted transaction. */
 const REJECTIONS_MAX = 3;
 /** At most one such connection is replaced in this time: a node that rejects every call must not cause a storm of new ones. */
 const REPLACE_EVERY_MS = 500;
-/** How long to do without further connections after the node has refused one. */
+/** After the node has refused a connection, no further one is opened for this long. */
 const REFUSED_MS = 250;
 
 /** `unsent`: the driver never got the call. Otherwise its outcome is unknown. */
@@ -31,11 +34,14 @@ export class CallError extends Error {
 
 export interface PoolOptions {
   readonly open: () => Promise<Session>;
-  /** The most connections. */
+  /** The maximum number of connections. */
   readonly size: number;
   /** Whether a call that has waited half its time is refused. */
   readonly refusesStale?: boolean;
-  /** While it says wait, a pool that has a connection opens no further one, and replaces none that was only rejected. */
+  /**
+   * While `waitMs` is positive, a pool that has a connection opens no further one, and does not replace one because of rejected
+   * calls.
+   */
   readonly budget?: { readonly waitMs: number };
   /** Called when a call succeeds while others wait because no further connection can be had. */
   readonly onCrowded?: () => void;
@@ -51,7 +57,7 @@ interface Waiter {
 export class Pool {
   readonly #options: PoolOptions;
   readonly #idle: Session[] = [];
-  /** In the order of arrival. */
+  /** The waiting calls, in the order of their arrival. */
   readonly #waiting = new Set<Waiter>();
   #busy = 0;
   /**
@@ -132,7 +138,7 @@ export class Pool {
       this.#rejections.delete(session);
       this.#idle.push(session);
     } else if (ending === 'rejected' && this.#outlivesRejection(session)) {
-      // It is the last to be used again.
+      // The connection goes to the back of the queue.
       this.#idle.unshift(session);
     } else {
       session.close();
@@ -194,7 +200,7 @@ export class Pool {
   }
 }
 
-/** A call that is sent with little time left would fail by the pool's fault, and look like the node's. */
+/** Whether a call has waited half its time. If it were sent now, a timeout would be the pool's fault but look like the node's. */
 function isStale({ staleAt }: Waiter): boolean {
   return staleAt < performance.now();
 }

@@ -38,12 +38,12 @@ export function bridgeRoutes(served: Served): RequestListener {
     route(served, request, response).catch((error: unknown) => {
       const body = { error: withoutSecrets(messageOf(error)) };
       if (response.headersSent) response.end(`${JSON.stringify(body)}\n`);
-      else answer(response, body, statusOf(error));
+      else answer(response, body, errorStatus(error));
     });
   };
 }
 
-function statusOf(error: unknown): number {
+function errorStatus(error: unknown): number {
   if (error instanceof CallError) return STATUSES[error.outcome];
   if (error instanceof Refusal) return error.status;
   if (error instanceof BadCall) return 400;
@@ -52,25 +52,26 @@ function statusOf(error: unknown): number {
 
 async function route(served: Served, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const { method, headers, url = '' } = request;
-  // A web page must not reach the nodes through the user's browser. For an image or a script, that sends no origin.
+  // A web page must not reach the nodes through the user's browser. A browser sends no `Origin` for an image or a script, so
+  // `Sec-Fetch-Site` is checked too.
   const isFromPage = headers.origin !== undefined || (headers['sec-fetch-site'] ?? 'none') !== 'none';
   if (isFromPage || !LOOPBACK_HOST.test(headers.host ?? ''))
     throw new Refusal(403, 'the bridge serves only programs of this machine');
   const [path = '', query] = url.split('?', 2);
-  if (path === '/state') return answer(response, stateOf(served, query === 'watch'));
+  if (path === '/state') return answer(response, currentState(served, query === 'watch'));
   if (path === '/strain') return answer(response, served.strainWatch.strain);
   const [, index, resource, name] = NODE_PATH.exec(path) ?? [];
   const node = served.nodes[Number(index)];
-  const timeoutMs = timeoutOf(request);
+  const timeoutMs = readTimeout(request);
   switch (node && `${method} ${resource}${name === undefined ? '' : '/NAME'}`) {
     case 'POST calls/NAME': {
-      const call = new MethodCall(decoded(name!), jsonOf(await bodyOf(request)), valueSizeOf(request));
+      const call = new MethodCall(decoded(name!), parseJson(await readBody(request)), readValueSize(request));
       const result = await node!.call(call, timeoutMs);
       if (node!.leads) response.setHeader(LEADS_HEADER, 'true');
       return answer(response, JSON.stringify(result), 200, JSON_TYPE);
     }
     case 'PUT entries/NAME':
-      await node!.call(new MethodCall('write', [decoded(name!), await bodyOf(request)]), timeoutMs);
+      await node!.call(new MethodCall('write', [decoded(name!), await readBody(request)]), timeoutMs);
       return answer(response, '');
     case 'GET entries/NAME': {
       const value = (await node!.call(new MethodCall('read', [decoded(name!)]), timeoutMs)) as string | null;
@@ -96,20 +97,20 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
       await node!.probe(timeoutMs);
       return answer(response, '');
     case 'POST trial': {
-      const body = await bodyOf(request);
-      await node!.trial(timeoutMs, body === '' ? undefined : (jsonOf(body) as string[]));
+      const body = await readBody(request);
+      await node!.trial(timeoutMs, body === '' ? undefined : (parseJson(body) as string[]));
       return answer(response, '');
     }
     case 'POST operations/NAME':
       await node!.operate(decoded(name!), timeoutMs);
       return answer(response, '');
     default:
-      // Not 404, which a load would take for an absent entry.
+      // The status is not 404, because a load would take that for an absent entry.
       throw new Refusal(400, `the bridge has no ${method} ${path}: see docs/guides/connect.md`);
   }
 }
 
-function stateOf({ nodes, strainWatch, mistake }: Served, isWatched: boolean): BridgeState {
+function currentState({ nodes, strainWatch, mistake }: Served, isWatched: boolean): BridgeState {
   if (!isWatched) return { roles: [], mistake: mistake() };
   strainWatch.start();
   const roles = nodes.map((node) => node.lastRole());
@@ -142,14 +143,14 @@ async function stream(
   response.end();
 }
 
-function valueSizeOf({ headers }: IncomingMessage): number {
+function readValueSize({ headers }: IncomingMessage): number {
   const given = headers[VALUE_SIZE_HEADER];
   const size = Number(given ?? 0);
   if (Number.isInteger(size) && size >= 0 && size <= VALUE_BYTES_MAX) return size;
   throw new Refusal(400, `${VALUE_SIZE_HEADER} is "${given}": expected 0 to ${VALUE_BYTES_MAX}`);
 }
 
-function jsonOf(body: string): unknown {
+function parseJson(body: string): unknown {
   try {
     return JSON.parse(body);
   } catch {
@@ -157,7 +158,7 @@ function jsonOf(body: string): unknown {
   }
 }
 
-function timeoutOf({ headers }: IncomingMessage): number {
+function readTimeout({ headers }: IncomingMessage): number {
   const given = headers[TIMEOUT_HEADER];
   const timeoutMs = Number(given ?? TIMEOUT_MS);
   if (timeoutMs >= 1 && timeoutMs <= TIMEOUT_MS_MAX) return timeoutMs;
@@ -172,7 +173,7 @@ function decoded(name: string): string {
   }
 }
 
-function bodyOf(request: IncomingMessage): Promise<string> {
+function readBody(request: IncomingMessage): Promise<string> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     let bytes = 0;

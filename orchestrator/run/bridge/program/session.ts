@@ -11,11 +11,11 @@ const CLOSE_MS = 500;
 
 export interface Session {
   readonly connection: Connection;
-  /** False once a socket of the connection has closed. */
+  /** Returns false once a socket of the connection has closed. */
   isAlive(): boolean;
   /** Whether it is alive and has a socket. A driver that dials later, or in native code, shows none. */
   isSeenOpen(): boolean;
-  /** Never throws. */
+  /** Closes the connection. It never throws. */
   close(): void;
 }
 

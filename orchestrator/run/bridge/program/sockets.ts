@@ -25,7 +25,7 @@ export function watchSockets(beforeDial: (address: Address) => void): WatchSocke
   return (onSocket, open) => listeners.run(onSocket, open);
 }
 
-/** The address in the arguments of `Socket.connect`. `net.connect` passes its own as one list. */
+/** Returns the address in the arguments of `Socket.connect`. `net.connect` passes its own as one list. */
 export function addressIn(words: readonly unknown[]): Address {
   const [first, second] = words.flat();
   if (typeof first === 'object' && first !== null) {

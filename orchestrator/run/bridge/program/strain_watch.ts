@@ -8,9 +8,9 @@ const STALL_MS_MIN = 5;
 const SECOND_MS = 1000;
 /** The share of a second in which the event loop must work to count as busy. */
 const BUSY_SHARE = 0.9;
-/** Crowded moments that are closer than this form one span. */
+/** Moments in which calls wait for a connection form one span if they are closer than this. */
 const CROWDED_GAP_MS = 1000;
-/** When a list is longer, its shorter half is forgotten. */
+/** If a list has more spans than this, the shorter half of them is dropped. */
 const SPANS_MAX = 100_000;
 
 export class StrainWatch {
@@ -24,7 +24,7 @@ export class StrainWatch {
     this.#connections = connections;
   }
 
-  /** Does nothing the second time. */
+  /** Starts watching. A second call does nothing. */
   start(): void {
     if (this.#isStarted) return;
     this.#isStarted = true;

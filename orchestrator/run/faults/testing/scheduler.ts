@@ -10,7 +10,7 @@ import { createFaults } from '../injectors.ts';
 import { FaultScheduler, type SchedulerOptions } from '../scheduler.ts';
 import type { Faults } from '../types.ts';
 
-/** Time moves only when everybody waits. */
+/** A clock that advances only when all tasks are waiting. */
 class FakeClock implements Clock {
   #now = 1000;
   #waiting: { at: number; wake: () => void }[] = [];

@@ -44,7 +44,7 @@ export interface Outcome {
   readonly findings: readonly (Finding & { readonly error?: string })[];
 }
 
-export interface LabResult {
+export interface NetworkResult {
   readonly outcomes: Readonly<Record<string, Outcome>>;
   readonly hosts: readonly string[];
   /** The source address of each member, as the bridge's side sees it. */
@@ -77,19 +77,19 @@ const members = POSITIONS.map((position) => {
   const [command, ...words] = network.wrap(position, [process.execPath, '--input-type=commonjs', '--eval', MEMBER]);
   return spawn(command!, words, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
 });
-const sockets = await Promise.all(members.map(handleOf<Datagrams>));
+const sockets = await Promise.all(members.map(receiveHandle<Datagrams>));
 for (const socket of sockets) socket.setBroadcast(true);
 
-async function handleOf<T>(member: ChildProcess): Promise<T> {
+async function receiveHandle<T>(member: ChildProcess): Promise<T> {
   return (await once(member, 'message'))[1] as T;
 }
 
 function dial(from: number, host: string): Promise<Socket> {
   members[from]!.send({ host, port: PORT });
-  return handleOf(members[from]!);
+  return receiveHandle(members[from]!);
 }
 
-async function echoOf(socket: Socket): Promise<string> {
+async function tryEcho(socket: Socket): Promise<string> {
   socket.write('echo');
   const answer = await once(socket, 'data').then(String, (error: NodeJS.ErrnoException) => error.code!);
   socket.resetAndDestroy();
@@ -129,13 +129,13 @@ async function perform(experiment: Experiment): Promise<Outcome> {
   const faults = filterFaults(network);
   for (const [place, { kind, targets = POSITIONS, groups, parameters = {} }] of experiment.faults.entries()) {
     const nodes = targets.map((index) => ({ index }) as ClusterNode);
-    const strike = { name: `lab-${place}`, nodes, groups, parameters, seed: 0, signal: new AbortController().signal };
+    const strike = { name: `fault-${place}`, nodes, groups, parameters, seed: 0, signal: new AbortController().signal };
     heals.push(await faults[kind].inject({ ...strike, struck() {}, note: (it) => findings.push(it) }));
   }
   const sendErrors = await sendAll(experiment);
-  const echoes = connections.map(echoOf);
+  const echoes = connections.map(tryEcho);
   const tcp = await Promise.all(echoes.map((echo) => Promise.race([echo, delay(SILENT_MS, 'silent')])));
-  const answers = await Promise.all(hosts.map((host) => echoOf(connect(PORT, host))));
+  const answers = await Promise.all(hosts.map((host) => tryEcho(connect(PORT, host))));
   if (experiment.isFlushed) await runProgram(network.wrap(1, [systemProgram('nft'), 'flush', 'ruleset']));
   for (const heal of heals) await heal().catch((error: Error) => findings.push({ error: error.message }));
   const tcpAfterHeal = await Promise.all(echoes);
@@ -165,5 +165,5 @@ const seenAs = await sourceAddresses();
 await network.close();
 const rows = (table: string) => readFileSync(`/proc/self/net/${table}`, 'utf8').trim().split('\n');
 const devices = rows('dev').flatMap((row) => /^\s*(\w+):/.exec(row)?.[1] ?? []);
-const result: LabResult = { outcomes, hosts, seenAs, left: { devices, routes: rows('route').length - 1 } };
+const result: NetworkResult = { outcomes, hosts, seenAs, left: { devices, routes: rows('route').length - 1 } };
 process.stdout.write(JSON.stringify(result), () => process.exit());
