@@ -1,3 +1,2 @@
 /** Returns the arithmetic mean, which is NaN for no values. */
 export const mean = (values: readonly number[]) => values.reduce((sum, each) => sum + each, 0) / values.length;
-export { estimateFromLogRatios as ofLogRatios } from '../gate/regression/statistics.ts';

@@ -84,10 +84,6 @@ export function interpretExit(status: ExitStatus, logTail: string): TestFailure 
   throw new GamedayError('LOAD_FAILED', `k6 ${how}; the end of its log:\n${logTail}`);
 }
 
-/** These two go when bombarder calls `runK6`. */
-type BombarderOptions = Omit<K6Options, 'registry'> & { apiPort: number; spawn(child: ChildOptions): Promise<Child> };
-export const reportsFailedTest = interpretExit;
-
 type K6Process = Pick<Child, 'status' | 'exited' | 'signal' | 'stop'>;
 interface StartOptions extends Pick<K6Options, 'logFormat'> {
   /** Whether k6 is made to collect garbage before it is resumed. The load then reuses the memory of the init code. */
@@ -107,8 +103,8 @@ export class K6 {
     this.#logFile = logFile;
   }
 
-  static async start(options: K6Options | BombarderOptions): Promise<K6> {
-    const { entry, script, environment, logFile, binary, hasOwnCore = false } = options;
+  static async start(options: K6Options): Promise<K6> {
+    const { entry, script, environment, logFile, binary, registry, hasOwnCore = false } = options;
     const reservation = await reservePorts(1);
     await reservation.release();
     const apiPort = reservation.ports[0]!;
@@ -137,8 +133,6 @@ export class K6 {
       input: source.input,
       logFile,
     };
-    if ('spawn' in options) return new K6(await options.spawn(command), apiPort, logFile, options);
-    const { registry } = options;
     const child = await Child.start(hasOwnCore ? await onOwnCore(command, pidsExceptK6(registry)) : command, registry);
     return new K6(child, apiPort, logFile, { ...options, collectsFirst: hasOwnCore });
   }
