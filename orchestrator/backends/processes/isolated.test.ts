@@ -66,6 +66,6 @@ test('only proxies delay traffic', () => {
 });
 
 test('nodes that expect a network of their own are not started on loopback', () => {
-  expect(() => assertFitsLoopback(MANIFESTS.isolated)).toThrow('only `run`, `start` and `drill` make');
+  expect(() => assertFitsLoopback(MANIFESTS.isolated)).toThrow('only `run`, `start`, `drill` and `search` make');
   expect(() => assertFitsLoopback(MANIFESTS.both)).not.toThrow();
 });

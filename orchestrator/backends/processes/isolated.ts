@@ -32,7 +32,10 @@ export async function inNamespaces(
   use: (driver: ClusterDriver) => Promise<void>,
 ): Promise<void> {
   if (!isInOwn('network'))
-    throw new GamedayError('USAGE', 'its nodes need network namespaces, which only `run`, `start` and `drill` make');
+    throw new GamedayError(
+      'USAGE',
+      'its nodes need network namespaces, which only `run`, `start`, `drill` and `search` make',
+    );
   let network: NodeNetwork | undefined;
   let spans: Entrance | undefined;
   const warn = (message: string) => run.options.emit({ type: 'warning', message });

@@ -28,7 +28,7 @@ test('pods take only the disk_full that the nodes implement', () => {
 });
 
 test('no disk is mounted outside a namespace that Gameday has made', () => {
-  expect(assertOwnMounts).toThrow('which only `run`, `start` and `drill` make');
+  expect(assertOwnMounts).toThrow('which only `run`, `start`, `drill` and `search` make');
 });
 
 test('a suite has no scenario that needs root, unless it is named', () => {

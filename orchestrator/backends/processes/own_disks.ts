@@ -24,7 +24,10 @@ export function ownDiskBytes(loaded: LoadedScenario): number | undefined {
 /** Throws unless mounts are private to this command. Elsewhere they would outlive a kill, and other namespaces would copy them. */
 export function assertOwnMounts(): void {
   if (!isInOwn('mount'))
-    throw new GamedayError('USAGE', 'its nodes need disks of their own, which only `run`, `start` and `drill` make');
+    throw new GamedayError(
+      'USAGE',
+      'its nodes need disks of their own, which only `run`, `start`, `drill` and `search` make',
+    );
 }
 
 export function removeDisksOf({ directory }: StoredRun): Promise<string | undefined> {

@@ -102,9 +102,9 @@ test('a fault of the network strikes a node that is down', async () => {
 });
 
 test('rounds that are always overdue do not keep another fault from recovering', async () => {
-  const brisk = { healAfterMs: 130, repeat: { everyMs: 200, count: 20 } };
+  const rapid = { healAfterMs: 130, repeat: { everyMs: 200, count: 20 } };
   const plans = [0, 2].map((index) =>
-    plan({ ...brisk, name: `n${index}`, target: `node:${index}`, atMs: 5000 + 7 * index }),
+    plan({ ...rapid, name: `n${index}`, target: `node:${index}`, atMs: 5000 + 7 * index }),
   );
   const { logs } = await performed(plans);
   const lastKills = [logs[0]!, logs[2]!].map((log) => Number.parseInt(log.at(-2)!, 10));
