@@ -1,9 +1,9 @@
 /** `run.json`: the record of one run. The file is replaced atomically whenever the record changes. */
 
 import type { SystemManifest } from '../../api/system.ts';
-import type { CheckerName, CheckersRecord } from '../../checkers/types/findings.ts';
 import type { Program } from '../../tools/programs/types.ts';
 import type { BridgeRecord } from './bridge.ts';
+import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ErrorRecord } from './error.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import type { InterruptionSignal } from './interruption.ts';
@@ -41,14 +41,6 @@ export const RUN_FILES = {
   reportMarkdown: 'report.md',
   junit: 'junit.xml',
 } as const;
-
-/** The process number of the orchestrator's final reads after the load. Clients' numbers are never negative. */
-export const FINAL_READER = -1;
-
-/** Returns the name of a history's process, for use in a sentence. */
-export function processName(process: number): string {
-  return process === FINAL_READER ? 'the final reader' : `process ${process}`;
-}
 
 export type PhaseName = 'starting' | 'loading' | 'settling' | 'stopping' | 'judging' | 'done';
 

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
+import { withHeartbeats } from '../inputs/rules/heartbeat.ts';
 import { parseRules } from '../inputs/rules/rule_set.ts';
-import { missedEvaluations, withHeartbeats } from '../verdict/heartbeat.ts';
+import { missedEvaluations } from '../verdict/heartbeat.ts';
 import { gaps } from '../verdict/scrapes.ts';
 import { intersect, longest, spansOfSamples, subtract, union } from './spans.ts';
 import type { Span } from './verdict.ts';

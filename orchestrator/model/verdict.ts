@@ -1,5 +1,5 @@
 /** The verdict of a run and its reasons. Times are epoch milliseconds, durations are milliseconds. */
-import type { Moment } from '../../checkers/types/findings.ts';
+import type { Moment } from '../../checkers/index.ts';
 import type { Evidence } from './evidence.ts';
 import type { AlertNotJudged } from './scenario.ts';
 import type { SlowTraces } from './traces.ts';

@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
+import type { TitledAnomaly } from '../../checkers/index.ts';
 import { checkListAppend } from '../../checkers/transactions/check.ts';
 import { transaction as t } from '../../checkers/transactions/testing/notation.ts';
 import { SHAPES } from '../../checkers/transactions/testing/shapes.ts';
-import type { TitledAnomaly, Transaction } from '../../checkers/types/transactions.ts';
+import type { Transaction } from '../../checkers/types/transactions.ts';
 import { describeExample } from './anomaly.ts';
 import { renderAnomaly } from './page/anomaly.ts';
 

@@ -1,6 +1,5 @@
 /** Describes a checker's example as text, for the terminal and for Markdown. */
-import type { Example } from '../../checkers/checker.ts';
-import type { TitledAnomaly } from '../../checkers/types/transactions.ts';
+import type { Example, TitledAnomaly } from '../../checkers/index.ts';
 import { describeViolation } from './violation.ts';
 
 export function isAnomaly(example: Example): example is TitledAnomaly {

@@ -1,7 +1,7 @@
 /** The checkers' results as the page and the Markdown report show them. */
-import type { Examples } from '../../checkers/checker.ts';
-import { CHECKERS, recordedResult } from '../../checkers/list.ts';
-import { appliesTo } from '../../checkers/scopes.ts';
+import type { Examples } from '../../checkers/index.ts';
+import { appliesTo } from '../../checkers/index.ts';
+import { CHECKERS, recordedResult } from '../inputs/checkers/list.ts';
 import { formatSeconds } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Result } from '../model/verdict.ts';

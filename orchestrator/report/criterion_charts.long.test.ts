@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { obtain } from '../../tools/obtain.ts';
 import { judgeConfiguration, type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
-import { store } from '../verdict/materialise.ts';
+import { store } from '../programs/prometheus/write_series.ts';
 import { collectCriterionCharts } from './criterion_charts.ts';
 import { syntheticRecord } from './testdata/synthetic.ts';
 

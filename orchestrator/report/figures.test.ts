@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
-import { timedLine } from '../../checkers/history/timings.ts';
+import { timedLine } from '../inputs/history/timings.ts';
 import type { RunRecord } from '../model/record.ts';
 import { readFigures } from './figures.ts';
 import { withFigures } from './page/tiles.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { Timing } from '../../checkers/history/timings.ts';
+import type { Timing } from '../inputs/history/timings.ts';
 import { DotCollector } from './operation_dots.ts';
 import { renderOperations } from './page/operations.ts';
 import { timeAxis } from './page/time_axis.ts';

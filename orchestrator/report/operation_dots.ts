@@ -1,5 +1,5 @@
 /** Collects a dot for each operation of the history, and thins them if the chart has no room for all. */
-import { readTimings, type Timing } from '../../checkers/history/timings.ts';
+import { readTimings, type Timing } from '../inputs/history/timings.ts';
 import type { Span } from '../model/verdict.ts';
 
 /** Up to this many operations of one outcome are all kept. */

@@ -1,5 +1,5 @@
 /** The table of throughput and latency: a row for each part of a run, and one for the whole load. */
-import type { Coverage, Timing } from '../../checkers/history/timings.ts';
+import type { Coverage, Timing } from '../inputs/history/timings.ts';
 import { formatValue } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Span } from '../model/verdict.ts';

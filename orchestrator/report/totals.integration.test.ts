@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { obtain } from '../../tools/obtain.ts';
 import { judgeConfiguration, type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
-import { store } from '../verdict/materialise.ts';
+import { store } from '../programs/prometheus/write_series.ts';
 import { collectFailedAttempts } from './attempts.ts';
 import { loadDashboards } from './dashboards.ts';
 import { tileValue } from './page/tiles.ts';

@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
-import type { CheckersRecord, Operation, Violation } from '../../checkers/types/findings.ts';
-import { FINAL_READER } from '../model/record.ts';
+import type { Operation, Violation } from '../../checkers/index.ts';
+import { FINAL_READER } from '../../checkers/index.ts';
+import type { CheckersRecord } from '../model/checkers.ts';
 import { renderHtml } from './html.ts';
 import { renderMarkdown } from './markdown.ts';
 import { loadAssets } from './page/assets.ts';

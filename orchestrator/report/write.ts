@@ -8,7 +8,7 @@ import { messageOf } from '../../basics/message_of.ts';
 import { replaceFile } from '../files/replace_file.ts';
 import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import { withoutSecrets } from '../model/secret.ts';
-import { readLoadSummary } from '../verdict/k6_output.ts';
+import { readLoadSummary } from '../programs/k6/totals.ts';
 import { collectFailedAttempts } from './attempts.ts';
 import { withShortValues } from './checkers.ts';
 import type { Comparison } from './comparison.ts';

@@ -3,8 +3,9 @@
  * there is no result. Pure.
  */
 
-import type { Checker, Finding } from '../../checkers/checker.ts';
-import { CHECKERS, recordedResult } from '../../checkers/list.ts';
+import type { Finding } from '../../checkers/index.ts';
+import type { Checker } from '../inputs/checkers/list.ts';
+import { CHECKERS, recordedResult } from '../inputs/checkers/list.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { faultWindows } from './facts.ts';

@@ -1,8 +1,7 @@
 /** Says when the cases that a checker found happened, measured against the faults. Pure. */
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
-import type { Dated, Finding } from '../../checkers/checker.ts';
-import type { Moment } from '../../checkers/types/findings.ts';
+import type { Dated, Finding, Moment } from '../../checkers/index.ts';
 import { formatDuration } from '../model/duration.ts';
 import type { Span } from '../model/verdict.ts';
 import type { FaultWindow } from './inputs.ts';

@@ -1,31 +1,9 @@
-/**
- * A heartbeat is a recording rule, added to every group, that stores the time of each evaluation to the millisecond. It
- * reveals missed evaluations, which `ALERTS` cannot, since a silent alert stores nothing.
- */
-
-import { type FileRule, readRuleFile, rulesYaml } from '../inputs/rules/file.ts';
-import { groupKey } from '../inputs/rules/rule_set.ts';
+/** Reads the heartbeats of `inputs/rules/heartbeat.ts`, and finds the evaluations that are missing among them. */
+import { HEARTBEAT } from '../inputs/rules/heartbeat.ts';
 import { union } from '../model/spans.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { samplesInPieces } from '../programs/prometheus/pieces.ts';
-
-const HEARTBEAT = 'gameday:rule_group_evaluation:timestamp';
-
-/**
- * Rewrites a rule file for a run's Prometheus, with a heartbeat at the end of each group. A group's `query_offset` is
- * dropped, because the run's configuration sets the offset.
- * @param file the path of the rule file; only its last two parts matter
- * @param adapt returns each rule as the run evaluates it
- */
-export function withHeartbeats(text: string, file: string, adapt = (rule: FileRule) => rule): string {
-  const { groups } = readRuleFile({ name: file, text });
-  const beating = groups.map(({ query_offset: _, ...group }) => {
-    const labels = { rule_group: groupKey(file, group.name) };
-    return { ...group, rules: [...group.rules.map(adapt), { record: HEARTBEAT, expr: 'vector(time())', labels }] };
-  });
-  return rulesYaml({ groups: beating });
-}
 
 /**
  * Evaluation times by group key, in epoch milliseconds, ascending. They are query times, so `rule_query_offset` is

@@ -6,6 +6,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
+import { type RunConfiguration, readConfiguration } from '../inputs/rules/configuration.ts';
 import { needs, parseRules, type RuleSet, readRuleSources } from '../inputs/rules/rule_set.ts';
 import { GamedayError } from '../model/error.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
@@ -17,7 +18,6 @@ import type { PromApi } from '../programs/prometheus/api.ts';
 import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { verdictOf } from './conclusion.ts';
-import { type RunConfiguration, readConfiguration } from './configuration.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';
 import type { AlertFacts, Load } from './evidence/inputs.ts';
 import { ExistingSystem } from './existing_queries.ts';

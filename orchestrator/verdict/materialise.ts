@@ -10,7 +10,8 @@ import type { Grid } from '../model/verdict.ts';
 import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
 import { keyOf, piecesOf } from '../programs/prometheus/pieces.ts';
-import { encodeWriteRequest, type WrittenSample, type WrittenSeries } from '../programs/prometheus/remote_write.ts';
+import type { WrittenSample, WrittenSeries } from '../programs/prometheus/remote_write.ts';
+import { store } from '../programs/prometheus/write_series.ts';
 
 const PREFIX = 'judged:';
 
@@ -28,8 +29,6 @@ export function judgedExpression(expression: Expression, rules: RuleSet): string
 export function judgedName(name: string, rules: RuleSet): string | null {
   return rules.recordings.has(name) ? prefixOf(rules) + name : null;
 }
-
-const SAMPLES_PER_REQUEST = 20_000;
 
 /** Evaluates and stores one recording rule at the times of the grid. The rules that it reads must be stored first. */
 export async function materialise(rule: RecordingRule, rules: RuleSet, grid: Grid, api: PromApi): Promise<void> {
@@ -62,11 +61,6 @@ export function refuseOverLimit({ group: { limit } }: Rule, results: readonly Ma
         `it has more than ${limit} results at once, which is the \`limit\` of its group, so Prometheus drops all of them: raise it, or aggregate`,
       );
   }
-}
-
-/** Writes samples of any age, in requests small enough for Prometheus. */
-export async function store(series: readonly WrittenSeries[], api: PromApi): Promise<void> {
-  for (const batch of batches(series)) await api.write(encodeWriteRequest(batch));
 }
 
 /**
@@ -119,21 +113,4 @@ function withStaleMarkers(result: MatrixSeries, grid: Grid): WrittenSample[] {
     const stale = 'histogram' in sample ? ('histogram' as const) : ('float' as const);
     return ends ? [sample, { timeMs: following, stale }] : [sample];
   });
-}
-
-function* batches(series: readonly WrittenSeries[]): Generator<WrittenSeries[]> {
-  let batch: WrittenSeries[] = [];
-  let size = 0;
-  for (const { labels, samples } of series) {
-    for (let start = 0; start < samples.length; start += SAMPLES_PER_REQUEST) {
-      const part = samples.slice(start, start + SAMPLES_PER_REQUEST);
-      batch.push({ labels, samples: part });
-      size += part.length;
-      if (size < SAMPLES_PER_REQUEST) continue;
-      yield batch;
-      batch = [];
-      size = 0;
-    }
-  }
-  if (batch.length > 0) yield batch;
 }

@@ -12,7 +12,7 @@ import { obtain } from '../../tools/obtain.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import type { Prometheus } from '../programs/prometheus/server.ts';
 import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';
-import { store } from './materialise.ts';
+import { store } from '../programs/prometheus/write_series.ts';
 import { startGame } from './testing/game.ts';
 
 let directory: string;

@@ -8,8 +8,8 @@ import type { Criterion } from '../model/scenario.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';
+import { store } from '../programs/prometheus/write_series.ts';
 import { judge } from './judge.ts';
-import { store } from './materialise.ts';
 import { Stretch, withStretchedSeries } from './stretch.ts';
 import { writeRecord, writeRunFiles } from './testing/game.ts';
 

@@ -24,7 +24,7 @@ import { keyOf } from '../programs/prometheus/pieces.ts';
 import type { WrittenSample, WrittenSeries } from '../programs/prometheus/remote_write.ts';
 import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';
 import type { StoredOptions } from '../programs/prometheus/stored.ts';
-import { store } from './materialise.ts';
+import { store } from '../programs/prometheus/write_series.ts';
 
 /** Converts between the run's time and virtual time, both in epoch milliseconds. */
 export class Stretch {

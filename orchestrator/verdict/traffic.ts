@@ -10,10 +10,10 @@ import { union } from '../model/spans.ts';
 import { ADDRESS_TAG, OUTSIDE_LOAD } from '../model/traffic.ts';
 import type { Span } from '../model/verdict.ts';
 import type { LoadSummary } from '../programs/k6/summary.ts';
+import { usesLibrary } from '../programs/k6/totals.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { faultWindows } from './facts.ts';
 import { type Cumulative, K6Counter } from './k6_counter.ts';
-import { usesLibrary } from './k6_output.ts';
 import { failureSelectors } from './thresholds.ts';
 
 export type Protocol = 'HTTP' | 'gRPC' | 'WebSocket';

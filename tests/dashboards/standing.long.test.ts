@@ -2,7 +2,7 @@
 
 /** Opens the dashboards as Grafana does where there is no orchestrator: production, `up --observe`, and containers. */
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { store } from '../../orchestrator/verdict/materialise.ts';
+import { store } from '../../orchestrator/programs/prometheus/write_series.ts';
 import type { View } from './testing/grafana.ts';
 import { GAUGE, RATE, recordNodes } from './testing/nodes.ts';
 import { during, Recording } from './testing/recording.ts';

@@ -19,10 +19,10 @@ import type { RunRecord } from '../../orchestrator/model/record.ts';
 import { parseEndpoint } from '../../orchestrator/programs/prometheus/endpoint.ts';
 import type { WrittenSeries } from '../../orchestrator/programs/prometheus/remote_write.ts';
 import { judgeConfiguration, type Prometheus, startPrometheus } from '../../orchestrator/programs/prometheus/server.ts';
+import { store } from '../../orchestrator/programs/prometheus/write_series.ts';
 import { conduct } from '../../orchestrator/run/conductor.ts';
 import { RunDirectories } from '../../orchestrator/run/directory.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
-import { store } from '../../orchestrator/verdict/materialise.ts';
 import { obtain } from '../../tools/obtain.ts';
 
 const STEP_MS = 15_000;

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { obtain } from '../../../tools/obtain.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { judgeConfiguration, type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
-import { store } from '../../verdict/materialise.ts';
+import { store } from '../../programs/prometheus/write_series.ts';
 import { findTraffic, latencyQuery, type Traffic, trafficOfLoad } from './traffic.ts';
 
 const NOW = Math.floor(Date.now() / 1000) * 1000;

@@ -4,8 +4,8 @@
  */
 import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
-import type { AnomalyExample, CycleLink, DependencyKind, TitledAnomaly } from '../../../checkers/types/transactions.ts';
-import { processName } from '../../model/record.ts';
+import type { AnomalyExample, CycleLink, DependencyKind, TitledAnomaly } from '../../../checkers/index.ts';
+import { processName } from '../../../checkers/index.ts';
 
 /** The width of a character of the monospace font in `style.css`. */
 const CHARACTER_WIDTH = 7.3;

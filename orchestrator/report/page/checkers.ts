@@ -1,8 +1,7 @@
 /** The section with the checkers' results and their examples. */
 import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
-import type { Examples } from '../../../checkers/checker.ts';
-import type { Violation } from '../../../checkers/types/findings.ts';
+import type { Examples, Violation } from '../../../checkers/index.ts';
 import { isAnomaly } from '../anomaly.ts';
 import { checkerExamples, checkerRows } from '../checkers.ts';
 import type { ReportInput } from '../input.ts';

@@ -3,7 +3,7 @@
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { type Content, html, type Markup } from '../../../basics/markup.ts';
-import type { Moment } from '../../../checkers/types/findings.ts';
+import type { Moment } from '../../../checkers/index.ts';
 import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
 import { recoveryStart } from '../../model/permanent_faults.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';

@@ -7,7 +7,7 @@ import { RUN_FILES } from '../../model/record.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { judgeConfiguration, startPrometheus } from '../../programs/prometheus/server.ts';
-import { store } from '../../verdict/materialise.ts';
+import { store } from '../../programs/prometheus/write_series.ts';
 import type { RunOptions, StageInput } from '../options.ts';
 import { writePrometheusFiles } from './files.ts';
 

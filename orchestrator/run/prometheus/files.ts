@@ -9,8 +9,8 @@ import { type Document, parseDocument } from 'yaml';
 import { readText } from '../../files/read_text.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import { type RuleSource, readRuleFile } from '../../inputs/rules/file.ts';
+import { withHeartbeats } from '../../inputs/rules/heartbeat.ts';
 import { RUN_FILES } from '../../model/record.ts';
-import { withHeartbeats } from '../../verdict/heartbeat.ts';
 import { ruleOfRun } from './run_rules.ts';
 import { relabelNodes, restoreNodeLabel } from './taken_names.ts';
 

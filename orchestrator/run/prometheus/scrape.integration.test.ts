@@ -13,7 +13,7 @@ import { until } from '../../../basics/until.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
 import { type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
-import { store } from '../../verdict/materialise.ts';
+import { store } from '../../programs/prometheus/write_series.ts';
 import { writePrometheusFiles, writeTargets } from './files.ts';
 import { nodeTarget, slowPages, untilScraped } from './scrape.ts';
 import { unboundedSeries } from './series_growth.ts';

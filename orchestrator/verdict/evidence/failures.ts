@@ -4,7 +4,7 @@ import { groupBy } from '../../../basics/group_by.ts';
 import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadCheck, LoadSummary } from '../../programs/k6/summary.ts';
-import { operationsOf, totalOf, usesLibrary } from '../k6_output.ts';
+import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
 import { canFail } from '../thresholds.ts';
 import type { Requests } from '../traffic.ts';
 import {

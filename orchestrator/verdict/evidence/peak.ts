@@ -4,7 +4,7 @@ import type { Finding } from '../../model/evidence.ts';
 import { fastestPeak, speedRatio } from '../../model/peak.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { percent } from '../../model/scenario.ts';
-import { totalOf } from '../k6_output.ts';
+import { totalOf } from '../../programs/k6/totals.ts';
 import { type Load, missing, shown } from './inputs.ts';
 
 /** The share of the planned operations that k6 must start. */

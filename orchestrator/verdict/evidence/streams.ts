@@ -1,6 +1,6 @@
 /** Checks that the messages of WebSockets and gRPC streams were answered. */
 import type { Finding } from '../../model/evidence.ts';
-import { totalOf } from '../k6_output.ts';
+import { totalOf } from '../../programs/k6/totals.ts';
 import { disturbedShare } from './failures.ts';
 import { type Load, missing, shown } from './inputs.ts';
 

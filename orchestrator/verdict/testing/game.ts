@@ -3,11 +3,12 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { withHeartbeats } from '../../inputs/rules/heartbeat.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Criterion } from '../../model/scenario.ts';
 import type { Span } from '../../model/verdict.ts';
 import { type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
-import { missedEvaluations, readHeartbeats, withHeartbeats } from '../heartbeat.ts';
+import { missedEvaluations, readHeartbeats } from '../heartbeat.ts';
 
 export interface GameOptions {
   readonly binary: string;

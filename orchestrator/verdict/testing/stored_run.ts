@@ -6,8 +6,8 @@ import type { Criterion } from '../../model/scenario.ts';
 import type { Verdict } from '../../model/verdict.ts';
 import type { WrittenSample } from '../../programs/prometheus/remote_write.ts';
 import { judgeConfiguration, startPrometheus } from '../../programs/prometheus/server.ts';
+import { store } from '../../programs/prometheus/write_series.ts';
 import { judge } from '../judge.ts';
-import { store } from '../materialise.ts';
 import { writeRecord, writeRunFiles } from './game.ts';
 
 export interface InventedSeries {

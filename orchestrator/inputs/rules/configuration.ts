@@ -3,9 +3,9 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
-import { parseRules, type RuleSet, readRuleSources } from '../inputs/rules/rule_set.ts';
-import { parsePrometheusDuration } from '../model/duration.ts';
-import { GamedayError } from '../model/error.ts';
+import { parsePrometheusDuration } from '../../model/duration.ts';
+import { GamedayError } from '../../model/error.ts';
+import { parseRules, type RuleSet, readRuleSources } from './rule_set.ts';
 
 export interface RunConfiguration {
   readonly scrapeIntervalMs: number;

@@ -1,1 +1,0 @@
-export * from '../inputs/runbook_links.ts';
