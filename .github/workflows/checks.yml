@@ -66,7 +66,7 @@ jobs:
       # Gameday never replaces the k6 that this variable names, so the job fails if that k6 does not work.
       - run: echo "GAMEDAY_K6=$(command -v k6)" >>"$GITHUB_ENV"
       - run: node bin/gameday.mjs doctor
-      - run: npm test -- --strict orchestrator/programs/k6 orchestrator/run/namespaces/remote_modules.long.test.ts
+      - run: npm test -- --strict orchestrator/programs/k6 orchestrator/commands/run/remote_modules.long.test.ts
       - if: ${{ !cancelled() }}
         run: npm test -- --strict tests/runs/smoke.integration.test.ts tests/runs/sabotage.long.test.ts docs/guides
 

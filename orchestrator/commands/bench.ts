@@ -23,7 +23,7 @@ export async function loadBenchmarks(root: string): Promise<BenchRegistry> {
 
 export interface BenchFlags {
   readonly json: boolean;
-  /** Names of metrics, separated by commas. */
+  /** The names of metrics, separated by commas. */
   readonly only?: string;
   readonly pairs?: number;
   readonly seconds?: number;
@@ -53,7 +53,7 @@ export async function benchCommand(context: Context, name: string | undefined, f
       'benchmarks run in a clone of Gameday only: they need other systems, built from source',
     );
   const bench = await load();
-  const settings = settingsOf(bench, flags, context.workingDirectory);
+  const settings = checkedSettings(bench, flags, context.workingDirectory);
   const runId = `bench-${name}-${randomBytes(2).toString('hex')}`;
   const directory = join(context.directories.base, 'bench', runId);
   makeFolder(directory);
@@ -64,8 +64,8 @@ export async function benchCommand(context: Context, name: string | undefined, f
   return EXIT.pass;
 }
 
-/** @throws {USAGE} for a flag that this benchmark does not take, and for a metric that it does not measure */
-function settingsOf(
+/** @throws USAGE for a flag that this benchmark does not take, and for a metric that it does not measure */
+function checkedSettings(
   { name, selectable, takesCheckout }: Bench,
   { json: _, only, profile, against, ...counts }: BenchFlags,
   workingDirectory: string,

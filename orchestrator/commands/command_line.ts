@@ -10,11 +10,11 @@ import { createTerminal } from './cli/terminal.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 
-/** A program's commands, or at least those that the words of the command line call. */
+/** Creates a program with its commands, or at least with those that the command line calls. */
 export type CreateProgram = (cli: Cli, words: readonly string[]) => Command | Promise<Command>;
 
 export async function runCommandLine(createProgram: CreateProgram): Promise<ExitCode> {
-  // A reader that goes away (`| head`, a closed terminal) loses lines, nothing else.
+  // If the reader goes away, as with `| head` or a closed terminal, the command goes on without output.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
   keepWarningsPrintable();
   if (process.env.SUDO_UID && process.getuid?.() === 0)
@@ -56,7 +56,10 @@ function lacksDependency(error: unknown): boolean {
   return code === 'ERR_MODULE_NOT_FOUND' && message.startsWith('Cannot find package') && message.includes(ROOT);
 }
 
-/** Node prints warnings itself, past the terminal. Those of the YAML parser quote the file. */
+/**
+ * Node prints warnings itself, without Gameday's filter of control characters, and those of the YAML parser quote the
+ * file.
+ */
 function keepWarningsPrintable(): void {
   process.prependListener('warning', (warning) => {
     warning.message = printable(warning.message);

@@ -33,7 +33,7 @@ async function completionCommand(context: Context, shell: string, program: Comma
   const [{ readAlerts }, { loadBenchmarks }] = await Promise.all([import('../inputs/alerts.ts'), import('./bench.ts')]);
   const alerts = [...(await readAlerts(context)).keys()];
   const benchmarks = Object.keys(await loadBenchmarks(context.root));
-  print(context, script(wordsOf(program, { ...context, alerts, benchmarks })));
+  print(context, script(collectWords(program, { ...context, alerts, benchmarks })));
   return EXIT.pass;
 }
 
@@ -43,19 +43,22 @@ interface Known extends Pick<Context, 'catalogue' | 'systems'> {
   readonly benchmarks: readonly string[];
 }
 
-function wordsOf(command: Command, known: Known): Words {
+function collectWords(command: Command, known: Known): Words {
   return {
     name: command.name(),
     description: command.description(),
-    commands: command.commands.map((each) => wordsOf(each, known)),
+    commands: command.commands.map((each) => collectWords(each, known)),
     flags: command.options.flatMap((option) => option.long ?? []),
-    names: command.registeredArguments.flatMap((argument) => namesOf(argument.name(), known)),
+    names: command.registeredArguments.flatMap((argument) => argumentValues(argument.name(), known)),
     takesFiles: command.registeredArguments.some((argument) => argument.name() === 'file'),
   };
 }
 
-/** The values of an argument, by its declared name. Run ids are left out: they would soon be stale in a saved script. */
-function namesOf(argument: string, { catalogue, systems, alerts, benchmarks }: Known): readonly string[] {
+/**
+ * Returns the values of an argument, by its declared name. Run ids are left out, because they would soon be stale in a
+ * saved script.
+ */
+function argumentValues(argument: string, { catalogue, systems, alerts, benchmarks }: Known): readonly string[] {
   switch (argument) {
     case 'scenario': {
       const entries = catalogue.list();
@@ -94,7 +97,7 @@ ${flags.join('\n')}
 complete -o default -F _${program} ${program}`;
 }
 
-/** The `case` branches of a command. They match the first word and, for a subcommand, the second. */
+/** Returns the `case` branches of a command. They match the first word and, for a subcommand, the second. */
 function bashCases({ name, commands, flags, names }: Words): string[] {
   const inner = commands.map(
     (command) => `"${name} ${command.name}") words="${[...command.flags, ...command.names].join(' ')}"`,
@@ -111,7 +114,10 @@ autoload -U +X bashcompinit && bashcompinit
 ${bash(words).split('\n').slice(1).join('\n')}`;
 }
 
-/** A comment that says how to load the script. It needs an alias, since shells complete by the first word, which would be `npx`. */
+/**
+ * Returns a comment that says how to load the script. It needs an alias, since shells complete by the first word, which
+ * would be `npx`.
+ */
 function loadingHint(program: string, shell: 'bash' | 'zsh'): string {
   return `# alias ${program}='npx ${program}'; eval "$(${program} completion ${shell})"`;
 }

@@ -15,7 +15,7 @@ export interface ListFlags extends SystemFlags {
   readonly json: boolean;
 }
 
-/** The room that a title needs. To make it, a terminal leaves out the ids, and then the lengths with `--ci`. */
+/** A title needs this many columns. A narrow terminal drops the ids, and then the lengths with `--ci`, to make room. */
 const TITLE_WIDTH_MIN = 30;
 
 export async function listScenariosCommand(command: Context, flags: ListFlags): Promise<ExitCode> {
@@ -38,7 +38,7 @@ export async function listScenariosCommand(command: Context, flags: ListFlags): 
   return EXIT.pass;
 }
 
-/** One table for each folder. The name of a folder is that of a suite, which `run` takes. */
+/** Formats a table for each folder. `run` takes a folder's name as a suite. */
 export function scenarioTables(entries: readonly CatalogueEntry[], width: number, colors: Colors): string {
   return [...groupBy(entries, folderOf)]
     .sort(([a], [b]) => (a < b ? -1 : 1))

@@ -10,8 +10,7 @@ import type { Choices, FaultChoice } from './space.ts';
 
 /**
  * What a fault does to a node. It decides which targets and lengths are tried most.
- * - `crash`: the node starts again from its disk. Even a brief crash matters, most of all if no other node has the
- * data.
+ * - `crash`: the node starts again from its disk. Even a brief crash matters, above all if no other node has the data.
  * - `cut`: the node runs, but the others cannot reach it. That matters once they have replaced it.
  * - `lag`: its disk lags behind what it has acknowledged. That matters if it crashes meanwhile.
  * - `other`: any other effect.

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { parse, parseAllDocuments } from 'yaml';
+import { configMaps } from '../../programs/grafana/config_maps.ts';
 import { commandLine, root } from '../testing/command_line.ts';
-import { configMaps } from './config_maps.ts';
 
 let folder: string;
 beforeEach(() => {

@@ -8,6 +8,7 @@ import { yamlOf } from '../../backends/kubernetes/yaml_of.ts';
 import { noteWritten } from '../../files/housekeeping.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { configMaps } from '../../programs/grafana/config_maps.ts';
 import {
   type DashboardJson,
   dashboardText,
@@ -17,13 +18,12 @@ import {
 } from '../../programs/grafana/dashboard_files.ts';
 import { type Context, note, pathWord, print } from '../cli/context.ts';
 import { manifestHere, oneSystem, type SystemFlags } from '../cli/system_choice.ts';
-import { configMaps } from './config_maps.ts';
 
 export interface ExportFlags extends SystemFlags {
   readonly format: 'files' | 'configmaps';
   readonly output?: string;
   readonly datasource?: string;
-  /** `key=value`, as written. */
+  /** Each label is written as `key=value`. */
   readonly label: readonly string[];
 }
 
@@ -32,7 +32,7 @@ export async function exportCommand(context: Context, flags: ExportFlags): Promi
   if (format === 'files' && output === undefined)
     throw new GamedayError('USAGE', 'name a folder for the files with --output, or use --format configmaps');
   if (format === 'files' && label.length > 0) throw new GamedayError('USAGE', '--label needs --format configmaps');
-  const files = await filesOf(context, flags.system ?? manifestHere(context));
+  const files = await dashboardFiles(context, flags.system ?? manifestHere(context));
   const read = readDashboards(files);
   if (read.problems.length > 0) throw new GamedayError('USAGE', `cannot export ${read.problems.join('\n')}`);
   const dashboards = read.dashboards.map((each) => (datasource ? withDataSource(each, datasource) : each));
@@ -57,8 +57,8 @@ export async function exportCommand(context: Context, flags: ExportFlags): Promi
   return EXIT.pass;
 }
 
-/** The shared dashboards and those of the system. Without a system, all that come with Gameday. */
-async function filesOf(command: Context, word: string | undefined): Promise<string[]> {
+/** Returns the shared dashboards and those of the system, or without a system all that come with Gameday. */
+async function dashboardFiles(command: Context, word: string | undefined): Promise<string[]> {
   if (word === undefined) {
     const folder = join(command.root, 'grafana/dashboards');
     return readdirSync(folder).map((name) => join(folder, name));
@@ -71,7 +71,7 @@ async function filesOf(command: Context, word: string | undefined): Promise<stri
   ];
 }
 
-/** The text of each file by its path. */
+/** Returns the text of each file by its path. */
 function asFiles(folder: string, dashboards: readonly DashboardJson[]): Map<string, string> {
   return new Map(dashboards.map((dashboard) => [join(folder, `${dashboard.uid}.json`), dashboardText(dashboard)]));
 }

@@ -1,11 +1,11 @@
-/** Two runs side by side for a terminal. */
+/** Formats two runs side by side for a terminal. */
 import { wrap } from '../../../basics/wrap.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Result } from '../../model/verdict.ts';
 import type { ComparedFigure, Comparison } from '../../report/comparison.ts';
 import { type Colors, columns, resultPaints } from '../cli/terminal.ts';
 
-/** @param width of the terminal; infinite for a file */
+/** @param width the terminal's width, which is infinite for a file */
 export function comparisonTable(comparison: Comparison, width: number, colors: Colors): string {
   const { a, b, setup, criteria, figures } = comparison;
   const paints: Partial<Record<string, (text: string) => string>> = {

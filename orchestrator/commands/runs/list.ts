@@ -8,7 +8,7 @@ import { type Context, note, print, printJson, programName } from '../cli/contex
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { columns, resultPaints, widthOf } from '../cli/terminal.ts';
 
-/** `none`: the run was interrupted or could not run, and has no verdict. */
+/** The state `none` means that the run was interrupted or could not run, and has no verdict. */
 type State = NonNullable<RunRecord['verdict']>['result'] | 'running' | 'none' | 'unreadable';
 
 /** A run in the output of `--json`. The fields of an unreadable record are null. */
@@ -16,7 +16,7 @@ interface ListedRun {
   readonly id: string;
   readonly scenario: string | null;
   readonly system: string | null;
-  /** ISO 8601, UTC. */
+  /** The time is in ISO 8601, in UTC. */
   readonly startedAt: string | null;
   readonly verdict: State;
   readonly seconds: number | null;

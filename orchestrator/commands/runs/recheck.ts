@@ -65,8 +65,8 @@ export async function recheckCommand(
 }
 
 /**
- * The checkers that the command's manifest brings, if that describes the run's system. A broken manifest is an error only if
- * `--system` names it.
+ * Returns the checkers that the command's manifest brings, if it describes the run's system. A broken manifest is an
+ * error only if `--system` names it.
  */
 async function ownCheckersFor(context: Context, flags: SystemFlags, { system, scenario, checkers }: RunRecord) {
   if (checkers?.own == null) return undefined;
@@ -76,7 +76,10 @@ async function ownCheckersFor(context: Context, flags: SystemFlags, { system, sc
   return ownCheckersOf(await systems.manifest(system), scenario.parameters);
 }
 
-/** The record with the verdict of the rules in the working tree. @throws RULES_INVALID */
+/**
+ * Returns the record with the verdict of the rules in the working tree.
+ * @throws RULES_INVALID
+ */
 async function byCurrentRules({ systems, root, workingDirectory }: Context, input: StageInput) {
   const { record } = input;
   const home = homeHere(root, record, workingDirectory);

@@ -41,7 +41,7 @@ export async function withRun(
   }
 }
 
-/** The most runs of an artifact that are named besides the chosen one. */
+/** At most this many runs of an artifact are named besides the chosen one. */
 const OTHERS_NAMED = 5;
 
 function noteChoice(context: Context, { path, others = [] }: RunDirectory): void {
@@ -62,7 +62,7 @@ function refuseLeftovers(context: Context, directory: RunDirectory): void {
   );
 }
 
-/** The word by which a command finds this run: its id in a data directory, and otherwise its path. */
+/** Returns the word by which a command finds this run: its id in a data directory, and otherwise its path. */
 export function nameOf({ directories, workingDirectory }: Context, { id, path }: RunDirectory): string {
   return directories.ofProject().some((run) => run.path === path) ? id : pathFrom(workingDirectory, path);
 }

@@ -21,7 +21,7 @@ afterEach(() => playground.remove());
 test('a scenario that judges safety passes despite brisk faults, and fails by its checker on a broken system', async () => {
   const faults = `faults:
   - { name: nap, at: 1s, pause: leader, heal_after: 500ms, every: 1s, count: 6 }
-  - { name: blow, after: nap, wait: 100ms, kill: same, heal_after: 100ms }`;
+  - { name: crash, after: nap, wait: 100ms, kill: same, heal_after: 100ms }`;
   const words = trialHome(playground, [faults], '8s');
   const mended = await playground.runScenario(...words);
   expect(mended.stdout).toMatch(/PASS .*safety only/);
@@ -46,10 +46,10 @@ describeWithNamespaces('with a network of their own', () => {
   describeWithDisks('and disks', () => {
     const CUT = '  - { name: cut, at: 200ms, partition: node:1, heal_after: 2s }';
     const STALL = '  - { name: stall, at: 1s, disk_stall: leader, heal_after: 1s }';
-    const BLOW = '  - { name: blow, after: stall, wait: 300ms, kill: same, heal_after: 100ms }';
+    const CRASH = '  - { name: crash, after: stall, wait: 300ms, kill: same, heal_after: 100ms }';
 
     test('trials follow each other in one process, and hold nothing afterwards', async () => {
-      const words = trialHome(playground, [['faults:', CUT, STALL, BLOW].join('\n')], '5s');
+      const words = trialHome(playground, [['faults:', CUT, STALL, CRASH].join('\n')], '5s');
       const results = await resultsOf(startTrials(playground, [...words, '--times', '3']));
       for (const result of results) {
         expect(result).toMatchObject({ objections: [], faults: { partition: 1, disk_stall: 1, kill: 1 } });

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
+import { parseLabels } from '../../model/kubernetes_labels.ts';
 import { objectiveMetricName, type Scenario } from '../../model/scenario.ts';
 import { SCRAPE_MS } from '../../model/scrape_times.ts';
 import { durationLiteral } from '../../model/units.ts';
@@ -123,15 +124,10 @@ function prometheusRule(groups: readonly FileGroup[], system: string, request: E
       'USAGE',
       `--name ${name}: Kubernetes allows only lower-case letters, digits, dashes and dots, at most ${RESOURCE_NAME_LENGTH_MAX}`,
     );
-  const labels = request.label.map((text) => {
-    const [key = '', value] = text.split(/=(.*)/s);
-    if (key === '' || value === undefined) throw new GamedayError('USAGE', `--label ${text}: expected key=value`);
-    return [key, value] as const;
-  });
   return {
     apiVersion: 'monitoring.coreos.com/v1',
     kind: 'PrometheusRule',
-    metadata: { name, ...(labels.length === 0 ? {} : { labels: Object.fromEntries(labels) }) },
+    metadata: { name, ...(request.label.length > 0 && { labels: parseLabels(request.label) }) },
     spec: { groups },
   };
 }

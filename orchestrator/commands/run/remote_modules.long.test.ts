@@ -8,9 +8,9 @@ import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import { selfSigned } from '../../../tools/testing/self_signed.ts';
-import { resultsOf } from '../../commands/search/testing/trial_home.ts';
 import { Gameday, Playground } from '../../testing/cli.ts';
 import { describeWithNamespaces } from '../../testing/namespaces.ts';
+import { resultsOf } from '../search/testing/trial_home.ts';
 
 jest.setTimeout(300_000);
 
@@ -93,12 +93,7 @@ describeWithNamespaces('with a partition', () => {
   });
 
   test('so does a trial of a search', async () => {
-    const command = [
-      '--no-warnings',
-      join(import.meta.dirname, '../../commands/search/testing/trials.ts'),
-      '--keep',
-      ...words(),
-    ];
+    const command = ['--no-warnings', join(import.meta.dirname, '../search/testing/trials.ts'), '--keep', ...words()];
     const [trial] = await resultsOf(new Gameday(command, playground.directory, playground.environment));
     expect(trial).toMatchObject({ faults: { partition: 1 } });
     expectModulesAndNoWayOut(trial!.directory);

@@ -1,0 +1,43 @@
+/** Writes a scenario as objects of k6-operator and Chaos Mesh, for nodes that are already deployed. */
+import { listText } from '../../../../basics/list_text.ts';
+import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
+import { GamedayError } from '../../../model/error.ts';
+import type { Scenario } from '../../../model/scenario.ts';
+import { yamlOf } from '../yaml_of.ts';
+import { type TestRunOptions, testRun } from './test_run.ts';
+import { workflow } from './workflow.ts';
+
+/** Returns the YAML, and remarks on what it leaves out. Throws USAGE for a scenario that cannot be exported. */
+export async function exportExperiment(
+  loaded: LoadedScenario,
+  options: Omit<TestRunOptions, 'name'>,
+): Promise<{ readonly text: string; readonly remarks: readonly string[] }> {
+  const { namespace, seed } = options;
+  const { id, faults, load } = loaded.scenario;
+  if (load.segmentMs !== undefined)
+    throw new GamedayError(
+      'USAGE',
+      `${id} is a chain of k6 processes, and a TestRun is one: shorten the load to one \`segment\`, or use \`gameday run --backend kubernetes\``,
+    );
+  const name = `${id
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9]+/g, '-')
+    .slice(0, 30)}-${seed}`;
+  const objects = [
+    testRun(loaded, { ...options, name }),
+    ...(faults.length === 0 ? [] : [await workflow(loaded, { name, namespace, seed })]),
+  ];
+  return { text: yamlOf(objects), remarks: remarks(loaded.scenario) };
+}
+
+/** Lists the parts of the scenario that the export leaves out or changes. */
+function remarks({ system, load, faults }: Scenario): string[] {
+  const stopped = faults.filter(({ kind }) => kind === 'kill' || kind === 'restart').map(({ name }) => `"${name}"`);
+  const lines = [
+    `left out the criteria, the alert rules and k6's thresholds, so nothing judges this load: \`gameday rules export --system ${system}\` writes the rules`,
+  ];
+  if (load.history) lines.push('left out the history and its checkers: pods have no common clock');
+  if (stopped.length > 0)
+    lines.push(`exported ${listText(stopped)} as \`pod-failure\`, which is the same for \`kill\` and \`restart\``);
+  return lines;
+}

@@ -1,0 +1,140 @@
+/** Checks this machine's tools, disk, ports and limits, for `gameday doctor`. */
+
+import { readFileSync } from 'node:fs';
+import { availableParallelism, freemem, release, totalmem, type } from 'node:os';
+import type { SystemManifest } from '../../../api/system.ts';
+import { freeBytes } from '../../../basics/free_bytes.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { portOwner } from '../../../basics/port_owner.ts';
+import { distributionOf, isOptional } from '../../../tools/catalogue.ts';
+import { isSwitchedOff } from '../../../tools/locate.ts';
+import { survey } from '../../../tools/survey.ts';
+import { FILTER_FAULTS } from '../../model/isolation.ts';
+import { whyNoOwnDisks } from '../../programs/disk/availability.ts';
+import { namespaceAvailable } from '../../programs/namespaces/availability.ts';
+import { isPortFree } from '../../programs/process/ports.ts';
+import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
+
+export interface Finding {
+  readonly subject: string;
+  readonly state: 'ok' | 'note' | 'missing';
+  readonly detail: string;
+}
+
+/** This is enough for tools built from source (3 GB with Go's caches) and some runs. */
+const DISK_BYTES_MIN = 5e9;
+
+/** @param root the root of Gameday's own files */
+export async function examineMachine(root: string, manifests: readonly SystemManifest[]): Promise<Finding[]> {
+  return [...(await tools()), runtime(), await disk(root), ...(await ports(manifests)), ...kernel(), ...faults()];
+}
+
+/** A tool that the first run can obtain is a `note`. One that cannot be obtained here is `missing`, unless no run needs it. */
+async function tools(): Promise<Finding[]> {
+  return (await survey()).map(({ name, found, attempts, next, variable, pinned, accepts, obtainable }): Finding => {
+    if (isSwitchedOff(name, { environment: process.env }))
+      return { subject: name, state: 'note', detail: `not used, since ${variable} is "off"` };
+    const unusable = attempts.filter(({ isPresent }) => isPresent).map(({ reason }) => reason);
+    if (found === undefined) {
+      const state = unusable.length > 0 ? unusable.join('; ') : `not installed (needs ${accepts})`;
+      const detail = `${state}; next: ${[...next, `set ${variable}`].join(', or ')}`;
+      const isNeeded = name !== 'micromamba' && !isOptional(distributionOf(name));
+      return { subject: name, state: obtainable || !isNeeded ? 'note' : 'missing', detail };
+    }
+    const detail = `${found.version} (${found.source}) ${found.path}`;
+    if (attempts.some(({ hasFailedSelfTest }) => hasFailedSelfTest))
+      return { subject: name, state: 'note', detail: `${detail}, since ${unusable.join('; ')}` };
+    if (found.isSelfTested && found.inRange)
+      return { subject: name, state: 'ok', detail: `${detail}: passes the self-test; the tested version is ${pinned}` };
+    if (found.inRange) return { subject: name, state: 'ok', detail };
+    return { subject: name, state: 'note', detail: `${detail}: not in the range ${accepts}` };
+  });
+}
+
+function runtime(): Finding {
+  return { subject: 'gameday', state: 'ok', detail: `runs on Node ${process.version}, ${process.execPath}` };
+}
+
+async function disk(folder: string): Promise<Finding> {
+  const free = await freeBytes(folder);
+  return { subject: 'disk', state: free < DISK_BYTES_MIN ? 'note' : 'ok', detail: `${gigabytes(free)} GB free` };
+}
+
+function ports(manifests: readonly SystemManifest[]): Promise<Finding[]> {
+  return Promise.all(
+    manifests.map(async ({ name, ports: plans, nodes }): Promise<Finding> => {
+      const all = plans.flatMap(({ first }) => Array.from({ length: nodes.default }, (_, node) => first + node));
+      const free = await Promise.all(all.map(isPortFree));
+      const taken = all.filter((_, index) => !free[index]).map((port) => `${port} by ${holder(port)}`);
+      const subject = `ports of ${name}`;
+      if (taken.length === 0) return { subject, state: 'ok', detail: `${all.join(', ')} free` };
+      return { subject, state: 'note', detail: `in use: ${taken.join('; ')} (only \`gameday up\` needs them)` };
+    }),
+  );
+}
+
+function holder(port: number): string {
+  const found = portOwner(port);
+  return found ? `process ${found.pid} (${found.command.slice(0, 60)})` : 'another process';
+}
+
+function kernel(): Finding[] {
+  const cores = availableParallelism();
+  const memory = `${gigabytes(freemem())} of ${gigabytes(totalmem())} GB memory free`;
+  const facts: Finding[] = [
+    {
+      subject: 'machine',
+      state: cores < 2 ? 'note' : 'ok',
+      detail: `${type()} ${release()}, ${cores} cores, ${memory}`,
+    },
+  ];
+  if (process.platform !== 'linux') return facts;
+  const files = /Max open files\s+(\d+)/.exec(readText('/proc/self/limits'))?.[1] ?? 'unknown';
+  return [
+    ...facts,
+    { subject: 'open files', state: Number(files) < 1024 ? 'note' : 'ok', detail: `at most ${files} per process` },
+  ];
+}
+
+/** Lists only the faults that depend on the machine. The others depend on the system and on how its cluster was started. */
+function faults(): Finding[] {
+  const pause = process.platform === 'win32' ? 'Windows has no SIGSTOP' : true;
+  const disks = whyNoOwnDisks() ?? true;
+  const loss = loopbackLossAvailable();
+  const network = namespaceAvailable('network');
+  const rows = {
+    pause,
+    packet_loss: loss === true || `with \`links\`, ${loss}`,
+    power_failure: disks,
+    disk_stall: disks,
+    disk_full: disks,
+  };
+  const kinds = Object.entries(rows).map(
+    ([kind, available]): Finding => ({
+      subject: `fault ${kind}`,
+      state: available === true ? 'ok' : 'note',
+      detail: available === true ? 'available' : String(available),
+    }),
+  );
+  const namespaces: Finding = {
+    subject: 'network namespaces',
+    state: network === true ? 'ok' : 'note',
+    detail:
+      network === true
+        ? `available: ${listText(FILTER_FAULTS)} need no \`links\``
+        : `${network}. Faults of the network need \`links\` here`,
+  };
+  return [namespaces, ...kinds];
+}
+
+function gigabytes(bytes: number): string {
+  return (bytes / 1e9).toFixed(1);
+}
+
+function readText(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return '';
+  }
+}
