@@ -85,7 +85,7 @@ export interface Finding {
   readonly text: string;
   /** The number of cases. */
   readonly count: number;
-  /** Absent if nothing says when it happened. */
+  /** When the cases happened. It is absent if nothing shows that. */
   readonly dated?: Dated;
 }
 
@@ -111,8 +111,8 @@ export interface Examples {
   more?(count: number): string;
 }
 
-/** The summary of a result that says whether a property holds, or in `reason` why that is unknown. */
-export function summaryOf(
+/** Builds the summary of a result that says whether a property holds, or in `reason` why that is unknown. */
+export function summarize(
   holds: boolean | 'unknown',
   { reason, seconds }: { readonly reason: string | null; readonly seconds: number },
   words: Pick<Summary, 'line' | 'sentence'>,

@@ -29,11 +29,11 @@ export type {
   TransactionsResult,
 } from './types/transactions.ts';
 
-// The names below serve Gameday's orchestrator, and may change in any release.
+// The names below serve Gameday's orchestrator, and may change in any release. A run calls the checkers one by one,
+// asks during its final reads whether something is still missing, and explains stored results. `gameday history` validates
+// its flags, and exports a run.
 
-// The final reads of a run go on for as long as something is missing.
 export { withValue } from './algorithms/ledger.ts';
-// A run calls the checkers one by one, and explains their stored results.
 export {
   appliesTo,
   type Dated,
@@ -48,7 +48,6 @@ export {
 export { finalEntries, processName } from './history/final_reads.ts';
 export { eachOperation } from './history/history.ts';
 export { HistoryReader } from './history/read_history.ts';
-// `gameday history` validates its flags, and exports a run.
 export { canonicalEdn } from './jepsen/check.ts';
 export { CHOICES as JEPSEN_CHOICES, DEFAULTS as JEPSEN_DEFAULTS } from './jepsen/settings.ts';
 export { toJepsen } from './jepsen/writing/export.ts';

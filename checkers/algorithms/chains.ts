@@ -63,7 +63,7 @@ export function joinChains(
   return heads;
 }
 
-/** By value: the one that a compare-and-set has put in its place, or {@link NONE}. */
+/** Returns for each value the one that a compare-and-set has replaced it with, or {@link NONE}. */
 function successors(
   { kinds, outcomes, expected, valueCount }: Columns,
   { writer, isSeen }: Clusters,

@@ -41,7 +41,7 @@ export function dateViolations(
   return { occurrences: occurrencesOf(written), isSeenOnlyAfterLoad: true };
 }
 
-/** The operation that cannot be explained, unless it is a final read. */
+/** Returns the operation that cannot be explained, unless it is a final read. */
 export function seenByClient({ window, impossible }: Violation): Operation[] {
   return window.slice(impossible, impossible + 1).filter(({ process }) => process !== FINAL_READER);
 }

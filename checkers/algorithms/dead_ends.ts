@@ -1,35 +1,43 @@
-/** The configurations from which a search found no order: exact (no two are ever taken for one), compact, and bounded. */
+/**
+ * Remembers the configurations from which a search found no order. The table is exact, without false hits, and its size
+ * is bounded.
+ */
 import { NO_SHORTAGE, type Shortage } from './open_operations.ts';
 
 const WORDS_MIN = 1 << 8;
-/** The table has one bucket for so many words of records. */
+/** The hash table has one bucket for this many words of records. */
 const WORDS_PER_BUCKET = 8;
 /** While the records grow, the old ones and the table take memory, too. */
 const BYTES_PER_WORD = 8;
 
 export class DeadEnds {
   /** The number of records that were looked at, as a measure of work. */
-  looks = 0;
+  lookups = 0;
   readonly #width: number;
   readonly #wordsMax: number;
-  /** Records, from position 1: the next one in the bucket, the configuration, the shortage's length, the shortage. */
+  /**
+   * The records begin at position 1. Each holds the next record of its bucket, the configuration, the length of the
+   * shortage, and the shortage.
+   */
   #records = new Int32Array(0);
   #used = 1;
   #buckets = new Int32Array(0);
 
-  /** @param width the words of a configuration */
   constructor(width: number, bytesMax: number) {
     this.#width = width;
     this.#wordsMax = Math.min(2 ** 30, Math.floor(bytesMax / BYTES_PER_WORD));
   }
 
-  /** Why the configuration is a dead end when so many open operations are used; undefined if it is not known as one. */
+  /**
+   * Returns the shortage that makes the configuration a dead end, given how many open operations are `used`. Returns
+   * undefined if it is not a known dead end.
+   */
   find(configuration: Int32Array, used: readonly number[]): Shortage | undefined {
     if (this.#used === 1) return undefined;
     const records = this.#records;
     const width = this.#width;
     for (let record = this.#buckets[this.#bucketOf(configuration, 0)]!; record !== 0; record = records[record]!) {
-      this.looks++;
+      this.lookups++;
       let word = 0;
       while (word < width && records[record + 1 + word] === configuration[word]) word++;
       if (word < width) continue;
@@ -42,7 +50,7 @@ export class DeadEnds {
     return undefined;
   }
 
-  /** Returns false if there is no room. */
+  /** Records a dead end. Returns false if the memory is used up. */
   add(configuration: Int32Array, shortage: Shortage): boolean {
     const record = this.#used;
     const end = record + this.#width + 2 + shortage.length;

@@ -15,7 +15,7 @@ import {
 import { occurrencesAt } from '../history/occurrences.ts';
 import type { DurabilityResult, LostWrite } from '../types/findings.ts';
 
-/** Lost writes that are described; the others are counted. */
+/** A result describes this many lost writes, and only counts the others. */
 const DESCRIBED_MAX = 20;
 
 /**
@@ -64,7 +64,10 @@ function findLost(history: History, finalState: ReadonlyMap<string, string>): { 
   return { writes, lost: lost.filter((row) => ends[row]! >= lastLost[keys[row]!]!) };
 }
 
-/** By key: the latest start of a write, and of a delete, that the final value can have replaced. */
+/**
+ * Returns for each key the latest time at which a write, and a delete, may have started and still be replaced by the
+ * final value.
+ */
 function latestReplacements(
   history: History,
   finalState: ReadonlyMap<string, string>,

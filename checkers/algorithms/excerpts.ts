@@ -1,7 +1,7 @@
 /**
- * Says when some of a register's operations prove something without the others: removing the others from a valid order
- * of all must leave a valid order. Observations can always go. A write has to stay if a kept operation may owe its
- * outcome to it, which it cannot
+ * Decides whether a subset of a register's operations proves a violation by itself. For that, removing the others from
+ * a valid order of all must leave a valid order. Observations can always go. A write has to stay if a kept operation
+ * may owe its outcome to it, which it cannot
  *
  * - if the write began after that operation ended;
  * - if it ended before all kept operations began, and so only set their initial state;
@@ -17,7 +17,7 @@ export interface Excerpt {
   readonly before: Violation['before'];
 }
 
-/** The time in which a write may have made a guard hold. */
+/** The interval in which a write may have made a guard hold. */
 interface Span {
   from: number;
   to: number;
@@ -78,7 +78,7 @@ export class Excerpts {
     return guard >= 0 && this.#writtenUntil[guard]! < time && !keptGuards.has(~guard);
   }
 
-  /** By guard, as in `#sources`. */
+  /** Returns the span of each guard of the kept operations. Its keys are those of `#sources`. */
   #spans(kept: readonly number[]): Map<number, Span> {
     const { guards, effects, starts, ends } = this.#transitions;
     const byEnd = kept.filter((operation) => ends[operation] !== OPEN).sort((a, b) => ends[a]! - ends[b]!);

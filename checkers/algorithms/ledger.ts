@@ -1,4 +1,4 @@
-/** Entries that are written once and never change, such as the inputs that final transactions have spent. */
+/** Checks entries that are written once and never change, such as the inputs that final transactions have spent. */
 
 import { type History, OK, operationAt, READ } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
@@ -13,7 +13,7 @@ export function withValue(known: string | undefined, value: string): string {
   return known === undefined ? value : [...new Set([...known.split(SEPARATOR), value])].sort().join(SEPARATOR);
 }
 
-/** The value or the values of an entry, quoted. */
+/** Returns the value or the values of an entry, quoted. */
 export function valuesText(values: string): string {
   return JSON.stringify(values.replaceAll(SEPARATOR, ' and '));
 }

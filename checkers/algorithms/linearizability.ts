@@ -25,18 +25,18 @@ export interface LinearizabilityOptions extends CheckOptions {
 }
 
 const TIME_LIMIT_MS = 60_000;
-/** Violations that are described; the others are counted. */
+/** A result describes this many violations, and only counts the others. */
 const DESCRIBED_MAX = 10;
 const DESCRIPTION_LIMIT_MS = 3_000;
-/** A search of few operations is done before a thread would have started. */
+/** A search within these limits ends before a thread would have started. */
 const OPERATIONS_WITHOUT_THREADS = 5_000;
 const STEPS_WITHOUT_THREADS = 20_000;
 
 /**
- * Linearizability, key by key: a history is linearizable exactly if that of each object is (Herlihy and Wing, 1990, theorem 1).
- * Keys whose writes are told apart by their values take log-linear time on this thread (`zones.ts`), the others a search
- * (`search.ts`), which large ones do on threads. The answer is `unknown` when time or memory ran out, the clock stepped, or what
- * looks wrong may be explained by lines that were cut off; it is never a guess.
+ * Checks linearizability key by key: a history is linearizable exactly if that of each object is (Herlihy and Wing,
+ * 1990, theorem 1). Keys whose writes are told apart by their values take log-linear time on this thread (`zones.ts`),
+ * the others a search (`search.ts`), which large ones do on threads. The answer is `unknown` when time or memory ran
+ * out, the clock stepped, or what looks wrong may be explained by lines that were cut off; it is never a guess.
  */
 export async function checkLinearizability(
   history: History,
@@ -55,7 +55,9 @@ export async function checkLinearizability(
   return check.conclude();
 }
 
-/** Like {@link checkLinearizability}, but synchronous and without threads: for histories of a few thousand operations. */
+/**
+ * Does the same as {@link checkLinearizability} on the calling thread. It suits histories of a few thousand operations.
+ */
 export function checkLinearizabilityAtOnce(history: History, options: CheckOptions = {}): LinearizabilityResult {
   const check = new Check(history, options);
   if (!check.isVoid) check.decideAll();
@@ -155,7 +157,7 @@ class Check {
     });
   }
 
-  /** The reason why the result is unknown, or null. A violation counts even if other keys are undecided. */
+  /** Returns the reason why the result is unknown, or null. A violation counts even if other keys are undecided. */
   #reason(): string | null {
     const { clockSteps, truncatedLines, keyNames } = this.#history;
     const [step] = clockSteps;

@@ -1,7 +1,7 @@
 /** Lists of the numbers below `count`, each in at most one list. Removals are undone in reverse order: Knuth's dancing links. */
 export class LinkedLists {
   readonly #count: number;
-  /** By number, then by list for its head. */
+  /** The links of each number come first, and then those of each list's head. */
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
 
@@ -15,12 +15,12 @@ export class LinkedLists {
     }
   }
 
-  /** The list's first number; `count` or more if it is empty. */
+  /** Returns the list's first number, or `count` or more if it is empty. */
   first(list: number): number {
     return this.#next[this.#count + list]!;
   }
 
-  /** The next number, also after one that was just removed; `count` or more at the end. */
+  /** Returns the next number, also after one that was just removed, or `count` or more at the end. */
   after(number: number): number {
     return this.#next[number]!;
   }

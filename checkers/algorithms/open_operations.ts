@@ -1,13 +1,13 @@
 /**
- * The writes of unknown outcome, as a supply that the search draws on. They never end, so an order can put each off
- * until the operation right after it needs it, and those of one kind (the same guard and effect) are interchangeable
- * once they have started. Only the number that were used of each kind matters.
+ * Keeps the writes of unknown outcome, which a search uses where it needs them. They never end, so an order can delay
+ * each until the operation right after it needs it, and those of one kind (the same guard and effect) are
+ * interchangeable once they have started. Only the number that were used of each kind matters.
  */
 import { holds, KEEP, OPEN, type Transitions } from './transitions.ts';
 
 /**
- * Why a search failed: pairs of a kind and a count. It fails again whenever at least so many of each of these kinds
- * are used up, however many of the others are left.
+ * The reason why a search failed, as pairs of a kind and a count. It fails again whenever at least that many of each of
+ * these kinds are used up, however many of the others are left.
  */
 export type Shortage = readonly number[];
 export const NO_SHORTAGE: Shortage = [];
@@ -22,7 +22,7 @@ interface Kind {
   readonly number: number;
   readonly guard: number;
   readonly effect: number;
-  /** Ascending. */
+  /** The starts of the operations of this kind, in ascending order. */
   readonly starts: number[];
 }
 
@@ -30,7 +30,7 @@ interface Kind {
 type Path = readonly Kind[];
 
 /** The search for paths from one state at one time. */
-interface Quest {
+interface Query {
   readonly from: number;
   readonly now: number;
   shortage: Shortage;
@@ -43,7 +43,7 @@ export class OpenOperations {
   readonly #byEffect = new Map<number, Kind[]>();
   readonly #byGuard = new Map<number, Kind[]>();
   /** The kinds that need no particular state. */
-  readonly #blind: Kind[] = [];
+  readonly #unguarded: Kind[] = [];
 
   /** @param isEndless whether each may happen any number of times, which allows more orders than there are */
   constructor({ guards, effects, starts, ends, stateCount }: Transitions, isEndless: boolean) {
@@ -58,32 +58,38 @@ export class OpenOperations {
     for (const kind of kinds.values()) kind.starts.sort((a, b) => a - b);
   }
 
-  /** Why none that has started by `now` can bring the state about; undefined if one can. */
+  /**
+   * Returns undefined if an operation that has started by `now` can produce the state, and otherwise the shortage that
+   * prevents it.
+   */
   shortageOf(state: number, now: number): Shortage | undefined {
     if (!this.#byEffect.has(state)) return NO_SHORTAGE;
-    const quest: Quest = { from: state, now, shortage: NO_SHORTAGE };
-    return this.#leadingTo(quest, state).length > 0 ? undefined : quest.shortage;
+    const query: Query = { from: state, now, shortage: NO_SHORTAGE };
+    return this.#leadingTo(query, state).length > 0 ? undefined : query.shortage;
   }
 
-  /** The ways to make a guard hold that does not hold in the state `from`, with what has started by `now`. */
+  /**
+   * Yields each way to make a guard hold that does not hold in the state `from`, using operations that have started by
+   * `now`.
+   */
   *detours(from: number, guard: number, now: number): Detours {
-    const quest: Quest = { from, now, shortage: NO_SHORTAGE };
+    const query: Query = { from, now, shortage: NO_SHORTAGE };
     if (guard >= 0) {
-      const shortest = this.#shortest(quest, guard);
-      if (shortest === undefined) return quest.shortage;
+      const shortest = this.#shortest(query, guard);
+      if (shortest === undefined) return query.shortage;
       const shortage = yield* this.#follow(shortest);
       // A compare-and-set that leads straight there is the best path: any other can stand in for it later.
       const isBest = shortest.length === 1 && shortest[0]!.guard === from;
       if (isBest || !shortest.some(({ number }) => countIn(shortage, number) > 0)) return without(shortage, shortest);
     }
-    for (const path of this.#paths(quest, guard, [], [guard])) {
+    for (const path of this.#paths(query, guard, [], [guard])) {
       if (path === undefined) yield NOT_YET;
       else {
         const shortage = yield* this.#follow(path);
-        quest.shortage = joined(quest.shortage, without(shortage, path));
+        query.shortage = joined(query.shortage, without(shortage, path));
       }
     }
-    return quest.shortage;
+    return query.shortage;
   }
 
   *#follow(path: Path): Detours {
@@ -95,55 +101,60 @@ export class OpenOperations {
   }
 
   /** Searches backwards from the guard, breadth first. */
-  #shortest(quest: Quest, goal: number): Path | undefined {
+  #shortest(query: Query, goal: number): Path | undefined {
     const rests = new Map<number, Path>([[goal, []]]);
     for (const [guard, rest] of rests) {
-      const kinds = this.#leadingTo(quest, guard);
+      const kinds = this.#leadingTo(query, guard);
       const first =
-        kinds.find((kind) => kind.guard === quest.from) ?? kinds.find((kind) => holds(kind.guard, quest.from));
+        kinds.find((kind) => kind.guard === query.from) ?? kinds.find((kind) => holds(kind.guard, query.from));
       if (first !== undefined) return [first, ...rest];
       for (const kind of kinds) if (!rests.has(kind.guard)) rests.set(kind.guard, [kind, ...rest]);
     }
     return undefined;
   }
 
-  /** Every path without a needless part that makes `guard` hold and goes on with `rest`; undefined in between. */
-  *#paths(quest: Quest, guard: number, rest: Path, met: readonly number[]): Generator<Path | undefined> {
-    const kinds = this.#leadingTo(quest, guard);
-    for (const kind of kinds) if (holds(kind.guard, quest.from)) yield [kind, ...rest];
+  /**
+   * Yields every path without a needless part that makes `guard` hold and continues with `rest`. Between paths it
+   * yields undefined, so that the caller can watch its limits.
+   */
+  *#paths(query: Query, guard: number, rest: Path, met: readonly number[]): Generator<Path | undefined> {
+    const kinds = this.#leadingTo(query, guard);
+    for (const kind of kinds) if (holds(kind.guard, query.from)) yield [kind, ...rest];
     for (const kind of kinds) {
-      if (holds(kind.guard, quest.from) || met.includes(kind.guard)) continue;
+      if (holds(kind.guard, query.from) || met.includes(kind.guard)) continue;
       yield undefined;
-      yield* this.#paths(quest, kind.guard, [kind, ...rest], [...met, kind.guard]);
+      yield* this.#paths(query, kind.guard, [kind, ...rest], [...met, kind.guard]);
     }
   }
 
-  /** The kinds at hand after which the guard holds. Those that are used up go into the quest's shortage. */
-  #leadingTo(quest: Quest, guard: number): Kind[] {
-    const { from, now } = quest;
+  /**
+   * Returns the available kinds after which the guard holds. Kinds that are used up are added to the query's shortage.
+   */
+  #leadingTo(query: Query, guard: number): Kind[] {
+    const { from, now } = query;
     const kinds =
       guard >= 0
         ? (this.#byEffect.get(guard) ?? [])
-        : [...(this.#byGuard.get(from) ?? []), ...this.#blind].filter(
+        : [...(this.#byGuard.get(from) ?? []), ...this.#unguarded].filter(
             (kind) => holds(kind.guard, from) && kind.effect !== from,
           );
     return kinds.filter(({ number, starts }) => {
       const used = this.used[number]!;
       if (used < starts.length && starts[used]! <= now) return true;
-      if (used > 0) quest.shortage = joined(quest.shortage, [number, used]);
+      if (used > 0) query.shortage = joined(query.shortage, [number, used]);
       return false;
     });
   }
 
   #newKind(guard: number, effect: number): Kind {
     const kind: Kind = { number: this.used.push(0) - 1, guard, effect, starts: [] };
-    listOf(this.#byEffect, effect).push(kind);
-    (guard >= 0 ? listOf(this.#byGuard, guard) : this.#blind).push(kind);
+    listFor(this.#byEffect, effect).push(kind);
+    (guard >= 0 ? listFor(this.#byGuard, guard) : this.#unguarded).push(kind);
     return kind;
   }
 }
 
-function listOf(lists: Map<number, Kind[]>, state: number): Kind[] {
+function listFor(lists: Map<number, Kind[]>, state: number): Kind[] {
   return lists.get(state) ?? lists.set(state, []).get(state)!;
 }
 
@@ -152,7 +163,7 @@ function countIn(shortage: Shortage, kind: number): number {
   return 0;
 }
 
-/** The shortage under which both failures happen. */
+/** Returns the shortage under which both failures happen. */
 export function joined(one: Shortage, other: Shortage): Shortage {
   if (one.length === 0) return other;
   let both: number[] | undefined;
@@ -167,7 +178,7 @@ export function joined(one: Shortage, other: Shortage): Shortage {
   return both ?? one;
 }
 
-/** The shortage as it is before the path is taken. */
+/** Returns the shortage as it is before the path is taken. */
 function without(shortage: Shortage, path: Path): Shortage {
   const before: number[] = [];
   for (let at = 0; at < shortage.length; at += 2) {

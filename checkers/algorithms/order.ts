@@ -1,8 +1,8 @@
 /** Sorts and groups rows. They are nearly sorted already, since a history's file lists operations by their end. */
 
 /**
- * Sorts the first `count` numbers by what `by` has for them, ascending and stably. Insertion while that is cheap, which it is
- * when every number is near its place; otherwise a merge sort, so that the worst case is log-linear.
+ * Sorts the first `count` numbers stably by their entries in `by`. It uses insertion sort while the numbers are near
+ * their places, and otherwise the built-in sort, so that the worst case is log-linear.
  */
 export function sortBy(numbers: Int32Array, count: number, by: Float64Array): void {
   let movesLeft = count * 16;
@@ -31,7 +31,7 @@ export function rowsOf({ offsets, rows }: RowsByKey, key: number): Int32Array {
   return rows.subarray(offsets[key]!, offsets[key + 1]!);
 }
 
-/** A counting sort; rows with a negative key are left out. Both columns can be shared between threads. */
+/** Groups the rows by a counting sort, without those whose key is negative. Threads can share the result. */
 export function groupByKey(keys: Int32Array, keyCount: number): RowsByKey {
   const offsets = new Int32Array(new SharedArrayBuffer((keyCount + 1) * 4));
   for (let row = 0; row < keys.length; row++) if (keys[row]! >= 0) offsets[keys[row]! + 1]!++;
@@ -42,7 +42,7 @@ export function groupByKey(keys: Int32Array, keyCount: number): RowsByKey {
   return { offsets, rows };
 }
 
-/** The indices of `times`, from that of the earliest to that of the latest. */
+/** Returns the indices of `times`, from that of the earliest to that of the latest. */
 export function ascending(times: Float64Array): Int32Array {
   const indices = new Int32Array(times.length);
   for (let index = 0; index < indices.length; index++) indices[index] = index;

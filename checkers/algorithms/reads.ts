@@ -5,14 +5,14 @@ import { clockReason, type History, NONE, operationAt, READ, UNKNOWN } from '../
 import { occurrencesAt } from '../history/occurrences.ts';
 import type { ImpossibleRead, ReadsResult } from '../types/findings.ts';
 
-/** Impossible reads, or wrong values, that are described; the others are counted. */
+/** A result describes this many cases, and only counts the others. */
 export const DESCRIBED_MAX = 20;
 
 /** Describes why a read is impossible: "gave 3, and only 4 was possible". Null if it is possible. */
-export type ProblemOf = (read: number) => string | null;
+export type JudgeRead = (read: number) => string | null;
 
-/** @param judgeOf called once for each key, with its rows */
-export function checkReads(history: History, judgeOf: (rows: readonly number[]) => ProblemOf): ReadsResult {
+/** @param judgeKey called once for each key, with its rows */
+export function checkReads(history: History, judgeKey: (rows: readonly number[]) => JudgeRead): ReadsResult {
   const begin = performance.now();
   const reason = clockReason(history);
   const impossible: ImpossibleRead[] = [];
@@ -20,11 +20,11 @@ export function checkReads(history: History, judgeOf: (rows: readonly number[]) 
   let reads = 0;
   let count = 0;
   for (const rows of reason === null ? rowsByKey(history) : []) {
-    const problemOf = judgeOf(rows);
+    const judgeRead = judgeKey(rows);
     for (const row of rows) {
       if (history.kinds[row] !== READ || history.outcomes[row] === UNKNOWN) continue;
       reads += 1;
-      const problem = problemOf(row);
+      const problem = judgeRead(row);
       if (problem === null) continue;
       count += 1;
       if (history.processes[row] !== FINAL_READER) ofClients.push(row);

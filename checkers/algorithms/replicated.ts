@@ -8,13 +8,13 @@ import { DELETE, type History, mayHaveWritten, NONE, OK, operationAt } from '../
 import type { ReadsResult } from '../types/findings.ts';
 import { checkReads } from './reads.ts';
 
-/** Assumes that each value is written to an entry at most once. */
+/** Checks every read. It assumes that each value is written to an entry at most once. */
 export function checkReplicated(history: History): ReadsResult {
   const { values, valueNames } = history;
   return checkReads(history, (rows) => {
     const writes = rows.filter((row) => mayHaveWritten(history, row));
     return (read) => {
-      const problem = problemOf(history, read, writes);
+      const problem = whyImpossible(history, read, writes);
       const value = values[read]!;
       return problem && `gave ${value === NONE ? 'nothing' : JSON.stringify(valueNames[value])}, ${problem}`;
     };
@@ -22,7 +22,7 @@ export function checkReplicated(history: History): ReadsResult {
 }
 
 /** Describes why a read is impossible. Null if it is possible. */
-function problemOf(history: History, read: number, writes: readonly number[]): string | null {
+function whyImpossible(history: History, read: number, writes: readonly number[]): string | null {
   const { kinds, values, starts, ends, outcomes, nodes, processes } = history;
   const value = values[read]!;
   // A read finds nothing before the first write, or after a delete.

@@ -1,5 +1,5 @@
 /**
- * Linearizability of one register by search, for keys that `zones.ts` cannot decide.
+ * Decides the linearizability of one register by search, for keys that `zones.ts` cannot decide.
  *
  * A walk (`walk.ts`) finds an order quickly where there is one. To show that there is none, it has to go back through
  * all that came before the place where it is stuck. So a walk that takes long takes turns with walks through ever
@@ -13,7 +13,7 @@ import { ANYTHING, between, NOTHING, OPEN, type Transitions, Translator, tighten
 import { Walk } from './walk.ts';
 
 export interface SearchLimits {
-  /** On the clock of `performance.now()`. */
+  /** The deadline, on the clock of `performance.now()`. */
   readonly deadline: number;
   /** The most steps that the search may take. */
   readonly stepsMax: number;
@@ -22,38 +22,40 @@ export interface SearchLimits {
 /** Whether an order exists, or the limit that ended the search before it knew. */
 export type SearchResult = boolean | 'out of time' | 'out of memory';
 
-export const MEMORY_LIMIT_BYTES = 256 * 2 ** 20;
+const MEMORY_LIMIT_BYTES = 256 * 2 ** 20;
 /** The share of the memory that a walk through a part may take. */
 const PART_SHARE = 0.25;
 const STEPS_PER_DEADLINE_CHECK = 1024;
-/** The first turn of a walk has so many steps, and so many more for each operation. Each further turn is twice as long. */
+/**
+ * The first turn of a walk has this many steps, plus the next constant for each operation. Each further turn is twice
+ * as long.
+ */
 const TURN_STEPS = 1024;
 const TURN_STEPS_PER_OPERATION = 4;
-/** A key gets so many first turns before the next key has its chance. */
+/** In the first pass, a key gets the steps of this many first turns. */
 const BRIEF_TURNS = 16;
-/** The shortest part has so many operations on each side of the place. */
+/** The shortest part has this many operations on each side of the place where the walk is stuck. */
 const REACH_MIN = 8;
 
 export class Search {
-  /** After a search that found no order: the time that it did not get past. */
+  /** The time that the last search could not get past, if it found no order. */
   stuckAt = 0;
   readonly translator: Translator;
   readonly #bytesMax: number;
   #deadline = 0;
   #stepsLeft = 0;
 
-  /** @param bytesMax the memory for dead ends */
   constructor(columns: Columns, bytesMax = MEMORY_LIMIT_BYTES) {
     this.translator = new Translator(columns);
     this.#bytesMax = bytesMax;
   }
 
-  /** The answer for each key. Each is searched briefly at first, so that a hard one does not take the time of all. */
+  /** Searches the keys. Each is searched briefly at first, so that a hard one does not take the time of all. */
   runEach(keys: Iterable<number>, byKey: RowsByKey, deadline: number): Map<number, SearchResult> {
     const results = new Map<number, SearchResult>();
     for (const key of keys) {
       const rows = rowsOf(byKey, key);
-      results.set(key, this.run(rows, 'absent', { deadline, stepsMax: BRIEF_TURNS * firstTurnOf(rows) }));
+      results.set(key, this.run(rows, 'absent', { deadline, stepsMax: BRIEF_TURNS * firstTurnSteps(rows) }));
     }
     for (const [key, result] of results)
       if (result === 'out of time')
@@ -61,7 +63,10 @@ export class Search {
     return results;
   }
 
-  /** Whether the operations, all of one key, can be ordered. @param before what the register held before them */
+  /**
+   * Decides whether the operations, which are all of one key, can be ordered.
+   * @param before what the register held before them
+   */
   run(rows: ArrayLike<number>, before: 'absent' | 'anything', limits: SearchLimits): SearchResult {
     this.#deadline = limits.deadline;
     this.#stepsLeft = limits.stepsMax;
@@ -70,11 +75,11 @@ export class Search {
     const state = before === 'absent' ? NOTHING : ANYTHING;
     const walk = new Walk(transitions, { state, bytesMax: this.#bytesMax * (1 - PART_SHARE) });
     const parts = { around: Number.NaN, reach: REACH_MIN };
-    for (let steps = firstTurnOf(rows); ; steps *= 2) {
+    for (let steps = firstTurnSteps(rows); ; steps *= 2) {
       const result = this.#advance(walk, steps);
       this.stuckAt = walk.stuckAt;
       if (result !== undefined) return result;
-      const exhausted = steps === firstTurnOf(rows) ? exhaustedAt(transitions, state) : undefined;
+      const exhausted = steps === firstTurnSteps(rows) ? exhaustedAt(transitions, state) : undefined;
       if (exhausted !== undefined) {
         this.stuckAt = exhausted;
         return false;
@@ -88,7 +93,7 @@ export class Search {
     }
   }
 
-  /** A lenient walk through what happened from `reach` ends before a time to as many after it. */
+  /** Starts a lenient walk through the operations around a time: `reach` ends before it, and as many after it. */
   #walkAround(transitions: Transitions, state: number, time: number, reach: number): Walk {
     const ends = transitions.ends.toSorted();
     const place = ends.indexOf(time);
@@ -100,7 +105,7 @@ export class Search {
     });
   }
 
-  /** Undefined if the walk needs more steps, and the limits allow them. */
+  /** Advances the walk. Returns undefined if it needs more steps and the limits allow them. */
   #advance(walk: Walk, steps: number): SearchResult | undefined {
     for (let left = steps; left > 0; left -= STEPS_PER_DEADLINE_CHECK) {
       const result = walk.advance(STEPS_PER_DEADLINE_CHECK);
@@ -112,6 +117,6 @@ export class Search {
   }
 }
 
-function firstTurnOf(rows: ArrayLike<number>): number {
+function firstTurnSteps(rows: ArrayLike<number>): number {
   return TURN_STEPS + TURN_STEPS_PER_OPERATION * rows.length;
 }

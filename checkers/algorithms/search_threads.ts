@@ -11,7 +11,7 @@ import type { SearchAnswers, SearchTask } from './search_worker.ts';
 const WORKER = new URL(`./search_worker${MODULE_ENDING}`, import.meta.url);
 
 /**
- * The answer of each key. A key that is reached after the time has run out is `out of time`.
+ * Returns the answer for each key. A key that is reached after the time has run out is `out of time`.
  * Throws the signal's reason when it is aborted; no thread is left then.
  */
 export async function searchOnThreads(
@@ -31,7 +31,7 @@ export async function searchOnThreads(
   // A large key that is begun last would keep one thread busy while the others are done.
   const sorted = Int32Array.from(keys).sort((a, b) => size(b) - size(a));
   const task: SearchTask = {
-    columns: numbersOf(columns),
+    columns: withoutNames(columns),
     byKey,
     keys: sorted,
     taken: new Int32Array(new SharedArrayBuffer(4)),
@@ -42,7 +42,7 @@ export async function searchOnThreads(
     return new Worker(options.worker ?? WORKER, { workerData: task });
   });
   try {
-    const answers = await Promise.all(threads.map((thread) => answersOf(thread, options.signal)));
+    const answers = await Promise.all(threads.map((thread) => awaitAnswers(thread, options.signal)));
     return new Map(answers.flat());
   } catch (error) {
     options.signal?.throwIfAborted();
@@ -53,7 +53,7 @@ export async function searchOnThreads(
 }
 
 /** Rejects if the thread fails, or exits without an answer, so that the caller does not wait forever. */
-async function answersOf(thread: Worker, signal: AbortSignal | undefined): Promise<SearchAnswers> {
+async function awaitAnswers(thread: Worker, signal: AbortSignal | undefined): Promise<SearchAnswers> {
   const said = once(thread, 'message', { signal }).then(([answers]) => answers as SearchAnswers);
   const ended = once(thread, 'exit', { signal }).then(([code]) => {
     throw new Error(`a thread of the search ended with code ${code} and without an answer`);
@@ -61,8 +61,8 @@ async function answersOf(thread: Worker, signal: AbortSignal | undefined): Promi
   return Promise.race([said, ended]);
 }
 
-/** The numeric columns only. The names of a history would be copied for every thread. */
-function numbersOf(columns: Columns): Columns {
+/** Leaves out the names of a history, which would be copied for every thread. */
+function withoutNames(columns: Columns): Columns {
   const { length, kinds, outcomes, keys, values, expected, starts, ends, keyCount, valueCount } = columns;
   return { length, kinds, outcomes, keys, values, expected, starts, ends, keyCount, valueCount };
 }

@@ -10,7 +10,7 @@ export interface SearchTask {
   readonly byKey: RowsByKey;
   /** Keys to search, the largest first. */
   readonly keys: Int32Array;
-  /** One number on shared memory: how many of `keys` were taken. */
+  /** A counter in shared memory that says how many of `keys` were taken. */
   readonly taken: Int32Array;
   readonly timeLimitMs: number;
   readonly memoryLimitBytes: number | undefined;

@@ -1,4 +1,4 @@
-/** Entries that each have one write, which nothing replaces. So every lost write shows, and they are counted exactly. */
+/** Checks entries that are each written once and never replaced. Every lost write then shows, so the count is exact. */
 import { listText } from '../../basics/list_text.ts';
 import { type History, NONE, OK, operationAt, READ, UNKNOWN } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
@@ -20,7 +20,7 @@ interface Loss {
  */
 export function checkSet(history: History, finalStates: readonly NodeEntries[]): DurabilityResult {
   const begin = performance.now();
-  const losses = lossesOf(history, finalStates);
+  const losses = findLosses(history, finalStates);
   const { state, rows } = losses[0]!;
   const isExact = losses.every(
     (loss) => loss.rows.length === rows.length && loss.rows.every((row, at) => row === rows[at]),
@@ -42,13 +42,13 @@ export function checkSet(history: History, finalStates: readonly NodeEntries[]):
   };
 }
 
-/** The rows of all writes that `checkSet` counts as lost, earliest first. */
+/** Returns the rows of all writes that `checkSet` counts as lost, earliest first. */
 export function lostRows(history: History, finalStates: readonly NodeEntries[]): readonly number[] {
-  return lossesOf(history, finalStates)[0]!.rows;
+  return findLosses(history, finalStates)[0]!.rows;
 }
 
-/** The smallest loss comes first. */
-function lossesOf(history: History, finalStates: readonly NodeEntries[]): Loss[] {
+/** Returns the loss of each final state, the smallest first. */
+function findLosses(history: History, finalStates: readonly NodeEntries[]): Loss[] {
   const acknowledged = writeRows(history, OK).sort((a, b) => history.starts[a]! - history.starts[b]!);
   return finalStates
     .map((state) => ({ state, rows: acknowledged.filter((row) => !isStored(history, row, state)) }))

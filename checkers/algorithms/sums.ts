@@ -8,7 +8,7 @@ import { ADD, clockReason, type History, OK, operationAt } from '../history/hist
 import type { DurabilityResult, LostWrite, ReadsResult } from '../types/findings.ts';
 import { checkReads, DESCRIBED_MAX, rowsByKey } from './reads.ts';
 
-/** The least and the greatest that a counter can have shown. */
+/** The smallest and the largest value that a counter can have shown. */
 interface Range {
   readonly lowest: bigint;
   readonly highest: bigint;
@@ -20,7 +20,7 @@ export function checkSums(history: History): ReadsResult {
   return checkReads(history, (rows) => {
     const counter = new CounterHistory(history, rows);
     return (read) => {
-      const { lowest, highest } = counter.rangeOf(nodes[read]!, starts[read]!, ends[read]!, processes[read]!);
+      const { lowest, highest } = counter.possibleRange(nodes[read]!, starts[read]!, ends[read]!, processes[read]!);
       const value = BigInt(valueNames[values[read]!] ?? 0);
       if (value >= lowest && value <= highest) return null;
       const range = lowest === highest ? `only ${lowest} was possible` : `only ${lowest} to ${highest} were possible`;
@@ -30,7 +30,7 @@ export function checkSums(history: History): ReadsResult {
 }
 
 /**
- * Whether every acknowledged amount is in the final values, once.
+ * Checks that the final values contain every acknowledged amount exactly once.
  * @param finalState value by counter, read once all is quiet
  */
 export function checkCounted(history: History, finalState: ReadonlyMap<string, string>): DurabilityResult {
@@ -65,13 +65,12 @@ export function checkCounted(history: History, finalState: ReadonlyMap<string, s
   };
 }
 
-/** Sums of amounts up to a moment, by sign. */
+/** Keeps the running sums of the positive and of the negative amounts over time. */
 class Timeline {
   readonly #times: Float64Array;
   readonly #added: Float64Array;
   readonly #subtracted: Float64Array;
 
-  /** @param events in any order */
   constructor(events: { readonly at: number; readonly amount: number }[]) {
     events.sort((a, b) => a.at - b.at);
     this.#times = new Float64Array(events.map(({ at }) => at));
@@ -81,7 +80,7 @@ class Timeline {
     this.#subtracted = new Float64Array(events.map(({ amount }) => (subtracted += Math.min(0, amount))));
   }
 
-  /** @returns sums of what happened before the moment, or also at it */
+  /** Returns the sums of the amounts before the moment, and with `isIncluded` also of those at it. */
   until(moment: number, isIncluded: boolean): { readonly added: bigint; readonly subtracted: bigint } {
     let low = 0;
     let high = this.#times.length;
@@ -114,7 +113,7 @@ class CounterHistory {
     for (const [node, own] of groupBy(this.acknowledged, (row) => nodes[row]!)) this.#endedAt.set(node, ended(own));
   }
 
-  rangeOf(node: number, start: number, end: number, process: number): Range {
+  possibleRange(node: number, start: number, end: number, process: number): Range {
     const may = this.#begun.until(end, true);
     // The final reads follow the load and the comparison of states, so they must include every acknowledged amount.
     const acknowledged = process === FINAL_READER ? this.#ended : this.#endedAt.get(node);
@@ -123,6 +122,6 @@ class CounterHistory {
   }
 
   finalRange(): Range {
-    return this.rangeOf(0, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, FINAL_READER);
+    return this.possibleRange(0, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, FINAL_READER);
   }
 }

@@ -1,4 +1,7 @@
-/** The operations on one register in one form: a guard on the state that each finds, and the state that it leaves. */
+/**
+ * Gives all operations on a register one form: a guard on the state that an operation finds, and the state that it
+ * leaves.
+ */
 import {
   ABSENT,
   COMPARE_AND_SET,
@@ -44,7 +47,7 @@ export function holds(guard: number, state: number): boolean {
   return guard >= 0 ? state === guard : state !== ~guard;
 }
 
-/** Makes the transitions of one key after the other. */
+/** Translates the operations of one key at a time into transitions. */
 export class Translator {
   readonly #columns: Columns;
   /** By value: its state, or 0. */
@@ -56,7 +59,7 @@ export class Translator {
     this.#states = new Int32Array(columns.valueCount);
   }
 
-  /** One transition for each row, in their order. */
+  /** Returns one transition for each row, in their order. */
   translate(rows: ArrayLike<number>): Transitions {
     const { length } = rows;
     const guards = new Int32Array(length);
@@ -101,8 +104,8 @@ export class Translator {
 }
 
 /**
- * The transitions with the ends that any order has to keep, if the register begins absent: the only write of a value
- * has happened when the first operation that needs the value ends, also if its own outcome is unknown.
+ * Returns the transitions with the ends that any order has to keep, if the register begins absent: the only write of a
+ * value has happened when the first operation that needs the value ends, also if its own outcome is unknown.
  */
 export function tightened(transitions: Transitions): Transitions {
   const { guards, effects, starts, stateCount } = transitions;
@@ -116,21 +119,21 @@ export function tightened(transitions: Transitions): Transitions {
   const ends = transitions.ends.slice();
   const byEnd = ascending(ends);
   for (let rank = 0; rank < byEnd.length; rank++)
-    for (let needy = byEnd[rank]!; guards[needy]! >= 0 && writers[guards[needy]!]! >= 0; ) {
-      const writer = writers[guards[needy]!]!;
-      const end = Math.max(starts[writer]!, ends[needy]!);
+    for (let dependent = byEnd[rank]!; guards[dependent]! >= 0 && writers[guards[dependent]!]! >= 0; ) {
+      const writer = writers[guards[dependent]!]!;
+      const end = Math.max(starts[writer]!, ends[dependent]!);
       if (end >= ends[writer]!) break;
       ends[writer] = end;
-      needy = writer;
+      dependent = writer;
     }
   return { ...transitions, ends };
 }
 
 /**
- * The operations that start after a time and need a state whose writes have all ended by then, so that it must be the
- * state at that time. Of each such state, the first of them.
+ * Returns the operations that start after a time and need a state whose writes have all ended by then, so that it must
+ * be the state at that time. Of each such state, the first of them.
  */
-export function witnessesOf({ guards, effects, starts, ends, stateCount }: Transitions, time: number): number[] {
+export function findWitnesses({ guards, effects, starts, ends, stateCount }: Transitions, time: number): number[] {
   const isSettled = new Uint8Array(stateCount).fill(1);
   for (let index = 0; index < ends.length; index++)
     if (effects[index] !== KEEP && ends[index]! > time) isSettled[effects[index]!] = 0;
@@ -145,15 +148,15 @@ export function witnessesOf({ guards, effects, starts, ends, stateCount }: Trans
 }
 
 /**
- * What happened between two times. An operation that reaches across one of them need not have happened in between, so
- * it becomes open. The witnesses of the later time become reads at that time. If the whole has an order, then this
- * part has one that begins with {@link ANYTHING}.
+ * Returns the transitions between two times. An operation that reaches across one of them need not have happened in
+ * between, so it becomes open. The witnesses of the later time become reads at that time. If the whole has an order,
+ * then this part has one that begins with {@link ANYTHING}.
  */
 export function between(transitions: Transitions, from: number, to: number): Transitions {
   const { guards, effects, starts, ends, stateCount } = transitions;
   const kept: number[] = [];
   for (let index = 0; index < ends.length; index++) if (ends[index]! >= from && starts[index]! <= to) kept.push(index);
-  const all = kept.concat(witnessesOf(transitions, to));
+  const all = kept.concat(findWitnesses(transitions, to));
   const isWitness = (index: number) => starts[index]! > to;
   const endOf = (index: number) => (starts[index]! < from || ends[index]! > to ? OPEN : ends[index]!);
   return {

@@ -23,11 +23,11 @@ export interface WalkOptions {
   /** The state before the first operation. */
   readonly state: number;
   readonly bytesMax: number;
-  /** Lets each open operation happen any number of times. Then only the answer `false` holds. */
+  /** Lets each open operation happen any number of times. Then only the answer `false` is reliable. */
   readonly isLenient?: boolean;
 }
 
-/** A configuration on the way, and what has been tried from it. */
+/** A configuration on the current path, and the moves that have been tried from it. */
 interface Fork {
   readonly depth: number;
   readonly state: number;
@@ -41,10 +41,10 @@ interface Fork {
 const STATE = 0;
 const FIRST = 1;
 const LANES = 2;
-/** So many looks at dead ends take about as long as a step. */
-const LOOKS_PER_STEP = 16;
-/** Before a state is left, so many of the operations that need it are looked at. */
-const NEEDY_MAX = 16;
+/** This many lookups of dead ends take about as long as one step. */
+const LOOKUPS_PER_STEP = 16;
+/** Before the walk leaves a state, it checks this many of the operations that need the state. */
+const DEPENDENTS_MAX = 16;
 
 export class Walk {
   /** The operations with an end, numbered in the order of their ends. The number `#count` is the head of the list. */
@@ -58,21 +58,23 @@ export class Walk {
   /** The remaining operations, as a list in the order of their starts. */
   readonly #remaining: LinkedLists;
   readonly #isTaken: Uint8Array;
-  /** By state: the remaining operations that need it, by their ends, and those that bring it about, by their starts. */
-  readonly #needy: LinkedLists;
+  /**
+   * For each state: the remaining operations that need it, ordered by end, and those that produce it, ordered by start.
+   */
+  readonly #dependents: LinkedLists;
   readonly #sources: LinkedLists;
   readonly #open: OpenOperations;
   readonly #deadEnds: DeadEnds;
   readonly #configuration: Int32Array;
   /** The taken operations, in their order. */
-  readonly #trail: Int32Array;
+  readonly #path: Int32Array;
   readonly #forks: Fork[] = [];
   #depth = 0;
   #state: number;
   #first = 0;
   #furthest = 0;
   #steps = 0;
-  /** Why the last move led nowhere; undefined if the walk has just moved on. */
+  /** The reason why the last move failed. It is undefined if the walk has just advanced. */
   #failure: Shortage | undefined;
 
   constructor(transitions: Transitions, { state, bytesMax, isLenient = false }: WalkOptions) {
@@ -87,28 +89,28 @@ export class Walk {
     this.#lanes = new Int32Array(count);
     this.#remaining = new LinkedLists(count, 1);
     this.#isTaken = new Uint8Array(count + 1);
-    this.#trail = new Int32Array(count);
-    this.#needy = new LinkedLists(count, transitions.stateCount);
+    this.#path = new Int32Array(count);
+    this.#dependents = new LinkedLists(count, transitions.stateCount);
     this.#sources = new LinkedLists(count, transitions.stateCount);
     this.#open = new OpenOperations(transitions, isLenient);
     this.#state = state;
     this.#copy(transitions, byEnd);
-    const width = LANES + Math.ceil(this.#lineUp() / 32);
+    const width = LANES + Math.ceil(this.#assignLanes() / 32);
     this.#configuration = new Int32Array(width);
     this.#deadEnds = new DeadEnds(width, bytesMax);
   }
 
-  /** The work so far. */
+  /** Returns the work so far. */
   get steps(): number {
-    return this.#steps + this.#deadEnds.looks / LOOKS_PER_STEP;
+    return this.#steps + this.#deadEnds.lookups / LOOKUPS_PER_STEP;
   }
 
-  /** The end of the first operation that no order has got past. */
+  /** Returns the end of the first operation that no order has got past. */
   get stuckAt(): number {
     return this.#ends[this.#furthest]!;
   }
 
-  /** Walks on for at most so many steps. Returns whether an order exists, or undefined if that is not known yet. */
+  /** Takes at most this many steps. Returns whether an order exists, or undefined if that is not known yet. */
   advance(steps: number): boolean | 'out of memory' | undefined {
     for (const last = this.steps + steps; this.steps < last; this.#steps++) {
       if (this.#failure === undefined && this.#arrive()) return true;
@@ -124,7 +126,10 @@ export class Walk {
     return undefined;
   }
 
-  /** Takes the observations that fit, and opens a fork unless this is a dead end. Returns whether all is taken. */
+  /**
+   * Takes the observations that fit, and opens a fork unless this is a dead end. Returns whether every operation is
+   * taken.
+   */
   #arrive(): boolean {
     const state = this.#state;
     for (let at = this.#remaining.first(0); this.#isReady(at); at = this.#remaining.after(at))
@@ -155,7 +160,7 @@ export class Walk {
     return !done;
   }
 
-  /** The next ready operation that fits, in the order of their ranks; -1 if there is none. */
+  /** Returns the next ready operation that fits, in the order of their ranks, or -1 if there is none. */
   #choose(fork: Fork): number {
     const { state } = fork;
     for (;;) {
@@ -177,12 +182,12 @@ export class Walk {
     }
   }
 
-  /** Earlier ends come first, but a compare-and-set before all writes: it may not fit again. */
+  /** Ranks operations by their end. A compare-and-set comes before all writes, because it may not fit again later. */
   #rankOf(operation: number): number {
     return operation + (this.#guards[operation]! >= 0 ? 0 : this.#count);
   }
 
-  /** Moves to each ready operation that does not fit, by each detour. */
+  /** Tries every detour to each ready operation that does not fit the state. */
   *#detours(state: number): Detours {
     const now = this.#ends[this.#first]!;
     const blocked: number[] = [];
@@ -211,11 +216,15 @@ export class Walk {
     const { state } = fork;
     const firstSource = this.#sources.first(state);
     let source = firstSource;
-    let needy = this.#needy.first(state);
-    for (let looks = 0; needy < this.#count && looks < NEEDY_MAX; looks++, needy = this.#needy.after(needy)) {
-      const isObservation = this.#effects[needy] === KEEP;
-      if (needy === leaving || (isObservation && source !== firstSource)) continue;
-      const end = this.#ends[needy]!;
+    let dependent = this.#dependents.first(state);
+    for (
+      let lookups = 0;
+      dependent < this.#count && lookups < DEPENDENTS_MAX;
+      lookups++, dependent = this.#dependents.after(dependent)
+    ) {
+      const isObservation = this.#effects[dependent] === KEEP;
+      if (dependent === leaving || (isObservation && source !== firstSource)) continue;
+      const end = this.#ends[dependent]!;
       if (source >= this.#count || this.#starts[source]! > end) {
         const shortage = this.#open.shortageOf(state, end);
         if (shortage === undefined) return true;
@@ -254,9 +263,9 @@ export class Walk {
   }
 
   #take(operation: number): void {
-    this.#trail[this.#depth++] = operation;
+    this.#path[this.#depth++] = operation;
     this.#remaining.remove(operation);
-    if (this.#guards[operation]! >= 0) this.#needy.remove(operation);
+    if (this.#guards[operation]! >= 0) this.#dependents.remove(operation);
     if (this.#effects[operation] !== KEEP) this.#sources.remove(operation);
     this.#isTaken[operation] = 1;
     this.#flipLane(operation);
@@ -264,12 +273,12 @@ export class Walk {
   }
 
   #undo(): void {
-    const operation = this.#trail[--this.#depth]!;
+    const operation = this.#path[--this.#depth]!;
     while (this.#first > operation) this.#flipLane(--this.#first);
     this.#flipLane(operation);
     this.#isTaken[operation] = 0;
     this.#remaining.restore(operation);
-    if (this.#guards[operation]! >= 0) this.#needy.restore(operation);
+    if (this.#guards[operation]! >= 0) this.#dependents.restore(operation);
     if (this.#effects[operation] !== KEEP) this.#sources.restore(operation);
   }
 
@@ -285,15 +294,15 @@ export class Walk {
       this.#effects[operation] = effects[index]!;
       this.#starts[operation] = starts[index]!;
       this.#ends[operation] = ends[index]!;
-      if (guards[index]! >= 0) this.#needy.append(guards[index]!, operation);
+      if (guards[index]! >= 0) this.#dependents.append(guards[index]!, operation);
     }
-    // The head of the list is never ready, and nothing is once all is taken.
+    // The head of the list is never ready, and no operation is ready once all are taken.
     this.#starts[this.#count] = Number.POSITIVE_INFINITY;
     this.#ends[this.#count] = Number.NEGATIVE_INFINITY;
   }
 
   /** Links the operations, and gives each a lane. Returns the number of lanes. */
-  #lineUp(): number {
+  #assignLanes(): number {
     const byStart = ascending(this.#starts);
     const free: number[] = [];
     let lanes = 0;

@@ -5,8 +5,8 @@ import type { Violation } from '../types/findings.ts';
 import { Excerpts } from './excerpts.ts';
 import { ascending } from './order.ts';
 import type { Search } from './search.ts';
-import { KEEP, type Transitions, tightened, witnessesOf } from './transitions.ts';
-import { impossibleOf, reasonOf } from './window_words.ts';
+import { findWitnesses, KEEP, type Transitions, tightened } from './transitions.ts';
+import { blamedIndex, explainViolation } from './window_words.ts';
 
 /** The step limit for the search of one candidate set. A set that needs more counts as one that can be ordered. */
 const STEPS_MAX = 200_000;
@@ -40,14 +40,14 @@ export class WindowFinder {
     const history = this.#history;
     const kept = this.#shrink(this.#firstProof(conflict.map((row) => this.#rows.indexOf(row))));
     const rows = kept.map((operation) => this.#rows[operation]!);
-    const impossible = impossibleOf(history, rows);
+    const impossible = blamedIndex(history, rows);
     const first = Math.max(0, Math.min(impossible - SHOWN_MAX / 2, rows.length - SHOWN_MAX));
     return {
       key: history.keyNames[history.keys[this.#rows[0]!]!]!,
       reason:
         rows.length > SHOWN_MAX
           ? `${rows.length} operations are not possible in any order, of which ${SHOWN_MAX} are shown${this.#hasTime ? '' : '; the smallest set was not found in time'}`
-          : reasonOf(history, this.#rows, rows, rows[impossible]!),
+          : explainViolation(history, this.#rows, rows, rows[impossible]!),
       window: rows.slice(first, first + SHOWN_MAX).map((row) => operationAt(history, row)),
       ...(rows.length > SHOWN_MAX && { omitted: rows.length - SHOWN_MAX }),
       impossible: impossible - first,
@@ -55,7 +55,10 @@ export class WindowFinder {
     };
   }
 
-  /** Operations that cannot be ordered: the conflict, or ever more of those around the place where a search is stuck. */
+  /**
+   * Finds a first set of operations that cannot be ordered. It tries the conflict, and then ever more operations around
+   * the place where a search is stuck.
+   */
   #firstProof(conflict: readonly number[]): number[] {
     const known = this.#completed(conflict);
     if (this.#cannotBeOrdered(known)) return known;
@@ -67,13 +70,13 @@ export class WindowFinder {
     const place = byEnd.findLastIndex((operation) => ends[operation]! <= stuckAt);
     for (let reach = 1; reach < ends.length && this.#hasTime; reach *= 2) {
       const near = byEnd.slice(Math.max(0, place - reach), place + reach);
-      const around = this.#completed([...near, ...witnessesOf(transitions, ends[near.at(-1)!]!)]);
+      const around = this.#completed([...near, ...findWitnesses(transitions, ends[near.at(-1)!]!)]);
       if (this.#cannotBeOrdered(around)) return around;
     }
     return byEnd;
   }
 
-  /** The operations with the writes that they may depend on. */
+  /** Returns the operations with the writes that they may depend on. */
   #completed(operations: readonly number[]): number[] {
     let kept = [...operations];
     while (this.#hasTime) {
@@ -98,7 +101,9 @@ export class WindowFinder {
     return [...observations, ...writes].sort(byStart);
   }
 
-  /** Leaves ever smaller pieces out of `operations`, beside others that stay: Zeller and Hildebrandt's delta debugging. */
+  /**
+   * Removes ever smaller pieces of `operations` while `others` stay, as in Zeller and Hildebrandt's delta debugging.
+   */
   #minimize(operations: readonly number[], others: readonly number[]): number[] {
     let kept = [...operations];
     for (let size = kept.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {

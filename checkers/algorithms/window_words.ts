@@ -18,10 +18,10 @@ import {
 const PAST_TENSE = ['wrote', 'wrote', 'deleted', 'read'];
 
 /**
- * The index of the operation to blame: the last that looked at the value, or else the last write. Without any one
- * operation, the rest has an order.
+ * Returns the index of the operation to blame: the last that observed the value, or else the last write. Any would do,
+ * since the rest has an order without it.
  */
-export function impossibleOf({ kinds, outcomes, starts }: History, rows: readonly number[]): number {
+export function blamedIndex({ kinds, outcomes, starts }: History, rows: readonly number[]): number {
   const weight = (row: number) => {
     if (outcomes[row] === UNKNOWN || kinds[row] === CREATE) return 0;
     return kinds[row] === READ || kinds[row] === COMPARE_AND_SET || outcomes[row] === ABSENT ? 2 : 1;
@@ -34,8 +34,18 @@ export function impossibleOf({ kinds, outcomes, starts }: History, rows: readonl
   return best;
 }
 
-/** @param all the rows of the key @param window some of them @param impossible one of those */
-export function reasonOf(history: History, all: Int32Array, window: readonly number[], impossible: number): string {
+/**
+ * Explains a violation in one sentence.
+ * @param all the rows of the key
+ * @param window the rows that have no order
+ * @param impossible the row to blame
+ */
+export function explainViolation(
+  history: History,
+  all: Int32Array,
+  window: readonly number[],
+  impossible: number,
+): string {
   const said = `${processName(history.processes[impossible]!)} at node ${history.nodes[impossible]} ${did(history, impossible)}`;
   const unwritten = unwrittenText(history, all, impossible);
   if (unwritten !== undefined) return `${said}${unwritten}`;
@@ -46,7 +56,7 @@ export function reasonOf(history: History, all: Int32Array, window: readonly num
   return `${said}${contextText(history, window, impossible)}: ${these}`;
 }
 
-/** A clause for an operation that found a value which nobody had written; otherwise undefined. */
+/** Returns a clause for an operation that found a value which nobody had written, and otherwise undefined. */
 function unwrittenText(history: History, all: Int32Array, row: number): string | undefined {
   const { kinds, outcomes, values, expected, starts, ends } = history;
   const isRead = kinds[row] === READ;

@@ -1,44 +1,50 @@
 /**
- * Linearizability of entries in log-linear time: the zones of Gibbons and Korach, "Testing Shared Memories" (SIAM J. Comput.
- * 26(4), 1997, section 4), in the light of Lee and Mathur, "Efficient Decrease-and-Conquer Linearizability Monitoring"
- * (arXiv 2410.04581): a history whose writes are told apart by their values needs no search.
+ * Decides the linearizability of entries in log-linear time, by the zones of Gibbons and Korach, "Testing Shared
+ * Memories" (SIAM J. Comput. 26(4), 1997, section 4), in the light of Lee and Mathur, "Efficient Decrease-and-Conquer
+ * Linearizability Monitoring" (arXiv 2410.04581): a history whose writes are told apart by their values needs no
+ * search.
  *
- * Applies to a key that was created at most once and under which no value was written twice. Then an order has the shape
+ * Applies to a key that was created at most once and under which no value was written twice. Then an order has the
+ * shape
  *
  *     I · C · (the other clusters in some order) · A
  *
- * where a *cluster* is a write with all reads of its value, C is the create's, I are observations of an entry that is not
- * there yet, and A is the one delete that found it with the observations of its absence: a second create would be needed to
- * go on. Reads of one value stand together behind their write, so a cluster is a block, and a history is linearizable exactly
- * if its blocks can be ordered. Let f(X) be the earliest end and s(X) the latest start of X's operations. An operation of X
- * ends before one of Y starts exactly if f(X) < s(Y): then X has to come before Y, written X → Y.
+ * where a *cluster* is a write with all reads of its value, C is the create's, I are observations of an entry that is
+ * not there yet, and A is the one delete that found it with the observations of its absence: a second create would be
+ * needed to go on. Reads of one value stand together behind their write, so a cluster is a block, and a history is
+ * linearizable exactly if its blocks can be ordered. Let f(X) be the earliest end and s(X) the latest start of X's
+ * operations. An operation of X ends before one of Y starts exactly if f(X) < s(Y): then X has to come before Y,
+ * written X → Y.
  *
- * **Within a block** a read may not end before its write starts: start(write) ≤ f(X). Ends are later than starts, so this says
- * it of every read.
+ * **Within a block** a read may not end before its write starts: start(write) ≤ f(X). Ends are later than starts, so
+ * this says it of every read.
  *
- * **Between the others.** An order exists exactly if → has no cycle. If it has one, it has one of length two: in a cycle let Z
- * be the block with the largest s, and N the one after it. f(Z) < s(N) ≤ s(Z). If N leads on to M, f(N) < s(M) ≤ s(Z), so
- * N → Z as well as Z → N. Two blocks with f(X) < s(Y) and f(Y) < s(X) are in conflict. Call [f, s] a forward zone if f < s and
- * [s, f] a backward zone otherwise: two forward zones are in conflict if they overlap, a forward and a backward one if the
- * backward one lies strictly inside, two backward ones never. So sorting by f finds every conflict.
+ * **Between the others.** An order exists exactly if → has no cycle. If it has one, it has one of length two: in a
+ * cycle let Z be the block with the largest s, and N the one after it. f(Z) < s(N) ≤ s(Z). If N leads on to M, f(N) <
+ * s(M) ≤ s(Z), so N → Z as well as Z → N. Two blocks with f(X) < s(Y) and f(Y) < s(X) are in conflict. Call [f, s] a
+ * forward zone if f < s and [s, f] a backward zone otherwise: two forward zones are in conflict if they overlap, a
+ * forward and a backward one if the backward one lies strictly inside, two backward ones never. So sorting by f finds
+ * every conflict.
  *
- * **C first** needs no X → C: s(C) ≤ f(X) for all others. **A last** needs no A → X: s(X) ≤ f(A). What remains between the
- * others is as above, since the ends of the order are settled.
+ * **C first** needs no X → C: s(C) ≤ f(X) for all others. **A last** needs no A → X: s(X) ≤ f(A). What remains between
+ * the others is as above, since the ends of the order are settled.
  *
- * **I or A?** Let m be the earliest end of everything but observations of absence. One that starts after m cannot be in I. All
- * others can: nothing that is not in I precedes them (an observation of absence in A that ended before one in I started would
- * itself have started before m), and what leaves A can only make A's conditions weaker. So the choice is no choice.
+ * **I or A?** Let m be the earliest end of everything but observations of absence. One that starts after m cannot be in
+ * I. All others can: nothing that is not in I precedes them (an observation of absence in A that ended before one in I
+ * started would itself have started before m), and what leaves A can only make A's conditions weaker.
+ * So each observation of absence goes into I if it can.
  *
- * **Unknown outcomes** end at infinity. A write that nobody read may be taken never to have happened: without it every other
- * operation still sees what it saw. One that was read has to have happened, and f comes from its reads. The create has
- * happened if anything but absence was seen. Of deletes that nobody knows of, the one that started first does all that any
- * other could do, and is needed only if A is not empty and has no delete that is known to have found the entry.
+ * **Unknown outcomes** end at infinity. A write that nobody read may be taken never to have happened: without it every
+ * other operation still sees what it saw. One that was read has to have happened, and f comes from its reads. The
+ * create has happened if anything but absence was seen. Of deletes that nobody knows of, the one that started first
+ * does all that any other could do, and is needed only if A is not empty and has no delete that is known to have found
+ * the entry.
  *
- * **Several creates** do no harm to a key without updates and deletes, such as a register of Jepsen's: nothing but I asks
- * whether the entry is there, so every create's cluster is one of the others, and A is empty.
+ * **Several creates** do no harm to a key without updates and deletes, such as a register of Jepsen's: nothing but I
+ * asks whether the entry is there, so every create's cluster is one of the others, and A is empty.
  *
- * Ties: intervals are closed, hence the strict `<`. Reads of what nobody wrote, and a second delete that found the entry, have
- * no order at all. `chains.ts` extends the proof to compare-and-set.
+ * Ties: intervals are closed, hence the strict `<`. Reads of what nobody wrote, and a second delete that found the
+ * entry, have no order at all. `chains.ts` extends the proof to compare-and-set.
  */
 import {
   ABSENT,
@@ -65,7 +71,9 @@ export interface Conflict {
 /** The verdicts on a key that need no search. */
 export const LINEARIZABLE = 0;
 export const VIOLATED = 1;
-/** Created or written twice, or sound but for its refusals: only a search can tell. */
+/**
+ * Only a search can decide the key: it was created or written twice, or it has an order if its refusals are left out.
+ */
 export const UNDECIDED = 2;
 
 const INFINITY = Number.POSITIVE_INFINITY;
@@ -92,7 +100,7 @@ export class Zones {
   readonly #create: Int32Array;
   readonly #delete: Int32Array;
   readonly #maybeDelete: Int32Array;
-  /** By key: m, see above. */
+  /** By key: the earliest end of everything but observations of absence, which the proof calls m. */
   readonly #m: Float64Array;
   /** By key: earliest end of the observations of absence in A. */
   readonly #absentEnd: Float64Array;
@@ -127,7 +135,10 @@ export class Zones {
     this.#order();
   }
 
-  /** Operations that cannot be ordered. @param rows all of the key's, which is {@link VIOLATED} */
+  /**
+   * Returns operations that cannot be ordered.
+   * @param rows all rows of the key, whose verdict is {@link VIOLATED}
+   */
   conflict(key: number, rows: Int32Array): Conflict {
     const found = this.#found.get(key) ?? [];
     const values = found.filter((entry) => entry < 0).map((entry) => -1 - entry);
@@ -224,7 +235,9 @@ export class Zones {
     }
   }
 
-  /** Values by key that were certainly written, in the order of their numbers, without that of an only create. */
+  /**
+   * Returns values by key that were certainly written, in the order of their numbers, without that of an only create.
+   */
   #happened(): { offsets: Int32Array; values: Int32Array } {
     const { keyCount, valueCount, keys, outcomes, kinds } = this.#columns;
     const writer = this.#writer;
@@ -243,7 +256,7 @@ export class Zones {
     return { offsets, values };
   }
 
-  /** Reads of values that nobody wrote. */
+  /** Finds reads of values that nobody wrote. */
   #findUnwritten(): void {
     const { length, kinds, values, keys, outcomes } = this.#columns;
     if (!this.#writer.some((row, value) => row === NONE && this.#isSeen[value] === 1)) return;
@@ -252,7 +265,7 @@ export class Zones {
         this.#found.set(keys[row]!, [row]);
   }
 
-  /** The proof that the key's blocks have no order, encoded as in `#found`. Undefined if they have one. */
+  /** Returns the proof that the key's blocks have no order, encoded as in `#found`, or undefined if they have one. */
   #orderKey(key: number, values: Int32Array): readonly number[] | undefined {
     const hasHappened = this.#m[key]! < INFINITY;
     if (!hasHappened) return undefined;
@@ -273,12 +286,12 @@ export class Zones {
     return this.#compare(values);
   }
 
-  /** No read of the value ended before its write began. */
+  /** Whether no read of the value ended before its write began. */
   #isBlockSound(value: number): boolean {
     return this.#columns.starts[this.#writer[value]!]! <= this.#f[value]!;
   }
 
-  /** f(A), whether A itself has an order, and the rows that either comes from. */
+  /** Returns f(A), whether A itself has an order, and the rows that either comes from. */
   #last(key: number): { f: number; isSound: boolean; rows: readonly number[] } {
     const { starts, ends } = this.#columns;
     const absentEnd = this.#absentEnd[key]!;
@@ -291,7 +304,7 @@ export class Zones {
     return { f: INFINITY, isSound: false, rows: [...rows, this.#firstPresence(key)] };
   }
 
-  /** Conflicts between blocks other than the first and the last. */
+  /** Finds conflicts between blocks other than the first and the last. */
   #compare(values: Int32Array): readonly number[] | undefined {
     const f = this.#f;
     const s = this.#s;
@@ -324,7 +337,7 @@ export class Zones {
     return this.#sorted;
   }
 
-  /** The row with the earliest end that shows the entry to be there. */
+  /** Returns the row with the earliest end that shows the entry to be there. */
   #firstPresence(key: number): number {
     const { keys, outcomes, ends, length } = this.#columns;
     for (let row = 0; row < length; row++)
@@ -340,7 +353,7 @@ export class Zones {
     return NONE;
   }
 
-  /** The rows of a block's first write, and of its operations with the earliest end and the latest start. */
+  /** Returns the rows of a block's first write, and of its operations with the earliest end and the latest start. */
   #extremes(value: number, rows: Int32Array): number[] {
     const { values, outcomes, starts, ends } = this.#columns;
     const shown: number[] = [];
@@ -356,7 +369,9 @@ export class Zones {
   }
 }
 
-/** The last of `count` values, which are in the order of f, whose f is smaller than `limit`; or {@link NONE}. */
+/**
+ * Returns the last of `count` values, which are in the order of f, whose f is smaller than `limit`; or {@link NONE}.
+ */
 function lastBefore(values: Int32Array, count: number, f: Float64Array, limit: number): number {
   let low = 0;
   let high = count;

@@ -4,13 +4,13 @@ import type { HistoryInput, NoResult } from '../checker.ts';
 import { FINAL_READER } from './final_reads.ts';
 import { ABSENT, type History, OK, READ, REFUSED, TAKE, TRANSACTION } from './history.ts';
 
-/** Of the writes that a workload sets out to make, so many and this share have to be acknowledged. */
+/** At least this many of the attempted writes must be acknowledged, and at least the share below. */
 const WORKLOAD_WRITES_MIN = 20;
 const WORKLOAD_SHARE_MIN = 0.05;
 
 /** Returns how many writes must be acknowledged if the clients began this many operations. */
 function requiredWrites(clients: History, operations: number): number {
-  // A write that is refused was served: under contention, most are.
+  // A refused write does not count against the system: under contention, most writes are refused.
   let others = 0;
   for (let row = 0; row < clients.length; row++)
     if (clients.processes[row] !== FINAL_READER && (!does(clients, row, 'writes') || clients.outcomes[row] === REFUSED))
@@ -18,7 +18,7 @@ function requiredWrites(clients: History, operations: number): number {
   return Math.max(WORKLOAD_WRITES_MIN, Math.ceil(WORKLOAD_SHARE_MIN * (operations - others)));
 }
 
-/** The problem of a history in which too few writes were acknowledged; undefined if there are enough. */
+/** Returns the problem of a history in which too few writes were acknowledged, or undefined if there are enough. */
 export function withoutWrites({ history, attempted }: HistoryInput): NoResult | undefined {
   const writesMin = attempted === undefined ? 1 : requiredWrites(history, attempted);
   const outcomes = clientOutcomes(history, 'writes');
@@ -33,7 +33,7 @@ export function withoutWrites({ history, attempted }: HistoryInput): NoResult | 
   return { problem: 'no write of the load was acknowledged, so none could be lost or overlooked' };
 }
 
-/** The problem of a history in which no read of a client was answered; undefined if one was. */
+/** Returns the problem of a history in which no read of a client was answered, or undefined if one was. */
 export function withoutReads(history: History): NoResult | undefined {
   const outcomes = clientOutcomes(history, 'reads');
   if (outcomes.has(OK) || outcomes.has(ABSENT)) return undefined;
@@ -41,7 +41,7 @@ export function withoutReads(history: History): NoResult | undefined {
   return { problem: 'no read of the load was answered, so none could be wrong' };
 }
 
-/** How often each outcome occurs among the clients' reads or writes. The final reads are left out. */
+/** Counts each outcome among the clients' reads or writes, without the final reads. */
 function clientOutcomes(history: History, of: 'reads' | 'writes'): Map<number, number> {
   const { length, outcomes, processes } = history;
   const found = new Map<number, number>();

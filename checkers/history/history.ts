@@ -1,6 +1,6 @@
 /** A history in memory: columns of numbers, which workers share without a copy. A million operations take about 50 MB. */
 import { type ClockStep, OPERATION_KINDS, OPERATION_OUTCOMES, type Operation } from '../types/findings.ts';
-import { problemOf } from './problem.ts';
+import { whyInvalid } from './problem.ts';
 import { type Steps, StepsBuilder, stepsAt } from './steps.ts';
 import { NONE, ValueNumbers } from './value_numbers.ts';
 
@@ -24,9 +24,9 @@ export { NONE };
 /** The numbers that checkers need, one row per operation. {@link History} adds the names for reports. */
 export interface Columns {
   readonly length: number;
-  /** {@link CREATE} … {@link TAKE} */
+  /** The kind of each operation, from {@link CREATE} to {@link TAKE}. */
   readonly kinds: Uint8Array;
-  /** {@link OK}, {@link ABSENT}, {@link UNKNOWN}, {@link REFUSED} */
+  /** The outcome of each operation: {@link OK}, {@link ABSENT}, {@link UNKNOWN} or {@link REFUSED}. */
   readonly outcomes: Uint8Array;
   /** Number of the key, or {@link NONE}. */
   readonly keys: Int32Array;
@@ -36,7 +36,7 @@ export interface Columns {
   readonly expected: Int32Array;
   /** Milliseconds since any fixed moment. */
   readonly starts: Float64Array;
-  /** Infinity for an operation of unknown outcome. */
+  /** The end is infinite if the outcome is unknown. */
   readonly ends: Float64Array;
   readonly keyCount: number;
   readonly valueCount: number;
@@ -53,7 +53,7 @@ export interface History extends Columns {
   readonly clockSteps: readonly ClockStep[];
 }
 
-/** Why the order of the operations is not known; null when it is. */
+/** Returns why the order of the operations is not known, or null if it is known. */
 export function clockReason({ clockSteps: [step] }: History): string | null {
   return step === undefined
     ? null
@@ -120,7 +120,7 @@ export class HistoryBuilder {
   readonly #keyless: number[] = [];
 
   add(operation: Operation): void {
-    const problem = problemOf(operation);
+    const problem = whyInvalid(operation);
     if (problem !== undefined) throw new RangeError(problem);
     if (this.#length === this.#kinds.length) this.#grow();
     const row = this.#length++;

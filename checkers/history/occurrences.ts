@@ -11,12 +11,15 @@ export interface Occurrence {
   readonly node: number;
 }
 
-/** @param rows one for each finding */
+/** Condenses the times of rows, each of which proves one finding. */
 export function occurrencesAt({ starts, ends, nodes }: History, rows: readonly number[]): Occurrences | undefined {
   return occurrencesOf(rows.map((row) => ({ start: starts[row]!, end: ends[row]!, node: nodes[row]! })));
 }
 
-/** Undefined for none. The moments are cut at the longest pauses, so that a burst stays one moment. */
+/**
+ * Groups the operations into moments, or returns undefined if there are none. It splits at the longest pauses, so that
+ * a burst stays one moment.
+ */
 export function occurrencesOf(operations: readonly Occurrence[]): Occurrences | undefined {
   if (operations.length === 0) return undefined;
   const starts = Float64Array.from(operations, ({ start }) => start).sort();

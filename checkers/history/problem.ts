@@ -1,13 +1,13 @@
-/** Says what is wrong with an operation. It may come from a file, so no field is taken to have its type. */
+/** Validates an operation. It may come from a file, so the type of every field is checked. */
 import { OPERATION_KINDS, OPERATION_OUTCOMES, type Operation, type OperationKind } from '../types/findings.ts';
 
 const MAY_FIND_NOTHING: readonly OperationKind[] = ['update', 'delete', 'read', 'take'];
 const MAY_BE_REFUSED: readonly OperationKind[] = ['compare_and_set', 'transaction', 'append'];
-/** A longer step is cut in a message. */
+/** A message quotes at most this many characters of a step. */
 const QUOTED_MAX = 80;
 
 /** Describes why an operation is invalid. Undefined if it is valid. */
-export function problemOf(operation: Operation): string | undefined {
+export function whyInvalid(operation: Operation): string | undefined {
   const { operation: kind, outcome } = operation;
   if (!OPERATION_KINDS.includes(kind)) return `operation ${kind}: requires one of ${OPERATION_KINDS.join(', ')}`;
   if (!OPERATION_OUTCOMES.includes(outcome))
@@ -17,15 +17,15 @@ export function problemOf(operation: Operation): string | undefined {
   if (!Number.isInteger(operation.process)) return `process ${operation.process}: requires an integer`;
   if (!Number.isInteger(operation.node)) return `node ${operation.node}: requires an integer`;
   return (
-    problemOfTimes(operation) ??
-    problemOfKey(operation) ??
-    problemOfValue(operation) ??
-    problemOfExpected(operation) ??
-    problemOfSteps(operation)
+    whyInvalidTimes(operation) ??
+    whyInvalidKey(operation) ??
+    whyInvalidValue(operation) ??
+    whyInvalidExpected(operation) ??
+    whyInvalidSteps(operation)
   );
 }
 
-function problemOfTimes({ start, end, outcome }: Operation): string | undefined {
+function whyInvalidTimes({ start, end, outcome }: Operation): string | undefined {
   if (!Number.isFinite(start)) return `start ${start}: requires milliseconds`;
   if (outcome === 'unknown')
     return end === null ? undefined : `end ${end} with outcome unknown: requires null, since it stays open`;
@@ -33,13 +33,13 @@ function problemOfTimes({ start, end, outcome }: Operation): string | undefined 
   return undefined;
 }
 
-function problemOfKey({ operation: kind, key, outcome }: Operation): string | undefined {
+function whyInvalidKey({ operation: kind, key, outcome }: Operation): string | undefined {
   if (kind === 'transaction') return key === null ? undefined : `key ${key} of a transaction: requires null`;
   if (key === null ? kind === 'create' && outcome === 'unknown' : typeof key === 'string') return undefined;
   return `key ${key}: requires a text; only a create whose outcome is unknown may have none`;
 }
 
-function problemOfValue(operation: Operation): string | undefined {
+function whyInvalidValue(operation: Operation): string | undefined {
   const { operation: kind, value, outcome } = operation;
   if (kind === 'add' && !/^-?\d{1,16}$/.test(value ?? '')) return `value ${value} of an add: requires a whole number`;
   const isWanted = hasValue(operation);
@@ -53,13 +53,13 @@ function hasValue({ operation: kind, value, outcome }: Operation): boolean {
   return outcome !== 'absent' || value !== null;
 }
 
-function problemOfExpected({ operation: kind, expected }: Operation): string | undefined {
+function whyInvalidExpected({ operation: kind, expected }: Operation): string | undefined {
   if (kind !== 'compare_and_set') return expected === undefined ? undefined : 'only a compare_and_set has `expected`';
   if (expected === null || typeof expected === 'string') return undefined;
   return `expected ${expected} of a compare_and_set: requires a text, or null for no entry`;
 }
 
-function problemOfSteps({ operation: kind, steps }: Operation): string | undefined {
+function whyInvalidSteps({ operation: kind, steps }: Operation): string | undefined {
   if (kind !== 'transaction') return steps === undefined ? undefined : 'only a transaction has `steps`';
   if (!Array.isArray(steps)) return `steps ${steps} of a transaction: requires a list`;
   const bad = steps.findIndex((step) => !isStep(step));

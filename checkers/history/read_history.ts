@@ -24,13 +24,13 @@ export function readHistory(files: string | readonly string[], signal?: AbortSig
   return new HistoryReader().read(typeof files === 'string' ? [files] : files, signal);
 }
 
-/** Like {@link readHistory}, for files that come one after the other. */
+/** Reads files in several calls, and adds each to the same history. */
 export class HistoryReader {
   readonly #builder = new HistoryBuilder();
   readonly #clockSteps: ClockStep[] = [];
   readonly #counts = { files: 0, truncatedLines: 0 };
 
-  /** @returns the history of these files and all earlier ones */
+  /** Returns the history of these files and of all earlier ones. */
   async read(files: readonly string[], signal?: AbortSignal): Promise<History> {
     for (const file of files) {
       this.#counts.files++;
@@ -62,7 +62,7 @@ class FileReader {
     let rest = '';
     try {
       await using handle = await open(this.#file);
-      // Large pieces: every one costs a turn of the event loop.
+      // The chunks are large, because each one costs a turn of the event loop.
       for await (const piece of handle.createReadStream({ highWaterMark: 1 << 20, signal, autoClose: false })) {
         const lines = (rest + decoder.decode(piece as Buffer, { stream: true })).split('\n');
         rest = lines.pop()!;

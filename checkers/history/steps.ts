@@ -6,7 +6,7 @@ import type { Step } from '../types/findings.ts';
 import { NONE, type ValueNumbers } from './value_numbers.ts';
 
 /** The number of the empty list, under every key. */
-export const EMPTY_LIST = 0;
+const EMPTY_LIST = 0;
 
 export interface Steps {
   /** The steps of row `r` are `offsets[r] … offsets[r + 1] - 1`. */
@@ -41,7 +41,7 @@ export function stepsAt({ steps, keyNames, valueNames }: NamedSteps, row: number
   return found;
 }
 
-/** The numbers of a list's values, from the first to the last. */
+/** Returns the numbers of a list's values, from the first to the last. */
 export function valuesOf({ listParents, listValues }: Steps, list: number): number[] {
   const values: number[] = [];
   for (let at = list; at !== EMPTY_LIST; at = listParents[at]!) values.push(listValues[at]!);
@@ -113,7 +113,7 @@ export class StepsBuilder {
     return list;
   }
 
-  /** The number of the list that is `parent` followed by `value`. */
+  /** Returns the number of the list that is `parent` followed by `value`. */
   #extended(parent: number, value: number): number {
     while (this.#firstLists.length <= value) this.#firstLists.push(NONE);
     if (this.#firstLists.at(value) === NONE) this.#firstLists.set(value, this.#newList(parent, value));
@@ -132,7 +132,7 @@ export class StepsBuilder {
   }
 }
 
-/** Integers that grow at the end. */
+/** A growing array of integers. */
 class Column {
   length = 0;
   #numbers = new Int32Array(16);

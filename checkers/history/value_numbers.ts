@@ -1,4 +1,4 @@
-/** No key, no value, no list. */
+/** Stands for a key, a value or a list that is missing. */
 export const NONE = -1;
 
 /** A key with more values gets a map. Most keys have one or two, and a map for each would take most of a history's memory. */
@@ -14,7 +14,7 @@ export class ValueNumbers {
   /** By key: its latest number, or all its numbers. */
   readonly #ofKey: (number | Map<string, number>)[] = [];
 
-  /** A new number that belongs to no key. */
+  /** Returns a new number that belongs to no key. */
   add(value: string): number {
     this.#previous.push(END);
     return this.names.push(value) - 1;

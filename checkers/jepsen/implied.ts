@@ -1,4 +1,4 @@
-/** The settings that the form of a history calls for, where neither a flag nor the history itself gives them. */
+/** Derives settings from the form of a history. They apply where neither the caller nor the history gives one. */
 import type { Recording } from './reading/read.ts';
 import type { Settings } from './settings.ts';
 

@@ -25,7 +25,7 @@ export interface Judgement {
 }
 
 export interface Input {
-  /** UTF-8. */
+  /** The text in UTF-8. */
   readonly bytes: Buffer;
   /** True if the bytes are all that could be unpacked of a file that is cut off. */
   readonly isCutOff: boolean;
@@ -37,7 +37,10 @@ export function unjudged(valid: 'unknown' | null, reason: string): Judgement {
   return { valid, reason, model: null, claim: null, operations: 0, findings: [], notes: [] };
 }
 
-/** @param flags they take precedence over the settings in the history */
+/**
+ * Judges the text of a history.
+ * @param flags settings that take precedence over those in the history
+ */
 export async function judge(input: Input, flags: Settings, limits: Limits): Promise<Judgement> {
   const deadline = performance.now() + limits.timeLimitMs;
   let unit = 'line';
@@ -101,7 +104,10 @@ function concluded({ findings, doubt, notes, claim }: Answer, cut: string | unde
   return { valid: 'unknown' as const, reason: reasons.join('; '), ...common, notes };
 }
 
-/** Looks at copies, since the keys are separated only among the operations that the model has. */
+/**
+ * Infers the model from copies of the calls, because separating the keys changes a call, and may only be done once the
+ * model is known.
+ */
 function inferredModel(calls: readonly Call[]): ModelName | undefined {
   const needsValues = calls.some(({ f }) => f === 'add' || f === 'txn' || f === null);
   if (!needsValues) return obviousModel(calls);
@@ -115,10 +121,11 @@ function cutText({ cutAt }: Recording, { isCutOff }: Input): string | undefined 
   return isCutOff ? 'the compressed file is cut off' : undefined;
 }
 
-function withoutOperations({ calls, remarks, format }: Recording, cut: string | undefined): string {
+function withoutOperations({ calls, nemesisEntries, format }: Recording, cut: string | undefined): string {
   if (calls.length > 0) return 'no operation is left: --ignore names them all';
   if (cut !== undefined) return `no operation: ${cut}`;
-  if (remarks > 0) return `no operation of a client, only ${counted(remarks, 'entry', 'entries')} of the nemesis`;
+  if (nemesisEntries > 0)
+    return `no operation of a client, only ${counted(nemesisEntries, 'entry', 'entries')} of the nemesis`;
   if (format !== 'log') return 'no operation: the history is empty';
   return 'no operation: expected maps in EDN or JSON with nothing before them, or lines such as "0 :invoke :read nil"';
 }
@@ -131,7 +138,7 @@ function whyWrongModel(model: ModelName, known: readonly Call[], foreign: readon
   return `the model ${model} has no ${functionsText(foreign)}${fitsOther ? `: try --model ${other}` : ''}`;
 }
 
-/** What makes both answers uncertain. */
+/** Returns why the history can be called neither valid nor invalid, if there is such a reason. */
 function whyNotJudged(recording: Recording, model: ModelName, foreign: readonly Call[]): string | undefined {
   const { unit, uninvoked, invocations, disordered } = recording;
   const effective = foreign.filter(({ outcome }) => outcome !== 'fail');
@@ -149,7 +156,7 @@ function whyNotJudged(recording: Recording, model: ModelName, foreign: readonly 
 }
 
 function notesOn(recording: Recording, calls: readonly Call[], foreign: readonly Call[]): string[] {
-  const { remarks, uncompleted, mayBeCut } = recording;
+  const { nemesisEntries, uncompleted, mayBeCut } = recording;
   const ignored = recording.calls.length - calls.length;
   const isEmpty = calls.every(({ outcome }) => outcome !== 'ok');
   return [
@@ -159,7 +166,7 @@ function notesOn(recording: Recording, calls: readonly Call[], foreign: readonly
       'operation has no completion, and may have happened',
       'operations have no completion, and may have happened',
     ),
-    ...noteOn(remarks, 'entry of the nemesis is left out', 'entries of the nemesis are left out'),
+    ...noteOn(nemesisEntries, 'entry of the nemesis is left out', 'entries of the nemesis are left out'),
     ...noteOn(ignored, 'operation is left out by --ignore', 'operations are left out by --ignore'),
     ...(foreign.length > 0 ? [`${functionsText(foreign)} always failed, and is left out`] : []),
     ...(mayBeCut ? ['the last line has no line end, and is taken as whole'] : []),

@@ -1,4 +1,4 @@
-/** What the models of `history check` have in common. */
+/** The types and functions that the models of Jepsen's histories share. */
 
 import { counted } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
@@ -19,10 +19,10 @@ export interface ModelInput {
 
 /** Something that the model forbids. */
 export interface Finding {
-  /** Such as `not-linearizable`, `G-single` or `lost`. */
+  /** The kind of finding, such as `not-linearizable`, `G-single` or `lost`. */
   readonly type: string;
   readonly text: string;
-  /** The operations or the steps of the argument, one each. */
+  /** One line for each operation involved, or for each step of the argument. */
   readonly details: readonly string[];
   /** The lines of the operations that show it. */
   readonly lines: readonly number[];
@@ -42,22 +42,22 @@ export interface Answer {
 /** @throws SyntaxProblem for an operation whose value does not fit the model */
 export type CheckModel = (input: ModelInput) => Answer | Promise<Answer>;
 
-/** The most examples of one finding. */
-export const EXAMPLES_MAX = 5;
+/** A finding shows at most this many examples. */
+const EXAMPLES_MAX = 5;
 
-/** `line 3`, `lines 3–8`, `entries 3–8` */
+/** Says where a call is in the file: `line 3`, `lines 3–8` or `entries 3–8`. */
 export function placeOf({ line, endLine }: Call, unit: Paired['unit']): string {
   if (line === endLine) return `${unit} ${line}`;
   return `${unit === 'line' ? 'lines' : 'entries'} ${line}–${endLine}`;
 }
 
-/** `process 3 (lines 3–8)` */
-export function byWhom(call: Call, unit: Paired['unit']): string {
+/** Names the process of a call and its place: `process 3 (lines 3–8)`. */
+export function describeCaller(call: Call, unit: Paired['unit']): string {
   return `${call.process === null ? 'a client' : `process ${textOf(call.process)}`} (${placeOf(call, unit)})`;
 }
 
-/** The words before a finding that name its key. */
-export function ofKey(key: string): string {
+/** Returns the prefix that names the key of a finding. */
+export function keyPrefix(key: string): string {
   return key === '' ? '' : `key ${key}: `;
 }
 
@@ -65,12 +65,12 @@ export function linesOf(calls: readonly Call[]): number[] {
   return [...new Set(calls.flatMap(({ line, endLine }) => [line, endLine]))].sort((a, b) => a - b);
 }
 
-/** What an operation wrote. As in Knossos, the completion's value replaces that of the invocation. */
+/** Returns what an operation wrote. As in Knossos, the completion's value replaces that of the invocation. */
 export function writtenBy({ argument, result }: Call): Value {
   return result ?? argument;
 }
 
-export function misfit(call: Call, value: Value, wanted: string): SyntaxProblem {
+export function valueError(call: Call, value: Value, wanted: string): SyntaxProblem {
   const line = value === call.argument ? call.line : call.endLine;
   return new SyntaxProblem(
     `the value of :${call.f ?? 'txn'} is ${shownValue(value)}, and this model needs ${wanted}`,
@@ -82,14 +82,17 @@ export function byKey(calls: readonly Call[]): Map<string, Call[]> {
   return groupBy(calls, ({ key }) => key);
 }
 
-/** One wrong thing among several of a kind. */
+/** One case of a finding. */
 export interface Case {
   readonly calls: readonly Call[];
   describe(): string;
 }
 
-/** One finding for all cases of a kind, with the first ones as examples; none without a case. */
-export function findingOf(type: string, cases: readonly Case[], one: string, many: string): Finding[] {
+/**
+ * Combines all cases of a kind into one finding, with the first ones as examples. Returns no finding if there is no
+ * case.
+ */
+export function summarizeCases(type: string, cases: readonly Case[], one: string, many: string): Finding[] {
   if (cases.length === 0) return [];
   const shown = cases.slice(0, EXAMPLES_MAX);
   const details = shown.map((each) => each.describe());
@@ -98,7 +101,7 @@ export function findingOf(type: string, cases: readonly Case[], one: string, man
   ];
 }
 
-/** A note about so many things; none if there are none. */
+/** Returns a note with the count, or no note if the count is 0. */
 export function noteOn(count: number, one: string, many: string): string[] {
   return count === 0 ? [] : [counted(count, one, many)];
 }

@@ -1,4 +1,4 @@
-/** How a history is judged. Flags say it, and so does the first entry of an exported run. */
+/** The settings by which a history is judged. They come from the caller, or from the first entry of an exported run. */
 import { type Claims, ISOLATION_LEVELS, type IsolationLevel } from '../../api/claims.ts';
 import { isMap, nameOf, type Value } from './reading/value.ts';
 
@@ -15,7 +15,7 @@ export const MODEL_NAMES = [
 ] as const;
 export type ModelName = (typeof MODEL_NAMES)[number];
 
-/** The values of each setting that has few. */
+/** The allowed values of each setting that is a choice. */
 export const CHOICES = {
   model: MODEL_NAMES,
   isolation: ISOLATION_LEVELS,
@@ -25,7 +25,7 @@ export const CHOICES = {
 } as const;
 
 export interface Settings {
-  /** Absent: the model that the operations show. */
+  /** Default: the model that the operations show. */
   readonly model?: ModelName;
   readonly isolation?: IsolationLevel;
   /** What a register holds at first, in EDN. */
@@ -43,7 +43,10 @@ export interface Settings {
   readonly run?: { readonly doubt: string | undefined };
 }
 
-/** Those of Jepsen's checkers, except that Knossos takes a read of nil for one whose value is not known. See also `implied.ts`. */
+/**
+ * The defaults are those of Jepsen's checkers, except that Knossos takes a read of nil for one of unknown value.
+ * `implied.ts` overrides some.
+ */
 export const DEFAULTS = {
   isolation: 'strict-serializable',
   initial: 'nil',
@@ -61,7 +64,7 @@ export interface Limits {
   readonly usesThreads: boolean;
 }
 
-/** The settings in the first entry of an exported run. Their names are those of the flags. */
+/** Returns the settings in the first entry of an exported run. Their names are those of the flags. */
 export function settingsIn(value: Value): Settings {
   if (!isMap(value)) return {};
   const given = new Map(value.entries.map(([name, setting]) => [nameOf(name), setting]));

@@ -16,10 +16,10 @@ const WORKER = new URL(`./worker${MODULE_ENDING}`, import.meta.url);
 const WATCH_INTERVAL_MS = 20;
 /** The share of the time after which a search gives up by itself, so that what it found in other keys is reported. */
 const SEARCH_SHARE = 0.85;
-/** Reading makes many short-lived objects, which a larger nursery collects less often. */
+/** Parsing makes many short-lived objects, which a larger young generation collects less often. */
 const NURSERY_MEGABYTES_MAX = 96;
 
-/** Takes the input's bytes away from the caller. */
+/** The input's buffer is transferred to the thread, so the caller cannot use it afterwards. */
 export async function judgeOnThread(
   { bytes, isCutOff }: Input,
   settings: Settings,
@@ -35,7 +35,7 @@ export async function judgeOnThread(
   const thread = new Worker(WORKER, {
     workerData: task,
     transferList: [bytes.buffer as ArrayBuffer],
-    // The watch ends the thread first: one that meets the limit of its heap may take the process with it.
+    // The timer below ends the thread before this limit, because a thread that exhausts its heap may crash the process.
     resourceLimits: {
       maxOldGenerationSizeMb: 2 * megabytes + 256,
       maxYoungGenerationSizeMb: Math.min(NURSERY_MEGABYTES_MAX, megabytes / 8),

@@ -1,4 +1,4 @@
-/** The thread that `thread.ts` starts. */
+/** The thread that `thread.ts` starts, which judges one history. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { judge } from './judge.ts';
 import type { Task } from './thread.ts';

@@ -5,7 +5,7 @@ import { checkDurability } from '../algorithms/durability.ts';
 import { checkLedger } from '../algorithms/ledger.ts';
 import { checkSet, lostRows } from '../algorithms/set.ts';
 import { checkCounted } from '../algorithms/sums.ts';
-import { type HistoryChecker, summaryOf } from '../checker.ts';
+import { type HistoryChecker, summarize } from '../checker.ts';
 import { withoutWrites } from '../history/answered.ts';
 import { type History, operationAt } from '../history/history.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
@@ -41,9 +41,9 @@ export const durability: HistoryChecker<DurabilityResult> = {
   }),
   summary(result) {
     const { durable, writes, keys, lostWrites } = result;
-    if (isOfSet(result)) return summaryOf(durable, result, { line: lossText(result) + unknownText(result) });
+    if (isSetResult(result)) return summarize(durable, result, { line: lossText(result) + unknownText(result) });
     const lost = lostWrites === 0 ? '0' : `at least ${grouped(lostWrites)}`;
-    return summaryOf(durable, result, {
+    return summarize(durable, result, {
       line: `${grouped(writes)} acknowledged writes: ${durable === true ? 'none' : lost} lost`,
       sentence: `${grouped(writes)} acknowledged writes on ${counted(keys, 'entry', 'entries')}, ${lost} lost`,
     });
@@ -51,9 +51,9 @@ export const durability: HistoryChecker<DurabilityResult> = {
   finding(result) {
     const { lostWrites: count, lost } = result;
     if (count === 0) return null;
-    if (isOfSet(result))
+    if (isSetResult(result))
       return { text: lossText(result), count, dated: { occurrences: result.occurrences!, verb: 'acknowledged' } };
-    if (isOfCounters(result)) {
+    if (isCounterResult(result)) {
       const ends = counted(count, 'counter ends', 'counters end');
       return { text: `${ends} with a value that the acknowledged operations do not explain`, count };
     }
@@ -74,7 +74,7 @@ export const durability: HistoryChecker<DurabilityResult> = {
     title: 'Lost writes',
     items: result.lost.map(({ reason }) => reason),
     total: result.lostWrites,
-    ...(!isOfSet(result) && { more: (count: number) => `at least ${grouped(count)} more` }),
+    ...(!isSetResult(result) && { more: (count: number) => `at least ${grouped(count)} more` }),
   }),
 };
 
@@ -83,11 +83,11 @@ export function lacksWrites(model: EntryModel, history: History, state: NodeEntr
   return DURABILITY_BY_MODEL[model](history, [state]).lostWrites > 0;
 }
 
-function isOfSet({ isExact }: DurabilityResult): boolean {
+function isSetResult({ isExact }: DurabilityResult): boolean {
   return isExact !== undefined;
 }
 
-/** `150 of 900 acknowledged writes are lost` */
+/** Returns a clause such as `150 of 900 acknowledged writes are lost`. */
 function lossText({ lostWrites, writes, isExact }: DurabilityResult): string {
   const are = lostWrites === 1 ? 'is' : 'are';
   return `${isExact ? '' : 'at least '}${grouped(lostWrites)} of ${grouped(writes)} acknowledged writes ${are} lost`;
@@ -98,8 +98,11 @@ function unknownText({ unknownWrites = 0, unknownStored = 0 }: DurabilityResult)
   return `; ${grouped(unknownStored)} of ${grouped(unknownWrites)} with an unknown outcome ${unknownStored === 1 ? 'is' : 'are'} stored`;
 }
 
-/** A wrong counter may have lost an amount, or counted one twice. Its sum tells neither which nor when. */
-function isOfCounters({ lost }: DurabilityResult): boolean {
+/**
+ * Whether the result is about counters. A wrong sum shows neither whether an amount was lost or counted twice, nor
+ * when.
+ */
+function isCounterResult({ lost }: DurabilityResult): boolean {
   return lost[0]?.operation.operation === 'add';
 }
 

@@ -2,7 +2,7 @@
 import { counted, grouped } from '../../basics/counted.ts';
 import { seenByClient } from '../algorithms/dating.ts';
 import { checkLinearizability } from '../algorithms/linearizability.ts';
-import { type HistoryChecker, summaryOf } from '../checker.ts';
+import { type HistoryChecker, summarize } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
 import type { LinearizabilityResult } from '../types/findings.ts';
@@ -13,7 +13,7 @@ export const linearizability: HistoryChecker<LinearizabilityResult> = {
   title: 'Linearizability',
   input: 'history',
   check: ({ history, signal }) => checkLinearizability(history, { signal }),
-  // Without any reads every order is possible. The final reads are enough.
+  // Without any read, every order is possible. Final reads count as reads.
   whyVacuous: (input) =>
     withoutWrites(input) ?? (input.finalStates.length === 0 ? withoutReads(input.history) : undefined),
   tally: ({ violatingKeys, operations, reason }) => ({
@@ -25,7 +25,7 @@ export const linearizability: HistoryChecker<LinearizabilityResult> = {
   summary(result) {
     const { linearizable, operations, keys, violatingKeys } = result;
     const wrong = `${grouped(violatingKeys)} not linearizable`;
-    return summaryOf(linearizable, result, {
+    return summarize(linearizable, result, {
       line: `${grouped(operations)} operations on ${grouped(keys)} entries: ${linearizable === true ? 'linearizable' : wrong}`,
       sentence: `${grouped(operations)} operations on ${counted(keys, 'entry', 'entries')}, ${wrong}`,
     });

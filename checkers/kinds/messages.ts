@@ -1,7 +1,7 @@
-/** The checkers of logs and queues. Each reports its own kinds of mistake, so that each has an alert of its own. */
+/** The checkers of logs and queues. Each reports its own kinds of mistake, so that a caller can tell them apart. */
 import { counted, grouped } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { type HistoryChecker, type HistoryInput, type NoResult, summaryOf } from '../checker.ts';
+import { type HistoryChecker, type HistoryInput, type NoResult, summarize } from '../checker.ts';
 import { withoutWrites } from '../history/answered.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { READ, UNKNOWN } from '../history/history.ts';
@@ -16,13 +16,13 @@ type MessageChecker = HistoryChecker<MessagesRecord>;
 
 interface Aspect extends Pick<MessageChecker, 'name' | 'models' | 'title' | 'cases'> {
   readonly mistakes: readonly MessageMistake[];
-  /** What it counts: `lost messages`. */
+  /** The noun for its cases, such as `lost messages`. */
   readonly noun: string;
   /** What happened to the messages at the times of their appends. */
   readonly verb: string;
-  /** The line if nothing is wrong. */
+  /** Returns the summary if nothing is wrong. */
   cleanText(result: MessagesRecord): string;
-  /** The clause if something is. Default: the count of each mistake. */
+  /** Returns the summary if something is wrong. Default: the count of each mistake. */
   wrongText?(result: MessagesRecord): string;
   whyVacuous?(input: HistoryInput): NoResult | undefined;
 }
@@ -50,7 +50,7 @@ function messageChecker({
     summary(result) {
       const isClean = found(result) === 0;
       const line = isClean ? cleanText(result) : text(result);
-      return summaryOf(result.reason === null ? isClean : 'unknown', result, { line });
+      return summarize(result.reason === null ? isClean : 'unknown', result, { line });
     },
     finding(result) {
       const count = found(result);
@@ -65,7 +65,7 @@ function messageChecker({
   };
 }
 
-/** `150 of 900 acknowledged messages are lost` */
+/** Returns a clause such as `150 of 900 acknowledged messages are lost`. */
 function lossText({ lost, acknowledged, excused }: MessagesRecord): string {
   const { count } = lost!;
   const atLeast = count > 0 && excused > 0 ? 'at least ' : '';

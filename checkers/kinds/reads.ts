@@ -5,7 +5,7 @@ import { counted, grouped } from '../../basics/counted.ts';
 import { checkReplicated } from '../algorithms/replicated.ts';
 import { checkSetValues } from '../algorithms/set.ts';
 import { checkSums } from '../algorithms/sums.ts';
-import { type HistoryChecker, summaryOf } from '../checker.ts';
+import { type HistoryChecker, summarize } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
@@ -19,7 +19,7 @@ export const reads: HistoryChecker<ReadsResult> = {
   title: 'Possible reads',
   input: 'history',
   check: ({ model, history }) => (CHECK_BY_MODEL[model] ?? checkReplicated)(history),
-  // The final reads are all that a set has.
+  // The clients of a set need not read, so its final reads are enough.
   whyVacuous: (input) =>
     withoutWrites(input) ??
     (input.model === 'set' && input.finalStates.length > 0 ? undefined : withoutReads(input.history)),
@@ -31,9 +31,9 @@ export const reads: HistoryChecker<ReadsResult> = {
   }),
   summary(result) {
     const { possible, keys, impossibleReads } = result;
-    if (result.unwritten !== undefined) return summaryOf(possible, result, { line: storedText(result) });
+    if (result.unwritten !== undefined) return summarize(possible, result, { line: storedText(result) });
     const wrong = `${grouped(impossibleReads)} impossible`;
-    return summaryOf(possible, result, {
+    return summarize(possible, result, {
       line: `${grouped(result.reads)} reads of ${grouped(keys)} entries: ${possible === true ? 'all possible' : wrong}`,
       sentence: `${grouped(result.reads)} reads of ${counted(keys, 'entry', 'entries')}, ${wrong}`,
     });
@@ -57,7 +57,7 @@ export const reads: HistoryChecker<ReadsResult> = {
   }),
 };
 
-/** The result for a set. */
+/** Summarizes the result for a set. */
 function storedText({ impossibleReads, unwritten = 0 }: ReadsResult): string {
   if (impossibleReads === 0) return 'every stored entry is one that was written, with its value';
   const wrong = impossibleReads - unwritten;

@@ -1,16 +1,16 @@
 /** Checks that transactions were isolated as claimed, and that no acknowledged append is lost. */
 import { counted, grouped } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { type HistoryChecker, type HistoryInput, type NoResult, summaryOf } from '../checker.ts';
+import { type HistoryChecker, type HistoryInput, type NoResult, summarize } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { checkListAppend } from '../transactions/check.ts';
 import { countContended } from '../transactions/contention.ts';
 import { ANOMALIES } from '../transactions/levels.ts';
-import { transactionsOf } from '../transactions/recorded.ts';
+import { toTransactions } from '../transactions/recorded.ts';
 import type { Anomaly, TransactionsResult } from '../types/transactions.ts';
 
-/** With fewer transactions that met another, finding no anomaly says nothing about isolation. */
+/** If fewer transactions overlap with another on a list, finding no anomaly says nothing about isolation. */
 const CONTENDED_MIN = 20;
 
 export const transactions: HistoryChecker<TransactionsResult> = {
@@ -21,13 +21,13 @@ export const transactions: HistoryChecker<TransactionsResult> = {
   input: 'history',
   check({ history, claims: { isolation } }) {
     if (isolation === undefined) throw new Error('no isolation level is claimed: add `claims.isolation`');
-    return checkListAppend(transactionsOf(history), isolation);
+    return checkListAppend(toTransactions(history), isolation);
   },
   whyVacuous: (input) =>
     withoutWrites(input) ?? withoutReads(input.history) ?? withoutFinalReads(input) ?? withoutContention(input),
   tally: (result) => ({
     noun: 'forbidden anomalies',
-    found: countOf(forbiddenOf(result)),
+    found: countCases(forbiddenAnomalies(result)),
     isLowerBound: true,
     checked: result.transactions,
     undecided: result.reason,
@@ -39,42 +39,42 @@ export const transactions: HistoryChecker<TransactionsResult> = {
     const judged = valid === false ? violationText(result) : `no anomaly that ${isolation} forbids`;
     const mention = allowed.length > 0 ? `; it allows the ${casesText(allowed)}` : '';
     const line = `${counted(result.transactions, 'transaction')} (${outcomes}): ${judged}${mention}`;
-    return summaryOf(valid, result, { line });
+    return summarize(valid, result, { line });
   },
   finding(result) {
     const { occurrences } = result;
-    const count = countOf(forbiddenOf(result));
+    const count = countCases(forbiddenAnomalies(result));
     if (count === 0) return null;
     return { text: violationText(result), count, dated: occurrences && { occurrences, verb: 'seen' } };
   },
   examples(result) {
-    const items = forbiddenOf(result).map(({ type, example }) => ({
+    const items = forbiddenAnomalies(result).map(({ type, example }) => ({
       title: `${type} (${ANOMALIES[type].meaning})`,
       ...example,
     }));
     return {
       title: `Anomalies that ${result.isolation} forbids`,
       items,
-      total: countOf(forbiddenOf(result)),
+      total: countCases(forbiddenAnomalies(result)),
       more: (count) => `at least ${grouped(count)} more`,
     };
   },
 };
 
-function forbiddenOf({ anomalies }: TransactionsResult): Anomaly[] {
+function forbiddenAnomalies({ anomalies }: TransactionsResult): Anomaly[] {
   return anomalies.filter(({ isForbidden }) => isForbidden);
 }
 
-function countOf(anomalies: readonly Anomaly[]): number {
+function countCases(anomalies: readonly Anomaly[]): number {
   return anomalies.reduce((sum, { count }) => sum + count, 0);
 }
 
-/** `serializable is violated by 9 cases of G2-item` */
+/** Returns a clause such as `serializable is violated by 9 cases of G2-item`. */
 function violationText(result: TransactionsResult): string {
-  return `${result.isolation} is violated by ${casesText(forbiddenOf(result))}`;
+  return `${result.isolation} is violated by ${casesText(forbiddenAnomalies(result))}`;
 }
 
-/** `9 cases of G2-item and 1 of G-single` */
+/** Returns a phrase such as `9 cases of G2-item and 1 of G-single`. */
 function casesText(anomalies: readonly Anomaly[]): string {
   return listText(
     anomalies.map(({ type, count }, index) => `${index === 0 ? counted(count, 'case') : grouped(count)} of ${type}`),
@@ -87,7 +87,7 @@ function withoutFinalReads({ history, finalProblem }: HistoryInput): NoResult | 
 }
 
 function withoutContention({ history }: HistoryInput): NoResult | undefined {
-  const contended = countContended(transactionsOf(history));
+  const contended = countContended(toTransactions(history));
   if (contended >= CONTENDED_MIN) return undefined;
   return {
     problem: `${counted(contended, 'transaction')} met another on a list, and a pass needs ${CONTENDED_MIN}`,

@@ -48,7 +48,7 @@ export class Inspection {
     else this.cases.duplicated.push(repeated);
   }
 
-  /** The appends of all cases of the mistake, earliest first. */
+  /** Returns the appends of all cases of the mistake, earliest first. */
   appendsOf(mistake: MessageMistake): Operation[] {
     return this.cases[mistake].flatMap(({ append }) => append ?? []).sort((a, b) => a.start - b.start);
   }
@@ -58,7 +58,7 @@ export class Inspection {
     return { valid: record.reason === null ? !this.has(MESSAGE_MISTAKES) : 'unknown', ...record };
   }
 
-  /** The result as far as these mistakes go. */
+  /** Returns the part of the result that concerns these mistakes. */
   record(mistakes: readonly MessageMistake[]): MessagesRecord {
     return {
       reason: this.has(mistakes) ? null : this.doubt,

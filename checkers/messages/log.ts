@@ -11,7 +11,7 @@ import { quoted, sentBeforeText, times } from './words.ts';
 export interface LogCopy {
   readonly node: number;
   readonly name: string;
-  /** Oldest first. */
+  /** The messages, oldest first. */
   readonly messages: readonly string[];
 }
 
@@ -22,7 +22,8 @@ interface Held {
 }
 
 /**
- * A message is lost if no copy holds it. Copies that differ disagree, so the caller waits for nodes that are behind.
+ * Checks the copies of logs. A message is lost if no copy holds it. Any difference between copies is a finding, so the
+ * caller must first wait for nodes that are behind.
  * @param operations each client's in their order; only the appends count
  */
 export function checkLog(
@@ -96,7 +97,7 @@ function heldMessages(copies: readonly LogCopy[]): Map<string, Held> {
   return held;
 }
 
-/** Of a message that a copy has several times, the first counts. */
+/** Finds messages that are out of order. If a copy has a message several times, its first occurrence counts. */
 function inspectOrder({ cases }: Inspection, sent: ReadonlyMap<string, Sent>, copies: readonly LogCopy[]): void {
   const found = new Set<Sent>();
   for (const { name, node, messages } of copies) {
@@ -111,7 +112,7 @@ function inspectOrder({ cases }: Inspection, sent: ReadonlyMap<string, Sent>, co
   }
 }
 
-/** The first index at which two copies differ, or at which only one of them ends. */
+/** Returns the first index at which two copies differ, or at which only one of them ends. */
 function firstDifference({ messages: one }: LogCopy, { messages: other }: LogCopy): number | undefined {
   const length = Math.max(one.length, other.length);
   for (let index = 0; index < length; index++) if (one[index] !== other[index]) return index;

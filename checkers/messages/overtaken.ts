@@ -3,7 +3,7 @@ import { groupBy } from '../../basics/group_by.ts';
 import type { Operation } from '../types/findings.ts';
 import { hasPlace, type Late, lateMessages, type Sent } from './sent.ts';
 
-/** `early` was taken before any take of `late` began, if there is one. */
+/** The message `early` was taken before any take of `late` began. */
 export interface Overtaken extends Late {
   /** The time by which `late` had to leave the queue. */
   readonly by: number;
@@ -18,8 +18,9 @@ interface Gone {
 type Takes = ReadonlyMap<string, readonly Operation[]>;
 
 /**
- * Both the appends and the takes are ordered by real time, and by each client's own order.
- * @param taken the takes of each message @param takes the same takes, in the order of the history
+ * Finds the overtaken messages. Appends and takes are ordered by real time, and by each client's own order.
+ * @param taken the takes of each message
+ * @param takes the same takes, in the order of the history
  */
 export function overtakenMessages(
   sent: ReadonlyMap<string, Sent>,
@@ -63,7 +64,7 @@ function firstGone(known: Gone | undefined, sent: Sent, taken: Takes): Gone | un
   return by < (known?.by ?? Number.POSITIVE_INFINITY) ? { sent, by } : known;
 }
 
-/** The earliest start or end of the message's takes; infinity if it has none. */
+/** Returns the earliest start or end of the message's takes, or infinity if it has none. */
 function earliest(taken: Takes, { message }: Sent, time: 'start' | 'end'): number {
   return (taken.get(message) ?? []).reduce((least, take) => Math.min(least, take[time]!), Number.POSITIVE_INFINITY);
 }

@@ -20,7 +20,7 @@ export interface QueueOptions extends MessageClaims {
 }
 
 interface Queue {
-  /** `the queue "jobs"` */
+  /** The name for use in a sentence: `the queue "jobs"`. */
   readonly text: string;
   readonly sent: ReadonlyMap<string, Sent>;
   /** The takes that returned each message. */
@@ -29,7 +29,10 @@ interface Queue {
   readonly unknownStarts: Float64Array;
 }
 
-/** @param operations each client's in their order; only the appends and takes count */
+/**
+ * Checks the appends and takes of queues, and ignores other operations.
+ * @param operations those of each client in their order
+ */
 export function checkQueue(operations: readonly Operation[], options: QueueOptions): MessagesResult {
   return inspectQueues(operations, options).result();
 }
@@ -88,7 +91,7 @@ function inspectMissing(inspection: Inspection, queue: Queue, overtaken: readonl
   const atAnyTime = isDrained ? missing.filter((each) => !isOvertaken.has(each)) : [];
   const spare = unknownStarts.subarray(0, Math.max(0, unknownStarts.length - atAnyTime.length));
   const isMissing = ({ late }: Overtaken) => !taken.has(late.message);
-  const unexplained = unexplainedOf(overtaken, spare, (each) => inspection.allowsRepeats || isMissing(each));
+  const unexplained = findUnexplained(overtaken, spare, (each) => inspection.allowsRepeats || isMissing(each));
 
   const beyond = Math.max(0, missing.length - unknownStarts.length);
   counts.excused += missing.length - beyond;
@@ -109,8 +112,11 @@ function inspectMissing(inspection: Inspection, queue: Queue, overtaken: readonl
   }
 }
 
-/** Gives the earliest take to the message that needs one first, which explains as many as possible. */
-function unexplainedOf(
+/**
+ * Returns the overtaken messages that no take explains. The earliest take goes to the message that needs one first,
+ * which explains as many as possible.
+ */
+function findUnexplained(
   overtaken: readonly Overtaken[],
   unknownStarts: Float64Array,
   canBeExplained: (each: Overtaken) => boolean,

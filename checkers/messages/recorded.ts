@@ -12,7 +12,7 @@ import type { Inspection } from './inspection.ts';
 import { inspectLogs, type LogCopy } from './log.ts';
 import { inspectQueues } from './queue.ts';
 
-/** The copies that were read to their end. */
+/** Returns the copies that were read to their end. */
 function recordedCopies(operations: readonly Operation[]): LogCopy[] {
   const copies: LogCopy[] = [];
   let messages: string[] = [];
@@ -35,7 +35,7 @@ function areDrained(operations: readonly Operation[]): boolean {
   return [...isEmpty.values()].every(Boolean);
 }
 
-/** The final reader's own appends are no part of the load: a log may have them, but they are not counted. */
+/** Gives an append of the final reader an unknown outcome, so that a log may hold its message and need not. */
 function asOptional(operation: Operation): Operation {
   const isMarker = operation.process === FINAL_READER && operation.operation === 'append';
   return isMarker ? { ...operation, outcome: 'unknown', end: null } : operation;

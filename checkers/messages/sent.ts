@@ -18,7 +18,7 @@ export interface Late {
   readonly early: Sent;
 }
 
-/** By message, in the order of the history. @param operations of one log or queue */
+/** Groups the appends of one log or queue by message, in the order of the history. */
 export function sentMessages(operations: readonly Operation[]): Map<string, Sent> {
   const messages = new Map<string, Sent>();
   for (const [place, append] of operations.entries()) {
@@ -37,7 +37,9 @@ export function sentMessages(operations: readonly Operation[]): Map<string, Sent
   return messages;
 }
 
-/** A message that was sent several times has no place in the order: nothing tells its copies apart. */
+/**
+ * Whether the message has a place in the order. One that was sent several times has none, since its copies look alike.
+ */
 export function hasPlace(sent: Sent | undefined): sent is Sent {
   return sent?.appends === 1;
 }

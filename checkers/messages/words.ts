@@ -6,7 +6,7 @@ import type { Late } from './sent.ts';
 
 const QUOTED_MAX = 100;
 
-/** A message or a name in a sentence. A damaged message may be of any length. */
+/** Quotes a message or a name, and shortens it, because a damaged message may have any length. */
 export function quoted(text: string): string {
   return JSON.stringify(text.length > QUOTED_MAX ? `${text.slice(0, QUOTED_MAX)}…` : text);
 }
@@ -15,7 +15,7 @@ export function times(count: number): string {
   return ['never', 'once', 'twice'][count] ?? `${grouped(count)} times`;
 }
 
-/** `"a" was acknowledged before "b" was sent` */
+/** Returns a clause such as `"a" was acknowledged before "b" was sent`. */
 export function sentBeforeText({ late, early }: Late): string {
   const { process } = late.append;
   const [first, second] = [quoted(late.message), quoted(early.message)];
@@ -23,7 +23,7 @@ export function sentBeforeText({ late, early }: Late): string {
   return `${processName(process)} sent ${second} after ${first} was acknowledged`;
 }
 
-/** A clause: `3 messages are duplicated`. */
+/** Returns a clause such as `3 messages are duplicated`. */
 export function mistakeText(mistake: MessageMistake, count: number): string {
   const messagesAre = counted(count, 'message is', 'messages are');
   return {
@@ -35,7 +35,9 @@ export function mistakeText(mistake: MessageMistake, count: number): string {
   }[mistake];
 }
 
-/** `3 missing messages may have gone to takes with an unknown outcome`; empty for none. */
+/**
+ * Returns a clause about the messages that takes of unknown outcome may have removed. It is empty if there are none.
+ */
 export function excusedText(excused: number): string {
   return excused === 0 ? '' : `${counted(excused, 'missing message')} may have gone to takes with an unknown outcome`;
 }

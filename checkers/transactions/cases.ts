@@ -11,7 +11,7 @@ interface CasesOfType {
 export class Cases {
   readonly byType = new Map<AnomalyType, CasesOfType>();
 
-  /** @param size the example is the first case of the smallest size */
+  /** Adds a case. The first case of the smallest `size` becomes the example of its type. */
   add(type: AnomalyType, witness: number, describe: () => AnomalyExample, size = 0): void {
     const cases = this.byType.get(type) ?? { witnesses: [], size, describe };
     this.byType.set(type, cases);

@@ -7,16 +7,17 @@ import { FINAL_READER } from '../history/final_reads.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
 import type { Anomaly, AnomalyType, Transaction, TransactionsResult } from '../types/transactions.ts';
 import { Cases } from './cases.ts';
-import { findCycles, typeOf } from './cycles.ts';
-import { dependenciesOf } from './dependencies.ts';
+import { classifyCycle, findCycles } from './cycles.ts';
+import { buildGraph } from './dependencies.ts';
 import { ANOMALIES, forbids } from './levels.ts';
 import { NONE, Steps } from './steps.ts';
 import { Versions } from './versions.ts';
 import { Words } from './words.ts';
 
 /**
- * Takes time and memory in proportion to the steps and the elements that were read. A transaction of unknown outcome
- * counts as committed if one of its appends was read, and is otherwise left out.
+ * Checks the transactions against an isolation level. It takes time and memory in proportion to the steps and the
+ * elements that were read. A transaction of unknown outcome counts as committed if one of its appends was read, and is
+ * otherwise left out.
  * @param transactions in any order, with the aborted ones
  */
 export function checkListAppend(transactions: readonly Transaction[], isolation: IsolationLevel): TransactionsResult {
@@ -25,13 +26,13 @@ export function checkListAppend(transactions: readonly Transaction[], isolation:
   const words = new Words(steps);
   const cases = new Cases();
   const versions = new Versions(steps, cases, words, !forbids(isolation, 'G1a'));
-  const graph = dependenciesOf({ steps, versions, cases, words });
+  const graph = buildGraph({ steps, versions, cases, words });
   findCycles(graph, transactions, (cycle) => {
     const ofClient = cycle.find(({ source }) => transactions[source]!.process !== FINAL_READER)!;
-    cases.add(typeOf(cycle), ofClient.source, () => words.cycle(cycle), cycle.length);
+    cases.add(classifyCycle(cycle), ofClient.source, () => words.cycle(cycle), cycle.length);
   });
 
-  const anomalies = anomaliesOf(cases, isolation);
+  const anomalies = listAnomalies(cases, isolation);
   const forbidden = anomalies.filter(({ isForbidden }) => isForbidden);
   const witnesses = forbidden
     .flatMap(({ type }) => cases.byType.get(type)!.witnesses)
@@ -56,7 +57,7 @@ export function checkListAppend(transactions: readonly Transaction[], isolation:
   };
 }
 
-function anomaliesOf({ byType }: Cases, isolation: IsolationLevel): Anomaly[] {
+function listAnomalies({ byType }: Cases, isolation: IsolationLevel): Anomaly[] {
   // `ANOMALIES` has the gravest first, so the forbidden ones come first at every level.
   return (Object.keys(ANOMALIES) as AnomalyType[]).flatMap((type) => {
     const cases = byType.get(type);

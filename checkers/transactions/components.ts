@@ -1,4 +1,7 @@
-/** Tarjan's strongly connected components, without recursion, of the graph as one kind of cycle sees it. */
+/**
+ * Finds strongly connected components by Tarjan's algorithm, without recursion, along the edges that one kind of cycle
+ * may use.
+ */
 import { type EdgeKind, type Graph, RW } from './graph.ts';
 import { NONE } from './steps.ts';
 
@@ -13,7 +16,7 @@ export interface Walk {
   readonly avoidsAdjacentRw?: true;
 }
 
-/** The place to which an edge leads from a place of its source; `NONE` if the walk may not take it. */
+/** Returns the place to which an edge leads from a place of its source, or `NONE` if the walk may not take it. */
 export function placeAfter(graph: Graph, walk: Walk, place: number, edge: number): number {
   const kind = graph.kinds[edge]!;
   if (kind > walk.upTo) return NONE;

@@ -2,10 +2,13 @@
 import { FINAL_READER } from '../history/final_reads.ts';
 import type { ListItem, Transaction } from '../types/transactions.ts';
 
-/** A recorded end is rounded up, and a start down, by up to so many milliseconds. */
+/** Recorded ends are rounded up, and starts down, by at most this many milliseconds. */
 const ROUNDING_MS = 1;
 
-/** The answered transactions that began while another was using one of their lists, where either appends to it. */
+/**
+ * Counts the answered transactions that began while another was using one of their lists, if either appends to that
+ * list.
+ */
 export function countContended(transactions: readonly Transaction[]): number {
   const answered = transactions.filter(({ end, process }) => end !== null && process !== FINAL_READER);
   const usedUntil = new Map<ListItem, number>();

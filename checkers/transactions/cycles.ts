@@ -9,12 +9,17 @@ import { PathFinder } from './paths.ts';
 import { NONE } from './steps.ts';
 
 const ANY_EDGE: Walk = { upTo: RW };
-/** G0; G1c; G-single and G-nonadjacent; G2-item. A level that forbids the cycles of one forbids those before it. */
+/**
+ * These walks find, in order: G0; G1c; G-single and G-nonadjacent; G2-item. A level that forbids the cycles of one also
+ * forbids those before it.
+ */
 const WALKS: readonly Walk[] = [{ upTo: WW }, { upTo: WR }, { upTo: RW, avoidsAdjacentRw: true }, ANY_EDGE];
 
 /** Short cycles are the usual ones, and cheap to look for from every transaction of a large component. */
 const HOPS_MAX_BY_ROUND = [2, 4, Number.POSITIVE_INFINITY];
-/** A round may look at so many edges for each edge that it is about, and all rounds together at so many more. */
+/**
+ * A round may visit this many edges for each edge of its component. All rounds together may visit `SPARE_WORK` more.
+ */
 const WORK_PER_EDGE = 8;
 const SPARE_WORK = 5_000_000;
 
@@ -42,19 +47,22 @@ export function findCycles(graph: Graph, transactions: readonly Transaction[], f
   findRealTimeCycles(graph, finder, transactions, isReported, found);
 }
 
-export function typeOf(cycle: readonly Hop[]): AnomalyType {
-  const type = plainTypeOf(cycle);
+export function classifyCycle(cycle: readonly Hop[]): AnomalyType {
+  const type = classifyByDependencies(cycle);
   return cycle.some(({ kind }) => kind === 'realtime') ? `${type}-realtime` : type;
 }
 
-function plainTypeOf(cycle: readonly Hop[]): CycleType {
+function classifyByDependencies(cycle: readonly Hop[]): CycleType {
   const rwCount = cycle.filter(({ kind }) => kind === RW).length;
   if (rwCount === 0) return cycle.some(({ kind }) => kind === WR) ? 'G1c' : 'G0';
   if (rwCount === 1) return 'G-single';
   return cycle.some(({ kind }, index) => kind === RW && cycle.at(index - 1)!.kind === RW) ? 'G2-item' : 'G-nonadjacent';
 }
 
-/** The smallest cycle of a component that bounded work finds. One with a single `rw` edge is simpler, and preferred. */
+/**
+ * Returns the smallest cycle of a component that a bounded search finds. It prefers one with a single `rw` edge, which
+ * is easier to understand.
+ */
 function smallestCycle(
   graph: Graph,
   finder: PathFinder,
@@ -87,8 +95,8 @@ function workLimit(finder: PathFinder, edges: number): number {
 }
 
 /**
- * A cycle of places may pass a transaction twice. It is then two cycles, and one of them has no two `rw` edges in a
- * row, either.
+ * Reduces a closed walk to a cycle. A walk that passes a transaction twice consists of two cycles, and one of them also
+ * has no two `rw` edges in a row.
  */
 export function withoutRepeats(closedWalk: readonly Hop[]): Hop[] {
   const path: Hop[] = [];

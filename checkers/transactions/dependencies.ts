@@ -15,8 +15,8 @@ interface Known {
   readonly words: Words;
 }
 
-/** Also adds the lost updates to `cases`. */
-export function dependenciesOf(known: Known): Graph {
+/** Builds the graph of dependencies, and adds the lost updates to `cases`. */
+export function buildGraph(known: Known): Graph {
   const { steps, versions } = known;
   const graph = new GraphBuilder(steps.owners, steps.transactions.length);
   for (const [key, order] of versions.orders.entries()) {
@@ -42,7 +42,10 @@ export function dependenciesOf(known: Known): Graph {
   return graph.build();
 }
 
-/** The appends that nobody read come after all that were read, in an unknown order. Every read has missed them. */
+/**
+ * Adds the edges of the appends that nobody read. They come after all appends that were read, in an unknown order, and
+ * every read has missed them.
+ */
 function addUnread(
   graph: GraphBuilder,
   { steps: { owners }, versions: { positions } }: Known,

@@ -2,7 +2,7 @@
 import { groupByKey } from '../algorithms/order.ts';
 import { NONE } from './steps.ts';
 
-/** The kinds of edge, from the one that fewest levels allow in a cycle. */
+/** The kinds of edge, beginning with the one that the fewest levels allow in a cycle. */
 export const WW = 0;
 export const WR = 1;
 export const RW = 2;
@@ -40,13 +40,12 @@ export class GraphBuilder {
   /** For each kind, two numbers for each edge: its ends, as steps or hubs. */
   readonly #ends: [number[], number[], number[]] = [[], [], []];
 
-  /** @param owners the transaction of each step */
   constructor(owners: Int32Array, transactions: number) {
     this.#owners = owners;
     this.#transactions = transactions;
   }
 
-  /** A new hub, which `add` takes in place of a step. */
+  /** Returns a new hub, which `add` accepts in place of a step. */
   hub(): number {
     return this.#owners.length + this.#hubs++;
   }

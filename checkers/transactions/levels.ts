@@ -8,7 +8,7 @@ interface AnomalyKind {
   readonly meaning: string;
 }
 
-/** The gravest first. */
+/** The most serious anomaly comes first. */
 export const ANOMALIES: Readonly<Record<AnomalyType, AnomalyKind>> = {
   'lost-append': { from: 'read-uncommitted', meaning: 'an acknowledged append is gone' },
   'unwritten-element': { from: 'read-uncommitted', meaning: 'a list holds an element that nobody appended' },

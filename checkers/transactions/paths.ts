@@ -15,7 +15,7 @@ export interface PathQuery {
 }
 
 export class PathFinder {
-  /** The edges that all searches have looked at: the measure by which callers bound their work. */
+  /** The number of edges that all searches have visited. Callers bound their work by it. */
   work = 0;
   readonly #graph: Graph;
   #search = 0;
@@ -31,7 +31,7 @@ export class PathFinder {
     this.#edges = new Int32Array(2 * graph.nodes);
   }
 
-  /** The shortest path of at least one hop to a goal; null if there is none. */
+  /** Returns the shortest path of at least one hop to a goal, or null if there is none. */
   shortest(query: PathQuery): Hop[] | null {
     this.#search++;
     let frontier = [query.start];

@@ -1,4 +1,4 @@
-/** The transactions of a run's history, as the checker takes them. */
+/** Converts the rows of a history into the transactions that the checker takes. */
 
 import { type History, TRANSACTION } from '../history/history.ts';
 import { valuesOf } from '../history/steps.ts';
@@ -7,7 +7,7 @@ import { OPERATION_OUTCOMES } from '../types/findings.ts';
 import type { ListStep, Transaction } from '../types/transactions.ts';
 
 /** Reads of the same list share one array, so that long histories fit into memory. */
-export function transactionsOf(history: History): Transaction[] {
+export function toTransactions(history: History): Transaction[] {
   const { steps, keyNames, valueNames } = history;
   const lists = new Array<readonly string[] | undefined>(steps.listLengths.length);
   const stepAt = (step: number): ListStep => {

@@ -3,10 +3,10 @@
 import { groupByKey, type RowsByKey, rowsOf } from '../algorithms/order.ts';
 import type { ListItem, ListStep, Transaction } from '../types/transactions.ts';
 
-/** No step, or no transaction. */
+/** Stands for a step or a transaction that is missing. */
 export const NONE = -1;
 
-/** A step is its number here, and a transaction its position in the history. */
+/** Identifies a step by its number, and a transaction by its position in the history. */
 export class Steps {
   readonly transactions: readonly Transaction[];
   readonly count: number;
@@ -37,7 +37,10 @@ export class Steps {
     this.#byKey = groupByKey(keys, this.keyCount);
   }
 
-  /** The appends to a key and its reads by acknowledged transactions. Those of one transaction are next to each other. */
+  /**
+   * Returns the appends to a key and its reads by acknowledged transactions. Those of one transaction are next to each
+   * other.
+   */
   ofKey(key: number): Int32Array {
     return rowsOf(this.#byKey, key);
   }
@@ -55,12 +58,12 @@ export class Steps {
     return this.at(step)[0] === 'append';
   }
 
-  /** What an append added. */
+  /** Returns what an append added. */
   element(append: number): ListItem {
     return this.at(append)[2] as ListItem;
   }
 
-  /** What a read saw. */
+  /** Returns what a read saw. */
   list(read: number): readonly ListItem[] {
     return (this.at(read)[2] as readonly ListItem[] | null) ?? [];
   }

@@ -8,7 +8,7 @@ import type { Cases } from './cases.ts';
 import { NONE, type Steps } from './steps.ts';
 import type { Words } from './words.ts';
 
-/** What is known of one list while its reads are gone through. */
+/** The state of one list while its reads are processed. */
 interface List {
   readonly appendOf: ReadonlyMap<ListItem, number>;
   /** The appends that reads have shown, in their order. */
@@ -33,7 +33,7 @@ export class Versions {
   readonly isCommitted: Uint8Array;
   /** 1 for each acknowledged append that a final read lacks. */
   readonly isLost: Uint8Array;
-  /** An append whose element another one has, too. Nothing is concluded from its list. */
+  /** An append of an element that another append also has. Nothing is concluded from its list. */
   ambiguous = NONE;
 
   readonly #steps: Steps;
@@ -90,7 +90,7 @@ export class Versions {
     return list.isOrdered ? list.order : null;
   }
 
-  /** The append of each element; null if one has two. An aborted append may be repeated. */
+  /** Returns the append of each element, or null if an element has two. An aborted append may be repeated. */
   #appendsOf(ofKey: Int32Array): Map<ListItem, number> | null {
     const steps = this.#steps;
     const appendOf = new Map<ListItem, number>();
@@ -132,7 +132,7 @@ export class Versions {
       );
       return false;
     }
-    // After an append of its own, the order of the appends says all that the read does.
+    // After the transaction's own append, the read shows nothing that the order of the appends does not.
     if (own.length > 0) return true;
     const last = shown.at(-1) ?? NONE;
     this.lastSeen[read] = last;
@@ -142,7 +142,7 @@ export class Versions {
     return true;
   }
 
-  /** The appends behind a read's elements, without those that are no part of the list's order. */
+  /** Returns the appends behind a read's elements, without those that are no part of the list's order. */
   #committedAppends(list: List, read: number): number[] {
     const shown: number[] = [];
     let unwritten: ListItem | undefined;
@@ -192,7 +192,10 @@ export class Versions {
     }
   }
 
-  /** A transaction's appends to one list are in the order in which it made them, and none is skipped. */
+  /**
+   * Checks that a transaction's appends to one list appear in the order in which it made them, and that none is
+   * skipped.
+   */
   #checkOwnOrder(list: List): void {
     if (!list.isOrdered) return;
     const early = list.order.find((append, position) => {

@@ -18,44 +18,44 @@ export class Words {
   }
 
   unwritten(read: number, element: ListItem): AnomalyExample {
-    return said(`${this.#readAround(read, element)}, but nobody appended ${element} to it.`);
+    return example(`${this.#readAround(read, element)}, but nobody appended ${element} to it.`);
   }
 
   duplicate(read: number, element: ListItem): AnomalyExample {
-    return said(`${this.#readAround(read, element)}, which holds ${element} twice. It was appended once.`);
+    return example(`${this.#readAround(read, element)}, which holds ${element} twice. It was appended once.`);
   }
 
   aborted(read: number, append: number): AnomalyExample {
     const element = this.#steps.element(append);
-    return said(`${this.#readAround(read, element)}, but ${this.#who(append)}, which appended ${element}, aborted.`);
+    return example(`${this.#readAround(read, element)}, but ${this.#who(append)}, which appended ${element}, aborted.`);
   }
 
   intermediate(read: number, seen: number, unseen: number): AnomalyExample {
     const [first, second] = [this.#steps.element(seen), this.#steps.element(unseen)];
-    return said(
+    return example(
       `${this.#read(read)}, in the middle of ${this.#who(seen)}, which appended ${first} and then ${second}.`,
     );
   }
 
   withoutOwn(read: number, own: readonly number[]): AnomalyExample {
     const appended = listText(own.filter((append) => append < read).map((append) => this.#steps.element(append)));
-    return said(`${this.#read(read)}, which does not end with ${appended}, although it had just appended that.`);
+    return example(`${this.#read(read)}, which does not end with ${appended}, although it had just appended that.`);
   }
 
   ownFuture(read: number, append: number): AnomalyExample {
     const element = this.#steps.element(append);
-    return said(`${this.#readAround(read, element)}, before it appended ${element} itself.`);
+    return example(`${this.#readAround(read, element)}, before it appended ${element} itself.`);
   }
 
   changedBetween(first: number, second: number): AnomalyExample {
     const later = listText(this.#steps.list(second));
-    return said(`${this.#read(first)} and then as ${later}. Its own appends do not explain the difference.`);
+    return example(`${this.#read(first)} and then as ${later}. Its own appends do not explain the difference.`);
   }
 
   incompatible(first: number, second: number): AnomalyExample {
     const [one, other] = [this.#steps.list(first), this.#steps.list(second)];
     const fork = one.findIndex((element, index) => element !== other[index]);
-    return said(
+    return example(
       `${this.#read(first, fork)}, and ${this.#who(second)} read it as ${listText(other, fork)}.`,
       'A list only grows at its end, so one of the two would have to begin with the other.',
     );
@@ -63,16 +63,16 @@ export class Words {
 
   outOfTurn(read: number, first: number, second: number): AnomalyExample {
     const [earlier, later] = [this.#steps.element(first), this.#steps.element(second)];
-    return said(`${this.#readAround(read, later)}, but ${this.#who(first)} appended ${earlier} before ${later}.`);
+    return example(`${this.#readAround(read, later)}, but ${this.#who(first)} appended ${earlier} before ${later}.`);
   }
 
   lost(append: number, finalRead: number): AnomalyExample {
     const list = listText(this.#steps.list(finalRead));
-    return said(`${this.#append(append)} and committed, but after the load the list is ${list}, without it.`);
+    return example(`${this.#append(append)} and committed, but after the load the list is ${list}, without it.`);
   }
 
   lostUpdate(first: number, second: number): AnomalyExample {
-    return said(
+    return example(
       `${this.#read(first)}, and so did ${this.#who(second)}.`,
       'Then both appended to it and committed, so one of them changed a list that was no longer what it had read.',
     );
@@ -153,11 +153,14 @@ export class Words {
   }
 }
 
-function said(...sentences: string[]): AnomalyExample {
+function example(...sentences: string[]): AnomalyExample {
   return { sentences };
 }
 
-/** `[… 7 8 9]`: a few elements, up to the one after the index `around`, or else the last ones. */
+/**
+ * Shortens a list to `[… 7 8 9]`. It shows a few elements up to the one after the index `around`, or else the last
+ * ones.
+ */
 function listText(list: readonly ListItem[], around = list.length): string {
   const end = Math.min(list.length, Math.max(around + 2, ELEMENTS_SHOWN));
   const begin = Math.max(0, end - ELEMENTS_SHOWN);

@@ -64,7 +64,7 @@ export interface Occurrences {
   readonly to: number;
   /** The nodes that answered them. */
   readonly nodes: readonly number[];
-  /** At most 100, earliest first. */
+  /** At most 100 groups of operations, earliest first. */
   readonly moments: readonly Moment[];
 }
 
@@ -145,7 +145,7 @@ export interface DurabilityResult {
    * first of them.
    */
   readonly lostWrites: number;
-  /** This and the next two fields belong to the model `set`. */
+  /** Whether `lostWrites` is exact. Only the model `set` has this field and the next two. */
   readonly isExact?: boolean;
   /** The number of writes whose outcome is unknown, and how many of those are stored. */
   readonly unknownWrites?: number;

@@ -37,8 +37,8 @@ export interface MessagesResult extends MessageCounts, Readonly<Record<MessageMi
   readonly reason: string | null;
 }
 
-/** The result of one checker in `run.json`, which has only that checker's mistakes. */
+/** The result of one checker of messages, which has only the mistakes that this checker looks for. */
 export interface MessagesRecord extends MessageCounts, Readonly<Partial<Record<MessageMistake, MessageFindings>>> {
-  /** Why it proves nothing that none was found; otherwise null. */
+  /** Why finding no mistake proves nothing; otherwise null. */
   readonly reason: string | null;
 }

@@ -11,7 +11,7 @@ export type ListStep =
   | readonly ['read', key: ListItem, list: readonly ListItem[] | null];
 
 export interface Transaction {
-  /** Its name is `T` and this number. Default: its position in the history. */
+  /** The transaction is named `T` and this number. Default: its position in the history. */
   readonly id?: number;
   /** `FINAL_READER` for a read after the load, which has to show every acknowledged append. */
   readonly process: number;
@@ -75,7 +75,7 @@ export interface Anomaly {
   readonly type: AnomalyType;
   /** Whether the claimed isolation level forbids it. */
   readonly isForbidden: boolean;
-  /** Cycles that share transactions may count as one. */
+  /** The number of cases. Cycles that share transactions may count as one. */
   readonly count: number;
   /** The smallest cycle that was found, or else the first case. */
   readonly example: AnomalyExample;

@@ -66,13 +66,13 @@ export interface ConvergenceResult {
   readonly differences: readonly string[];
 }
 
-/** Where a thread finds them. */
+/** Tells a thread where to find a manifest's `ownCheckers`. */
 export interface OwnCheckersSource {
   /** The manifest's file, absolute. */
   readonly file: string;
   readonly names: readonly string[];
   readonly parameters: ParameterValues;
-  /** The time limit of each. Default: 60 s. */
+  /** The time limit of each checker. Default: 60 s. */
   readonly withinMs?: number;
 }
 

@@ -1,5 +1,15 @@
 /** Jepsen's `counter`: each read lies between the least and the most that the counter can have held while it ran. */
-import { type Answer, byKey, byWhom, type Case, findingOf, type ModelInput, misfit, noteOn, ofKey } from '../model.ts';
+import {
+  type Answer,
+  byKey,
+  type Case,
+  describeCaller,
+  keyPrefix,
+  type ModelInput,
+  noteOn,
+  summarizeCases,
+  valueError,
+} from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import type { Value } from '../reading/value.ts';
 
@@ -8,7 +18,7 @@ export function checkCounter({ calls, unit }: ModelInput): Answer {
   const cases = [...byKey(judged).values()].flatMap((ofCounter) => impossibleReads(ofCounter, unit));
   const leftOut = calls.length - judged.length;
   return {
-    findings: findingOf('impossible-read', cases, 'read is not possible', 'reads are not possible'),
+    findings: summarizeCases('impossible-read', cases, 'read is not possible', 'reads are not possible'),
     notes: [
       ...(judged.some(({ f }) => f === 'read') ? [] : ['the counter was never read, so nothing could be wrong']),
       ...noteOn(leftOut, 'failed or unanswered operation is left out', 'failed or unanswered operations are left out'),
@@ -35,15 +45,16 @@ function impossibleReads(calls: readonly Call[], unit: ModelInput['unit']): Case
   const certain = new Map<Call, Sums>();
   const cases: Case[] = [];
   for (const { call, isEnd } of moments) {
-    if (call.f === 'add') add(isEnd ? acknowledged : begun, integerOf(call, call.argument));
+    if (call.f === 'add') add(isEnd ? acknowledged : begun, toInteger(call, call.argument));
     else if (!isEnd) certain.set(call, { ...acknowledged });
     else {
       const { up, down } = certain.get(call)!;
       certain.delete(call);
-      const [least, most, read] = [up + begun.down, begun.up + down, integerOf(call, call.result)];
+      const [least, most, read] = [up + begun.down, begun.up + down, toInteger(call, call.result)];
       if (read >= least && read <= most) continue;
       const range = least === most ? `${least}` : `${least} to ${most}`;
-      const describe = () => `${ofKey(call.key)}${byWhom(call, unit)} read ${read}, but the counter held ${range}`;
+      const describe = () =>
+        `${keyPrefix(call.key)}${describeCaller(call, unit)} read ${read}, but the counter held ${range}`;
       cases.push({ calls: [call], describe });
     }
   }
@@ -55,8 +66,8 @@ function add(sums: Sums, amount: bigint): void {
   else sums.down += amount;
 }
 
-export function integerOf(call: Call, value: Value): bigint {
+export function toInteger(call: Call, value: Value): bigint {
   if (typeof value === 'number' ? Number.isInteger(value) : typeof value === 'string' && /^-?\d+$/.test(value))
     return BigInt(value as number | string);
-  throw misfit(call, value, 'a whole number');
+  throw valueError(call, value, 'a whole number');
 }

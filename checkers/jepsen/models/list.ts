@@ -29,14 +29,16 @@ export const MODELS: Readonly<Record<ModelName, Model>> = {
   queue: { functions: ['enqueue', 'dequeue', 'drain'], check: checkMessages },
 };
 
-/** The function of a call. Elle passes over `:f`, so whatever has steps such as `[:append k v]` is a transaction. */
+/**
+ * Returns the function of a call. Elle ignores `:f`, so any call with steps such as `[:append k v]` is a transaction.
+ */
 export function functionOf({ f, argument }: Call): string {
   if (f === null || f === 'txn') return 'txn';
   const step = isVector(argument) ? argument[0] : undefined;
   return isVector(step) && step.length === 3 && ['append', 'r', 'w'].includes(nameOf(step[0]!)) ? 'txn' : f;
 }
 
-/** The model that the operations show; undefined if they leave a doubt. */
+/** Returns the model that the operations show, or undefined if it is ambiguous. */
 export function obviousModel(calls: readonly Call[]): ModelName | undefined {
   const functions = new Set(calls.map(functionOf));
   const has = (...names: string[]) => names.some((name) => functions.has(name));

@@ -3,7 +3,7 @@ import { grouped } from '../../../basics/counted.ts';
 import { checkListAppend } from '../../transactions/check.ts';
 import { ANOMALIES } from '../../transactions/levels.ts';
 import type { Anomaly, ListItem, ListStep, Transaction } from '../../types/transactions.ts';
-import { type Answer, type Finding, type ModelInput, misfit } from '../model.ts';
+import { type Answer, type Finding, type ModelInput, valueError } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { isVector, nameOf, textOf, type Value } from '../reading/value.ts';
 import { DEFAULTS } from '../settings.ts';
@@ -12,12 +12,12 @@ const OUTCOMES = { ok: 'ok', fail: 'refused', info: 'unknown' } as const;
 
 export function checkTransactions({ calls, unit, settings }: ModelInput): Answer {
   const isolation = settings.isolation ?? DEFAULTS.isolation;
-  const { anomalies, reason } = checkListAppend(calls.map(transactionOf), isolation);
+  const { anomalies, reason } = checkListAppend(calls.map(toTransaction), isolation);
   const forbidden = anomalies.filter(({ isForbidden }) => isForbidden);
   const allowed = anomalies.filter(({ isForbidden }) => !isForbidden).map(({ type }) => type);
   return {
     claim: isolation,
-    findings: forbidden.map(findingOf),
+    findings: forbidden.map(toFinding),
     doubt: reason ?? undefined,
     notes: [
       ...(forbidden.length > 0 ? [`a transaction is named after the ${unit} in which it ends`] : []),
@@ -26,41 +26,41 @@ export function checkTransactions({ calls, unit, settings }: ModelInput): Answer
   };
 }
 
-function transactionOf(call: Call): Transaction {
+function toTransaction(call: Call): Transaction {
   const steps = call.result ?? call.argument;
-  if (!isVector(steps)) throw misfit(call, steps, 'a vector of steps');
+  if (!isVector(steps)) throw valueError(call, steps, 'a vector of steps');
   return {
     id: call.endLine,
     process: call.client,
     outcome: OUTCOMES[call.outcome],
     start: call.start,
     end: call.outcome === 'info' ? null : call.end,
-    steps: steps.map((step) => stepOf(call, step) ?? refuse(call, steps)),
+    steps: steps.map((step) => toStep(call, step) ?? refuse(call, steps)),
   };
 }
 
 function refuse(call: Call, steps: Value): never {
-  throw misfit(call, steps, 'steps such as [:append key element] and [:r key list]');
+  throw valueError(call, steps, 'steps such as [:append key element] and [:r key list]');
 }
 
-function stepOf(call: Call, step: Value): ListStep | undefined {
+function toStep(call: Call, step: Value): ListStep | undefined {
   if (!isVector(step) || step.length !== 3) return undefined;
   const [name, ownKey, value] = step as readonly [Value, Value, Value];
-  const key = call.key === '' ? itemOf(ownKey) : `${call.key}/${textOf(ownKey)}`;
+  const key = call.key === '' ? toItem(ownKey) : `${call.key}/${textOf(ownKey)}`;
   const kind = name === ':r' ? 'r' : name === ':append' ? 'append' : nameOf(name);
-  if (kind === 'append') return ['append', key, itemOf(value)];
+  if (kind === 'append') return ['append', key, toItem(value)];
   if (kind !== 'r' && kind !== 'read') return undefined;
   if (value === null) return ['read', key, null];
   if (!isVector(value)) return undefined;
-  return ['read', key, value.every((item): item is number => typeof item === 'number') ? value : value.map(itemOf)];
+  return ['read', key, value.every((item): item is number => typeof item === 'number') ? value : value.map(toItem)];
 }
 
-function itemOf(value: Value): ListItem {
+function toItem(value: Value): ListItem {
   if (typeof value === 'number') return value;
   return typeof value === 'string' && value.startsWith('"') ? value.slice(1, -1) : textOf(value);
 }
 
-function findingOf({ type, count, example: { sentences } }: Anomaly): Finding {
+function toFinding({ type, count, example: { sentences } }: Anomaly): Finding {
   const named = sentences.flatMap((sentence) => [...sentence.matchAll(/\bT(\d+)\b/g)].map(([, line]) => Number(line)));
   return {
     type,

@@ -1,4 +1,4 @@
-/** Jepsen's `total-queue`: what is enqueued comes out, and nothing else. */
+/** Jepsen's `total-queue`: every enqueued message is dequeued, and no other message is. */
 import { counted } from '../../../basics/counted.ts';
 import type { Inspection } from '../../messages/inspection.ts';
 import { inspectQueues } from '../../messages/queue.ts';
@@ -7,14 +7,14 @@ import type { MessageMistake } from '../../types/messages.ts';
 import {
   type Answer,
   byKey,
-  byWhom,
   type Case,
-  findingOf,
+  describeCaller,
+  keyPrefix,
   type ModelInput,
-  misfit,
   noteOn,
-  ofKey,
   placeOf,
+  summarizeCases,
+  valueError,
 } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { elementsOf, textOf, type Value } from '../reading/value.ts';
@@ -26,7 +26,7 @@ const EMPTY = /empty|exhausted/;
 export function checkMessages(input: ModelInput): Answer {
   const { calls, isWhole, settings } = input;
   const { delivery = DEFAULTS.delivery, ordered = false } = settings;
-  const operations = calls.flatMap(operationsOf);
+  const operations = calls.flatMap(toOperations);
   // A drain that did not complete may have taken any number of messages.
   const isDrainOpen = calls.some(({ f, outcome }) => f === 'drain' && outcome === 'info');
   const isDrained =
@@ -39,22 +39,22 @@ export function checkMessages(input: ModelInput): Answer {
   const doubts = [
     inspection.doubt &&
       `${withoutEmptyName(inspection.doubt)}${isWhole && !isDrainOpen ? ': if it was, give --drained' : ''}`,
-    // A run has weighed these messages itself.
+    // The run that exported the history has already decided whether these messages are too many.
     excused > 0 && settings.run === undefined && hidden,
     isOrderOpen && 'a drain has an unknown outcome, so the order cannot be judged',
   ];
   return {
     claim: `${delivery}${ordered ? ', ordered' : ''}`,
     findings: [
-      ...findingOf('lost', casesOf('lost'), 'message is lost', 'messages are lost'),
-      ...findingOf(
+      ...summarizeCases('lost', casesOf('lost'), 'message is lost', 'messages are lost'),
+      ...summarizeCases(
         'unexpected',
-        [...strangers(operations, input), ...casesOf('neverSent')],
+        [...unexpected(operations, input), ...casesOf('neverSent')],
         'message was not sent',
         'messages were not sent',
       ),
-      ...findingOf('duplicated', casesOf('duplicated'), 'message came too often', 'messages came too often'),
-      ...findingOf('reordered', casesOf('reordered'), 'message is out of order', 'messages are out of order'),
+      ...summarizeCases('duplicated', casesOf('duplicated'), 'message came too often', 'messages came too often'),
+      ...summarizeCases('reordered', casesOf('reordered'), 'message is out of order', 'messages are out of order'),
     ],
     doubt: doubts.find((doubt): doubt is string => typeof doubt === 'string'),
     notes: [
@@ -68,22 +68,25 @@ export function checkMessages(input: ModelInput): Answer {
   };
 }
 
-/** @param node the number of the call */
-function operationsOf(call: Call, node: number): Operation[] {
+/**
+ * Converts a call into operations.
+ * @param node the number of the call, by which a finding is traced back to it
+ */
+function toOperations(call: Call, node: number): Operation[] {
   const { f, outcome, client: process, key, start, result } = call;
   const ok = { process, key, start, end: call.end, outcome: 'ok', node } as const;
   const unknown = { ...ok, end: null, outcome: 'unknown' } as const;
   // For Jepsen a message was sent also if its enqueue failed.
   if (f === 'enqueue')
-    return [{ ...(outcome === 'ok' ? ok : unknown), operation: 'append', value: messageOf(call.argument) }];
+    return [{ ...(outcome === 'ok' ? ok : unknown), operation: 'append', value: toMessage(call.argument) }];
   if (outcome === 'info') return [{ ...unknown, operation: 'take', value: null }];
   if (result === null) return [];
   const taken = f === 'drain' ? elementsOf(result) : [result];
-  if (taken === undefined) throw misfit(call, result, 'a vector of messages');
-  return taken.map((message) => ({ ...ok, operation: 'take', value: messageOf(message) }));
+  if (taken === undefined) throw valueError(call, result, 'a vector of messages');
+  return taken.map((message) => ({ ...ok, operation: 'take', value: toMessage(message) }));
 }
 
-function messageOf(value: Value): string {
+function toMessage(value: Value): string {
   return typeof value === 'string' && value.startsWith('"') ? value.slice(1, -1) : textOf(value);
 }
 
@@ -109,15 +112,16 @@ function casesWithAppend({ cases }: Inspection, mistake: MessageMistake, { calls
   });
 }
 
-/** The takes of messages that have no append. */
-function strangers(operations: readonly Operation[], { calls, unit }: ModelInput): Case[] {
+/** Returns the takes of messages that have no append. */
+function unexpected(operations: readonly Operation[], { calls, unit }: ModelInput): Case[] {
   const identity = ({ key, value }: Operation) => `${key} ${value}`;
   const sent = new Set(operations.filter(({ operation }) => operation === 'append').map(identity));
   return operations
     .filter((take) => take.operation === 'take' && take.outcome === 'ok' && !sent.has(identity(take)))
     .map(({ node, value }) => {
       const call = calls[node]!;
-      const describe = () => `${ofKey(call.key)}${byWhom(call, unit)} got "${value}", which nobody enqueued`;
+      const describe = () =>
+        `${keyPrefix(call.key)}${describeCaller(call, unit)} got "${value}", which nobody enqueued`;
       return { calls: [call], describe };
     });
 }

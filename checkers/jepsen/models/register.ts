@@ -1,18 +1,18 @@
-/** Knossos' registers and its mutex: is there one order of all operations that agrees with their times? */
+/** Knossos' registers and its mutex: the operations must have one order that agrees with their times. */
 import { counted } from '../../../basics/counted.ts';
 import { checkLinearizability, checkLinearizabilityAtOnce } from '../../algorithms/linearizability.ts';
 import { type History, HistoryBuilder } from '../../history/history.ts';
 import type { LinearizabilityResult, Operation, Violation } from '../../types/findings.ts';
 import {
   type Answer,
-  byWhom,
+  describeCaller,
   type Finding,
+  keyPrefix,
   linesOf,
   type ModelInput,
-  misfit,
   noteOn,
-  ofKey,
   placeOf,
+  valueError,
   writtenBy,
 } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
@@ -43,12 +43,12 @@ async function check(input: ModelInput, initial: string): Promise<Answer> {
     ? await checkLinearizability(history, options)
     : checkLinearizabilityAtOnce(history, options);
   const findings = result.violations.map((violation) => explained(violation, input, initial));
-  return { findings, doubt: doubtOf(result), notes: notesOn(input, result) };
+  return { findings, doubt: whyUndecided(result), notes: notesOn(input, result) };
 }
 
 type Recorded = Pick<ModelInput, 'calls' | 'settings'>;
 
-/** The history that Gameday's own checker takes. */
+/** Returns the history that Gameday's own checker takes. */
 export function registerHistory(input: Recorded, initial: string = DEFAULTS.initial): History {
   return new Translation(input, initial).history();
 }
@@ -117,16 +117,16 @@ function writesNil(call: Call): boolean {
   return call.f === 'write' ? writtenBy(call) === null && !call.ifPresent : changeOf(call)[1] === null;
 }
 
-/** The expected and the new value. */
+/** Returns the expected and the new value. */
 function changeOf(call: Call): readonly [Value, Value] {
   if (call.f === 'acquire') return [FREE, HELD];
   if (call.f === 'release') return [HELD, FREE];
   if (isPair(call.argument)) return call.argument;
   if (isPair(call.result)) return call.result;
-  throw misfit(call, call.argument, '[expected new]');
+  throw valueError(call, call.argument, '[expected new]');
 }
 
-function doubtOf({ linearizable, reason }: LinearizabilityResult): string | undefined {
+function whyUndecided({ linearizable, reason }: LinearizabilityResult): string | undefined {
   if (linearizable !== 'unknown') return undefined;
   const limit = reason?.endsWith('memory') ? '--memory-limit' : '--time-limit';
   return `${reason?.replace(/^1 of 1 keys not decided, e\.g\. : /, '')}: raise ${limit}`;
@@ -144,7 +144,7 @@ function notesOn({ calls, settings }: ModelInput, { violatingKeys, violations }:
     return call?.f === 'read' && call.result === null;
   });
   const needsMismatch = violations.some(({ window }) => window.some(({ outcome }) => outcome === 'refused'));
-  // A run has recorded what its reads and refusals mean.
+  // An exported run says what its reads and refusals mean, so no other reading is suggested.
   const isOpenToReading = settings.run === undefined;
   const succeeded = calls.filter(({ outcome }) => outcome === 'ok');
   const isUnread = succeeded.length > 0 && succeeded.every(({ f }) => f === 'write');
@@ -171,12 +171,12 @@ function explained(violation: Violation, input: ModelInput, initial: string): Fi
   const width = Math.max(...places.map(({ length }) => length));
   const rows = window.map((call, at) => {
     const mark = call === blamed ? '  <- not possible' : '';
-    return `${places[at]!.padEnd(width)}  process ${textOf(call.process)} ${deedOf(call)}${mark}`;
+    return `${places[at]!.padEnd(width)}  process ${textOf(call.process)} ${describeCall(call)}${mark}`;
   });
   const first = initial === FREE ? 'the lock is free' : `the register holds ${initial}`;
   return {
     type: 'not-linearizable',
-    text: `${ofKey(violation.key)}${byWhom(blamed, unit)} ${deedOf(blamed)}, ${whyNot(blamed, violation, input, initial)}`,
+    text: `${keyPrefix(violation.key)}${describeCaller(blamed, unit)} ${describeCall(blamed)}, ${whyNot(blamed, violation, input, initial)}`,
     details: [isFromStart ? `at first ${first}, then:` : earlierText(blamed, window, input), ...rows],
     lines: linesOf(window),
   };
@@ -212,7 +212,7 @@ function newValueOf(call: Call): string | undefined {
   return call.f === 'cas' && isPair(call.argument) ? textOf(call.argument[1]) : undefined;
 }
 
-function deedOf(call: Call): string {
+function describeCall(call: Call): string {
   if (call.f === 'read') return `read ${shownValue(call.result)}`;
   const maybe = call.outcome === 'info' ? 'may have ' : '';
   if (call.f === 'write') return `${maybe === '' ? 'wrote' : 'may have written'} ${shownValue(writtenBy(call))}`;

@@ -1,6 +1,16 @@
 /** Jepsen's `set`, which judges the last read, and its `set-full`, which follows each element through all reads. */
 import { counted } from '../../../basics/counted.ts';
-import { type Answer, byKey, byWhom, type Case, findingOf, type ModelInput, misfit, noteOn, ofKey } from '../model.ts';
+import {
+  type Answer,
+  byKey,
+  type Case,
+  describeCaller,
+  keyPrefix,
+  type ModelInput,
+  noteOn,
+  summarizeCases,
+  valueError,
+} from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { elementsOf, shownValue, textOf, type Value } from '../reading/value.ts';
 
@@ -9,7 +19,7 @@ export function checkSet(input: ModelInput): Answer {
   const { unread, unreadAdds } = sets;
   const late = `${counted(unreadAdds, 'element was', 'elements were')} acknowledged after the last read began, and not read`;
   const doubt = unreadAdds > 0 ? late : undefined;
-  return { ...sets.answer(), doubt: unread === undefined ? doubt : `${ofKey(unread)}the set was never read` };
+  return { ...sets.answer(), doubt: unread === undefined ? doubt : `${keyPrefix(unread)}the set was never read` };
 }
 
 export function checkFullSet(input: ModelInput): Answer {
@@ -17,7 +27,7 @@ export function checkFullSet(input: ModelInput): Answer {
   const { findings, notes } = sets.answer();
   return {
     findings,
-    doubt: sets.withoutStable === undefined ? undefined : `${ofKey(sets.withoutStable)}no element was ever read`,
+    doubt: sets.withoutStable === undefined ? undefined : `${keyPrefix(sets.withoutStable)}no element was ever read`,
     notes: [
       ...notes,
       ...noteOn(sets.unreadAdds, 'acknowledged element was never read', 'acknowledged elements were never read'),
@@ -39,7 +49,7 @@ interface Element {
   /** The read that began last among those that have it. */
   present: Call | undefined;
   /** The number of reads that have it and began after it was known. */
-  sightings: number;
+  laterReads: number;
 }
 
 class Sets {
@@ -48,11 +58,11 @@ class Sets {
   readonly #unexpected: Case[] = [];
   #failedButRead = 0;
   #repeated = 0;
-  /** The key of a set that no read answered for. */
+  /** The key of a set of which no read was answered. */
   unread: string | undefined;
-  /** The key of a set in which no element stayed. */
+  /** The key of a set whose last read holds no added element. */
   withoutStable: string | undefined;
-  /** Acknowledged elements that no read began after. */
+  /** The number of acknowledged elements after which no read began. */
   unreadAdds = 0;
   stale = 0;
 
@@ -71,8 +81,8 @@ class Sets {
     return {
       findings: [
         // In the part that is cut off, a later read may have the elements again.
-        ...findingOf('lost', isWhole ? this.#lost : [], 'element is lost', 'elements are lost'),
-        ...findingOf('unexpected', this.#unexpected, 'element was never added', 'elements were never added'),
+        ...summarizeCases('lost', isWhole ? this.#lost : [], 'element is lost', 'elements are lost'),
+        ...summarizeCases('unexpected', this.#unexpected, 'element was never added', 'elements were never added'),
       ],
       notes: [
         ...noteOn(
@@ -92,52 +102,53 @@ class Sets {
 
   /** @param reads in the order of their ends */
   #judge(key: string, elements: ReadonlyMap<Identity, Element>, reads: readonly Call[]): void {
-    const strangers = new Set<Identity>();
-    for (const read of reads) this.#takeRead(read, elements, strangers);
+    const unexpected = new Set<Identity>();
+    for (const read of reads) this.#takeRead(read, elements, unexpected);
     const byStart = reads.toSorted((a, b) => a.start - b.start);
     const last = byStart.at(-1);
     let stable = 0;
-    for (const { add, known, present, sightings } of elements.values()) {
+    for (const { add, known, present, laterReads } of elements.values()) {
       if (present !== undefined && add.outcome === 'fail') this.#failedButRead++;
       if (known === undefined) continue;
       if (last !== undefined && present === last) {
         stable++;
-        if (sightings < countBegunAfter(byStart, known.end)) this.stale++;
+        if (laterReads < countBegunAfter(byStart, known.end)) this.stale++;
       } else if (last === undefined || last.start < known.end) this.unreadAdds += present === undefined ? 1 : 0;
       else this.#lost.push(this.#loss(add, known, last));
     }
     if (stable === 0) this.withoutStable ??= key;
   }
 
-  #takeRead(read: Call, elements: ReadonlyMap<Identity, Element>, strangers: Set<Identity>): void {
+  #takeRead(read: Call, elements: ReadonlyMap<Identity, Element>, unexpected: Set<Identity>): void {
     const values = read.result === null ? [] : elementsOf(read.result);
-    if (values === undefined) throw misfit(read, read.result, 'a set or a vector');
+    if (values === undefined) throw valueError(read, read.result, 'a set or a vector');
     const identities = new Set(values.map(identityOf));
     if (identities.size < values.length) this.#repeated++;
     for (const identity of identities) {
       const element = elements.get(identity);
       if (element === undefined) {
-        if (!strangers.has(identity)) this.#unexpected.push(this.#stranger(read, identity));
-        strangers.add(identity);
+        if (!unexpected.has(identity)) this.#unexpected.push(this.#unexpectedCase(read, identity));
+        unexpected.add(identity);
         continue;
       }
       if (element.known === undefined || read.end < element.known.end) element.known = read;
       if (element.present === undefined || read.start >= element.present.start) element.present = read;
-      if (read.start > element.known.end) element.sightings++;
+      if (read.start > element.known.end) element.laterReads++;
     }
   }
 
   #loss(add: Call, known: Call, last: Call): Case {
     const { unit } = this.#input;
     const describe = () => {
-      const shown = `${byWhom(known, unit)} ${known === add ? 'added' : 'read'} ${shownValue(add.argument)}`;
-      return `${ofKey(add.key)}${shown}, but the last read, by ${byWhom(last, unit)}, lacks it`;
+      const shown = `${describeCaller(known, unit)} ${known === add ? 'added' : 'read'} ${shownValue(add.argument)}`;
+      return `${keyPrefix(add.key)}${shown}, but the last read, by ${describeCaller(last, unit)}, lacks it`;
     };
     return { calls: [known, last], describe };
   }
 
-  #stranger(read: Call, identity: Identity): Case {
-    const describe = () => `${ofKey(read.key)}${byWhom(read, this.#input.unit)} read ${shownValue(identity)}`;
+  #unexpectedCase(read: Call, identity: Identity): Case {
+    const describe = () =>
+      `${keyPrefix(read.key)}${describeCaller(read, this.#input.unit)} read ${shownValue(identity)}`;
     return { calls: [read], describe };
   }
 }
@@ -157,7 +168,7 @@ function elementsAdded(calls: readonly Call[]): Map<Identity, Element> {
     const known = add.outcome === 'ok' ? add : undefined;
     const isBetter =
       earlier?.known === undefined ? add.outcome !== 'fail' : known !== undefined && add.end < earlier.add.end;
-    if (earlier === undefined || isBetter) elements.set(identity, { add, known, present: undefined, sightings: 0 });
+    if (earlier === undefined || isBetter) elements.set(identity, { add, known, present: undefined, laterReads: 0 });
   }
   return elements;
 }

@@ -12,20 +12,23 @@ export interface Call {
   readonly client: number;
   readonly process: Value;
   readonly f: string | null;
-  /** `info` also without a completion: the operation may take effect at any later time, or never. */
+  /** A call without a completion is `info`, too: it may take effect at any later time, or never. */
   outcome: 'ok' | 'fail' | 'info';
   /** The value of the invocation; without one, that of the completion. */
   argument: Value;
   /** The value of the completion, if that is `ok`. */
   result: Value;
-  /** In EDN; empty in a history of one object. */
+  /** The key in EDN. It is empty in a history of one object. */
   key: string;
   error: Value;
   readonly isFinal: boolean;
   readonly ifPresent: boolean;
-  /** The positions of both entries among all. Without an invocation: just after the process' last entry. */
+  /**
+   * The position of the invocation among all entries. A call without one starts just after the last entry of its
+   * process.
+   */
   readonly start: number;
-  /** Infinity for the outcome `info`. */
+  /** The position of the completion. It is infinite for the outcome `info`. */
   end: number;
   /** The lines of both entries. They are equal if there is only one. */
   line: number;
@@ -39,12 +42,12 @@ export interface Tally {
 }
 
 export interface Paired {
-  /** In the order of their first entries. */
+  /** The calls, in the order of their first entries. */
   readonly calls: readonly Call[];
   /** What `line` counts. Where the file has many entries on a line, it is entries, from 1. */
   readonly unit: 'line' | 'entry';
-  /** The entries of the nemesis, and other `info` that completes nothing. */
-  readonly remarks: number;
+  /** The number of entries of the nemesis, and of other `info` entries that complete no call. */
+  readonly nemesisEntries: number;
   readonly invocations: number;
   readonly uncompleted: number;
   readonly uninvoked: Tally;
@@ -67,24 +70,23 @@ export class Pairing {
   readonly #clients = new Map<number | string, Client>();
   readonly #uninvoked: Tally = { count: 0, line: 0 };
   readonly #disordered: Tally = { count: 0, line: 0 };
-  /** The calls that are an `info` alone. They are operations only in a history without invocations. */
+  /** The calls that consist of one `info` entry. They count as operations only in a history without invocations. */
   readonly #lone = new Set<Call>();
   #position = -1;
   #line = 0;
   #linesShared = 0;
   #index = -1;
-  #remarks = 0;
+  #nemesisEntries = 0;
   #invocations = 0;
   #completions = 0;
   #settings: Value = null;
 
-  /** @throws SyntaxProblem */
   take(event: Event): void {
     this.#advance(event);
     const { process } = event;
     if (typeof process === 'string' && nameOf(process) === 'nemesis') {
       if (event.f === SETTINGS_FUNCTION) this.#settings = event.value;
-      else this.#remarks++;
+      else this.#nemesisEntries++;
       return;
     }
     const client = this.#clientOf(process);
@@ -106,7 +108,7 @@ export class Pairing {
     return {
       calls,
       unit,
-      remarks: this.#remarks + (dropsLone ? this.#lone.size : 0),
+      nemesisEntries: this.#nemesisEntries + (dropsLone ? this.#lone.size : 0),
       invocations: this.#invocations,
       uncompleted: this.#invocations - this.#completions,
       uninvoked: this.#uninvoked,

@@ -48,7 +48,7 @@ for (const character of '()[]{}",;') ENDS_TOKEN[character.charCodeAt(0)] = 1;
 /** Deeper values would overflow the stack. */
 const DEPTH_MAX = 200;
 const DISCARDS_MAX = 8;
-/** Every integer of so many digits fits a number exactly. */
+/** Every integer with this many digits fits into a number exactly. */
 const DIGITS_EXACT = 15;
 const ATOMS_CACHED = 1024;
 const CACHED_LENGTH_MAX = 24;
@@ -59,7 +59,10 @@ export class EdnReader {
   readonly #isJson: boolean;
   /** By byte: 1 if it may begin something that is no value. */
   readonly #mayBeSkipped = new Uint8Array(256).fill(1, 0, SPACE + 1);
-  /** Recent keywords and short texts, by a hash of a few of their bytes: most of a history is the same few. */
+  /**
+   * A cache of recent keywords and short strings, by a hash of a few of their bytes. A history repeats the same few all
+   * the time.
+   */
   readonly #atoms: (string | undefined)[] = new Array(ATOMS_CACHED);
   /** For each of those atoms: where it stands in the bytes, and its length there. */
   readonly #atomPlaces = new Uint32Array(2 * ATOMS_CACHED);
@@ -95,7 +98,7 @@ export class EdnReader {
     this.#line = line;
   }
 
-  /** Passes over spaces, comments and tags, and returns the next byte without taking it. */
+  /** Skips spaces, comments and tags, and returns the next byte without taking it. */
   peek(): number {
     const bytes = this.#bytes;
     const end = this.#end;
@@ -129,7 +132,6 @@ export class EdnReader {
     return false;
   }
 
-  /** @throws SyntaxProblem */
   read(depth = 0): Value {
     const byte = this.peek();
     if (depth > DEPTH_MAX) throw this.#tooDeep();
@@ -167,13 +169,13 @@ export class EdnReader {
     return new SyntaxProblem('the text ends inside a value', this.#line, true);
   }
 
-  /** Stops on the comment's last byte. */
+  /** Skips a comment, and stops on its last byte. */
   #skipComment(): void {
     const newline = this.#bytes.indexOf(NEWLINE, this.#at);
     this.#at = (newline < 0 ? this.#end : Math.min(newline, this.#end)) - 1;
   }
 
-  /** Stops on the last byte of a tag or of a discarded value. False if the `#` begins a value. */
+  /** Skips a tag or a discarded value, and stops on its last byte. Returns false if the `#` begins a value. */
   #skipTag(): boolean {
     const next = this.#bytes[this.#at + 1] ?? END;
     if (next === UNDERSCORE) {
@@ -255,7 +257,7 @@ export class EdnReader {
     return this.#readInteger(first) ?? this.#meaningOf(this.#takeAtom(from, this.#tokenEnd(from)));
   }
 
-  /** Takes a token of digits only, which most numbers are. */
+  /** Reads a token that has only digits, as most numbers do. Returns undefined for any other token. */
   #readInteger(first: number): number | undefined {
     const bytes = this.#bytes;
     const from = first === MINUS ? this.#at + 1 : this.#at;

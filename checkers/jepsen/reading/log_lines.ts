@@ -1,6 +1,6 @@
 /**
  * Reads the operations in `jepsen.log` and `history.txt`: process, type, function, value and error, with tabs or spaces
- * between them. Whatever the logger puts before them, and all other lines, are passed over.
+ * between them. Whatever the logger puts before them, and all other lines, are skipped.
  */
 import { EdnReader, END, SyntaxProblem } from './edn.ts';
 import { EVENT_TYPES, type Event, isEventType, type TakeEvent } from './event.ts';
@@ -10,10 +10,9 @@ const OPERATION = /(?:^|[ \t])(\d+|:nemesis)([ \t]+):([a-z]+)[ \t]+(:\S+|nil\b|"
 /** An operation without a value, or with one that lacks its end: `nil`, `true` and `false` are the only bare words. */
 const UNFINISHED_VALUE = /^(?!nil|true|false)[a-z:-]*$/;
 const NEWLINE = 0x0a;
-/** The bytes that become a string at once. A whole file may be longer than a string can be. */
+/** This many bytes are decoded at once, because a whole file may be longer than a string can be. */
 const PIECE_BYTES = 1 << 20;
 
-/** @throws SyntaxProblem */
 export function readLogLines(bytes: Buffer, take: TakeEvent): void {
   const reader = new EdnReader(bytes, 'edn');
   let line = 0;
@@ -26,7 +25,7 @@ export function readLogLines(bytes: Buffer, take: TakeEvent): void {
       line++;
       const isUnended = from + text.length === bytes.length;
       if (isUnended && isCutOff(text, followsOperation)) throw new SyntaxProblem('the line has no end', line, true);
-      const event = eventOf(text, { reader, from, line, isUnended });
+      const event = parseLine(text, { reader, from, line, isUnended });
       if (event !== undefined) take(event);
       followsOperation = event !== undefined;
       from += text.length + 1;
@@ -34,10 +33,10 @@ export function readLogLines(bytes: Buffer, take: TakeEvent): void {
   }
 }
 
-/** The operation in the message of a log that Jepsen wrote as JSON, if it has one. */
+/** Returns the operation in the message of a log that Jepsen wrote as JSON, if it has one. */
 export function eventInMessage(message: string, line: number): Event | undefined {
   const bytes = Buffer.from(message);
-  return eventOf(bytes.toString('latin1'), { reader: new EdnReader(bytes, 'edn'), from: 0, line, isUnended: false });
+  return parseLine(bytes.toString('latin1'), { reader: new EdnReader(bytes, 'edn'), from: 0, line, isUnended: false });
 }
 
 /** Whether the last line of a log, which has no line end, is the beginning of an operation. */
@@ -45,7 +44,7 @@ function isCutOff(text: string, followsOperation: boolean): boolean {
   const match = OPERATION.exec(text);
   if (match === null) return followsOperation && text.trim() !== '';
   const value = text.slice(match.index + match[0].length);
-  // The name of an error says the same if it lacks its end.
+  // A truncated name of an error still shows that the operation failed.
   if (match[3] === 'info' || (match[3] === 'fail' && value.startsWith(':'))) return false;
   return UNFINISHED_VALUE.test(value);
 }
@@ -58,7 +57,7 @@ interface Place {
   readonly isUnended: boolean;
 }
 
-function eventOf(text: string, { reader, from, line, isUnended }: Place): Event | undefined {
+function parseLine(text: string, { reader, from, line, isUnended }: Place): Event | undefined {
   const match = OPERATION.exec(text);
   if (match === null) return undefined;
   const type = match[3]!;

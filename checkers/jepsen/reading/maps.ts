@@ -18,7 +18,6 @@ import { nameOf, shownValue, type Value } from './value.ts';
 const DEPTH_MAX = 4;
 const NAMES_CACHED = 1000;
 
-/** @throws SyntaxProblem */
 export function readMaps(bytes: Buffer, syntax: 'edn' | 'json', take: TakeEvent): void {
   new MapsReader(new EdnReader(bytes, syntax), take).readAll();
 }

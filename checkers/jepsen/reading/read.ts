@@ -24,7 +24,7 @@ const NEWLINE = 0x0a;
 /** @param bytes UTF-8 @throws SyntaxProblem unless the only problem is that the text is cut off */
 export function readRecording(bytes: Buffer): Recording {
   const head = bytes.toString('latin1', 0, HEAD_BYTES);
-  const format = formatOf(head);
+  const format = detectFormat(head);
   const pairing = new Pairing();
   let cutAt: number | null = null;
   try {
@@ -39,7 +39,7 @@ export function readRecording(bytes: Buffer): Recording {
   return { ...pairing.finish(), format, isBareLog: BARE_LOG.test(head), cutAt, mayBeCut };
 }
 
-function formatOf(head: string): Format {
+function detectFormat(head: string): Format {
   if (/^[\s[]*\{\s*"/.test(head)) return 'json';
   // A line of a log may begin with a bracket, too: `[main] INFO`.
   return /^[\s[(]*([{;]|#[\w:])|^\s*[[(][\s\])]*$/.test(head) ? 'edn' : 'log';

@@ -10,18 +10,18 @@ export type Source = string | AsyncIterable<Uint8Array>;
 
 export const MEGABYTE = 1 << 20;
 
-/** What a test leaves in its folder, the most exact first. */
+/** The files that Jepsen writes into a test's folder, the most exact first. */
 const STORE_FILES = ['history.edn', 'history.json', 'history.txt', 'jepsen.log'].flatMap((name) => [
   name,
   `${name}.gz`,
 ]);
-/** Node reads no larger file at once. */
+/** Node cannot read a larger file at once. */
 const FILE_BYTES_MAX = 2 ** 31 - 1;
 const HEAD_BYTES = 512;
 const NEWLINE = 0x0a;
 const RETURN = 0x0d;
 
-/** @returns a judgement if there is no text to judge */
+/** Reads the text, or returns a judgement that says why there is none. */
 export async function readInput(source: Source, memoryBytes: number): Promise<Input | Judgement> {
   const bytesMax = Math.min(memoryBytes, FILE_BYTES_MAX);
   try {
@@ -47,13 +47,13 @@ function tooLarge(bytesMax: number): Judgement {
   return unjudged('unknown', `the text is larger than ${Math.round(bytesMax / MEGABYTE)} MB: ${remedy}`);
 }
 
-/** Null for a folder without a history. */
+/** Returns the path of the history, or null for a folder without one. */
 function historyAt(path: string): string | null {
   if (!statSync(path).isDirectory()) return path;
   return STORE_FILES.map((name) => join(path, name)).find((file) => existsSync(file)) ?? null;
 }
 
-/** Undefined if there are more bytes than allowed; so for the next two functions. */
+/** Returns undefined if there are more bytes than allowed, as the next two functions do. */
 function readFile(file: string, bytesMax: number): Buffer | undefined | Promise<Buffer | undefined> {
   const status = statSync(file);
   // A pipe does not tell its size.
@@ -87,7 +87,7 @@ function unpacked(packed: Buffer, maxOutputLength: number): Input | undefined {
   return unpack(false);
 }
 
-/** Without a byte order mark, and with line ends that have a newline. */
+/** Converts the text to UTF-8 without a byte order mark, in which lines end with a newline. */
 function asUtf8(bytes: Buffer): Buffer {
   const mark = bytes.toString('hex', 0, 3);
   const encoding = mark.startsWith('fffe') ? 'utf-16le' : mark.startsWith('feff') ? 'utf-16be' : undefined;

@@ -26,13 +26,13 @@ export function isMap(value: Value | undefined): value is MapValue {
   return typeof value === 'object' && value !== null && 'entries' in value && !isVector(value);
 }
 
-/** The elements of a vector, a list or a set; undefined for any other value. */
+/** Returns the elements of a vector, a list or a set, or undefined for any other value. */
 export function elementsOf(value: Value): readonly Value[] | undefined {
   if (isVector(value)) return value;
   return typeof value === 'object' && value !== null && 'elements' in value ? value.elements : undefined;
 }
 
-/** The value in EDN. Equal values have equal texts. */
+/** Returns the value in EDN. Equal values have equal texts. */
 export function textOf(value: Value): string {
   if (typeof value === 'string') return value;
   if (value === null) return 'nil';
@@ -45,14 +45,16 @@ export function textOf(value: Value): string {
 
 const SHOWN_LENGTH_MAX = 80;
 
-/** Like {@link textOf}, but short enough for a message. The end stays, since names often differ only there. */
+/** Like {@link textOf}, but shortens the text for a message. The end stays, since names often differ only there. */
 export function shownValue(value: Value): string {
   const text = textOf(value);
   const half = SHOWN_LENGTH_MAX / 2;
   return text.length <= SHOWN_LENGTH_MAX ? text : `${text.slice(0, half)}…${text.slice(-half)}`;
 }
 
-/** `read` for `:read`, `:my.test/read`, `"read"` and `":read"`, which is how JSON has keywords. */
+/**
+ * Returns `read` for `:read` and `:my.test/read`, and for `"read"` and `":read"`, which is how JSON writes keywords.
+ */
 export function nameOf(value: Value): string {
   if (typeof value !== 'string') return textOf(value);
   const bare = value.startsWith('"') ? value.slice(1, -1) : value;

@@ -38,7 +38,7 @@ const NANOSECONDS_PER_MS = 1e6;
  * A process of Jepsen does one thing at a time, and ends with an `:info`. So a client goes on under another number if
  * its last operation is still open, or has an unknown outcome.
  */
-export function* entriesOf(operations: readonly Exported[], settings: Fields): Iterable<Fields> {
+export function* toEntries(operations: readonly Exported[], settings: Fields): Iterable<Fields> {
   const byStart = operations.toSorted((a, b) => a.start - b.start);
   const byEnd = byStart.filter(({ end }) => end !== null).sort((a, b) => a.end! - b.end!);
   const processes = new Processes(operations);
@@ -93,23 +93,26 @@ class Processes {
   }
 }
 
-/** The lines of a file: EDN with one map on each, as `history.edn` has them, or one array of JSON, as elle-cli takes it. */
-export function* linesOf(entries: Iterable<Fields>, format: 'edn' | 'json'): Iterable<string> {
+/**
+ * Returns the lines of a file: EDN with one map on each, as `history.edn` has them, or one array of JSON, as elle-cli
+ * takes it.
+ */
+export function* formatLines(entries: Iterable<Fields>, format: 'edn' | 'json'): Iterable<string> {
   let before = '[';
   for (const entry of entries) {
-    yield format === 'edn' ? ednOf(entry) : `${before}${JSON.stringify(entry)}`;
+    yield format === 'edn' ? toEdn(entry) : `${before}${JSON.stringify(entry)}`;
     before = ',';
   }
   if (format === 'json') yield ']';
 }
 
-function ednOf(datum: Datum): string {
+function toEdn(datum: Datum): string {
   if (datum === null) return 'nil';
   if (typeof datum !== 'object') return JSON.stringify(datum);
   if (datum instanceof Keyword) return `:${datum.name}`;
-  if (Array.isArray(datum)) return `[${datum.map(ednOf).join(' ')}]`;
+  if (Array.isArray(datum)) return `[${datum.map(toEdn).join(' ')}]`;
   const fields = Object.entries(datum).flatMap(([name, value]) =>
-    value === undefined ? [] : `:${name} ${ednOf(value)}`,
+    value === undefined ? [] : `:${name} ${toEdn(value)}`,
   );
   return `{${fields.join(', ')}}`;
 }

@@ -2,7 +2,7 @@
 import type { Model } from '../../../api/checkers.ts';
 import type { Claims } from '../../../api/claims.ts';
 import { eachOperation, type History } from '../../history/history.ts';
-import { entriesOf, linesOf } from './entries.ts';
+import { formatLines, toEntries } from './entries.ts';
 import { FORMS } from './forms.ts';
 
 export interface ExportOptions {
@@ -23,6 +23,6 @@ export function toJepsen(
   const form = FORMS[model];
   if (typeof form === 'string') return { problem: `its model is ${model}, and ${form}` };
   const operations = form.convert([...eachOperation(history)]);
-  const entries = entriesOf(operations, { run: name, ...form.settings(claims), doubt });
-  return { operations: operations.length, lines: linesOf(entries, format) };
+  const entries = toEntries(operations, { run: name, ...form.settings(claims), doubt });
+  return { operations: operations.length, lines: formatLines(entries, format) };
 }

@@ -8,14 +8,14 @@ import { FINAL_READER } from '../../history/final_reads.ts';
 import { historyOf } from '../../history/history.ts';
 import type { Operation } from '../../types/findings.ts';
 import { judged } from '../testing/judged.ts';
-import { entriesOf, linesOf } from './entries.ts';
+import { formatLines, toEntries } from './entries.ts';
 import { FORMS, type Form } from './forms.ts';
 
 async function answerOf(model: Model, operations: readonly Operation[], claims: Claims = {}) {
   const form = FORMS[model] as Form;
-  const entries = [...entriesOf(form.convert(operations), form.settings(claims))];
+  const entries = [...toEntries(form.convert(operations), form.settings(claims))];
   const [inEdn, inJson] = await Promise.all(
-    (['edn', 'json'] as const).map((format) => judged([...linesOf(entries, format)].join('\n'))),
+    (['edn', 'json'] as const).map((format) => judged([...formatLines(entries, format)].join('\n'))),
   );
   expect(inJson!.valid).toBe(inEdn!.valid);
   return inEdn!.valid;
@@ -52,7 +52,7 @@ describe('an exported history', () => {
 
   it('gives a process one operation at a time, and none after an unknown outcome', () => {
     const operations = [at(0, 'create', 'a'), at(1, 'create', 'b', UNKNOWN), at(5, 'read', 'b'), at(9, 'read', 'b')];
-    const entries = [...entriesOf((FORMS.register as Form).convert(operations), {})].slice(1);
+    const entries = [...toEntries((FORMS.register as Form).convert(operations), {})].slice(1);
     expect(entries.map(({ process, type }) => `${process} ${JSON.parse(JSON.stringify(type))}`).join(', ')).toBe(
       '0 invoke, 1 invoke, 1 info, 0 ok, 0 invoke, 0 ok, 0 invoke, 0 ok',
     );

@@ -1,4 +1,4 @@
-/** How the history of each of Gameday's models is said in Jepsen's terms. */
+/** Converts the history of each of Gameday's models to Jepsen's terms. */
 
 import type { Model } from '../../../api/checkers.ts';
 import type { Claims } from '../../../api/claims.ts';
@@ -17,18 +17,18 @@ export interface Form {
 export const FORMS: Readonly<Record<Model, Form | string>> = {
   register: {
     settings: () => ({ model: new Keyword('cas-register'), 'failed-cas': new Keyword('mismatch') }),
-    convert: (operations) => operations.filter(hasKey).map(ofRegister),
+    convert: (operations) => operations.filter(hasKey).map(convertRegister),
   },
   set: {
     settings: () => ({ model: new Keyword('set') }),
-    convert: ofSet,
+    convert: convertSet,
   },
   'list-append': {
     settings: ({ isolation }) => ({
       model: new Keyword('list-append'),
       isolation: isolation && new Keyword(isolation),
     }),
-    convert: (operations) => operations.filter(({ steps }) => steps !== undefined).map(ofTransaction),
+    convert: (operations) => operations.filter(({ steps }) => steps !== undefined).map(convertTransaction),
   },
   queue: {
     settings: ({ delivery = 'exactly-once', ordered = true }) => ({
@@ -36,7 +36,7 @@ export const FORMS: Readonly<Record<Model, Form | string>> = {
       delivery: new Keyword(delivery),
       ordered,
     }),
-    convert: (operations) => operations.flatMap(ofQueue),
+    convert: (operations) => operations.flatMap(convertQueue),
   },
   counter: "its reads may lag behind other nodes' adds, which Jepsen's counter forbids",
   replicated: "its reads may lag, which Jepsen's registers forbid",
@@ -57,17 +57,19 @@ function hasKey({ key }: Operation): boolean {
   return key !== null;
 }
 
-function ofRegister(operation: Operation): Exported {
+function convertRegister(operation: Operation): Exported {
   const { operation: kind, key, value, expected = null, outcome } = operation;
-  // An update or a delete that found no entry has only seen that.
+  // An update or a delete that found no entry becomes a read of nil.
   if (kind === 'read' || outcome === 'absent')
     return { ...common(operation), f: 'read', argument: [key, null], result: [key, value] };
   if (kind === 'compare_and_set') return { ...common(operation), f: 'cas', argument: [key, [expected, value]] };
   return { ...common(operation), f: 'write', argument: [key, value], ifPresent: kind === 'create' ? undefined : true };
 }
 
-/** An element is an entry with its value. Of several nodes' final entries, those count that lack the fewest writes. */
-function ofSet(operations: readonly Operation[]): Exported[] {
+/**
+ * Each entry becomes the element `key=value`. If several nodes were read, the one that lacks the fewest writes counts.
+ */
+function convertSet(operations: readonly Operation[]): Exported[] {
   const writes = operations.filter((operation) => operation.operation !== 'read' && hasKey(operation));
   const adds = writes.map((write) => ({ ...common(write), f: 'add', argument: `${write.key}=${write.value}` }));
   const finalReads = operations.filter(({ process }) => process === FINAL_READER);
@@ -84,7 +86,7 @@ function ofSet(operations: readonly Operation[]): Exported[] {
   return [...adds, { ...read, f: 'read', argument: null, result }];
 }
 
-function ofTransaction(operation: Operation): Exported {
+function convertTransaction(operation: Operation): Exported {
   const steps = (areAnswered: boolean) =>
     operation.steps!.map(([kind, key, value]) =>
       kind === 'append' ? [APPEND, key, value] : [READ, key, areAnswered ? value : null],
@@ -92,7 +94,7 @@ function ofTransaction(operation: Operation): Exported {
   return { ...common(operation), f: 'txn', argument: steps(false), result: steps(operation.outcome === 'ok') };
 }
 
-function ofQueue(operation: Operation): Exported[] {
+function convertQueue(operation: Operation): Exported[] {
   const { operation: kind, key, value, outcome } = operation;
   if (kind === 'take') return [{ ...common(operation), f: 'dequeue', argument: [key, null], result: [key, value] }];
   // Jepsen takes the message of a failed enqueue for one that was sent.

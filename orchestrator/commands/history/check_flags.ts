@@ -11,9 +11,9 @@ import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
 import { secondsFrom } from '../cli/duration_flags.ts';
 
 export interface CheckFlags extends JepsenOptions {
-  /** In seconds. */
+  /** The time for each file, in seconds. */
   readonly timeLimit: number;
-  /** In megabytes. */
+  /** The memory for each file, in megabytes. */
   readonly memoryLimit: number;
   readonly json: boolean;
 }

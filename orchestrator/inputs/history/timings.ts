@@ -18,7 +18,7 @@ export interface Timing {
 export interface FailedAttempt {
   readonly end: number;
   readonly node: number;
-  /** Such as `timeout` or `refused`. */
+  /** The kind of failure, such as `timeout` or `refused`. */
   readonly outcome: string;
 }
 
@@ -31,7 +31,7 @@ export type Coverage = 'all' | 'answered';
 /** The first `timed` line is in the first piece of a file: only setup() writes before it. */
 const PIECE_BYTES = 1 << 20;
 
-/** A `timed` line, as `loadtests/lib/history.ts` writes it. */
+/** Formats a `timed` line as `loadtests/lib/history.ts` writes it. */
 export function timedLine(kind: Timing['kind'], start: number, seconds: number, outcome: Timing['outcome']): string {
   return JSON.stringify({ timed: kind, start: Math.round(start), ms: Math.round(seconds * 1e6) / 1000, outcome });
 }
@@ -57,11 +57,11 @@ export async function readTimings(
     for await (const piece of createReadStream(file, { encoding: 'utf8', highWaterMark: PIECE_BYTES })) {
       const lines = (rest + piece).split('\n');
       rest = lines.pop()!;
-      coverage ??= coverageOf(lines);
+      coverage ??= detectCoverage(lines);
       for (const line of lines) {
-        const timing = coverage === 'all' ? ofTimedLine(line) : ofOperationLine(line);
+        const timing = coverage === 'all' ? parseTimedLine(line) : parseOperationLine(line);
         if (timing !== undefined) take(timing);
-        const attempt = takeAttempt && ofAttemptLine(line);
+        const attempt = takeAttempt && parseAttemptLine(line);
         if (attempt !== undefined) takeAttempt!(attempt);
       }
     }
@@ -69,25 +69,25 @@ export async function readTimings(
   return coverage;
 }
 
-function coverageOf(lines: readonly string[]): Coverage | null {
+function detectCoverage(lines: readonly string[]): Coverage | null {
   if (lines.some(isTimedLine)) return 'all';
-  return lines.some((line) => ofOperationLine(line) !== undefined) ? 'answered' : null;
+  return lines.some((line) => parseOperationLine(line) !== undefined) ? 'answered' : null;
 }
 
-function ofTimedLine(line: string): Timing | undefined {
+function parseTimedLine(line: string): Timing | undefined {
   if (!isTimedLine(line)) return undefined;
   const { timed, start, ms, outcome } = parsed<Timing & { timed: Timing['kind'] }>(line);
   if (typeof start !== 'number' || !Number.isFinite(ms) || outcome === undefined) return undefined;
   return { kind: timed === 'read' ? 'read' : 'write', start, ms: ms!, outcome };
 }
 
-function ofAttemptLine(line: string): FailedAttempt | undefined {
+function parseAttemptLine(line: string): FailedAttempt | undefined {
   if (!line.startsWith('{"timed":"attempt"')) return undefined;
   const { end, node, outcome } = parsed<FailedAttempt>(line);
   return typeof end === 'number' && typeof node === 'number' && outcome ? { end, node, outcome } : undefined;
 }
 
-function ofOperationLine(line: string): Timing | undefined {
+function parseOperationLine(line: string): Timing | undefined {
   if (!line.includes('"operation":')) return undefined;
   const { process, operation, start, end } = parsed<Operation>(line);
   // Process 0 is setup().

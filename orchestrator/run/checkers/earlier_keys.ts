@@ -38,7 +38,7 @@ export async function noteEarlierKeys(
   return undefined;
 }
 
-/** Undefined if they were not read. */
+/** Returns the stored keys, or undefined if they were not read. */
 export function earlierKeys(runDirectory: string): ReadonlySet<string> | undefined {
   const file = join(runDirectory, FILE);
   return existsSync(file) ? new Set(JSON.parse(readFileSync(file, 'utf8')) as string[]) : undefined;

@@ -5,7 +5,7 @@ import { lacksWrites } from '../../../checkers/index.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
 import { earlierKeys } from './earlier_keys.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
-import { type FinalReadsOptions, type FinalState, readFinalStates, readNow, readsOf } from './final_reads.ts';
+import { type FinalReadsOptions, type FinalState, readFinalStates, readNow, toReads } from './final_reads.ts';
 import { type LeaderReadsOptions, readAtLeader, readRunning, rolesAtBridge } from './leader_reads.ts';
 import { ReplicaWatch } from './replicas/watch.ts';
 
@@ -16,8 +16,8 @@ export async function readEntries(input: FinalReaderInput): Promise<FinalReads> 
   const options = { ...input, select: selector(input), known: history.keyCount };
   if (checkers.readAll !== entriesAtBridge) {
     const watch = checkers.state === undefined ? watchEntries(() => readNow(options), input) : undefined;
-    const states = await readFinalStates({ ...options, onLook: (look) => watch?.note(look) });
-    return { states, watch, operations: readsOf(states, history.keyNames) };
+    const states = await readFinalStates({ ...options, onPoll: (poll) => watch?.note(poll) });
+    return { states, watch, operations: toReads(states, history.keyNames) };
   }
   const atBridge: LeaderReadsOptions = {
     ...options,
@@ -25,11 +25,14 @@ export async function readEntries(input: FinalReaderInput): Promise<FinalReads> 
     lacksWrites: (state) => lacksWrites(checkers.model as EntryModel, history, state),
   };
   const watch = watchEntries(() => readRunning(atBridge), input);
-  const { states, text } = await readAtLeader({ ...atBridge, onLook: (look) => watch.note(look) });
-  return { states, text, watch, operations: readsOf(states, history.keyNames) };
+  const { states, text } = await readAtLeader({ ...atBridge, onPoll: (poll) => watch.note(poll) });
+  return { states, text, watch, operations: toReads(states, history.keyNames) };
 }
 
-/** The watch that goes on from the final reads. @param see one more look at the nodes */
+/**
+ * Creates the watch that continues after the final reads.
+ * @param see reads the nodes once more
+ */
 export function watchEntries(
   see: () => Promise<FinalState[]>,
   { terms, signal }: Pick<FinalReaderInput, 'terms' | 'signal'>,
@@ -45,7 +48,9 @@ function selector({ ranBefore, workload, runDirectory, history }: FinalReaderInp
   return (entries) => new Map([...entries].filter(([key]) => !earlier.has(key)));
 }
 
-/** The entries whose key or value is in the history. The value matters because an unanswered create has no key. */
+/**
+ * Returns the entries whose key or value is in the history. The value matters because an unanswered create has no key.
+ */
 function entriesOfLoad(entries: FinalState['entries'], { keyNames, valueNames }: History): FinalState['entries'] {
   const keys = new Set(keyNames);
   const values = new Set(valueNames);

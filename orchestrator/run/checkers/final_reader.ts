@@ -12,7 +12,7 @@ export interface FinalReaderInput {
   readonly history: History;
   readonly checkers: SystemCheckers;
   readonly claims: Claims;
-  /** Without those that a fault has taken away for good. */
+  /** The nodes, without those that a fault has removed permanently. */
   readonly nodes: readonly ReadNode[];
   readonly runDirectory: string;
   /** True if the nodes were not started for this run. They may then hold what its load did not write. */
@@ -21,18 +21,18 @@ export interface FinalReaderInput {
   readonly workload?: string | undefined;
   /** How long to wait for nodes that are behind. */
   readonly equalWithinMs: number;
-  /** For `FinalReads.watch`. */
+  /** The conditions under which the replicas must converge. */
   readonly terms: Terms;
   readonly signal: AbortSignal;
 }
 
 export interface FinalReads {
-  /** They are stored, and added to the history. Their process is `FINAL_READER`. */
+  /** The final reads, which the stage stores and adds to the history. Their process is `FINAL_READER`. */
   readonly operations: Iterable<Operation>;
-  /** In a model with entries: see `HistoryInput.finalStates`. */
+  /** The entries of each node that differs. Only a model with entries has them. */
   readonly states?: readonly NodeEntries[];
-  /** Goes on from these reads until the entries of the nodes agree. Absent unless every node is read. */
+  /** Keeps reading until the entries of the nodes agree. It is absent unless every node is read. */
   readonly watch?: Pick<ReplicaWatch<NodeEntries>, 'settle'> | undefined;
-  /** Where they were read: `read at node 1, which leads`. */
+  /** A clause that says where the reads were made: `read at node 1, which leads`. */
   readonly text?: string;
 }

@@ -17,7 +17,7 @@ import { RUN_FILES } from '../../model/record.ts';
 import type { NodeState } from '../cluster/types.ts';
 import { isSame } from './replicas/watch.ts';
 
-/** Relative to the run directory. */
+/** The file of the final reads, relative to the run directory. */
 export const FINAL_FILE = join(RUN_FILES.history, 'final.ndjson');
 
 export interface ReadNode {
@@ -50,8 +50,8 @@ export interface FinalReadsOptions {
   readonly known: number;
   /** Selects the stored entries that are checked. */
   readonly select: (entries: FinalState['entries']) => FinalState['entries'];
-  /** Gets the states of all nodes that could be read, at each look. */
-  readonly onLook?: (states: readonly FinalState[]) => void;
+  /** Is called after each poll with the states of all nodes that could be read. */
+  readonly onPoll?: (states: readonly FinalState[]) => void;
   readonly signal: AbortSignal;
 }
 
@@ -67,7 +67,7 @@ export async function readFinalStates(options: FinalReadsOptions): Promise<Final
   const deadline = performance.now() + options.equalWithinMs;
   for (;;) {
     const read = await readNow(options);
-    options.onLook?.(read);
+    options.onPoll?.(read);
     const states = distinctStates(read);
     if (states.length === 1 || performance.now() > deadline) return states;
     await delay(POLL_MS, undefined, { signal: options.signal });
@@ -79,7 +79,7 @@ function needsEveryNode({ model }: SystemCheckers): boolean {
   return model === 'ledger';
 }
 
-/** One look at the nodes that are ready. Rejects if none can be read. */
+/** Reads the nodes that are ready, once. Rejects if none can be read. */
 export async function readNow(options: FinalReadsOptions): Promise<FinalState[]> {
   const { checkers, nodes, signal } = options;
   const ready: ReadNode[] = [];
@@ -100,7 +100,7 @@ export async function readNow(options: FinalReadsOptions): Promise<FinalState[]>
   return states;
 }
 
-/** The time for reading so many nodes at once, with so many keys each. */
+/** Returns the timeout for reading this many nodes at once, with this many keys each. */
 export function readTimeoutMs(nodes: number, keys: number): number {
   return READ_MS_MAX + Math.floor((nodes * keys * ENTRY_MS) / 1000) * 1000;
 }
@@ -138,8 +138,8 @@ export function distinctStates(states: readonly FinalState[]): FinalState[] {
   return found;
 }
 
-/** The final states as operations: a read of each stored entry, and of each known key that is missing. */
-export function* readsOf(states: readonly FinalState[], known: readonly string[]): Iterable<Operation> {
+/** Converts the final states to operations: a read of each stored entry, and of each known key that is missing. */
+export function* toReads(states: readonly FinalState[], known: readonly string[]): Iterable<Operation> {
   for (const { entries, start, end, node } of states)
     for (const key of [...entries.keys(), ...known.filter((key) => !entries.has(key))]) {
       const value = entries.get(key) ?? null;

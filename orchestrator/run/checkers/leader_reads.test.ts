@@ -2,19 +2,19 @@ import { expect, test } from '@jest/globals';
 import { type LeaderReadsOptions, readAtLeader } from './leader_reads.ts';
 
 /**
- * Plays one look after the other, and then the last for ever. A look has a word for each node: `leader:ab` holds the
+ * Plays one poll after the other, and then the last for ever. A poll has a word for each node: `leader:ab` holds the
  * keys a and b, `leader:!` cannot be read, `silent` does not answer, and `down` is not running. The acknowledged keys
  * are a and b.
  */
-async function play(looks: readonly string[], options: Partial<LeaderReadsOptions> = {}) {
+async function play(polls: readonly string[], options: Partial<LeaderReadsOptions> = {}) {
   let asked = 0;
   const nodeAt = (index: number) => {
-    // Each look asks for the roles twice.
-    const look = looks[Math.min(Math.max(0, Math.ceil(asked / 2) - 1), looks.length - 1)]!;
-    const [role, keys] = look.split(' ')[index]!.split(':');
+    // Each poll asks for the roles twice.
+    const poll = polls[Math.min(Math.max(0, Math.ceil(asked / 2) - 1), polls.length - 1)]!;
+    const [role, keys] = poll.split(' ')[index]!.split(':');
     return { role: keys === undefined ? null : role!, keys, isDown: role === 'down' };
   };
-  const nodes = looks[0]!.split(' ').map((_, index) => ({
+  const nodes = polls[0]!.split(' ').map((_, index) => ({
     index,
     url: 'not at the bridge',
     bridgeUrl: String(index),
@@ -46,7 +46,7 @@ async function play(looks: readonly string[], options: Partial<LeaderReadsOption
     signal: new AbortController().signal,
     ...options,
   });
-  return { keys: states.map(({ entries }) => [...entries.keys()].join('')), text, looks: asked / 2 };
+  return { keys: states.map(({ entries }) => [...entries.keys()].join('')), text, polls: asked / 2 };
 }
 
 const TIME_OVER = { equalWithinMs: 0 };
@@ -55,7 +55,7 @@ test('nodes that all hold everything are read once, without those that are down'
   expect(await play(['down leader:ab replica:ab'])).toEqual({
     keys: ['ab'],
     text: 'read at node 1, which leads; node 0 is down',
-    looks: 1,
+    polls: 1,
   });
 });
 
@@ -63,8 +63,8 @@ test.each([
   ['lags', 'leader:ab replica:a', 'ab', 'node 1 follows, and differs'],
   ['has what the leader lacks', 'leader:a replica:ab', 'a', 'node 1 follows, and differs'],
   ['resynchronises', 'leader:a replica:!', 'a', 'node 1 could not be read (LOADING)'],
-])('the leader decides while a follower %s', async (_, look, keys, note) => {
-  expect(await play([look])).toMatchObject({ keys: [keys], text: `read at node 0, which leads; ${note}` });
+])('the leader decides while a follower %s', async (_, poll, keys, note) => {
+  expect(await play([poll])).toMatchObject({ keys: [keys], text: `read at node 0, which leads; ${note}` });
 });
 
 test.each([
@@ -77,8 +77,8 @@ test.each([
 });
 
 test('a loss counts only once it has lasted', async () => {
-  const looks = ['leader:a replica:a', 'leader:a replica:a', 'leader:ab replica:ab'];
-  expect((await play(looks, { quietMs: 600_000 })).keys).toEqual(['ab']);
+  const polls = ['leader:a replica:a', 'leader:a replica:a', 'leader:ab replica:ab'];
+  expect((await play(polls, { quietMs: 600_000 })).keys).toEqual(['ab']);
 });
 
 test('when the time is over, all leaders decide, or else all nodes', async () => {
@@ -98,8 +98,8 @@ test.each([
   ['leader:! replica:ab', 'node 0 could not be read (LOADING)'],
   ['leader:a leader:!', 'node 1 could not be read (LOADING)'],
   ['silent replica:a', 'node 0 does not answer'],
-])('there is no result of "%s"', async (look, message) => {
-  await expect(play([look], TIME_OVER)).rejects.toThrow(message);
+])('there is no result of "%s"', async (poll, message) => {
+  await expect(play([poll], TIME_OVER)).rejects.toThrow(message);
 });
 
 test('entries that were read while the role changed do not count', async () => {

@@ -19,24 +19,24 @@ import {
 import { isSame } from './replicas/watch.ts';
 
 export interface LeaderReadsOptions extends FinalReadsOptions {
-  /** The word of each node, by its index; null for one that does not answer. */
+  /** Resolves with the role of each node, by its index. It is null for a node that does not answer. */
   roles(): Promise<readonly (string | null)[]>;
   /** Whether acknowledged writes are missing from the state. */
   lacksWrites(state: FinalState): boolean;
   /** How long the deciding entries must stay the same, unless all nodes hold everything. Default: 3 s. */
   readonly quietMs?: number;
-  /** Default: 500. */
+  /** The pause between two polls. Default: 500. */
   readonly pollMs?: number;
 }
 
 export interface LeaderReads {
   /** The distinct states of the deciding nodes. */
   readonly states: readonly FinalState[];
-  /** `read at node 1, which leads; node 0 is down` */
+  /** A clause such as `read at node 1, which leads; node 0 is down`. */
   readonly text: string;
 }
 
-/** One node that is running, at one look. */
+/** What one poll showed of one running node. */
 interface Seen {
   readonly index: number;
   readonly role: string | null;
@@ -45,8 +45,8 @@ interface Seen {
   readonly problem?: string;
 }
 
-/** All running nodes at one look. */
-interface Look {
+/** What one poll showed of all running nodes. */
+interface Poll {
   readonly seen: readonly Seen[];
   readonly leaders: readonly Seen[];
   /** The leaders, or all nodes if none leads. */
@@ -59,33 +59,39 @@ const QUIET_MS = 3000;
 const POLL_MS = 500;
 const ROLES_MS = 10_000;
 
-/** The word of each node; null for one that does not answer. @param url of any node at the bridge */
+/**
+ * Asks for the role of each node, which is null if the node does not answer.
+ * @param url the address of any node at the bridge
+ */
 export async function rolesAtBridge(url: string, signal: AbortSignal): Promise<(string | null)[]> {
   return JSON.parse(await askBridge(`${url}/roles`, { timeoutMs: ROLES_MS, signal })) as (string | null)[];
 }
 
-/** Rejects if what is lost cannot be told from the nodes that answer within `equalWithinMs`. */
+/**
+ * Polls the nodes until the deciding entries are stable. Rejects if the nodes that answer within `equalWithinMs` do not
+ * show what is lost.
+ */
 export async function readAtLeader(options: LeaderReadsOptions): Promise<LeaderReads> {
   const { nodes, equalWithinMs, quietMs = QUIET_MS, pollMs = POLL_MS, signal } = options;
   if (!nodes.some(isRunning)) throw new Error('no node is running');
   const deadline = performance.now() + equalWithinMs;
-  let look = await lookAt(options);
+  let poll = await pollNodes(options);
   let sameSince = performance.now();
-  while (!isUnanimous(look) && performance.now() < deadline) {
+  while (!isUnanimous(poll) && performance.now() < deadline) {
     await delay(pollMs, undefined, { signal });
-    const before = look;
-    look = await lookAt(options);
-    if (isInFlux(look) || !decidesAlike(before, look)) sameSince = performance.now();
+    const before = poll;
+    poll = await pollNodes(options);
+    if (isInFlux(poll) || !decidesAlike(before, poll)) sameSince = performance.now();
     else if (performance.now() - sameSince >= quietMs) break;
   }
-  const unread = look.deciding.filter(({ state }) => state === undefined);
+  const unread = poll.deciding.filter(({ state }) => state === undefined);
   // A deciding node that was not read may hold what the others lack.
-  if (look.states.length === 0 || (look.hasLoss && unread.length > 0))
+  if (poll.states.length === 0 || (poll.hasLoss && unread.length > 0))
     throw new Error(unread.map(whyUnread).join('; '));
-  return { states: look.states, text: describe(look, nodes) };
+  return { states: poll.states, text: describe(poll, nodes) };
 }
 
-/** One look at the running nodes: the states of those that can be read. */
+/** Polls the running nodes once, and returns the states of those that can be read. */
 export async function readRunning(options: LeaderReadsOptions): Promise<FinalState[]> {
   return statesOf(await seeAll(options));
 }
@@ -108,9 +114,9 @@ async function seeAll(options: LeaderReadsOptions): Promise<Seen[]> {
   });
 }
 
-async function lookAt(options: LeaderReadsOptions): Promise<Look> {
+async function pollNodes(options: LeaderReadsOptions): Promise<Poll> {
   const seen = await seeAll(options);
-  options.onLook?.(statesOf(seen));
+  options.onPoll?.(statesOf(seen));
   const leaders = seen.filter(({ role }) => role === LEADER);
   const deciding = leaders.length > 0 ? leaders : seen;
   const states = distinctStates(statesOf(deciding));
@@ -128,19 +134,19 @@ async function see(node: ReadNode, role: string | null, timeoutMs: number, optio
 }
 
 /** Whether every running node holds the same, with nothing missing. No failover can change that. */
-function isUnanimous({ seen, states: [first], hasLoss }: Look): boolean {
+function isUnanimous({ seen, states: [first], hasLoss }: Poll): boolean {
   return first !== undefined && !hasLoss && seen.every(({ state }) => state && isSame(state.entries, first.entries));
 }
 
 /** Whether the result depends on a node that may yet step down, be elected, or answer. */
-function isInFlux({ seen, leaders, deciding, states, hasLoss }: Look): boolean {
+function isInFlux({ seen, leaders, deciding, states, hasLoss }: Poll): boolean {
   if (states.length !== 1) return true;
   const isAnyUnknown = seen.some(({ role }) => role === null) || deciding.some(({ state }) => state === undefined);
   return hasLoss && (leaders.length === 0 || isAnyUnknown);
 }
 
-function decidesAlike(one: Look, other: Look): boolean {
-  const leadersOf = ({ leaders }: Look) => leaders.map(({ index }) => index).join();
+function decidesAlike(one: Poll, other: Poll): boolean {
+  const leadersOf = ({ leaders }: Poll) => leaders.map(({ index }) => index).join();
   return (
     leadersOf(one) === leadersOf(other) &&
     one.states.length === other.states.length &&
@@ -152,7 +158,7 @@ function whyUnread({ index, role, problem }: Seen): string {
   return role === null ? `node ${index} does not answer` : `node ${index} could not be read (${problem})`;
 }
 
-function describe({ seen, leaders, deciding, states }: Look, nodes: readonly ReadNode[]): string {
+function describe({ seen, leaders, deciding, states }: Poll, nodes: readonly ReadNode[]): string {
   const read = deciding.filter(({ state }) => state !== undefined);
   const names = `${read.length === 1 ? 'node' : 'nodes'} ${listText(read.map(({ index }) => String(index)))}`;
   const notes = [leaders.length === 0 && 'no node leads', states.length > 1 && 'they differ'];

@@ -12,12 +12,15 @@ import { type LeaderReadsOptions, readAtLeader, readRunning, rolesAtBridge } fro
 const LISTS_AT_ONCE = 20;
 const TRANSACTION_MS = 10_000;
 const ATTEMPTS_MAX = 5;
-/** A list takes a query of its own, and so the time of this many entries of `readAll`. */
+/** Each list takes a query of its own, which costs about as much time as this many entries of `readAll`. */
 const ENTRIES_PER_LIST = 25;
 
 type Input = Pick<FinalReaderInput, 'history' | 'checkers' | 'nodes' | 'equalWithinMs' | 'terms' | 'signal'>;
 
-/** The lists are the entries of a `FinalState`, as JSON. Of deciding nodes that differ, the one that lacks least counts. */
+/**
+ * Reads the lists as the entries of a `FinalState`, in JSON. If the deciding nodes differ, the one that lacks the
+ * fewest appends counts.
+ */
 export async function readLists(input: Input): Promise<FinalReads> {
   const { checkers, nodes, signal } = input;
   const acknowledged = acknowledgedAppends(input);
@@ -31,15 +34,15 @@ export async function readLists(input: Input): Promise<FinalReads> {
     lacksWrites: (state) => countMissing(acknowledged, state) > 0,
   };
   const watch = watchEntries(() => readRunning(options), input);
-  const { states, text } = await readAtLeader({ ...options, onLook: (look) => watch.note(look) });
+  const { states, text } = await readAtLeader({ ...options, onPoll: (poll) => watch.note(poll) });
   const missing = states.map((state) => countMissing(acknowledged, state));
   const least = Math.min(...missing);
   if (least === 0 && missing.some((count) => count > 0))
     throw new Error(`one node holds every acknowledged append and another does not, and either may prevail (${text})`);
-  return { operations: readsOf(states[missing.indexOf(least)]!), text, watch: keys.length > 0 ? watch : undefined };
+  return { operations: toReads(states[missing.indexOf(least)]!), text, watch: keys.length > 0 ? watch : undefined };
 }
 
-/** The acknowledged elements of each list to which anybody tried to append. */
+/** Returns the acknowledged elements of each list to which anybody tried to append. */
 function acknowledgedAppends({ history }: Input): Map<string, string[]> {
   const lists = new Map<string, string[]>();
   for (const { outcome, steps = [] } of eachOperation(history))
@@ -77,8 +80,8 @@ async function readTogether(url: string, keys: readonly string[], signal: AbortS
   throw new Error(`a transaction that only reads was aborted ${ATTEMPTS_MAX} times`);
 }
 
-/** Each list is a transaction of its own, since the lists were not all read at one moment. */
-function* readsOf({ entries, start, end, node }: FinalState): Iterable<Operation> {
+/** Makes one transaction for each list, since the lists were not all read at one moment. */
+function* toReads({ entries, start, end, node }: FinalState): Iterable<Operation> {
   const read = { process: FINAL_READER, operation: 'transaction', key: null, value: null, outcome: 'ok' } as const;
   for (const [key, list] of entries) yield { ...read, steps: [['read', key, JSON.parse(list)]], start, end, node };
 }

@@ -17,7 +17,7 @@ export function hasNothingSucceeded(summaryFiles: readonly string[]): boolean {
   return counts.length > 0 && counts.every((count) => count === 0);
 }
 
-/** The sums over all summaries, or the problem if the script lacks a counter. */
+/** Returns the sums over all summaries, or the problem if the script lacks a counter. */
 export function readCounts(summaryFiles: readonly string[]): Counts | { readonly problem: string } {
   const summaries = summaryFiles.map(readSummary);
   const missing = COUNTERS.find((name) => summaries.some((metrics) => metrics[name]?.count === undefined));

@@ -13,9 +13,9 @@ import { checkLog, eachOperation, FINAL_READER, type LogCopy } from '../../../ch
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { readTimeoutMs } from './final_reads.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
-import { Waited } from './waited.ts';
+import { WaitTimer } from './wait_timer.ts';
 
-/** Nodes that still catch up get so many times the usual wait. */
+/** While the copies keep changing, the wait lasts at most this many times as long as usual. */
 const WAITS_MAX = 4;
 
 type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'terms' | 'signal'>;
@@ -33,13 +33,16 @@ export function readLogs(input: FinalReaderInput): Promise<FinalReads> {
   return readLogsAt(nodesAtBridge(input), input);
 }
 
-/** Rejects if a node that is behind cannot be told from one that has lost messages. */
+/**
+ * Reads the logs until they can be judged. Rejects if a node that is behind cannot be told from one that has lost
+ * messages.
+ */
 export async function readLogsAt(nodes: MessageNodes, input: Input, pollMs = POLL_MS): Promise<FinalReads> {
   const { history, signal } = input;
   const appendsByName = groupBy(eachOperation(history), ({ key }) => key!);
   const logs = [...appendsByName].map(([name, appends]) => new WatchedLog(name, appends, nodes, input));
   for (let open = logs; ; ) {
-    await forEachFew(open, (log) => log.look());
+    await forEachFew(open, (log) => log.poll());
     signal.throwIfAborted();
     const leaders = await input.terms.leaders();
     open = open.filter((log) => !log.isSettled(leaders));
@@ -47,7 +50,7 @@ export async function readLogsAt(nodes: MessageNodes, input: Input, pollMs = POL
     await forEachFew(open, (log) => log.mark());
     await delay(pollMs, undefined, { signal });
   }
-  return { operations: linesOf(logs), text: describe(nodes, logs) };
+  return { operations: toOperations(logs), text: describe(nodes, logs) };
 }
 
 class WatchedLog {
@@ -57,7 +60,7 @@ class WatchedLog {
   readonly #appends: readonly Operation[];
   readonly #nodes: MessageNodes;
   readonly #input: Input;
-  readonly #waited = new Waited();
+  readonly #waited = new WaitTimer();
   #markings = 0;
   #markerProblem: string | undefined;
 
@@ -68,9 +71,9 @@ class WatchedLog {
     this.#input = input;
   }
 
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     const before = this.reads;
-    this.#waited.look();
+    this.#waited.poll();
     this.reads = await Promise.all(this.#nodes.running.map((node) => this.#read(node)));
     const isStill = before.length > 0 && this.reads.every((read, place) => isSame(read, before[place]!));
     if (!isStill) this.#waited.change();
@@ -91,7 +94,7 @@ class WatchedLog {
     if (problem === undefined) this.#waited.change();
   }
 
-  /** Whether the last look can be judged. Throws if the wait is over and it cannot. */
+  /** Whether the last poll can be judged. Throws if the wait is over and it cannot. */
   isSettled(leaders: readonly number[]): boolean {
     const { claims, terms } = this.#input;
     const copies = this.reads.filter((read): read is Read & LogCopy => read.messages !== undefined);
@@ -137,7 +140,7 @@ function isSame({ messages: one }: Read, { messages: other }: Read): boolean {
   return one?.length === other?.length && (one ?? []).every((message, index) => message === other![index]);
 }
 
-function* linesOf(logs: readonly WatchedLog[]): Iterable<Operation> {
+function* toOperations(logs: readonly WatchedLog[]): Iterable<Operation> {
   for (const { markers, reads } of logs) {
     yield* markers;
     for (const read of reads) yield* linesOfRead(read);

@@ -1,4 +1,4 @@
-/** The running nodes as the final reads of logs and queues use them. */
+/** The calls that the final reads of logs and queues make at the running nodes. */
 import { messageOf } from '../../../basics/message_of.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import type { Operation } from '../../../checkers/index.ts';
@@ -11,7 +11,7 @@ import { rolesAtBridge } from './leader_reads.ts';
 const CALL_MS = 5000;
 /** The bridge has four connections to each node for the final reads. */
 const NAMES_AT_ONCE = 4;
-/** The pause between two looks at a log, or at a queue that is empty. */
+/** The pause between two polls of a log, or of an empty queue. */
 export const POLL_MS = 500;
 
 export interface MessageNodes {
@@ -60,7 +60,10 @@ export interface Attempt {
   readonly problem?: string;
 }
 
-/** @param call resolves with the message, or with null for an empty queue */
+/**
+ * Makes a call, and records it as an operation of the final reader.
+ * @param call resolves with the message, or with null for an empty queue
+ */
 export async function attempt(
   asked: Pick<Operation, 'operation' | 'key' | 'value' | 'node'>,
   call: () => Promise<string | null>,

@@ -99,10 +99,10 @@ test('a node may stay behind under a lasting fault, or if the manifest says so',
 });
 
 test('a machine that stands still does not use up the wait', async () => {
-  let looks = 0;
+  let polls = 0;
   const frozen = logs((node, markers) => {
     now += WAIT_MS;
-    return node === 0 || ++looks > 5 ? [...'abc', ...markers] : [];
+    return node === 0 || ++polls > 5 ? [...'abc', ...markers] : [];
   });
   expect(await judge('log', frozen)).toEqual({});
 });

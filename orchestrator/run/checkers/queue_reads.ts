@@ -1,4 +1,4 @@
-/** The final reads of queues: takes until every node that serves them says that they are empty. */
+/** The final reads of queues. They take messages until every node that serves a queue says that it is empty. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
@@ -7,11 +7,11 @@ import { checkQueue, eachOperation } from '../../../checkers/index.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
 import { EQUAL_WITHIN_MS } from './replicas/terms.ts';
-import { Waited } from './waited.ts';
+import { WaitTimer } from './wait_timer.ts';
 
-/** The share of the wait that messages get which a take with an unknown outcome may have removed. */
+/** If takes of unknown outcome can explain all missing messages, the drain waits only this share of the usual time. */
 const EXCUSED_WAIT_SHARE = 0.1;
-/** A queue that gives more than so many messages for each operation of the load never gets empty. */
+/** A queue that gives more than this many messages for each operation of the load is taken to be endless. */
 const TAKES_PER_OPERATION_MAX = 3;
 
 type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'terms' | 'signal'>;
@@ -20,7 +20,10 @@ export function drainQueues(input: FinalReaderInput): Promise<FinalReads> {
   return drainQueuesAt(nodesAtBridge(input), input);
 }
 
-/** A queue that could not be emptied does not end with a take that finds nothing, so none of its messages counts as lost. */
+/**
+ * Drains the queues. The takes of a queue that could not be emptied do not end with one that finds nothing, so none of
+ * its messages counts as lost.
+ */
 export async function drainQueuesAt(nodes: MessageNodes, input: Input, pollMs = POLL_MS): Promise<FinalReads> {
   const byName = groupBy(eachOperation(input.history), ({ key }) => key!);
   const drains = [...byName].map(([name, operations]) => new Drain(name, operations, nodes, input));
@@ -38,7 +41,7 @@ export async function drainQueuesAt(nodes: MessageNodes, input: Input, pollMs = 
 }
 
 class Drain {
-  /** Without those that found nothing. */
+  /** The takes of the drain, without those that found nothing. */
   readonly takes: Operation[] = [];
   /** The last take, if every node had nothing in the last round. */
   empty: Operation | undefined;
@@ -49,10 +52,10 @@ class Drain {
   readonly #nodes: MessageNodes;
   readonly #input: Input;
   #takesLeft: number;
-  /** For the next message. */
-  readonly #waited = new Waited();
-  /** The same, but only since a node last failed: a queue that has just recovered may not give its messages yet. */
-  readonly #answered = new Waited();
+  /** The time since the last message came. */
+  readonly #waited = new WaitTimer();
+  /** The time since a node last failed. A queue that has just recovered may not deliver its messages yet. */
+  readonly #answered = new WaitTimer();
 
   constructor(name: string, ofLoad: readonly Operation[], nodes: MessageNodes, input: Input) {
     this.#name = name;
@@ -62,10 +65,10 @@ class Drain {
     this.#takesLeft = TAKES_PER_OPERATION_MAX * ofLoad.length;
   }
 
-  /** One round: takes at each node until it has nothing, or fails. */
+  /** Takes messages at each node until the node has none or fails. */
   async takeAll(): Promise<void> {
-    this.#waited.look();
-    this.#answered.look();
+    this.#waited.poll();
+    this.#answered.poll();
     this.problem = undefined;
     let empty: Operation | undefined;
     for (const node of await this.#nodes.serving()) {
@@ -77,7 +80,10 @@ class Drain {
     if (this.problem !== undefined) this.#answered.change();
   }
 
-  /** A queue may hold a message back for a while, such as one that it gave to a client whose connection broke. */
+  /**
+   * Whether the drain may end. It waits, because a queue may hold a message back, such as one that it gave to a client
+   * whose connection broke.
+   */
   isOver(): boolean {
     const { claims, terms } = this.#input;
     const stuckAfterMs = Math.max(terms.stuckAfterMs, EQUAL_WITHIN_MS);
@@ -93,7 +99,7 @@ class Drain {
     return excused === 0 || stillMs >= EXCUSED_WAIT_SHARE * stuckAfterMs;
   }
 
-  /** @returns the take that found nothing, or why there is none */
+  /** Empties the queue at one node. Returns the take that found nothing, or the reason why there is none. */
   async #takeAllAt(node: number): Promise<Operation | string> {
     const asked = { operation: 'take', key: this.#name, value: null, node } as const;
     for (; this.#takesLeft > 0; this.#takesLeft--) {

@@ -38,9 +38,11 @@ export interface CheckersStageOptions {
   /** The manifest's `claims` for the run's parameters. */
   readonly claims?: Claims | undefined;
   readonly own?: OwnCheckersSource | undefined;
-  /** Without those that a fault has taken away for good. */
+  /** The nodes, without those that a fault has removed permanently. */
   readonly nodes: readonly ReadNode[];
-  /** Why what the nodes hold proves nothing. They are not asked then, and only the clients' history is checked. */
+  /**
+   * Why the nodes' data prove nothing. If it is set, the nodes are not asked, and only the clients' history is checked.
+   */
   readonly unreadable?: string | undefined;
   /** The number of all nodes. Default: that of `nodes`. */
   readonly clusterSize?: number;
@@ -166,15 +168,18 @@ class CheckersStage {
     this.#terms = convergenceTerms({ ...options, claims, equalWithinMs });
   }
 
-  /** @param recorded absent before the final reads */
+  /**
+   * Runs a checker that asks the nodes.
+   * @param recorded absent before the final reads
+   */
   async checkNodes(check: (input: NodesInput) => Promise<Outcome>, recorded?: Recorded | NoResult): Promise<Outcome> {
     const { checkers: hooks, nodes, unreadable, summaryFiles, signal } = this.#options;
     if (unreadable !== undefined) return { problem: unreadable };
-    const { unpromised } = this.#terms;
+    const { exemption } = this.#terms;
     return check({
       hooks,
       nodes,
-      unpromised,
+      exemption,
       hasNothingSucceeded: () => hasNothingSucceeded(this.#paths(summaryFiles)),
       byState: () => (this.#byState ??= watchStates(hooks, nodes, this.#terms, signal)),
       async byEntries() {
@@ -182,7 +187,7 @@ class CheckersStage {
         // The checker of durability has the same problem, and reports that a result is missing.
         if ('problem' in recorded) return { ...recorded, isNotAsked: true };
         if (recorded.finalProblem !== undefined) return { ...recorded.finalProblem, isNotAsked: true };
-        return recorded.watch?.settle(unpromised === undefined);
+        return recorded.watch?.settle(exemption === undefined);
       },
     });
   }

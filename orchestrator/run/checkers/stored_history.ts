@@ -101,7 +101,10 @@ function storedFinalStates(history: History): NodeEntries[] {
   return states.length === 0 ? [{ node: 0, entries: new Map() }] : states;
 }
 
-/** A violation counts however much of the history is left. Finding none counts only if the history is complete. */
+/**
+ * Compares a new result with the recorded one. A violation counts even if parts of the history are gone, but finding
+ * none counts only if it is complete.
+ */
 function compare(now: Tally, then: Tally): StoredHistoryResult {
   const text = `checked ${now.checked} stored operations again: ${foundText(now)} ${now.noun}`;
   if (now.found === 0 && now.undecided != null)

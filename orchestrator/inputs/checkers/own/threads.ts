@@ -9,7 +9,7 @@ import type { OwnAnswer, OwnTask } from './worker.ts';
 const WORKER = new URL(`./worker${MODULE_ENDING}`, import.meta.url);
 const WITHIN_MS = 60_000;
 
-/** Rejects only when aborted. No thread is left then. */
+/** Runs the checkers one after the other. Rejects only when it is aborted, and leaves no thread behind. */
 export async function runOwnCheckers(
   { file, names, parameters, withinMs = WITHIN_MS }: OwnCheckersSource,
   {

@@ -20,16 +20,19 @@ const NO_VIEW: NoResult = {
 export async function checkConvergence(input: NodesInput): Promise<Outcome> {
   if (input.nodes.length === 1) return ONE_NODE;
   const byState = await input.byState();
-  const ofStates = byState && (differentHashes(byState, input) ?? outcomeOf(byState, input));
+  const ofStates = byState && (differentHashes(byState, input) ?? judgeSettled(byState, input));
   if (ofStates !== undefined && 'result' in ofStates && !ofStates.result.converged) return ofStates;
   const byEntries = await input.byEntries();
-  const ofEntries = byEntries && ('problem' in byEntries ? byEntries : outcomeOf(byEntries, input));
+  const ofEntries = byEntries && ('problem' in byEntries ? byEntries : judgeSettled(byEntries, input));
   if (ofEntries !== undefined && 'result' in ofEntries && !ofEntries.result.converged) return ofEntries;
   const outcome = ofStates ?? ofEntries ?? NO_VIEW;
   return 'result' in outcome && input.hasNothingSucceeded() ? NOTHING_SUCCEEDED : outcome;
 }
 
-/** Replicas that have applied the same, and differ, will stay so. Where the checker of states runs, it says that. */
+/**
+ * Reports replicas that differ at the same applied index, since they will never converge. Where the checker of states
+ * runs, it reports them instead.
+ */
 function differentHashes({ outcome, replicas }: Settled<NodeState>, { hooks }: NodesInput): Outcome | undefined {
   if (outcome !== 'met' || (hooks.state !== undefined && states.models!.includes(hooks.model))) return undefined;
   const { result, odd, reason } = compareStates(replicas);
@@ -37,13 +40,13 @@ function differentHashes({ outcome, replicas }: Settled<NodeState>, { hooks }: N
   return { result: { converged: false, nodes: replicas.map(({ node }) => node), odd, reason, ...NO_DIFFERENCES } };
 }
 
-function outcomeOf(settled: Settled, { nodes: all, unpromised }: NodesInput): Outcome {
+function judgeSettled(settled: Settled, { nodes: all, exemption }: NodesInput): Outcome {
   const { replicas, seconds } = settled;
   const nodes = replicas.map(({ node }) => node);
   if (settled.outcome === 'stuck') return { result: describeStuck(replicas, settled.leaders, seconds) };
   if (settled.outcome === 'excused') return { problem: `the replicas differ, but ${settled.excuse}`, isNotAsked: true };
   if (settled.outcome === 'open') {
-    if (unpromised !== undefined) return { problem: `the replicas differ, but ${unpromised}`, isNotAsked: true };
+    if (exemption !== undefined) return { problem: `the replicas differ, but ${exemption}`, isNotAsked: true };
     const { silent } = settled;
     const why = silent.length > 0 ? `${nodesText(silent)} did not answer` : 'they were still changing';
     return { problem: `the replicas had not met after ${seconds} s, and ${why}` };

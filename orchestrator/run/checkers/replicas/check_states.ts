@@ -10,7 +10,7 @@ export async function checkStates(input: NodesInput): Promise<{ result: StateCom
   if (nodes.length === 1) return ONE_NODE;
   const { outcome, replicas, seconds } = (await input.byState())!;
   const comparison = compareStates(replicas);
-  // That is the finding of the checker of convergence, so no result is missing.
+  // The checker of convergence reports stuck replicas, so no result is missing.
   if (outcome === 'stuck') return { problem: comparison.reason, isNotAsked: true };
   if (replicas.length < nodes.length)
     return { problem: `only ${replicas.length} of ${nodes.length} nodes reported their state after ${seconds} s` };

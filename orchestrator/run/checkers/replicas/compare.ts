@@ -1,4 +1,4 @@
-/** Whether nodes that applied the same entries of the log hold the same data. */
+/** Compares the hashes of nodes that have applied the same entries of the log. */
 import { groupBy } from '../../../../basics/group_by.ts';
 import { listText } from '../../../../basics/list_text.ts';
 import type { NodeState, StateComparison } from '../../../model/checkers.ts';

@@ -8,7 +8,7 @@ import { haveMet, type Replica } from './watch.ts';
 const DIFFERENCES_SHOWN = 10;
 const VALUE_LENGTH_MAX = 80;
 
-/** `node 0 and node 2` */
+/** Returns a phrase such as `node 0 and node 2`. */
 export function nodesText(nodes: readonly number[]): string {
   return listText(nodes.map((node) => `node ${node}`));
 }
@@ -44,7 +44,7 @@ export function describeStuck(
   return { ...common, reason, differentEntries: keys.size, differences };
 }
 
-/** Undefined if two groups are the largest. */
+/** Returns a replica of the largest group that agrees, or undefined if two groups are the largest. */
 function ofLargestGroup(replicas: readonly Replica[]): Replica | undefined {
   const groups: Replica[][] = [];
   for (const replica of replicas) {

@@ -9,7 +9,7 @@ export interface NodesInput {
   readonly hooks: SystemCheckers;
   readonly nodes: readonly { readonly index: number }[];
   /** Why the replicas are not expected to converge in this run; undefined if they are. */
-  readonly unpromised: string | undefined;
+  readonly exemption: string | undefined;
   /** Waits until the nodes' indices settle. Resolves with undefined if the nodes report none. */
   byState(): Promise<Settled<NodeState> | undefined>;
   /** Waits until the nodes' entries settle. Resolves with undefined unless the final reads have read every node. */

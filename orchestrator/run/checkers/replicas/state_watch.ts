@@ -15,7 +15,10 @@ const STATE_MS_MAX = 10_000;
 
 type StateOf = (node: ReadNode) => Promise<ReportedState>;
 
-/** Undefined if the nodes report no state. @throws MANIFEST_ANSWER if an answer has the wrong type */
+/**
+ * Waits until the nodes' indices settle. Resolves with undefined if the nodes report no state.
+ * @throws MANIFEST_ANSWER if an answer has the wrong type
+ */
 export async function watchStates(
   { state }: SystemCheckers,
   nodes: readonly ReadNode[],
@@ -33,7 +36,7 @@ export async function watchStates(
   if (!(await offersState(nodes, signal))) return undefined;
   const atBridge: StateOf = async ({ bridgeUrl }) =>
     JSON.parse(await askBridge(`${bridgeUrl}/state`, { timeoutMs: STATE_MS_MAX, signal }));
-  return watch(nodes.filter(isRunning), atBridge).settle(terms.unpromised === undefined);
+  return watch(nodes.filter(isRunning), atBridge).settle(terms.exemption === undefined);
 }
 
 /** Whether the nodes have a connection with `state()`. Asks the first that can be reached. */
@@ -45,7 +48,7 @@ export async function offersState(nodes: readonly ReadNode[], signal: AbortSigna
   return false;
 }
 
-/** The states of the nodes that answer. */
+/** Returns the states of the nodes that answer. */
 async function readStates(nodes: readonly ReadNode[], stateOf: StateOf): Promise<NodeState[]> {
   const answers = await Promise.allSettled(
     nodes.map(async (node) => {

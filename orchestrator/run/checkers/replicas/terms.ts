@@ -1,4 +1,6 @@
-/** When the replicas of a run must converge, and how long they may take. A fault that is still there excuses them. */
+/**
+ * Decides whether the replicas of a run must converge, and how long they may take. They need not while a fault lasts.
+ */
 import type { Claims } from '../../../../api/system.ts';
 import { LEADER } from '../../../model/bridge.ts';
 import { FAULTS } from '../../../model/fault_kinds.ts';
@@ -15,7 +17,7 @@ const RETRANSMISSION_MS_MAX = 120_000;
 const AFTER_RETRANSMISSION_MS = 10_000;
 
 export interface TermsInput {
-  /** Without those that a fault has taken away for good. */
+  /** The nodes, without those that a fault has removed permanently. */
   readonly nodes: readonly ReadNode[];
   /** The number of all nodes. Default: that of `nodes`. */
   readonly clusterSize?: number;
@@ -26,21 +28,21 @@ export interface TermsInput {
 
 export interface RunTerms extends Terms {
   /** Why no replica is expected to converge in this run; undefined if they are. */
-  readonly unpromised: string | undefined;
+  readonly exemption: string | undefined;
 }
 
 export function convergenceTerms(input: TermsInput): RunTerms {
   const { nodes, clusterSize = nodes.length } = input;
-  const unpromised = whyUnpromised(input);
+  const exemption = whyExempt(input);
   return {
     stuckAfterMs: stuckAfter(input),
-    unpromised,
+    exemption,
     async leaders() {
       const leads = await Promise.all(nodes.map((node) => node.hasRole?.(LEADER).catch(() => false)));
       return nodes.filter((_, place) => leads[place]).map(({ index }) => index);
     },
     excuse(seen, leaders) {
-      if (unpromised !== undefined || seen.length === clusterSize) return unpromised;
+      if (exemption !== undefined || seen.length === clusterSize) return exemption;
       const left = `only ${seen.length} of ${clusterSize} nodes answer`;
       if (2 * seen.length <= clusterSize) return left;
       return leaders.some((leader) => seen.includes(leader)) ? undefined : `${left}, and none of them is known to lead`;
@@ -48,10 +50,10 @@ export function convergenceTerms(input: TermsInput): RunTerms {
   };
 }
 
-function whyUnpromised({ claims, faults = [], nodes, clusterSize = nodes.length }: TermsInput): string | undefined {
+function whyExempt({ claims, faults = [], nodes, clusterSize = nodes.length }: TermsInput): string | undefined {
   if (claims.convergesWithinSeconds === 'never') return 'the manifest does not claim that they converge';
   if ([...lostNodes(faults)].some((position) => position >= clusterSize)) return 'a backing server is gone for good';
-  // A node that breaks its protocol is the system's own defect, and no obstacle in its way.
+  // A misbehaving node is a defect of the system itself, so the replicas must still converge.
   const lasting = faults.find(
     ({ kind, isPermanent, injectedAt }) =>
       isPermanent && injectedAt !== undefined && FAULTS[kind].unhealed === 'serving' && kind !== 'misbehave',
@@ -59,7 +61,10 @@ function whyUnpromised({ claims, faults = [], nodes, clusterSize = nodes.length 
   return lasting && `the fault ${lasting.name} is never healed`;
 }
 
-/** After the network was disturbed for a long time, a connection may stay silent for as long again. */
+/**
+ * Returns how long the replicas may stay unchanged. After a long network fault, a TCP connection may stay silent for as
+ * long again.
+ */
 function stuckAfter({ claims: { convergesWithinSeconds }, faults = [], equalWithinMs }: TermsInput): number {
   if (equalWithinMs === 0) return 0;
   const ofNetwork = faults.filter(({ kind }) => ['link', 'network'].includes(FAULTS[kind].family));

@@ -25,7 +25,7 @@ interface Options {
 }
 
 test.each<[string, (seconds: number) => (number | null)[], string]>([
-  ['equal replicas need one look', () => [7, 7, 7], 'met at 0 s'],
+  ['equal replicas need one poll', () => [7, 7, 7], 'met at 0 s'],
   ['one stays behind', () => [7, 6, 7], 'stuck at 30 s'],
   ['one catches up at the last moment', (time) => [7, time < 30 ? 6 : 7, 7], 'met at 30 s'],
   ['the time counts from the last progress', (time) => [7, time < 20 ? 5 : 6, 7], 'stuck at 50 s'],

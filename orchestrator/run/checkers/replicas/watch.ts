@@ -1,33 +1,37 @@
 /**
- * Watches replicas after the load until they meet, or until it is clear that they will not. Being behind proves nothing.
- * Only replicas that keep answering, and of which none changes for the whole of a long time, are stuck.
+ * Watches replicas after the load until they converge, or until it is clear that they will not. A replica that is
+ * behind is not wrong. Replicas are stuck only if they keep answering, differ, and none of them changes for a long
+ * time.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeEntries } from '../../../../checkers/index.ts';
 import type { NodeState } from '../../../model/checkers.ts';
 
-/** What one node showed at one look: its index and hash, or its entries. */
+/** What one poll showed of one node: its index and hash, or its entries. */
 export type Replica = NodeState | NodeEntries;
 
-/** The terms on which the replicas of a run must converge. */
+/** The conditions under which the replicas of a run must converge. */
 export interface Terms {
-  /** How long nothing may change before they count as stuck. With 0 they are looked at once, and never are. */
+  /**
+   * How long the replicas may stay unchanged before they count as stuck. With 0 they are polled once, and never count
+   * as stuck.
+   */
   readonly stuckAfterMs: number;
   /** The nodes that say they lead. */
   leaders(): Promise<readonly number[]>;
-  /** Why these nodes, with these leaders, cannot be expected to converge; undefined if they can. */
+  /** Returns why these nodes, with these leaders, need not converge, or undefined if they must. */
   excuse(nodes: readonly number[], leaders: readonly number[]): string | undefined;
 }
 
 export interface WatchOptions<Seen extends Replica> {
-  /** The nodes that answer now. */
+  /** Reads the nodes that answer now. */
   see(): Promise<readonly Seen[]>;
-  /** The nodes that must answer. Any other must from its first answer on. */
+  /** The nodes that must answer. Any other node must keep answering once it has answered. */
   readonly required: readonly number[];
   readonly terms: Terms;
   readonly pollMs: number;
   readonly signal: AbortSignal;
-  /** For tests. */
+  /** Tests replace the clock. */
   readonly clock?: { now(): number; wait(ms: number): Promise<unknown> };
 }
 
@@ -42,9 +46,12 @@ export type Settled<Seen extends Replica = Replica> = {
   | { readonly outcome: 'open'; readonly silent: readonly number[] }
 );
 
-/** A longer time between two looks counts only as this much. The machine may have stood still, and the nodes with it. */
+/**
+ * A longer gap between two polls counts only this much, because the machine may have been suspended together with the
+ * nodes.
+ */
 const STEP_MS_MAX = 3000;
-/** On a machine so slow that a watch takes this many times its patience, it ends without a result. */
+/** A watch that takes this many times `stuckAfterMs` ends without a result, because the machine is too slow. */
 const OVERRUN_MAX = 4;
 
 export class ReplicaWatch<Seen extends Replica> {
@@ -64,7 +71,7 @@ export class ReplicaWatch<Seen extends Replica> {
     this.#required = new Set(options.required);
   }
 
-  /** Takes in a look, so that the watch need not repeat one that was made for another purpose. */
+  /** Records a poll that was made for another purpose, so that the watch need not repeat it. */
   note(replicas: readonly Seen[]): void {
     const now = this.#clock.now();
     const before = this.#latest;
@@ -76,7 +83,10 @@ export class ReplicaWatch<Seen extends Replica> {
     for (const { node } of replicas) this.#required.add(node);
   }
 
-  /** @param isWaiting false ends the watch after one look at most */
+  /**
+   * Polls until the watch ends.
+   * @param isWaiting false ends the watch after at most one poll
+   */
   async settle(isWaiting = true): Promise<Settled<Seen>> {
     const { see, pollMs, terms } = this.#options;
     const stuckAfterMs = isWaiting ? terms.stuckAfterMs : 0;
