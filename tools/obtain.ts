@@ -60,15 +60,6 @@ export interface ObtainOptions {
   readonly onProgress?: (line: ToolProgress) => void;
   readonly signal?: AbortSignal;
   readonly surroundings?: Surroundings;
-  /** The tools that it has found are not looked for again. */
-  readonly located?: LocatedAhead | undefined;
-}
-
-export type LocatedAhead = ReadonlyMap<ToolName, Promise<Location | undefined>>;
-
-/** Begins to look for tools that a later `obtain` may ask for. It obtains nothing, and reports nothing. */
-export function locateAhead(names: readonly ToolName[], surroundings = thisMachine()): LocatedAhead {
-  return new Map(names.map((name) => [name, locate(name, surroundings).catch(() => undefined)]));
 }
 
 export interface ToolFailure {
@@ -117,7 +108,7 @@ export async function obtainAvailable(
     .map((distribution) => ({ distribution, tools: names.filter((name) => distributionOf(name) === distribution) }))
     .filter(({ tools }) => tools.length > 0);
   const results = await Promise.allSettled(
-    wanted.map(({ distribution, tools }) => obtainer.obtain(distribution, tools, options.located)),
+    wanted.map(({ distribution, tools }) => obtainer.obtain(distribution, tools)),
   );
   options.signal?.throwIfAborted();
   const failures: ToolFailure[] = [];
@@ -174,13 +165,9 @@ class Obtainer {
     this.#onProgress = onProgress;
   }
 
-  async obtain(distribution: Distribution, names: readonly ToolName[], located?: LocatedAhead): Promise<Outcome> {
+  async obtain(distribution: Distribution, names: readonly ToolName[]): Promise<Outcome> {
     const label = names.join(' + ');
-    const locationOf = async (name: ToolName) => {
-      const ahead = await located?.get(name);
-      return ahead?.tool ? ahead : locate(name, this.#surroundings, this.#signal);
-    };
-    const locations = await Promise.all(names.map(locationOf));
+    const locations = await Promise.all(names.map((name) => locate(name, this.#surroundings, this.#signal)));
     this.#explainSelfTests(label, distribution, locations);
     const found = locations.flatMap(({ tool }) => (tool ? [withoutRange(tool)] : []));
     const missing = names.filter((_, index) => !locations[index]?.tool);

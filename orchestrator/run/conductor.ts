@@ -17,7 +17,6 @@ import { lackOfCores } from '../model/cores.ts';
 import { errorRecord } from '../model/error.ts';
 import { interruptedBy } from '../model/interruption.ts';
 import { RUN_FILES } from '../model/record.ts';
-import type { Verdict } from '../model/verdict.ts';
 import type { RegisteredProcess } from '../programs/process/registry.ts';
 import { ProcessRegistry } from '../programs/process/registry.ts';
 import { LiveView } from '../report/live/run_view.ts';
@@ -50,8 +49,6 @@ export interface ConductOptions extends RunOptions, PlannedRun {
   readonly program?: string;
   /** Skips the reports, for a caller that only needs the verdict. */
   readonly withoutReport?: boolean;
-  readonly judge?: (input: StageInput) => Promise<Verdict>;
-  readonly report?: (input: StageInput) => Promise<void>;
 }
 
 interface ConductedRun extends RunContext {
@@ -154,7 +151,6 @@ export async function obtainRunTools(
   const names = new Set<ToolName>([...source.tools, ...more]);
   const obtaining: ObtainOptions = {
     signal: options.signal,
-    located: options.located,
     onProgress: (progress) => options.emit({ type: 'tool', progress }),
   };
   const { manifest, scenario } = options.loaded;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from '@jest/globals';
-import { CHECKER_NAMES } from '../../checkers/list.ts';
+import { CHECKER_NAMES } from '../inputs/checkers/list.ts';
 import type { FaultRecord } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { createRunMetrics, recoveringSeconds } from './metrics.ts';

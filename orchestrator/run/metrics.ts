@@ -3,7 +3,7 @@
  */
 
 import { createMetrics, type Metrics } from '../../basics/metrics.ts';
-import type { CheckerName } from '../../checkers/types/findings.ts';
+import type { CheckerName } from '../model/checkers.ts';
 import { objectivesAt } from '../model/fault_objectives.ts';
 import { type PeakRecord, speedRatio } from '../model/peak.ts';
 import { lostNodes, recoveryStart, stopsNodes } from '../model/permanent_faults.ts';

@@ -1,6 +1,6 @@
 /** The options of a run, and what judging and reporting need of a stored one. */
 
-import type { LocatedAhead, ObtainedTool, ToolName } from '../../tools/obtain.ts';
+import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Routes } from '../programs/alertmanager/routes.ts';
@@ -37,8 +37,6 @@ export interface RunOptions {
   readonly routes?: Routes;
   /** The share of the operations that are traced; none when absent. */
   readonly traceShare?: number;
-  /** The tools that the command has begun to look for. */
-  readonly located?: LocatedAhead;
   /** If set, this run is continued, and no new one is started. */
   readonly killedRun?: KilledRun;
   /** Aborts the run. `interruptedBy` tells whether the cause was a signal to the process. */

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { ScenarioCatalogue } from './catalogue.ts';
 
 describe('a word on the command line', () => {
@@ -77,6 +78,14 @@ describe('a word on the command line', () => {
     const links = { linked: '../elsewhere', 'kv/alias.yaml': 'smoke.yaml', 'lost.yaml': 'nowhere', 'kv/circle': '..' };
     for (const [name, target] of Object.entries(links)) symlinkSync(target, join(root, 'scenarios', name));
     expect(names('all')).toEqual(['counter/steady', 'kv/alias', 'kv/leader-kill', 'kv/smoke', 'linked/far']);
+  });
+
+  test("`all` leaves out the folder `scale` of Gameday's own systems, but not a user's", () => {
+    mkdirSync(join(root, 'scenarios/kv/scale'));
+    writeFileSync(join(root, 'scenarios/kv/scale/large.yaml'), '');
+    expect(names('all')).toContain('kv/scale/large');
+    const own = new ScenarioCatalogue(PROJECT_ROOT);
+    expect(own.filesOf('all', root)).not.toContain(own.filesOf('avalanche/scale', root)[0]);
   });
 
   test('several words name each scenario once', () => {

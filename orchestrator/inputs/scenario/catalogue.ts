@@ -6,6 +6,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { parseDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -15,8 +16,8 @@ import { ALL_ALIASES, parseYamlText, readYamlText } from './yaml_text.ts';
 /** Scenario files lie at most two folders deep. */
 const SCENARIO_FILES = ['*.{yaml,yml}', '*/*.{yaml,yml}', '*/*/*.{yaml,yml}'];
 
-/** The scenarios of `gameday scale`. */
-export const SCALE_FOLDER = 'avalanche/scale';
+/** In Gameday's own home, a system's folder `scale` has the scenarios of `gameday scale`. */
+const SCALE_FOLDER = /^[^/]+\/scale$/;
 /** The scenarios that need root, such as `kv/as-root/power-failure`. */
 const ROOT_FOLDER = /\/as-root$/;
 
@@ -85,7 +86,8 @@ export class ScenarioCatalogue {
         .filter(test)
         .map(({ file }) => file);
     // `all` leaves out drills, which test the rules and belong to `gameday drill`, the scenarios of `gameday scale`, and those that need root.
-    const isApart = (folder: string) => folder === SCALE_FOLDER || ROOT_FOLDER.test(folder);
+    const isApart = (folder: string) =>
+      (this.#home === PROJECT_ROOT && SCALE_FOLDER.test(folder)) || ROOT_FOLDER.test(folder);
     if (word === 'all') return filesWith((each) => !isDrill(each) && !isApart(folderOf(each)));
     const suite = filesWith((each) => folderOf(each) === word);
     if (suite.length > 0) return suite;

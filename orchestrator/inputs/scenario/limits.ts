@@ -3,9 +3,10 @@
  * alert that cannot fire proves nothing.
  */
 import type { SystemManifest } from '../../../api/system.ts';
-import { ALL_SCOPES, appliesTo, missingHook, type Scope } from '../../../checkers/scopes.ts';
+import { appliesTo } from '../../../checkers/index.ts';
 import { LEADER_METRIC } from '../../model/bridge.ts';
 import { baseUrl, urlOf } from '../../model/node_address.ts';
+import { CHECKERS, type Checker, missingHook } from '../checkers/list.ts';
 
 /** An alerting rule and the metrics without which it cannot be decided. */
 export interface JudgedRule {
@@ -47,8 +48,8 @@ function whyNeverExported(metric: string, manifest: SystemManifest): string | un
   return `it is for systems of the model "${checker.models?.join('" or "')}", but ${name} has the model "${checkers.model}"`;
 }
 
-function checkerExporting(metric: string): Scope | undefined {
-  return ALL_SCOPES.find(({ metricNames }) => metricNames.includes(metric));
+function checkerExporting(metric: string): Checker | undefined {
+  return CHECKERS.find(({ metrics }) => Object.hasOwn(metrics, metric));
 }
 
 function isCheckerMetric(metric: string): boolean {
@@ -67,7 +68,7 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
   const rules = [...alerts];
   const alertsNeeding = (isMissing: (metric: string) => boolean) =>
     namesInBrackets(rules.filter((rule) => rule.metrics.some(isMissing)).map(({ name }) => name));
-  const withoutHook = ALL_SCOPES.filter(
+  const withoutHook = CHECKERS.filter(
     (checker) =>
       checkers !== undefined && appliesTo(checker, checkers.model) && missingHook(checker, checkers) !== undefined,
   );

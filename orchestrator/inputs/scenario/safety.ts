@@ -3,13 +3,13 @@
  * decide.
  */
 
-import { ALL_SCOPES } from '../../../checkers/scopes.ts';
 import { type Asked, OTHERS } from '../../model/other_alerts.ts';
 import type { Problem } from '../../model/problems.ts';
+import { CHECKERS } from '../checkers/list.ts';
 import type { CheckInput } from './check_input.ts';
 
 /** The alerts of the checkers, and the one that says that a checker has no result. */
-export const SAFETY_ALERTS: readonly string[] = [...new Set(ALL_SCOPES.map(({ alert }) => alert)), 'CheckersMissing'];
+export const SAFETY_ALERTS: readonly string[] = [...new Set(CHECKERS.map(({ alert }) => alert)), 'CheckersMissing'];
 
 const REASON = 'the scenario says `judge: safety`, so only the checkers decide';
 

@@ -1,6 +1,6 @@
 /** Derives the result of a trial from its record. */
 import { groupBy } from '../../../basics/group_by.ts';
-import { CHECKERS, recordedResult } from '../../../checkers/list.ts';
+import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
 import { errorText } from '../../model/error.ts';
 import { injectionName, type RunRecord } from '../../model/record.ts';
 import { hasFailedToHeal, lastingDamage, tookEffect } from '../../model/safety.ts';

@@ -5,8 +5,8 @@
 
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import { CHECKER_NAMES } from '../../../checkers/list.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
+import { CHECKER_NAMES } from '../../inputs/checkers/list.ts';
 import { projectVersion } from '../../inputs/project.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
 import { errorRecord, GamedayError } from '../../model/error.ts';

@@ -1,1 +1,0 @@
-export { isBelow, ownFilesOf } from '../inputs/system_files.ts';
