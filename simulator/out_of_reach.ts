@@ -50,7 +50,7 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
     lines: {
       'avalanche/core/agreement.ts': ['get lacking()'],
       'avalanche/core/resolve.ts': ['of this.#last.resolution.final'],
-      'avalanche/core/round.ts': ['lull(): Lull'],
+      'avalanche/core/round.ts': ['idlePeriod(): IdlePeriod'],
     },
   },
   {

@@ -7,10 +7,10 @@ import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 import { prepareLoad } from './load_command.ts';
 import { ROCKSDB_VARIABLE } from './storage/rocksdb.ts';
 
-/** Twelve nodes are in four processes: less than a third of the stake dies with one. */
+/** The default twelve nodes run in four processes, so that killing one process removes less than a third of the stake. */
 const HOST_NODES = 3;
 
-/** Every process has a list of its own: it dials the others through whatever stands between them. */
+/** Returns the addresses at which a process dials its peers. Where a link has a proxy, that is the proxy's address. */
 function peersFor(node: NodePlace, { nodes, links }: ClusterPlan): string {
   const addresses = nodes.map(({ index, host, ports }) => {
     const link = links?.find(({ from, to }) => from === node.index && to === index);
@@ -67,7 +67,7 @@ export default {
   roles: {},
   metrics: {
     path: '/metrics',
-    // Checkpoints that a process is behind.
+    // The lag is the number of checkpoints that a process is behind.
     lag: 'scalar(max(avalanche_checkpoint_height{job="avalanche"})) - avalanche_checkpoint_height{job="avalanche"}',
   },
   faults: ['kill', 'pause', 'restart'],

@@ -7,7 +7,7 @@ import { makeSyncedDirectory } from '../kit/synced_directory.ts';
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 
-/** NATS servers in the order in which a node tries them: the one of its region first. */
+/** Returns the NATS servers in the order in which a node tries them, with the one of its region first. */
 function serversFor(node: NodePlace, { backing = [], nodes, links }: ClusterPlan): string {
   const addresses = backing.map(({ index, host, ports }) => {
     const link = links?.find(({ from, to }) => from === node.index && to === nodes.length + index);
@@ -25,7 +25,7 @@ function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
     nats: serversFor(node, plan),
     'stream-replicas': plan.backing!.length >= 3 ? 3 : 1,
     'data-dir': node.dataDirectory,
-    // Short, since a run takes minutes.
+    // The lease is short, since a run takes only minutes.
     'lease-seconds': 5,
   };
   return nodeCommand(join(import.meta.dirname, 'main.ts'), flags, plan);
@@ -70,7 +70,7 @@ function startNats(server: NodePlace, plan: ClusterPlan): NodeCommand {
   };
   makeSyncedDirectory(server.dataDirectory);
   const file = join(server.dataDirectory, 'nats.conf');
-  // JSON is a configuration of NATS, too.
+  // NATS accepts JSON as its configuration.
   writeFileSync(file, JSON.stringify(configuration, null, 2));
   return { command: plan.tools['nats-server']!, arguments: ['--config', file], environment: {} };
 }
@@ -99,7 +99,7 @@ export default {
   roles: {},
   metrics: {
     path: '/metrics',
-    // Messages of the stream that a node has not applied.
+    // The lag is the number of the stream's messages that a node has not applied.
     lag: 'clamp_min(scalar(max(counter_stream_last_sequence{job="counter"})) - counter_applied_sequence{job="counter"}, 0)',
   },
   faults: ['kill', 'pause', 'restart'],

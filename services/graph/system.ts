@@ -24,7 +24,7 @@ function relaysFor(node: NodePlace, { backing = [], nodes, links }: ClusterPlan)
   return urls.join(',');
 }
 
-/** The token of this cluster's relays: made once, and the same after restarts. */
+/** Returns the token of this cluster's relays. It is made once, and stays the same after restarts. */
 function relayToken({ sharedDirectory }: ClusterPlan, bytes: Buffer = randomBytes(24)): string {
   const file = join(sharedDirectory, 'relay-token');
   if (!existsSync(file)) {
@@ -50,7 +50,7 @@ function startRelay(relay: NodePlace, plan: ClusterPlan): NodeCommand {
   return completed(programCommand(join(import.meta.dirname, 'relay/main.ts'), flags, plan), plan);
 }
 
-/** With what nodes and relays have in common. */
+/** Adds the settings that nodes and relays share. */
 function completed(command: NodeCommand, plan: ClusterPlan): NodeCommand {
   return {
     ...command,
@@ -76,13 +76,13 @@ export default {
     links: { nodes: 'gun' },
   },
   paths: { health: '/health', ready: '/ready', probe: '/nodes?limit=1' },
-  // Its store is Node's own SQLite.
+  // The store is the SQLite that comes with Node.
   tools: ['node'],
   // All nodes are alike.
   roles: {},
   metrics: {
     path: '/metrics',
-    // Operations that a node knows of and lacks.
+    // The lag is the number of operations that a node knows of but lacks.
     lag: 'graph_missing_operations{job="graph"}',
   },
   faults: ['kill', 'pause', 'restart'],

@@ -14,43 +14,43 @@ import { checkers } from './checked.ts';
 import { MISBEHAVIOURS } from './faults/fault_set.ts';
 import { storedNodeId } from './storage/identity.ts';
 
-/** The first configuration, the same text for every node: `ID@HOST:PORT/PEERPORT,…`. */
-function peersOf({ nodes }: ClusterPlan): string {
+/** Returns the initial membership, which is the same for every node: `ID@HOST:PORT/PEERPORT,…`. */
+function initialMembers({ nodes }: ClusterPlan): string {
   return nodes.map(({ index, host, ports }) => `${index}@${host}:${ports.http}/${ports.peer}`).join(',');
 }
 
-function flagsOf(node: NodePlace, plan: ClusterPlan): Readonly<Record<string, string | number>> {
+function nodeFlags(node: NodePlace, plan: ClusterPlan): Readonly<Record<string, string | number>> {
   const links = plan.links?.filter(({ from }) => from === node.index) ?? [];
   return {
     'node-id': node.index,
     port: node.ports.http!,
     'peer-port': node.ports.peer!,
     host: node.host,
-    peers: peersOf(plan),
+    peers: initialMembers(plan),
     'data-dir': node.dataDirectory,
     'base-dir': plan.sharedDirectory,
-    ...(links.length === 0 ? {} : { dial: links.flatMap((link) => dialsOf(link, plan.nodes.length)).join(',') }),
+    ...(links.length === 0 ? {} : { dial: links.flatMap((link) => proxyAddresses(link, plan.nodes.length)).join(',') }),
   };
 }
 
 /** How often a node can be replaced and still be reached through the proxies. */
 const LIVES_MAX = 8;
 
-/** The node at a place has the place's number as its id at first, and a whole number of cluster sizes more after each `rejoin`. */
-function dialsOf({ to, host, port }: LinkPlan, count: number): string[] {
+/** Maps each id that a link's target may have to its proxy. A node's id starts as its index, and grows by the cluster's size at each `rejoin`. */
+function proxyAddresses({ to, host, port }: LinkPlan, count: number): string[] {
   return Array.from({ length: LIVES_MAX }, (_, life) => `${to + life * count}=${host}:${port}`);
 }
 
 /** A node that was replaced, by `rejoin` or by hand, goes on under the id that its data have. */
 function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
   const id = storedNodeId(node.dataDirectory) ?? node.index;
-  return id === node.index ? command(flagsOf(node, plan), plan) : rejoin(node, plan, id);
+  return id === node.index ? command(nodeFlags(node, plan), plan) : rejoin(node, plan, id);
 }
 
 /** Starts an empty node under a new id. It asks all other nodes of the plan to let it join. */
 function rejoin(node: NodePlace, plan: ClusterPlan, id: number): NodeCommand {
   const others = plan.nodes.filter(({ index }) => index !== node.index);
-  const { peers: _, ...flags } = flagsOf(node, plan);
+  const { peers: _, ...flags } = nodeFlags(node, plan);
   const members = others.map(({ index, host, ports }) => `${index}@${host}:${ports.http}/${ports.peer}`);
   return command({ ...flags, 'node-id': id, join: members.join(',') }, plan);
 }
@@ -81,11 +81,11 @@ async function isLeader(nodeUrl: string): Promise<boolean> {
   const response = await fetch(`${nodeUrl}/_raft/health`, { signal: AbortSignal.timeout(1000) }).catch(() => null);
   if (!response?.ok) return false;
   const health = (await response.json()) as RaftHealth;
-  // Without CheckQuorum's word a leader that was cut off would still call itself one.
+  // A leader that was cut off still calls itself leader, so CheckQuorum must confirm it.
   return health.role === 'leader' && health.has_quorum;
 }
 
-/** As `bombarder cluster resync`: the leader sends this node its snapshot. */
+/** Makes the leader send its snapshot to this node, as `bombarder cluster resync` does. */
 async function forceResync(nodeUrl: string, nodeUrls: readonly string[]): Promise<void> {
   const answers = await Promise.all(nodeUrls.map(isLeader));
   const leader = nodeUrls[answers.indexOf(true)];
@@ -112,7 +112,7 @@ export default {
   paths: { health: '/health', ready: '/ready', probe: '/api/kv?limit=1' },
   metrics: {
     path: '/metrics',
-    // Entries that a follower lacks.
+    // The lag is the number of entries that a follower lacks.
     lag: 'label_replace(max by (job, peer) (raft_follower_lag_entries{job="kv"}), "node", "$1", "peer", "(.*)")',
   },
   roles: { leader: isLeader },

@@ -6,8 +6,8 @@ import type { Invariants } from './invariants.ts';
 import type { SimulatedNode } from './node.ts';
 import type { AvalancheOperation, AvalancheSetup, Letter } from './types.ts';
 
-/** Their timer; it belongs to no node. */
-export const PATIENCE = 1;
+/** The clients' timer, which belongs to no node. */
+export const RECHECK_TIMER = 1;
 
 interface Request {
   readonly transaction: Transaction;
@@ -84,7 +84,7 @@ export class Clients {
   }
 
   #wait(request: Request): void {
-    this.#world.timer(NO_NODE, this.#setup.patienceUs, PATIENCE, request);
+    this.#world.timer(NO_NODE, this.#setup.recheckUs, RECHECK_TIMER, request);
   }
 }
 

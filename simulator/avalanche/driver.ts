@@ -3,7 +3,7 @@ import { consensusRules, type Rules } from '../../services/avalanche/core/rules.
 import type { Input, NodeIndex, Output } from '../../services/avalanche/core/types.ts';
 import { type Driver, type Micros, NO_NODE, type NodeNumber, type NodeRole } from '../types.ts';
 import type { World } from '../world.ts';
-import { Clients, PATIENCE } from './clients.ts';
+import { Clients, RECHECK_TIMER } from './clients.ts';
 import { Conspiracy, LATE, type Late } from './conspiracy.ts';
 import { simulatedDigest, transactionOf } from './digest.ts';
 import { forgedCertificate } from './forgery.ts';
@@ -82,7 +82,7 @@ export class AvalancheDriver implements Driver<Letter, AvalancheOperation, never
 
   timer(node: NodeNumber, what: number, data: unknown): void {
     if (node !== NO_NODE) this.#node(node).timer(what, data);
-    else if (what === PATIENCE) this.#clients.timer(data as Parameters<Clients['timer']>[0]);
+    else if (what === RECHECK_TIMER) this.#clients.timer(data as Parameters<Clients['timer']>[0]);
     else if (what === LATE) {
       const { from, to, letter, sentUs } = data as Late;
       this.#send(from, to, letter, sentUs, this.#conspiracy.delayAgain(to, letter, sentUs));

@@ -22,7 +22,7 @@ const SMALL: SmallLimits<Limits> = {
   variants: [1, 2],
   viewsAhead: [1, 2],
   // A view must be able to grow beyond the delays of a healed network.
-  patience: [8, 12],
+  viewTimeoutFactorMax: [8, 12],
 };
 
 export const LEAST_LIMITS = Object.fromEntries(

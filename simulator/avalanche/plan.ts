@@ -179,7 +179,7 @@ function generateSetup(random: Prng, kind: Kind, nodes: number, adversary: Adver
     tickUs: 10 * MS,
     snapshotHeights: random.pick([1, 3, 10]),
     hostNodes: generateHostNodes(random, kind, nodes - owned.length),
-    patienceUs: 300 * MS,
+    recheckUs: 300 * MS,
     adversary,
   };
 }

@@ -66,8 +66,8 @@ export interface AvalancheSetup {
   readonly tickUs: Micros;
   /** A node writes down the state of its chain after so many checkpoints. */
   readonly snapshotHeights: number;
-  /** A client looks so often whether the node that it asked still knows of its transaction. */
-  readonly patienceUs: Micros;
+  /** The interval at which a client checks whether the node that it asked still knows of its transaction. */
+  readonly recheckUs: Micros;
   readonly adversary: Adversary | null;
 }
 

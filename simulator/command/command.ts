@@ -1,4 +1,4 @@
-/** `simulate`: runs seeds of a system in virtual time; a failing one is made smaller and shown with the command that repeats it. */
+/** `simulate`: runs seeds of a system in virtual time; a failing one is shrunk and shown with the command that repeats it. */
 
 import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';

@@ -4,7 +4,7 @@ import type { Calm } from '../reduction.ts';
 export interface SimulateFlags {
   readonly seeds: number;
   readonly from: number;
-  /** Milliseconds. */
+  /** The time for which seeds are run, in milliseconds. */
   readonly duration?: number;
   readonly seed?: number;
   readonly bug?: string;

@@ -22,7 +22,7 @@ import type { NodeNumber } from '../types.ts';
 import type { World } from '../world.ts';
 import type { CounterMessage, CounterSetup, CounterVariation } from './types.ts';
 
-export const NodeTimer = { patience: 1 } as const;
+export const NodeTimer = { resend: 1 } as const;
 const JOURNAL = 0;
 
 export interface SimulatedOperation extends Operation {
@@ -89,7 +89,7 @@ export class SimulatedNode {
   start(): void {
     this.isUp = true;
     this.#begin();
-    this.#world.timer(this.number, this.#setup.patienceUs, NodeTimer.patience);
+    this.#world.timer(this.number, this.#setup.resendUs, NodeTimer.resend);
   }
 
   crash(): void {
@@ -135,10 +135,10 @@ export class SimulatedNode {
 
   timer(): void {
     // An unanswered message may not have arrived, so treat it as lost. Then ask again for missing entries.
-    if (this.#world.now - this.#sentAt >= this.#setup.patienceUs) this.#author!.lost();
+    if (this.#world.now - this.#sentAt >= this.#setup.resendUs) this.#author!.lost();
     this.#follow();
     this.#flush();
-    this.#world.timer(this.number, this.#setup.patienceUs, NodeTimer.patience);
+    this.#world.timer(this.number, this.#setup.resendUs, NodeTimer.resend);
   }
 
   receive(message: CounterMessage): void {

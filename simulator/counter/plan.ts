@@ -39,7 +39,7 @@ function generateSetup(random: Prng): CounterSetup {
     messageBytes: [MESSAGE_BYTES.usual],
     snapshotMessages: random.pick([5, 20, 100]),
     duplicateWindowUs: random.pick([100 * MS, 120_000 * MS]),
-    patienceUs: random.pick([50 * MS, 200 * MS]),
+    resendUs: random.pick([50 * MS, 200 * MS]),
     attemptUs: random.pick([300 * MS, 1000 * MS]),
     answerLoss: random.pick([0, 0.02, 0.1]),
     unreadable: random.pick([0, 0, 0.01, 0.1]),

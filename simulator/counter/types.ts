@@ -19,7 +19,7 @@ export interface CounterSetup {
   /** The server knows the ids of messages for so long. */
   readonly duplicateWindowUs: Micros;
   /** After this long, a node resends unanswered messages and asks for missing entries. */
-  readonly patienceUs: Micros;
+  readonly resendUs: Micros;
   /** A client gives up waiting for a node after this long. */
   readonly attemptUs: Micros;
   /** Share of the nodes' answers that never reach the client. */

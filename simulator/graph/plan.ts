@@ -17,7 +17,7 @@ const SMALL_LIMITS: SmallLimits<CoreLimits> = {
   messageCharacters: [1, 500],
   sentCharacters: [1, 500],
   wantedOperations: [1, 2, 8],
-  patienceMs: [200, 500],
+  requestTimeoutMs: [200, 500],
   goneMs: [1500, 2500],
   latestOperations: [1, 2],
   bucketIds: [1, 2],

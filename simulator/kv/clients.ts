@@ -17,8 +17,8 @@ const AGAIN_US = 40_000;
 const BACKOFF_FROM = 20;
 /** A rest has a random length, so that the clients do not all come back at once. */
 const REST_US_MAX = 600_000;
-/** A node gives up before its client does: it has this share of the client's patience. */
-const NODE_PATIENCE = 0.8;
+/** A node gives up before its client does: its time-out is this share of the client's. */
+const NODE_TIMEOUT_SHARE = 0.8;
 
 /** Timers of clients; they belong to no node. */
 const ClientTimer = { timeout: 101, again: 102, rested: 103 } as const;
@@ -169,7 +169,7 @@ export class Clients {
   }
 
   #deadlineMs(node: SimulatedNode): number {
-    return node.nowMs + (NODE_PATIENCE * this.#setup.attemptUs) / 1000;
+    return node.nowMs + (NODE_TIMEOUT_SHARE * this.#setup.attemptUs) / 1000;
   }
 
   /** Whether the client still waits for this attempt, and its answer is not lost on the way. */

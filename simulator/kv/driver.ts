@@ -15,12 +15,12 @@ import type { Core } from '../../services/kv/driver/engine.ts';
 import { DataDirectoryError, StorageCorruptError } from '../../services/kv/storage/errors.ts';
 import { type Driver, NO_NODE, type NodeNumber, type NodeRole, type Target } from '../types.ts';
 import type { World } from '../world.ts';
-import { assertNoBlunderAccepted } from './blunders.ts';
 import { Clients } from './clients.ts';
 import { Coverage } from './coverage.ts';
 import { Invariants } from './invariants.ts';
 import { type Found, type NodeParts, type NodeWatcher, SimulatedNode } from './node.ts';
 import { Operator, OperatorTimer } from './operator.ts';
+import { assertNoMistakeAccepted } from './operator_mistakes.ts';
 import { Reference } from './reference.ts';
 import { whatIsMissing } from './rest.ts';
 import type { KvAction, KvOperation, KvPlan, KvSetup, KvVariation } from './types.ts';
@@ -57,7 +57,7 @@ export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWat
     const find = (target: Target) => this.#find(target);
     this.clients = new Clients(world, setup, this.reference, { serving, find });
     const cluster = { nodes: this.nodes, leader: () => this.leader(), find, add: (id: NodeId) => this.#add(id) };
-    this.operator = new Operator(world, cluster, plan.nodes, setup.blunders);
+    this.operator = new Operator(world, cluster, plan.nodes, setup.mistakeShare);
     this.#parts = this.#nodeParts(setup);
   }
 
@@ -207,7 +207,7 @@ export class KvDriver implements Driver<Message, KvOperation, KvAction>, NodeWat
   stepped(node: SimulatedNode, inputs: readonly Input[], output: Output): void {
     this.coverage.stepped(node, inputs, output);
     this.invariants.stepped(node, inputs, output, this.#world.now);
-    assertNoBlunderAccepted(node.id, output);
+    assertNoMistakeAccepted(node.id, output);
   }
 
   applied(node: SimulatedNode, entry: Entry, result: ApplyResult | null): void {

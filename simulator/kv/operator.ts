@@ -5,8 +5,8 @@ import { happens } from '../distribution.ts';
 import { NODES_MAX } from '../network.ts';
 import { NO_NODE, type Target } from '../types.ts';
 import type { World } from '../world.ts';
-import { blunders } from './blunders.ts';
 import type { SimulatedNode } from './node.ts';
+import { operatorMistakes } from './operator_mistakes.ts';
 import type { KvAction } from './types.ts';
 
 /** How often the operator looks after the cluster. */
@@ -48,15 +48,15 @@ export class Operator {
   /** Lost nodes that an intention takes care of. */
   readonly #replaced = new Set<NodeId>();
   readonly #random: Prng;
-  #blunders: number;
+  #mistakeShare: number;
   #nextId: NodeId;
   #changes = 0;
   readonly counts = { 'operator.replaced': 0, 'operator.changes': 0 };
 
-  /** @param blunders see `KvSetup` */
-  constructor(world: World<Message>, cluster: Cluster, founders: number, blunders: number) {
+  /** @param mistakeShare see `KvSetup` */
+  constructor(world: World<Message>, cluster: Cluster, founders: number, mistakeShare: number) {
     this.#random = world.fork('operator');
-    this.#blunders = blunders;
+    this.#mistakeShare = mistakeShare;
     this.#world = world;
     this.#cluster = cluster;
     this.#nextId = founders + 1;
@@ -74,7 +74,7 @@ export class Operator {
   round(): void {
     this.#world.timer(NO_NODE, ROUND_US, OperatorTimer.round);
     for (const node of this.#cluster.nodes.values()) if (node.isLost) this.#replace(node.id);
-    if (happens(this.#random, this.#blunders)) this.#blunder();
+    if (happens(this.#random, this.#mistakeShare)) this.#makeMistake();
     const intention = this.#intentions[0];
     const leader = this.#cluster.leader();
     if (intention === undefined || leader === null) return;
@@ -86,14 +86,14 @@ export class Operator {
   }
 
   healed(): void {
-    this.#blunders = 0;
+    this.#mistakeShare = 0;
   }
 
-  #blunder(): void {
+  #makeMistake(): void {
     const any = this.#random.pick([...this.#cluster.nodes.values()]);
     const node = this.#random.pick([any, this.#cluster.leader() ?? any]);
     if (!node.isUp || node.standsStill) return;
-    for (const input of this.#random.pick(blunders(node.membership))) node.engine!.input(input);
+    for (const input of this.#random.pick(operatorMistakes(node.membership))) node.engine!.input(input);
   }
 
   act(action: KvAction): void {

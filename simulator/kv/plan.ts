@@ -68,7 +68,7 @@ function generateSetup(random: Prng): KvSetup {
     readBytes: random.pick([7, 100, 1024 * 1024]),
     answersAll: random.pick([true, true, false]),
     epochMs: random.pick([0, Date.UTC(2026, 6), Date.UTC(10_000, 0)]),
-    blunders: random.pick([0, 0, 0.2]),
+    mistakeShare: random.pick([0, 0, 0.2]),
   };
 }
 

@@ -2,7 +2,7 @@ import type { Message, NodeId, Term } from '../../services/kv/core/raft/types.ts
 import { InvariantError, type Micros } from '../types.ts';
 import type { SimulatedNode } from './node.ts';
 
-/** Whom a node has heard from without a pause as long as the shortest election time-out. */
+/** The leader that a node has been hearing from, with no gap as long as the shortest election time-out. */
 interface Lease {
   leader: NodeId;
   term: Term;

@@ -30,7 +30,7 @@ export interface KvSetup {
   /** The date of the run, in milliseconds since 1970. */
   readonly epochMs: number;
   /** The share of the operator's rounds in which it gives an order that must be refused, or must do no harm. */
-  readonly blunders: number;
+  readonly mistakeShare: number;
   /** A client gives up waiting for a node after this long, and asks another one if the request has an idempotency key. */
   readonly attemptUs: Micros;
   /** Share of the nodes' answers that never reach the client. */

@@ -2,8 +2,8 @@ import { NO_NODE, type NodeNumber, type Target } from '../types.ts';
 import type { World } from '../world.ts';
 
 const AGAIN_US = 40_000;
-/** A node gives up before its client does: it has this share of the client's patience. */
-const NODE_PATIENCE = 0.8;
+/** A node gives up before its client does: its time-out is this share of the client's. */
+const NODE_TIMEOUT_SHARE = 0.8;
 
 /** They belong to no node. */
 const ClientTimer = { timeout: 101, again: 102, refuse: 103 } as const;
@@ -86,7 +86,7 @@ export abstract class StarClients<Request extends StarRequest, Node extends Aske
   protected wait(request: Request, node: Node, asked: Asked): void {
     const wait: Wait<Request, Node, Asked> = { request, attempt: request.attempts, node, asked };
     this.#world.timer(NO_NODE, this.#attemptUs, ClientTimer.timeout, wait);
-    this.#world.timer(NO_NODE, NODE_PATIENCE * this.#attemptUs, ClientTimer.refuse, wait);
+    this.#world.timer(NO_NODE, NODE_TIMEOUT_SHARE * this.#attemptUs, ClientTimer.refuse, wait);
   }
 
   /** The attempt had no effect; one before it may have had. */

@@ -9,7 +9,7 @@ import type { Failure } from '../types.ts';
 
 const SEEDS = 25;
 const MANY_SEEDS = 1000;
-const LONG_PATIENCE_MS = 1_800_000;
+const LONG_TIMEOUT_MS = 1_800_000;
 
 /**
  * The minimum mean count per run of each event, by its name in `Outcome.stats`. A run in which nothing happens is
@@ -63,7 +63,7 @@ export function testManySeeds(system: string, means: Means, rare: readonly strin
           expect(tally.stats[stat]! / MANY_SEEDS).toBeGreaterThan(least);
         }
       },
-      LONG_PATIENCE_MS,
+      LONG_TIMEOUT_MS,
     );
 
     test('reach every branch of the core that a seed can reach', () => {

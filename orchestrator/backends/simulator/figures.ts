@@ -22,7 +22,7 @@ export class Figures {
   constructor(machines: Machines, system: ModelSystem) {
     this.#machines = machines;
     this.#system = system;
-    this.#first = countsOf(machines);
+    this.#first = readCounters(machines);
     this.#last = this.#first;
   }
 
@@ -35,7 +35,7 @@ export class Figures {
   /** Call after each second of the load. */
   recordSecond(load: SimulatedLoad): void {
     const before = this.#last;
-    const now = countsOf(this.#machines);
+    const now = readCounters(this.#machines);
     const us = 1e6 * this.#machines.count;
     const mainUs = sum(now.partUs) - sum(before.partUs);
     const threadsUs = now.threadsUs - before.threadsUs;
@@ -103,9 +103,9 @@ export class Figures {
   }
 }
 
-type Counts = ReturnType<typeof countsOf>;
+type Counts = ReturnType<typeof readCounters>;
 
-function countsOf({ links, resources }: Machines) {
+function readCounters({ links, resources }: Machines) {
   return {
     messages: links.messages,
     bytes: links.bytes,

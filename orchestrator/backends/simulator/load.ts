@@ -1,11 +1,11 @@
 /** Takes the place of k6: begins iterations when the profile says so, and leaves the same metrics, history and summary. */
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isTimedLine, timedLine } from '../../../checkers/history/timings.ts';
-import type { Operation } from '../../../checkers/types/findings.ts';
+import type { Operation } from '../../../checkers/index.ts';
 import { type LoadSize, plannedOperations, rateAt } from '../../../loadtests/profiles.ts';
 import type { Machines } from '../../../simulator/cluster/machines.ts';
 import type { ModelClients } from '../../../simulator/cluster/types.ts';
+import { isTimedLine, timedLine } from '../../inputs/history/timings.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { historyFile } from '../../model/segment.ts';

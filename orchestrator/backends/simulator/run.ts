@@ -29,7 +29,7 @@ import { Figures } from './figures.ts';
 import { loadModel, refuseFullDisk } from './limits.ts';
 import { SimulatedLoad } from './load.ts';
 import { describeNetwork, networkOf } from './network.ts';
-import { pageOf, Target } from './scraper.ts';
+import { parsePage, Target } from './scraper.ts';
 
 const SCRAPE_MS = 1000;
 const SCRAPES_PER_WRITE = 30;
@@ -118,7 +118,7 @@ class SimulatedRun {
 
   async run(): Promise<void> {
     const { now } = this.#clock;
-    const simulated = assumptionsOf(this.#options.loaded.scenario, this.#network);
+    const simulated = describeAssumptions(this.#options.loaded.scenario, this.#network);
     this.#journal.update({ simulated, startedAt: now(), phases: [{ name: 'starting', from: now() }] });
     this.#options.emit({ type: 'limit', text: simulated });
     try {
@@ -242,11 +242,11 @@ class SimulatedRun {
   async #scrape(at: number): Promise<void> {
     const { own, load, all, nodes } = this.#targets;
     const { metrics, unmodelled } = this.#system;
-    const page = pageOf((await this.#metrics.exposition()).body, unmodelled).set('up', 1);
+    const page = parsePage((await this.#metrics.exposition()).body, unmodelled).set('up', 1);
     if (this.#load && this.#figures) page.set('gameday_machine_processors_ratio{by="run"}', this.#figures!.processors);
     own.record(at, page);
     load.record(at, this.#load?.page() ?? new Map());
-    all.record(at, pageOf((await metrics.exposition()).body, unmodelled));
+    all.record(at, parsePage((await metrics.exposition()).body, unmodelled));
     for (const node of this.#cluster.nodes) nodes[node.index]!.record(at, node.scrape());
   }
 
@@ -284,7 +284,7 @@ function hardwareOf({ simulator }: Scenario): Hardware {
   return { ...HARDWARE, cores, isShared, costFactor, linkBytesPerUs: linkBytesPerSecond / 1e6 };
 }
 
-function assumptionsOf(scenario: Scenario, network: NetworkProfile): string {
+function describeAssumptions(scenario: Scenario, network: NetworkProfile): string {
   const { mode, sampled, entries, linkBytesPerSecond } = scenario.simulator!;
   const { cores, isShared, costFactor } = hardwareOf(scenario);
   const machines = `${isShared ? 'all on one machine' : 'each on its own machine'} with ${cores} core${cores === 1 ? '' : 's'}`;

@@ -12,7 +12,7 @@ export type Page = ReadonlyMap<string, number | ExponentialHistogram>;
 const REPEAT_MS = 5000;
 
 /** Parses prom-client's text format, without the metrics whose names match `leftOut`. */
-export function pageOf(text: string, leftOut?: RegExp): Map<string, number> {
+export function parsePage(text: string, leftOut?: RegExp): Map<string, number> {
   const page = new Map<string, number>();
   for (const { name, series, value } of samplesOf(text)) if (!leftOut?.test(name)) page.set(series, value);
   return page;

@@ -16,7 +16,7 @@ export function searchSpaceOf(manifest: Promising, parameters: ParameterValues =
 }
 
 /**
- * Checks what the two fields are for these parameters. The loader of scenarios does so for each run.
+ * Validates `claims` and `search` for these parameters. The loader of scenarios does so for each run.
  * @throws MANIFEST_INVALID
  */
 export async function checkPromises(manifest: Promising, parameters: ParameterValues = {}): Promise<void> {

@@ -52,7 +52,7 @@ function isList(command: Command): command is Extract<Command, readonly unknown[
   return Array.isArray(command);
 }
 
-/** A misspelt setting would be dropped unnoticed. A command with `arguments` and `environment` may have further fields. */
+/** Refuses a misspelt setting, which would otherwise be dropped unnoticed. A command with `arguments` and `environment` may have further fields. */
 function refuseUnknownSettings(settings: object, field: string): void {
   if ('arguments' in settings && 'environment' in settings) return;
   const unknown = Object.keys(settings).find((name) => !SETTINGS.includes(name));

@@ -9,30 +9,30 @@ import { completeCommand, completeCommands } from './command.ts';
 /** The most processes that a manifest may ask for. */
 export const COUNT_MAX = 99;
 const COUNT_DEFAULT = 3;
-/** A count allows at least this many nodes, and otherwise three times itself. */
+/** With `nodes: N`, a scenario may have up to 3 × N nodes, or this many if that is more. */
 const RANGE_END_MIN = 9;
 /** The documented ports of `up` are 18100, 18200 …, where no common server listens by default. */
 const FIRST_PORT = 18_100;
 const PORT_STEP = COUNT_MAX + 1;
 const USUAL_FAULTS = ['kill', 'pause', 'restart'] as const;
 
-/** @param system has the shape that `schema.ts` checks. @param home absolute */
+/** @param system a manifest that `schema.ts` has accepted @param home an absolute path */
 export function completeManifest(system: System, home: string): SystemManifest {
   const { user, start, setUp, sidecars, connect, rejoin, backing, programs, ...rest } = system;
   return {
     ...rest,
-    ...functionsOf(system),
+    ...wrapFunctions(system),
     title: system.title ?? system.name,
-    nodes: countOf(system),
-    ports: (system.ports ?? ['http']).map(portOf),
+    nodes: completeCount(system),
+    ports: (system.ports ?? ['http']).map(completePort),
     ...(system.faults === undefined && !isLongForm(system) && { faults: usualFaults(system) }),
     defaultScenario: system.defaultScenario ?? defaultScenarioIn(home, scenarioFolder(system.files)),
     files: { ...system.files, rules: system.files?.rules ?? [] },
   };
 }
 
-/** The manifest's functions, which get a plan with parameters and return complete commands. */
-function functionsOf(system: System): Partial<SystemManifest> {
+/** Wraps the manifest's functions, so that they get a plan with parameters and return complete commands. */
+function wrapFunctions(system: System): Partial<SystemManifest> {
   const { user, start, setUp, sidecars, connect, rejoin, backing, programs } = system;
   const planOf = (plan: ClusterPlan) => ({
     ...plan,
@@ -61,7 +61,7 @@ function functionsOf(system: System): Partial<SystemManifest> {
   };
 }
 
-function countOf({ nodes, compose, elsewhere }: System): SystemManifest['nodes'] {
+function completeCount({ nodes, compose, elsewhere }: System): SystemManifest['nodes'] {
   if (typeof nodes === 'object') return nodes;
   const count = nodes ?? compose?.services.length ?? elsewhere?.targets.length ?? COUNT_DEFAULT;
   if (compose !== undefined) return { default: count, min: count, max: count };
@@ -69,7 +69,7 @@ function countOf({ nodes, compose, elsewhere }: System): SystemManifest['nodes']
   return { default: count, min: 1, max: Math.max(count, rangeEnd) };
 }
 
-function portOf(port: string | PortPlan, place: number): PortPlan {
+function completePort(port: string | PortPlan, place: number): PortPlan {
   return typeof port === 'string' ? { name: port, first: FIRST_PORT + place * PORT_STEP } : port;
 }
 
@@ -79,14 +79,14 @@ function isLongForm({ title, nodes, ports, defaultScenario, files }: System): bo
   return hasNumbers && title !== undefined && defaultScenario !== undefined && files?.rules !== undefined;
 }
 
-/** Those of `USUAL_FAULTS` that Gameday can inject into the system's nodes. */
+/** Returns those of `USUAL_FAULTS` that Gameday can inject into the system's nodes. */
 function usualFaults({ start, compose, elsewhere, paths, connect }: System): SystemManifest['faults'] {
   if (start !== undefined || compose !== undefined) return USUAL_FAULTS;
   const showsPause = (paths?.ready ?? paths?.health ?? connect) !== undefined;
   return USUAL_FAULTS.filter((kind) => missingHooks(kind, elsewhere)?.length === 0 && (kind !== 'pause' || showsPause));
 }
 
-/** In a home without scenarios it is a path, so that the error names the file to write. */
+/** Chooses the default scenario. In a home without scenarios it returns a path, so that the error names the file to write. */
 function defaultScenarioIn(home: string, folder: string): string {
   const catalogue = new ScenarioCatalogue(home, { folder });
   const all = catalogue.list();

@@ -8,7 +8,7 @@ type ConnectInFile = NonNullable<SystemManifest['connect']> & { readonly file?: 
 /** A manifest with `connectFor: 'workloads'`. It has no `connect` until a workload asks for it. */
 type Deferring = SystemManifest & { readonly deferredConnect?: ConnectInFile };
 
-/** Adds the defaults. The manifest's own `roles` and `checkers` take precedence. @param file absolute */
+/** Adds the defaults. The manifest's own `roles` and `checkers` take precedence. @param file the manifest's absolute path */
 export function withConnection(manifest: SystemManifest, file: string): Deferring {
   const { connect, ...others } = manifest;
   if (connect === undefined) return manifest;
@@ -16,7 +16,7 @@ export function withConnection(manifest: SystemManifest, file: string): Deferrin
   return manifest.connectFor === 'workloads' ? { ...others, deferredConnect: inFile } : connected(others, inFile);
 }
 
-/** The manifest as a ready-made workload sees it. With `connectFor: 'workloads'`, `checkers` belong to the scripts. */
+/** Returns the manifest as a ready-made workload sees it. With `connectFor: 'workloads'`, `checkers` belong to the scripts. */
 export function forWorkloads(manifest: Deferring): SystemManifest {
   const { deferredConnect, checkers, ...others } = manifest;
   return deferredConnect === undefined ? manifest : connected(others, deferredConnect);
@@ -31,7 +31,7 @@ function connected(manifest: SystemManifest, connect: ConnectInFile): SystemMani
   };
 }
 
-/** The file whose default export has the manifest's `connect`; undefined without one. */
+/** Returns the file whose default export has the manifest's `connect`, or undefined if it has no `connect`. */
 export function fileOfConnect({ connect }: SystemManifest): string | undefined {
   return (connect as ConnectInFile | undefined)?.file;
 }

@@ -47,23 +47,23 @@ writeFileSync(
     memoryBytes: () => 0,
     create({ machines }) {
       const entries = [];
-      const process = {
+      const process = (_, index) => ({
         start() {},
         crash() {},
         obey() {},
         isReady: () => true,
-        gauges: () => ({}),
+        gauges: () => ({ bare_leading: index === 0 ? 1 : 0 }),
         progress: () => entries.length,
         state: () => ({ appliedIndex: entries.length, hash: 'same' }),
         entries: () => entries,
-      };
+      });
       const iterate = (onEnd) =>
         machines.after(2000, () => {
           entries.push({ key: 'k' + entries.length, value: 'v' });
           onEnd(true, [{ ...entries.at(-1), node: 0 }]);
         });
       return {
-        processes: Array.from({ length: machines.count }, () => process),
+        processes: Array.from({ length: machines.count }, process),
         clients: { counts: {}, iterate },
         metrics: { exposition: async () => ({ body: '' }) },
         unmodelled: /^http_/,
@@ -113,7 +113,7 @@ test("the simulator runs the manifest's model", async () => {
   const scenario = join(dirname(system), 'scenarios/simulated.yaml');
   const load = '{ script: steady.ts, rate: 20/s, duration: 30s }';
   writeFileSync(scenario, `version: 2\nid: simulated\ntitle: Simulated\nsystem: bare\nload: ${load}\n`);
-  const { stdout, stderr } = await playground.run('run', scenario, '--system', system, '--backend', 'simulator');
-  expect(stdout + stderr).toContain('0 of 600 acknowledged writes are lost');
+  const ended = await playground.run('run', scenario, '--system', system, '--backend', 'simulator');
+  expect(ended).toMatchObject({ code: 0, stderr: expect.stringContaining('600 acknowledged writes: none lost') });
   expect(playground.record().simulated).toContain('Simulated in virtual time');
 }, 180_000);

@@ -7,7 +7,7 @@ import { GamedayError } from '../../model/error.ts';
 import { describeValues } from '../../model/parameters.ts';
 
 /**
- * The names to obtain; none if Gameday does not start the nodes.
+ * Returns the names of the programs to obtain; none if Gameday does not start the nodes.
  * @throws MANIFEST_INVALID if the manifest's function throws, or returns anything but names of programs
  */
 export function programsOf(manifest: SystemManifest, parameters: ParameterValues = {}): readonly string[] {

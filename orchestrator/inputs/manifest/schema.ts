@@ -177,7 +177,7 @@ const FIELDS = {
 
 export const MANIFEST_SHAPE = object(FIELDS);
 
-/** Everything that is wrong with what a file exports as its manifest, one sentence each. `home` is absolute. */
+/** Returns a sentence for each mistake in the manifest that a file exports. `home` is absolute. */
 export function manifestProblems(exported: unknown, home: string): string[] {
   const version = (exported as { readonly version?: unknown } | null)?.version;
   // The fields of another version may mean something else, so they are not checked.
@@ -244,12 +244,12 @@ function* inconsistencies(manifest: SystemManifest): Iterable<string> {
     yield 'it has both `start` and `elsewhere`: remove one. To use running nodes for once, keep `start` and use `--targets URL,…`';
     return;
   }
-  for (const kind of manifest.faults ?? []) yield* hooksOf(kind, manifest);
+  for (const kind of manifest.faults ?? []) yield* hookMistakes(kind, manifest);
   for (const target of elsewhere?.targets ?? []) yield* portOf(target, manifest);
   for (const mistake of duplicateTargets(elsewhere?.targets ?? [])) yield `\`elsewhere.targets\`: ${mistake}`;
 }
 
-function* hooksOf(kind: ProcessFaultKind, manifest: SystemManifest): Iterable<string> {
+function* hookMistakes(kind: ProcessFaultKind, manifest: SystemManifest): Iterable<string> {
   if (manifest.elsewhere === undefined) return;
   const missing = missingHooks(kind, manifest.elsewhere);
   if (missing === null) yield `\`faults\` has "${kind}", which needs \`start\``;

@@ -32,7 +32,7 @@ const SHAPES = {
 export const CLAIMS = union([callable('(parameters) => claims, or an object'), SHAPES.claims]);
 export const SEARCH = union([callable('(parameters) => limits, or an object'), SHAPES.search]);
 
-/** Everything that is wrong with the two fields for these values of all parameters, one sentence each. */
+/** Returns a sentence for each mistake in `claims` and `search`, for these values of all parameters. */
 export function promiseMistakes(
   manifest: Pick<SystemManifest, 'name' | 'parameters' | 'claims' | 'search'>,
   parameters: ParameterValues,

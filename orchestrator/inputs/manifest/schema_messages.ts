@@ -4,7 +4,7 @@ import { suggestion } from '../../model/problems.ts';
 
 /** One sentence for each mistake in a manifest's fields. */
 export function schemaMistakes(schema: z.ZodType, it: unknown): string[] {
-  const sentences = (schema.safeParse(it, { reportInput: true }).error?.issues ?? []).flatMap(sentencesOf);
+  const sentences = (schema.safeParse(it, { reportInput: true }).error?.issues ?? []).flatMap(describeIssue);
   // A misspelt field that is required is one mistake, not two.
   const misspelt = sentences.flatMap((each) => [
     ...each.matchAll(/^unknown field .* in (.+) — did you mean "(.+)"\?$/g),
@@ -12,7 +12,7 @@ export function schemaMistakes(schema: z.ZodType, it: unknown): string[] {
   return sentences.filter((each) => !misspelt.some(([, where, field]) => each === lacking(where!, field!)));
 }
 
-function sentencesOf(issue: z.core.$ZodIssue): string[] {
+function describeIssue(issue: z.core.$ZodIssue): string[] {
   const { path, message, input } = issue;
   const here = nameOf(path);
   const around = nameOf(path.slice(0, -1));
@@ -27,7 +27,7 @@ function sentencesOf(issue: z.core.$ZodIssue): string[] {
   // Every union in the manifest's schema has an object or a list as the second of its two options.
   if (issue.code === 'invalid_union')
     return issue.errors[typeof input === 'object' ? 1 : 0]!.flatMap((inner) =>
-      sentencesOf({ ...inner, path: [...path, ...inner.path] }),
+      describeIssue({ ...inner, path: [...path, ...inner.path] }),
     );
   if (input === undefined && typeof key === 'string') return [lacking(around, key)];
   const shown = typeof input === 'function' ? 'a function' : (JSON.stringify(input) ?? 'nothing');

@@ -90,7 +90,7 @@ export class Systems {
   }
 }
 
-/** Alerting and recording rule files, absolute: those that all share, and the system's own. */
+/** Returns the absolute paths of the shared rule files and of the system's own. */
 export function ruleFiles(root: string, home: string, own: readonly string[]): string[] {
   const files = [...SHARED_RULES.map((file) => join(root, file)), ...own.map((file) => join(home, file))];
   return [...new Set(files)];
@@ -126,7 +126,7 @@ export function systemTools({ tools = [] }: SystemManifest): ToolName[] {
   return [...tools] as ToolName[];
 }
 
-/** Paths for `ClusterPlan.tools`. */
+/** Returns the paths for `ClusterPlan.tools`. */
 export function toolPaths(
   manifest: SystemManifest,
   obtained: ReadonlyMap<ToolName, ObtainedTool>,
@@ -134,7 +134,7 @@ export function toolPaths(
   return Object.fromEntries(systemTools(manifest).map((name) => [name, obtained.get(name)!.path]));
 }
 
-/** Scripts that can be run, as a scenario names them: by their path below the folder of the scripts. */
+/** Returns the load scripts by the names that a scenario gives them, which are paths below the folder of the scripts. */
 export function loadScripts(home: string, manifest: SystemManifest): string[] {
   const folder = join(home, manifest.files.loadtests ?? 'loadtests');
   return globSync('**/*.{ts,js,mjs}', { cwd: folder, ignore: '**/node_modules/**' })

@@ -28,7 +28,7 @@ export const LIMITS: Limits = {
   earlyStatements: 8,
   variants: 4,
   viewsAhead: 16,
-  patience: 32,
+  viewTimeoutFactorMax: 32,
 };
 
 /** @throws if the limits contradict each other */

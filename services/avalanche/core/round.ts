@@ -40,15 +40,15 @@ export interface RoundParts {
 }
 
 /**
- * What has to come before a round says anything or leaves its view, if no node contradicts itself and no vertex is missing. Until then
+ * The thresholds below which a round stays silent and in its view, if no node contradicts itself and no vertex is missing. Until then
  * reports and ballots may be given late, in their order, and ticks may be left out, except the last one after `hasReported`.
- * The simulator uses this. A proposal always ends a lull.
+ * The simulator uses this. A proposal always ends an idle period.
  */
-export interface Lull {
+export interface IdlePeriod {
   readonly tick: number;
-  /** So many undecided transactions, at a tick. */
+  /** The period ends at a tick with this many undecided transactions. */
   readonly transactions: number;
-  /** Further reports of so much stake, or one of `reports`. */
+  /** The period ends with further reports of this much stake, or with one of `reports`. */
   readonly reportStake: number;
   readonly reports: readonly Id[];
   readonly ballotStake: number;
@@ -210,8 +210,8 @@ export class Round {
     }
   }
 
-  /** Holds after `advance`. */
-  lull(): Lull {
+  /** Returns the thresholds of the idle period. They are valid only directly after `advance`. */
+  idlePeriod(): IdlePeriod {
     const { quorum, total } = this.#parts.electorate;
     const { stake } = this.#reported;
     const never = Number.POSITIVE_INFINITY;
@@ -303,7 +303,7 @@ export class Round {
   }
 
   #enter(view: number, tick: number): void {
-    const ticks = Math.ceil(this.#parts.config.viewTicks * Math.min(this.#limits.patience, 1.5 ** view));
+    const ticks = Math.ceil(this.#parts.config.viewTicks * Math.min(this.#limits.viewTimeoutFactorMax, 1.5 ** view));
     this.#view = view;
     this.#viewEndTick = tick + ticks;
     this.#absentTicks = Math.max(ABSENT.share * ticks, Math.min(ticks / 2, ABSENT.ticksMin));

@@ -283,7 +283,7 @@ export interface Limits {
   /** Views beyond that of this node of which ballots and proposals are kept. */
   readonly viewsAhead: number;
   /** A view waits at most this number of times as long as the first one. */
-  readonly patience: number;
+  readonly viewTimeoutFactorMax: number;
 }
 
 export interface ConsensusConfig {

@@ -18,7 +18,7 @@ const ATTEMPT_SHARE = 0.4;
 
 type OnEnd = Parameters<ModelClients['iterate']>[0];
 
-/** Does what the users of `loadtests/avalanche/user.ts` do. */
+/** Imitates the virtual users of `loadtests/avalanche/user.ts`. */
 export class Clients implements ModelClients {
   readonly #network: Network;
   readonly #processes: readonly Process[];
@@ -49,7 +49,7 @@ export class Clients implements ModelClients {
       const node = this.#entryAt(place);
       const timeoutUs = Math.min(Math.round(ATTEMPT_SHARE * this.#deadlineUs), endUs - machines.now);
       this.#ask(node, transaction, 'accepted', timeoutUs, (answer) => {
-        if (answer === 'accepted' || answer === 'final') return onEnd(true, [entryOf(transaction, node)]);
+        if (answer === 'accepted' || answer === 'final') return onEnd(true, [toEntry(transaction, node)]);
         const waitUs = Math.round(1e6 * backoffSeconds(number, this.#random));
         if (answer === 'rejected' || machines.now + waitUs >= endUs) return onEnd(false, []);
         machines.after(waitUs, () => attempt(place + 1, number + 1));
@@ -63,18 +63,18 @@ export class Clients implements ModelClients {
     const node = this.#entryAt(this.#anyPlace());
     this.#ask(node, transaction, 'accepted', this.#deadlineUs, (answer) => {
       const ok = answer === 'accepted' || answer === 'final';
-      onEnd(ok, ok ? [entryOf(transaction, node)] : []);
+      onEnd(ok, ok ? [toEntry(transaction, node)] : []);
     });
   }
 
   spendTwice(onEnd: OnEnd): void {
     const first = this.#anyPlace();
     const answers: Answer[] = [];
-    const final: ReturnType<typeof entryOf>[] = [];
+    const final: ReturnType<typeof toEntry>[] = [];
     for (const [place, transaction] of this.#next(2).entries()) {
       const node = this.#entryAt(first + place);
       this.#ask(node, transaction, 'final', this.#deadlineUs, (answer) => {
-        if (answer === 'final') final.push(entryOf(transaction, node));
+        if (answer === 'final') final.push(toEntry(transaction, node));
         if (answers.push(answer) < 2) return;
         this.counts.double_spends = (this.counts.double_spends ?? 0) + (final.length === 2 ? 1 : 0);
         onEnd(final.length === 1 && answers.includes('rejected'), final);
@@ -90,7 +90,7 @@ export class Clients implements ModelClients {
     return this.#entries[place % this.#entries.length]!;
   }
 
-  /** Transactions that spend the same new input. */
+  /** Returns `length` transactions that all spend the same new input. */
   #next(length: number): Transaction[] {
     const number = this.#iterations++;
     const account = Math.floor(number / SEQUENCE_WINDOW);
@@ -98,7 +98,7 @@ export class Clients implements ModelClients {
     return Array.from({ length }, (_, payload) => transactionOf(account, [sequence], payload));
   }
 
-  /** Calls back once. */
+  /** Submits a transaction to a process, and calls back exactly once. */
   #ask(
     node: number,
     transaction: Transaction,
@@ -125,6 +125,6 @@ export class Clients implements ModelClients {
   }
 }
 
-function entryOf(transaction: Transaction, node: number) {
+function toEntry(transaction: Transaction, node: number) {
   return { key: inputsOf(transaction)[0]!, value: transaction.id, node };
 }

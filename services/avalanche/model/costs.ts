@@ -31,7 +31,7 @@ const AGREEMENT = 5;
 const APPLYING = 6;
 const TICKS = 7;
 
-/** In microseconds. */
+/** The cost of each kind of work, in microseconds. */
 export const COSTS = {
   /** Thread pool: one ML-DSA-65 signing attempt, a verification, a commit, and each transaction in a commit. */
   attempt: 231,
@@ -52,9 +52,9 @@ export const COSTS = {
   intake: 3.49,
   final: 5.13,
   report: 23.5,
-  /** Timed on its own, since networks that fit on one machine have no relays. */
+  /** A seal was timed on its own, since networks that fit on one machine have no relays. */
   seal: 5,
-  /** The same for tunnels: to encrypt or decrypt a frame. */
+  /** Encrypting or decrypting a frame of a tunnel was also timed on its own. */
   tunnel: 14,
 };
 
@@ -68,20 +68,20 @@ const WRITES_PER_BYTE = 2;
 
 interface CostsParts {
   readonly machines: { readonly resources: Resources; readonly hardware: Hardware };
-  /** The number of processes that each reaches through tunnels. */
+  /** The number of peers that a process reaches through tunnels. */
   readonly farPeers?: number;
   readonly costs: CostTable;
   readonly random: Prng;
 }
 
-/** Gives the processes their work. `index` is the process. A method that returns a time says when that is done. */
+/** Charges work to the process at `index`. A method that returns a time says when that work is done. */
 export class Costs {
   readonly #resources: Resources;
   readonly #us: CostTable;
   readonly #random: Prng;
-  /** In each tick. */
+  /** The time that a process spends on its tunnels' receipts in each tick. */
   readonly #receiptsUs: Micros;
-  /** What all processes together have put into their archives. */
+  /** The bytes that all processes together have written to their archives. */
   storedBytes = 0;
 
   constructor({ machines, farPeers = 0, costs, random }: CostsParts) {
@@ -93,45 +93,45 @@ export class Costs {
     this.#random = random;
   }
 
-  /** With the client's signature. */
+  /** Charges for a client's request, including the verification of its signature. */
   request(index: number): Micros {
     this.#resources.work(index, REQUESTS, this.#us.request + this.#us.job, 2);
     return this.#verify(index, 1);
   }
 
-  /** A request that is not read. */
+  /** Charges for a request that is refused without being read. */
   refuse(index: number): Micros {
     this.#resources.work(index, REQUESTS, this.#us.request / 4);
     return this.#resources.freeAt(index);
   }
 
-  /** A vertex of its own, until it is signed and durable. */
+  /** Charges for signing and storing a vertex that the process issues. */
   issue(index: number, transactions: number): Micros {
     const { vertex, transaction, job } = this.#us;
     this.#resources.work(index, STORING, vertex + transactions * transaction + job);
     return this.write(index, this.#sign(index), transactions);
   }
 
-  /** Another statement of its own, until it is signed and durable. */
+  /** Charges for signing and storing any other statement of the process. */
   sign(index: number): Micros {
     this.#resources.work(index, AGREEMENT, this.#us.statement + this.#us.job);
     return this.write(index, this.#sign(index), 0);
   }
 
-  /** A vertex of another process, until it is verified. */
+  /** Charges for reading and verifying another process's vertex. */
   read(index: number, transactions: number): Micros {
     const { vertex, transaction, job } = this.#us;
     this.#resources.work(index, STORING, vertex + job + transactions * (transaction + job));
     return this.#verify(index, 1 + transactions);
   }
 
-  /** One that is here already. */
+  /** Charges for reading a vertex that the process already has. */
   readAgain(index: number, transactions: number): Micros {
     this.#resources.work(index, STORING, transactions * this.#us.transaction);
     return this.#resources.freeAt(index);
   }
 
-  /** Until a vertex that is written at a time is durable, or a statement if there are no transactions. */
+  /** Returns when a vertex that is written at `atUs` becomes durable. Without transactions, the write is a statement. */
   write(index: number, atUs: Micros, transactions: number): Micros {
     const resources = this.#resources;
     const { commit, committed, job } = this.#us;
@@ -165,7 +165,7 @@ export class Costs {
     this.#resources.background(index, transactions * cleanUp, burst);
   }
 
-  /** @param isStored at once, as reports and proposals are. Ballots are stored later, as a basis or in a certificate. */
+  /** @param isStored whether it is stored at once, as reports and proposals are. Ballots are stored later, as a basis or in a certificate. */
   takeStatement(index: number, isStored: boolean, bytes: number): void {
     this.#resources.work(index, AGREEMENT, this.#us.step);
     this.#store(index, 0, bytes);
@@ -176,12 +176,12 @@ export class Costs {
     this.#resources.work(index, APPLYING, transactions * this.#us.final + reports * this.#us.report);
   }
 
-  /** The core asks, answers, or counts an answer. */
+  /** Charges for one step in which the core sends a query, answers one, or counts an answer. */
   step(index: number): void {
     this.#resources.work(index, POLLS, this.#us.step);
   }
 
-  /** To make or check them. */
+  /** Charges for making or checking `count` seals. */
   seals(index: number, count: number): void {
     this.#resources.work(index, POLLS, count * this.#us.seal);
   }
@@ -192,30 +192,30 @@ export class Costs {
     return this.#resources.write(index, atUs, WRITES_PER_BYTE * bytes);
   }
 
-  /** In the pool, when the main thread has done its work. */
+  /** Signs in the thread pool, after the main thread has done its queued work. */
   #sign(index: number): Micros {
     const attempts = Math.max(1, Math.ceil(Math.log(1 - this.#random.float()) / Math.log(1 - 1 / ATTEMPTS)));
     return this.#resources.compute(index, this.#resources.freeAt(index), 1, attempts * this.#us.attempt, true);
   }
 
-  /** The same. */
+  /** Verifies in the thread pool, after the main thread has done its queued work. */
   #verify(index: number, signatures: number): Micros {
     const atUs = this.#resources.freeAt(index);
     return signatures === 0 ? atUs : this.#resources.compute(index, atUs, signatures, this.#us.verify);
   }
 }
 
-/** Lengths, tags and small numbers of an envelope or a record. */
+/** The bytes for the lengths, tags and small numbers of an envelope or a record. */
 const HEAD_BYTES = 12;
 const NODE_BYTES = 2;
 const TRANSACTION_BYTES = 250 + PUBLIC_KEY_BYTES + SIGNATURE_BYTES + HEAD_BYTES;
 
-/** Sizes on the wire. */
+/** The sizes of messages on the wire. */
 export const BYTES = {
   vertex: (transactions: number) => HEAD_BYTES + ID_BYTES + SIGNATURE_BYTES + transactions * TRANSACTION_BYTES,
   query: (vertices: number) => HEAD_BYTES + vertices * ID_BYTES,
   votes: (nodes: number, vertices: number) => HEAD_BYTES + nodes * NODE_BYTES + vertices,
-  /** @param nodes in each process */
+  /** @param nodes the number of nodes in each process */
   sealed: (nodes: number, processes: number) => HEAD_BYTES + ID_BYTES + processes * (nodes * NODE_BYTES + SEAL_BYTES),
   progress: HEAD_BYTES + ID_BYTES,
   want: (ids: number) => HEAD_BYTES + ids * ID_BYTES,

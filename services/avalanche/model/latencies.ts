@@ -1,7 +1,7 @@
 import type { Quantiles } from '../../../simulator/cluster/types.ts';
 import type { Micros } from '../../../simulator/types.ts';
 
-/** The way of a transaction to its acceptance, in this order. */
+/** The stages that a transaction passes before it is accepted, in order. */
 const TERMS = [
   'waiting for a batch',
   'signing and storing the vertex',
@@ -9,7 +9,7 @@ const TERMS = [
   'work and queues during the polls',
   'waiting for a regular poll or a checkpoint',
 ];
-/** The terms are the mean of the transactions between these ranks. */
+/** Each term is averaged over the transactions whose latency is between these quantiles. */
 const AROUND_P95 = [0.94, 0.96] as const;
 
 /** The latencies of all transactions, measured from submission at the process that took them. */
@@ -17,10 +17,10 @@ export class Latencies {
   readonly accepted: Micros[] = [];
   readonly confirmed: Micros[] = [];
   readonly final: Micros[] = [];
-  /** For each of `accepted`, a time for each term; incomplete if they are not followed. */
+  /** A time for each term of each accepted transaction. The list is incomplete if the mode does not track terms. */
   readonly #terms: Micros[] = [];
 
-  /** @param terms all but the first, which is the rest */
+  /** @param terms the times of all terms but the first, which is the remainder of `totalUs` */
   accept(totalUs: Micros, terms: readonly Micros[] | undefined): void {
     this.accepted.push(totalUs);
     if (terms !== undefined)
@@ -33,7 +33,7 @@ export class Latencies {
       );
   }
 
-  /** In seconds. */
+  /** Returns the mean of each term around the p95, in seconds. */
   terms(): Record<string, number> {
     const { accepted } = this;
     if (accepted.length === 0 || this.#terms.length < accepted.length * TERMS.length) return {};

@@ -24,16 +24,16 @@ export interface Holdings {
   readonly processes: number;
   /** Transactions of the whole network that are not final. */
   readonly open: number;
-  /** All so far. */
+  /** The number of vertices that have been issued so far. */
   readonly vertices: number;
 }
 
-/** The grid of a network that is too large for connections between all its processes. */
+/** Returns the grid of a network that is too large for a full mesh, and otherwise null. */
 export function gridOf({ nodes, processes }: Pick<Holdings, 'nodes' | 'processes'>): Grid | null {
   return processes > defaultMeshMax(nodes / processes) ? new Grid(processes) : null;
 }
 
-/** An estimate for one process. */
+/** Estimates the memory of one process. */
 export function memoryBytes(holdings: Holdings): number {
   const { nodes, processes, open, vertices } = holdings;
   const neighbours = gridOf(holdings)?.neighboursMax ?? processes - 1;

@@ -12,7 +12,7 @@ import { gridOf, memoryBytes } from './memory.ts';
 import type { Network, Process } from './network.ts';
 import { ScaledNetwork } from './scaled/network.ts';
 
-/** QR-Avalanche as a scenario runs it: processes with many nodes each. */
+/** The model of QR-Avalanche for `--backend simulator`. As in a real run, each process hosts many nodes. */
 export const avalancheCluster: ClusterModel = {
   scripts: Object.keys(SCRIPTS),
   misbehaviours: MISBEHAVIOURS.filter((name) => attacksIn([name]) !== null),
@@ -63,7 +63,7 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
   const totals = showTotals(network, processes, hostile, metrics, options.wholeTime ?? 1);
   const { latencies, issued } = network;
   return {
-    processes: processes.map((_, index) => modelOf(network, processes, index, hostile)),
+    processes: processes.map((_, index) => wrapProcess(network, processes, index, hostile)),
     clients: new Clients(network, processes, options),
     metrics,
     unmodelled:
@@ -81,7 +81,7 @@ export function createSystem(options: ModelOptions, costs = COSTS): ModelSystem 
   };
 }
 
-function modelOf(
+function wrapProcess(
   { machines, hostNodes }: Network,
   processes: readonly Process[],
   index: number,
@@ -119,7 +119,7 @@ function modelOf(
   };
 }
 
-/** Sets the gauges of all processes together before each scrape: sums, or the worst. */
+/** Before each scrape, sets each gauge to the sum or to the worst value of all processes. */
 function showTotals(
   network: Network,
   processes: readonly Process[],

@@ -27,13 +27,13 @@ export interface Network {
 
 export interface Process {
   readonly requests: Requests;
-  /** The last checkpoint that it knows. */
+  /** The height of the last checkpoint that the process knows. */
   readonly height: Height;
   readonly last: Id;
   readonly view: number;
-  /** Whether it knows a transaction that is not decided. */
+  /** Whether the process knows an undecided transaction. */
   readonly isBusy: boolean;
-  /** For how long a transaction may wait for its batch. */
+  /** The longest time that a transaction waits for its batch. */
   readonly pauseMs: number;
   start(): void;
   crash(): void;

@@ -30,7 +30,7 @@ export class Requests {
   readonly #process: number;
   readonly #crowd: Crowd;
   readonly #open = new Map<Id, Request>();
-  /** Those that are in no stored vertex yet, oldest first. */
+  /** The requests that are in no stored vertex yet, oldest first. */
   readonly #unstored = new Set<Request>();
 
   constructor(network: NetworkView, index: number) {
@@ -58,7 +58,7 @@ export class Requests {
     return this.#open.values();
   }
 
-  /** By the limits of `services/avalanche/host/clients.ts`. @param pauseMs of the batches */
+  /** Applies the admission limits of `services/avalanche/host/clients.ts`. @param pauseMs the pause between two batches */
   admits(pauseMs: number): boolean {
     const { resources, now } = this.#network.machines;
     const [oldest] = this.#unstored;
@@ -73,7 +73,7 @@ export class Requests {
     return false;
   }
 
-  /** Only vertices that are sent directly are timed. */
+  /** Returns the backlog that a third of the processes have. It is 0 with relays, since only directly sent vertices are timed. */
   #elsewhereUs(): Micros {
     const { machines } = this.#network;
     if (machines.count > DIRECT_MAX) return 0;
@@ -83,7 +83,7 @@ export class Requests {
     return ofAThird(backlogs, stakes);
   }
 
-  /** @returns whether it is new */
+  /** Adds a client's request. Returns whether the transaction is new. */
   add(transaction: Transaction, client: Client): boolean {
     const known = this.#open.get(transaction.id);
     known?.clients.push(client);
@@ -96,7 +96,7 @@ export class Requests {
     return true;
   }
 
-  /** @param terms of an acceptance, see `Latencies` */
+  /** @param terms the parts of the latency of an acceptance; see `Latencies` */
   happened(event: TransactionEvent, terms?: readonly Micros[]): void {
     const request = this.#open.get(event.transaction);
     if (request === undefined) return;

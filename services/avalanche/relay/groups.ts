@@ -3,8 +3,8 @@ import type { Id } from '../core/types.ts';
 
 /** With no more processes than this, a vertex reaches all sooner if its issuer sends it to each. */
 export const DIRECT_MAX = 32;
-/** After so many ticks the issuer sends its vertex to all from which it has no votes, unless it is busy. */
-export const PATIENCE_TICKS = 15;
+/** After this many ticks, an issuer that is not busy sends its vertex directly to every process whose votes it lacks. */
+export const RELAY_TIMEOUT_TICKS = 15;
 /** For how long a group is sent to directly after its relay has failed. It doubles with each failure in a row. */
 const DIRECT_TICKS = { first: 1000, most: 16_000 };
 
@@ -15,11 +15,11 @@ const DIRECT_TICKS = { first: 1000, most: 16_000 };
 const CANDIDATES = 3;
 
 /**
- * When all are busy, relays are late without a fault, and going around them adds to the load, the more so for a full vertex.
- * @param pauseTicks between the issuer's batches
+ * Returns the time-out for a relay. It grows with the load, since busy relays are late without a fault and bypassing them adds work.
+ * @param pauseTicks the pause between the issuer's batches
  */
-export function patienceTicks(pauseTicks: number, transactions: number): number {
-  return PATIENCE_TICKS + 3 * pauseTicks + 2 * (transactions - 1);
+export function relayTimeoutTicks(pauseTicks: number, transactions: number): number {
+  return RELAY_TIMEOUT_TICKS + 3 * pauseTicks + 2 * (transactions - 1);
 }
 
 /** How a vertex gets to the processes of a group. */
@@ -88,7 +88,7 @@ export class Groups {
     return this.#membersOf(this.#ownGroup(), issuer, isConnected);
   }
 
-  /** The patience with a relay is over, and so many of its members have not voted. @returns whether it has failed */
+  /** Judges a relay at its time-out, by how many of its members have not voted. Returns whether it has failed. */
   judge({ group, members }: Route, missing: number, tick: number): boolean {
     const judged = this.#groups[group]!;
     if (tick < judged.directUntilTick) return false;

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { Input, Vertex } from '../core/types.ts';
 import { decodeEnvelope, type Envelope, encodeEnvelope } from '../wire/envelope.ts';
 import { Samples } from '../wire/testing/samples.ts';
-import { DIRECT_MAX, Groups, PATIENCE_TICKS } from './groups.ts';
+import { DIRECT_MAX, Groups, RELAY_TIMEOUT_TICKS } from './groups.ts';
 import type { RelayParts } from './parts.ts';
 import { Relay } from './relay.ts';
 import { Seals } from './seals.ts';
@@ -90,7 +90,7 @@ test('the issuer sends and receives one message for each group, and has the vote
   const { state, run, issue, sentByIssuer } = network();
   issue();
   expect(state.yes.size).toBe(48 * HOST_NODES);
-  run(2 * PATIENCE_TICKS);
+  run(2 * RELAY_TIMEOUT_TICKS);
   expect([sentByIssuer('relay'), sentByIssuer('statement')]).toEqual([7, 0]);
   expect(state.sent.filter((each) => each.endsWith(' votes'))).toHaveLength(7);
 });
@@ -151,7 +151,7 @@ test('the issuer goes around a relay that drops its vertex, and then does withou
   const { state, run, issue, sentByIssuer } = network();
   state.tamper = (envelope, from) => (isInGroup(from) ? null : envelope);
   issue();
-  run(PATIENCE_TICKS - 1);
+  run(RELAY_TIMEOUT_TICKS - 1);
   expect(state.yes.size).toBe(41 * HOST_NODES);
   run(1);
   expect([state.yes.size, sentByIssuer('statement')]).toEqual([48 * HOST_NODES, 7]);
@@ -162,12 +162,12 @@ test('the issuer goes around a relay that drops its vertex, and then does withou
   expect(sentByIssuer('relay')).toBe(7);
 });
 
-test('a busy issuer has more patience with a relay', () => {
+test('a busy issuer waits longer for a relay', () => {
   const { state, run, issue, sentByIssuer } = network();
   state.tamper = (envelope, from) => (isInGroup(from) ? null : envelope);
   state.pauseTicks = 5;
   issue();
-  run(PATIENCE_TICKS + 14);
+  run(RELAY_TIMEOUT_TICKS + 14);
   expect(sentByIssuer('statement')).toBe(0);
   run(1);
   expect(sentByIssuer('statement')).toBe(7);

@@ -2,7 +2,7 @@ import { groupBy } from '../../../basics/group_by.ts';
 import { Queue } from '../../../basics/queue.ts';
 import type { Id, Message, Vertex } from '../core/types.ts';
 import type { SealedVotes } from '../wire/envelope.ts';
-import { patienceTicks, type Route } from './groups.ts';
+import { type Route, relayTimeoutTicks } from './groups.ts';
 import type { RelayParts } from './parts.ts';
 
 type Query = Message & { readonly type: 'query' };
@@ -75,7 +75,7 @@ export class Spreader {
   tick(): void {
     this.#tick += 1;
     const isDue = ({ tick, vertex }: Spread) =>
-      this.#tick >= tick + patienceTicks(this.#parts.pauseTicks(), vertex.transactions.length);
+      this.#tick >= tick + relayTimeoutTicks(this.#parts.pauseTicks(), vertex.transactions.length);
     while (this.#unchecked.first !== undefined && isDue(this.#unchecked.first)) this.#repair(this.#unchecked.shift()!);
     for (const [id, { tick }] of this.#open) {
       if (tick > this.#tick - this.#parts.pollTimeoutTicks) break;

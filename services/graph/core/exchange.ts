@@ -121,7 +121,7 @@ export class Exchange {
       return [];
     }
     // A large graph takes many answers. What got lost is asked for again, not everything.
-    if (peer.comparison !== null && nowMs - peer.comparison.heardMs < this.#limits.patienceMs) return [];
+    if (peer.comparison !== null && nowMs - peer.comparison.heardMs < this.#limits.requestTimeoutMs) return [];
     peer.comparison ??= { since: nowMs, heardMs: nowMs, open: new Set(['']), lacking: new Map() };
     peer.comparison.heardMs = nowMs;
     return [{ kind: 'ask', to: from, prefixes: [...peer.comparison.open] }];
@@ -193,7 +193,7 @@ export class Exchange {
   /** Asks for missing operations, except those that were requested a moment ago. */
   #want(nowMs: number): readonly Message[] {
     for (const [hash, { of, askedMs }] of this.#wanted) {
-      if (nowMs - askedMs < this.#limits.patienceMs) continue;
+      if (nowMs - askedMs < this.#limits.requestTimeoutMs) continue;
       this.#wanted.delete(hash);
       this.#putLast(of);
     }

@@ -9,7 +9,7 @@ export interface CoreLimits {
   /** Operations that are requested at once. */
   readonly wantedOperations: number;
   /** A request that is not answered within this time is repeated. */
-  readonly patienceMs: number;
+  readonly requestTimeoutMs: number;
   /** A peer that is silent for this long counts as gone, with the operations that only it has. */
   readonly goneMs: number;
   /** `HashTree.includes` tries every choice of this number of operations. */
@@ -25,7 +25,7 @@ export const CORE_LIMITS: CoreLimits = {
   messageCharacters: 131_072,
   sentCharacters: 2_000_000,
   wantedOperations: 2000,
-  patienceMs: 2000,
+  requestTimeoutMs: 2000,
   goneMs: 5000,
   latestOperations: 6,
   bucketIds: 512,

@@ -8,7 +8,7 @@ import { openOwnCluster, storePort } from './data_directory.ts';
 import { NodeClient } from './node_client.ts';
 
 /** Returns the URLs that `--nodes` gave, or else those of the data directory. */
-export async function nodesOf(context: BombarderContext, urls: readonly string[] | undefined) {
+export async function chooseNodes(context: BombarderContext, urls: readonly string[] | undefined) {
   return urls ?? (await openOwnCluster(context)).nodes.map(({ url }) => url);
 }
 
@@ -65,7 +65,7 @@ export async function statusCommand(
   context: BombarderContext,
   flags: { readonly nodes?: readonly string[]; readonly json: boolean },
 ): Promise<ExitCode> {
-  const rows = await askNodes(await nodesOf(context, flags.nodes));
+  const rows = await askNodes(await chooseNodes(context, flags.nodes));
   const silent = rows.every(({ status }) => status === undefined);
   if (flags.json) printJson(context, { nodes: rows.map(statusDocument) });
   else print(context, statusTable(context, rows));

@@ -11,7 +11,7 @@ export function withNodes(command: Command): Command {
   return command.option('--nodes <urls>', 'URLs of the nodes, comma-separated (default: this cluster)', nodeUrls);
 }
 
-/** `http://127.0.0.1:8080`, without a path. A bare `127.0.0.1:8080` is taken for the same. */
+/** Parses a node's URL without a path, such as `http://127.0.0.1:8080`. The scheme may be left out. */
 export function nodeUrl(text: string): string {
   const written = /^[a-z]+:\/\//i.test(text) ? text : `http://${text}`;
   if (!URL.canParse(written) || !/:\d+\/?$/.test(written)) throw new InvalidArgumentError(notUrl(text));
@@ -25,7 +25,7 @@ function notUrl(text: string): string {
   return `"${text}" is not the URL of a node: expected http://HOST:PORT, such as http://127.0.0.1:8080.`;
 }
 
-/** `URL1,URL2,…`: at least one, none twice. */
+/** Parses comma-separated URLs, and refuses duplicates. */
 export function nodeUrls(text: string): readonly string[] {
   const urls = text.split(',').map((part) => nodeUrl(part.trim()));
   const twice = urls.find((url, index) => urls.indexOf(url) !== index);
@@ -33,7 +33,7 @@ export function nodeUrls(text: string): readonly string[] {
   return urls;
 }
 
-/** `HOST:PORT`; a bare port means this machine, as in `--peers`. */
+/** Parses `HOST:PORT`. A bare port means this machine, as in `--peers`. */
 export function nodeAddress(text: string): string {
   return new URL(nodeUrl(/^\d+$/.test(text) ? `127.0.0.1:${text}` : text)).host;
 }

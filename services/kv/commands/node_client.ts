@@ -34,7 +34,7 @@ export class NodeClient {
     return this.#json('/_raft/health');
   }
 
-  /** As the leader sees it, whichever node is asked. */
+  /** Returns the leader's view of the followers, whichever node is asked. */
   syncStatus(): Promise<SyncStatus | undefined> {
     return this.#json('/_raft/sync-status');
   }
@@ -43,7 +43,7 @@ export class NodeClient {
     return this.#json('/_raft/resync_stats');
   }
 
-  /** Client requests answered since the node started. */
+  /** Returns the number of client requests that the node has answered since it started. */
   async requests(): Promise<number | undefined> {
     const answer = await this.#ask('GET', '/metrics', this.#timeoutMs);
     return answer?.status === 200 ? clientRequests(answer.body) : undefined;
@@ -55,7 +55,7 @@ export class NodeClient {
     const answer = await this.#ask('POST', path, RESYNC_TIMEOUT_MS);
     if (answer === undefined) return undefined;
     if (answer.status === 202) return JSON.parse(answer.body) as ResyncAccepted;
-    return { error: errorOf(answer) };
+    return { error: describeError(answer) };
   }
 
   async #json<T>(path: string): Promise<T | undefined> {
@@ -88,7 +88,7 @@ export class NodeClient {
   }
 }
 
-function errorOf({ status, body }: Answer): string {
+function describeError({ status, body }: Answer): string {
   try {
     const { error } = JSON.parse(body) as { error: { code: string; message: string } };
     return `${error.message} (${error.code})`;

@@ -15,7 +15,7 @@ import {
   type Verification,
 } from '../../../orchestrator/index.ts';
 import type { FollowerSync, SyncStatus } from '../api.ts';
-import { nodesOf } from './cluster_commands.ts';
+import { chooseNodes } from './cluster_commands.ts';
 import type { BombarderContext } from './context.ts';
 import { NodeClient } from './node_client.ts';
 import { verify } from './verify.ts';
@@ -37,7 +37,7 @@ export async function syncStatusCommand(
   print(context, `Leader ${leader.address} (node ${leader_id}), term ${term}, commit index ${commit_index}`);
   for (const line of syncLines(sync.followers, context.terminal.outColors)) print(context, line);
   for (const follower of sync.followers) {
-    const hint = hintOf(follower, leader.url);
+    const hint = adviceFor(follower, leader.url);
     if (hint !== undefined) note(context, hint);
   }
   return EXIT.pass;
@@ -67,7 +67,7 @@ function replicated(follower: FollowerSync): { index: string; lag: string } {
   return { index: String(follower.last_replicated_index), lag: String(follower.lag) };
 }
 
-function hintOf(follower: FollowerSync, leader: string): string | undefined {
+function adviceFor(follower: FollowerSync, leader: string): string | undefined {
   const { address, status, last_contact_ms, snapshot } = follower;
   if (status === 'desynced') {
     const silent = last_contact_ms === null ? null : durationLiteral(round(last_contact_ms));
@@ -113,8 +113,8 @@ export async function resyncCommand(
   return good ? EXIT.pass : EXIT.fail;
 }
 
-interface ResyncEnd {
-  /** `needless`: the node had all that the snapshot holds, and told the leader so. */
+export interface ResyncEnd {
+  /** This is `needless` if the node already had all that the snapshot holds, and told the leader so. */
   readonly how: 'installed' | 'needless' | 'missing';
   readonly follower: FollowerSync | null;
 }
@@ -184,7 +184,7 @@ async function findSync(
   context: BombarderContext,
   url: string | undefined,
 ): Promise<{ readonly sync: SyncStatus; readonly leader: NodeClient }> {
-  const local = await nodesOf(context, undefined);
+  const local = await chooseNodes(context, undefined);
   // If `url` is a node of the local cluster, ask all its nodes, since that node may be down.
   const known = url === undefined || local.includes(url) ? local : [url];
   if (url !== undefined && local.includes(url) && (await new NodeClient(url).status()) === undefined)
@@ -202,7 +202,7 @@ async function findSync(
   }
 }
 
-/** Undefined when the node is no longer the leader. */
+/** Resolves with undefined if the node is no longer the leader. */
 async function askLeader(leader: NodeClient) {
   const [status, sync] = await Promise.all([leader.status(), leader.syncStatus()]);
   return status?.is_leader && sync !== undefined ? { sync, leader } : undefined;

@@ -3,7 +3,7 @@
 import type { ReportedState } from '../../../api/system.ts';
 import { compareStates, type ExitCode, printVerification, type Verification } from '../../../orchestrator/index.ts';
 import type { NodeStatus } from '../api.ts';
-import { nodesOf } from './cluster_commands.ts';
+import { chooseNodes } from './cluster_commands.ts';
 import type { BombarderContext } from './context.ts';
 import { NodeClient } from './node_client.ts';
 
@@ -11,7 +11,7 @@ export async function verifyCommand(
   context: BombarderContext,
   flags: { readonly nodes?: readonly string[]; readonly json: boolean },
 ): Promise<ExitCode> {
-  const verification = await verify(await nodesOf(context, flags.nodes), context.signals.signal);
+  const verification = await verify(await chooseNodes(context, flags.nodes), context.signals.signal);
   return printVerification(context, verification, flags);
 }
 
@@ -22,9 +22,16 @@ export function verify(urls: readonly string[], signal: AbortSignal, withinMs?: 
 async function readState(url: string): Promise<ReportedState | undefined> {
   const status = await new NodeClient(url).status();
   // `--nodes` may name another system, whose `/status` has other fields.
-  return status?.checkpoint === undefined ? undefined : stateOf(status);
+  return status?.checkpoint === undefined ? undefined : toReportedState(status);
 }
 
-export function stateOf({ applied_index, state_hash, checkpoint, node_id, role, entries }: NodeStatus): ReportedState {
+export function toReportedState({
+  applied_index,
+  state_hash,
+  checkpoint,
+  node_id,
+  role,
+  entries,
+}: NodeStatus): ReportedState {
   return { appliedIndex: applied_index, hash: state_hash, checkpoint, nodeId: node_id, role, entries };
 }

@@ -5,7 +5,7 @@ import { expect, test } from '@jest/globals';
 import { searchSpaces } from '../../exhaustive/search.ts';
 import { avalancheSpaces } from './spaces.ts';
 
-const PATIENCE_MS = 1_800_000;
+const TIMEOUT_MS = 1_800_000;
 
 const search = (spaces: readonly string[], bug: string | null) =>
   searchSpaces({ system: 'avalanche', bug, spaces, workers: availableParallelism(), keepGoing: false });
@@ -19,7 +19,7 @@ test.each([
   async (bug, space, invariant) => {
     expect(await search([space], bug)).toMatchObject([{ counterexample: { invariant } }]);
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );
 
 test(
@@ -30,5 +30,5 @@ test(
       names.map((name) => ({ name, isComplete: true, counterexample: null })),
     );
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );

@@ -1,6 +1,6 @@
 /** Formats counts, bytes, dollars and shares. */
 
-/** `10,000`, `1.35`: three digits, or all that are before the point. */
+/** Formats a number with three digits, or with all that are before the point: `1.35`, `10,000`. */
 export function count(value: number): string {
   return value.toLocaleString('en-US', value >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: 3 });
 }

@@ -21,7 +21,7 @@ export interface Machines {
   readonly cores: number;
 }
 
-/** In US dollars. */
+/** The cost of a run, in US dollars. */
 export interface Bill {
   /** The nodes' machines, at on-demand prices. */
   readonly machines: number;
@@ -36,7 +36,7 @@ export interface Bill {
 }
 
 /** @throws USAGE when no pod fits on the cloud's machine */
-export function machinesOf({ pods, requests }: Sizing, { machine }: Cloud): Machines {
+export function fitMachines({ pods, requests }: Sizing, { machine }: Cloud): Machines {
   const room = Math.floor(
     Math.min(
       (machine.cores - RESERVED.cores) / requests.cores,
@@ -51,10 +51,10 @@ export function machinesOf({ pods, requests }: Sizing, { machine }: Cloud): Mach
   return { count, podsEach: Math.min(pods, room), cores: count * machine.cores };
 }
 
-export function billOf(sizing: Sizing, cloud: Cloud): Bill {
+export function computeBill(sizing: Sizing, cloud: Cloud): Bill {
   const { hours, pods, volumeGiB, sentBytes } = sizing;
   const { prices } = cloud;
-  const { count } = machinesOf(sizing, cloud);
+  const { count } = fitMachines(sizing, cloud);
   const machines = count * hours * prices.machine_hour.usd;
   const spotMachines = count * hours * prices.spot_machine_hour.usd;
   const runner = hours * (prices.runner_hour.usd + prices.control_plane_hour.usd);
@@ -71,7 +71,7 @@ export function billOf(sizing: Sizing, cloud: Cloud): Bill {
   };
 }
 
-export function sumOf(bills: readonly Bill[]): Bill {
+export function addBills(bills: readonly Bill[]): Bill {
   const sum = (name: keyof Bill) => bills.reduce((all, bill) => all + bill[name], 0);
   return {
     machines: sum('machines'),

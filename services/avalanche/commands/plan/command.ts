@@ -15,10 +15,10 @@ import {
 } from '../../../../orchestrator/index.ts';
 import type { CloudName } from './clouds.ts';
 import { HOST_NODES } from './figures.ts';
-import { PHASES, phaseOf } from './phases.ts';
-import { planOf } from './plan.ts';
+import { findPhase, PHASES } from './phases.ts';
+import { makePlan } from './plan.ts';
 import { type Cloud, PRICE_FILE, readPrices } from './prices.ts';
-import { podOf, type Run } from './sizing.ts';
+import { type Run, sizePod } from './sizing.ts';
 import { planText } from './text.ts';
 
 const { scenarioReader } = await loadInputReaders();
@@ -49,15 +49,19 @@ export async function planCommand(context: Context, word: string | undefined, fl
   const nodes = flags.nodes ?? PHASES[0]!.nodes;
   const run =
     word === undefined
-      ? await resolveRun(context, read, phaseOf(nodes).target, { hostNodes: podOf(nodes).hostNodes, ...flags, nodes })
+      ? await resolveRun(context, read, findPhase(nodes).target, {
+          hostNodes: sizePod(nodes).hostNodes,
+          ...flags,
+          nodes,
+        })
       : await resolveRun(context, read, word, flags);
-  const phase = phaseOf(run.nodes);
+  const phase = findPhase(run.nodes);
   const programme = await Promise.all(
     phase.programme.map(({ scenario, durationMs }) =>
       resolveRun(context, read, scenario, { nodes: phase.nodes, hostNodes: HOST_NODES, duration: durationMs }),
     ),
   );
-  const plan = planOf(run, programme, clouds, Date.now());
+  const plan = makePlan(run, programme, clouds, Date.now());
   if (flags.json) printJson(context, plan);
   else print(context, planText(plan, pathWord(context, priceFile)));
   return EXIT.pass;

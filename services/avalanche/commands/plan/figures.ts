@@ -74,7 +74,7 @@ export interface Demand {
 }
 
 /** Transactions a second that a network of this size takes at most. */
-export function ratePeakOf(network: Omit<Demand, 'rate'>): number {
+export function peakRate(network: Omit<Demand, 'rate'>): number {
   return betweenSizes(sizeLike(network), (size) => size.ratePeak);
 }
 
@@ -82,9 +82,9 @@ export function ratePeakOf(network: Omit<Demand, 'rate'>): number {
  * The use of one process: linear in the rate up to the peak, and linear between the two nearest sizes. Near the peak this is too much, since
  * vertices hold several transactions: at 9,300 a second a process of 1,000 nodes sends 53 MB a second, and this says 83.
  */
-export function useOf(demand: Demand): Use {
+export function estimateUse(demand: Demand): Use {
   const { rate } = demand;
-  const peak = ratePeakOf(demand);
+  const peak = peakRate(demand);
   const figure = (name: keyof Use) =>
     betweenSizes(sizeLike(demand), (size) => atRate(size, name, Math.min(rate, peak)));
   return {
@@ -104,7 +104,7 @@ function sizeLike({ nodes, hostNodes }: Omit<Demand, 'rate'>): number {
 }
 
 /** Describes each way in which the demand is outside the simulated range. */
-export function extrapolationsOf({ nodes, hostNodes, rate }: Demand): string[] {
+export function describeExtrapolations({ nodes, hostNodes, rate }: Demand): string[] {
   const least = SIZES[0]!.nodes;
   const most = SIZES.at(-1)!.nodes;
   const rateMax = Math.round(betweenSizes(nodes, (size) => size.high?.rate ?? RATE_LOW));
@@ -121,7 +121,7 @@ export function extrapolationsOf({ nodes, hostNodes, rate }: Demand): string[] {
 function atRate(size: Size, name: keyof Use, rate: number): number {
   const { low, high } = size.high === undefined ? SIZES.find((each) => each.high !== undefined)! : size;
   const slope = (high!.use[name] - low[name]) / (high!.rate - RATE_LOW);
-  // A lower load never saves more than in proportion.
+  // Below `RATE_LOW`, the use falls at most in proportion to the rate.
   return Math.max(size.low[name] + slope * (rate - RATE_LOW), size.low[name] * Math.min(1, rate / RATE_LOW));
 }
 

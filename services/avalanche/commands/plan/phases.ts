@@ -42,6 +42,6 @@ export const PHASES: readonly Phase[] = [
 export const CYCLE_BUDGET = PHASES.reduce((sum, { budget }) => sum + budget, 0);
 
 /** The first phase with at least this many nodes, or else the last phase. */
-export function phaseOf(nodes: number): Phase {
+export function findPhase(nodes: number): Phase {
   return PHASES.find((phase) => phase.nodes >= nodes) ?? PHASES.at(-1)!;
 }

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { bytes, count, dollars, percent } from './amounts.ts';
-import { extrapolationsOf, useOf } from './figures.ts';
-import { phaseOf } from './phases.ts';
-import { planOf } from './plan.ts';
+import { describeExtrapolations, estimateUse } from './figures.ts';
+import { findPhase } from './phases.ts';
+import { makePlan } from './plan.ts';
 import type { Cloud } from './prices.ts';
-import { podOf, type Run, sizingOf } from './sizing.ts';
+import { type Run, sizePod, sizeRun } from './sizing.ts';
 import { CLOUD } from './testing/cloud.ts';
 import { planText } from './text.ts';
 
@@ -16,7 +16,7 @@ function run(nodes: number, ratePerSecond: number, minutes: number, profile = 's
 }
 
 function plan(planned: Run, changes: Partial<Cloud> = {}, programme: readonly Run[] = []) {
-  return planOf(planned, programme, [{ name: 'aws', ...CLOUD, ...changes }], NOW_MS);
+  return makePlan(planned, programme, [{ name: 'aws', ...CLOUD, ...changes }], NOW_MS);
 }
 
 test('10,000 nodes under 100 minutes of load are paid for two hours', () => {
@@ -55,32 +55,32 @@ test.each([
   [5000, 500, { hostNodes: 20, cores: 1.5, memoryGiB: 1.5 }],
   [10_000, 1000, { hostNodes: 20, cores: 1.75, memoryGiB: 1.5 }],
 ])('the pod of %d nodes holds %d transactions a second', (nodes, rate, pod) => {
-  expect(podOf(nodes)).toEqual(pod);
+  expect(sizePod(nodes)).toEqual(pod);
   expect(plan({ ...run(nodes, rate, 1), hostNodes: pod.hostNodes }).warnings).toEqual([]);
 });
 
 test('figures are linear between rates and between sizes', () => {
   // At 300 a second: 1.05 + 2 × 0.89 with 1,000 nodes, and 1.37 + 3.6 / 2 with 5,000.
-  expect(useOf({ nodes: 3000, hostNodes: 20, rate: 300 }).sentBytesPerSecond).toBeCloseTo(3e6);
+  expect(estimateUse({ nodes: 3000, hostNodes: 20, rate: 300 }).sentBytesPerSecond).toBeCloseTo(3e6);
   // 500 nodes have one rate, and grow like 1,000.
-  expect(useOf({ nodes: 500, hostNodes: 20, rate: 200 }).sentBytesPerSecond).toBeCloseTo(1.91e6);
-  expect(useOf({ nodes: 100, hostNodes: 20, rate: 1 }).sentBytesPerSecond).toBeGreaterThan(0);
+  expect(estimateUse({ nodes: 500, hostNodes: 20, rate: 200 }).sentBytesPerSecond).toBeCloseTo(1.91e6);
+  expect(estimateUse({ nodes: 100, hostNodes: 20, rate: 1 }).sentBytesPerSecond).toBeGreaterThan(0);
 });
 
 test('what a pod uses follows the number of pods, not that of its nodes', () => {
-  expect(useOf({ nodes: 10_000, hostNodes: 40, rate: 500 })).toMatchObject({
+  expect(estimateUse({ nodes: 10_000, hostNodes: 40, rate: 500 })).toMatchObject({
     mainThread: expect.closeTo(0.406, 4),
     memoryBytes: expect.closeTo(510e6),
   });
 });
 
 test('what was not simulated is named', () => {
-  expect(extrapolationsOf({ nodes: 20_000, hostNodes: 50, rate: 1001 })).toEqual([
+  expect(describeExtrapolations({ nodes: 20_000, hostNodes: 50, rate: 1001 })).toEqual([
     'more than 10,000 nodes',
     'more than 1,000 transactions a second at this size',
     '50 instead of 20 nodes in a pod',
   ]);
-  expect(extrapolationsOf({ nodes: 20, hostNodes: 20, rate: 5 })).toEqual([
+  expect(describeExtrapolations({ nodes: 20, hostNodes: 20, rate: 5 })).toEqual([
     'fewer than 100 nodes',
     'fewer than 100 transactions a second',
   ]);
@@ -88,10 +88,10 @@ test('what was not simulated is named', () => {
 
 test('a profile is sized by its highest rate, and stores what is not refused', () => {
   // 10 % up, 80 % level, 10 % down: 0.91 × 500 × 86,400 s × 8,870 B × 4/3 are just under 433 GiB.
-  expect(sizingOf(run(5000, 500, 1440, 'load'))).toMatchObject({ rateOffered: 500, volumeGiB: 433 });
+  expect(sizeRun(run(5000, 500, 1440, 'load'))).toMatchObject({ rateOffered: 500, volumeGiB: 433 });
   // 7,700 × 3,600 s × 8,870 B × 4/3 are 305.3 GiB.
-  expect(sizingOf(run(10_000, 20_000, 60)).volumeGiB).toBe(306);
-  expect(sizingOf(run(10_000, 200, 1, 'breakpoint')).rateOffered).toBe(2000);
+  expect(sizeRun(run(10_000, 20_000, 60)).volumeGiB).toBe(306);
+  expect(sizeRun(run(10_000, 200, 1, 'breakpoint')).rateOffered).toBe(2000);
 });
 
 test('an overload is more than the pods request', () => {
@@ -123,7 +123,7 @@ test('a run beyond the budget is warned of', () => {
 });
 
 test('a size belongs to the first phase that holds it', () => {
-  const budgets = [150, 1000, 1020, 5000, 10_000, 20_000].map((nodes) => phaseOf(nodes).budget);
+  const budgets = [150, 1000, 1020, 5000, 10_000, 20_000].map((nodes) => findPhase(nodes).budget);
   expect(budgets).toEqual([1500, 1500, 3500, 3500, 5000, 5000]);
 });
 

@@ -1,9 +1,9 @@
 /** The plan of a run, as `--json` prints it: resources, the cost of the run and its phase on each cloud, and warnings. */
 import { bytes, count, dollars } from './amounts.ts';
-import { type Bill, billOf, type Machines, machinesOf, sumOf } from './bill.ts';
-import { CYCLE_BUDGET, phaseOf } from './phases.ts';
+import { addBills, type Bill, computeBill, fitMachines, type Machines } from './bill.ts';
+import { CYCLE_BUDGET, findPhase } from './phases.ts';
 import type { Cloud } from './prices.ts';
-import { GIB, type Run, type Sizing, sizingOf } from './sizing.ts';
+import { GIB, type Run, type Sizing, sizeRun } from './sizing.ts';
 
 export interface Plan {
   readonly version: 1;
@@ -26,15 +26,15 @@ export interface CloudPlan extends Cloud {
 }
 
 /** @throws USAGE */
-export function planOf(run: Run, programme: readonly Run[], clouds: readonly Cloud[], nowMs: number): Plan {
-  const sizing = sizingOf(run);
-  const others = programme.map(sizingOf);
-  const phase = phaseOf(run.nodes);
+export function makePlan(run: Run, programme: readonly Run[], clouds: readonly Cloud[], nowMs: number): Plan {
+  const sizing = sizeRun(run);
+  const others = programme.map(sizeRun);
+  const phase = findPhase(run.nodes);
   const plans = clouds.map((cloud) => ({
     ...cloud,
-    machines: machinesOf(sizing, cloud),
-    run: billOf(sizing, cloud),
-    programme: sumOf(others.map((each) => billOf(each, cloud))),
+    machines: fitMachines(sizing, cloud),
+    run: computeBill(sizing, cloud),
+    programme: addBills(others.map((each) => computeBill(each, cloud))),
     priceAgeDays: priceAgeDays(cloud, nowMs),
   }));
   return {

@@ -8,7 +8,7 @@ import { buildOverlay } from '../../../../orchestrator/backends/kubernetes/overl
 import type { StatefulSet } from '../../../../orchestrator/backends/kubernetes/types.ts';
 import { root } from '../../../../orchestrator/testing/cli.ts';
 import { obtain } from '../../../../tools/obtain.ts';
-import { podOf, volumeGiBOf } from './sizing.ts';
+import { sizePod, volumeGiBFor } from './sizing.ts';
 
 test.each(Object.entries({ 150: 150, '1k': 1000, '5k': 5000, '10k': 10_000 }))(
   'the overlay %s has the pods that `plan` pays for',
@@ -20,7 +20,7 @@ test.each(Object.entries({ 150: 150, '1k': 1000, '5k': 5000, '10k': 10_000 }))(
       join(root, 'deploy/kubernetes/overlays', name),
       new AbortController().signal,
     );
-    const { hostNodes, cores, memoryGiB } = podOf(nodes);
+    const { hostNodes, cores, memoryGiB } = sizePod(nodes);
     const { spec, metadata } = find(objects, 'StatefulSet', 'avalanche') as StatefulSet;
     const { cpu, memory } = (
       spec.template.spec.containers[0] as unknown as { resources: { requests: { cpu: string; memory: string } } }
@@ -34,9 +34,9 @@ test.each(Object.entries({ 150: 150, '1k': 1000, '5k': 5000, '10k': 10_000 }))(
       Number(String(cpu).replace('m', 'e-3')),
       Number.parseInt(memory, 10) / (memory.endsWith('Mi') ? 1024 : 1),
     ]).toEqual([cores, memoryGiB]);
-    expect(spec.volumeClaimTemplates?.[0]?.spec.resources.requests.storage).toBe(`${volumeGiBOf(0)}Gi`);
+    expect(spec.volumeClaimTemplates?.[0]?.spec.resources.requests.storage).toBe(`${volumeGiBFor(0)}Gi`);
     expect(Math.ceil((14.4e6 * Number(metadata.annotations?.['gameday/bytes-per-operation'])) / 2 ** 30)).toBe(
-      volumeGiBOf(14.4e6),
+      volumeGiBFor(14.4e6),
     );
   },
 );

@@ -1,7 +1,7 @@
 /** Computes a run's resources on any cloud: pods, memory, traffic, volumes and hours. */
 import { plannedOperations, rateAt } from '../../../../loadtests/profiles.ts';
 import type { LoadPlan } from '../../../../orchestrator/index.ts';
-import { extrapolationsOf, HOST_NODES, ratePeakOf, STORED_BYTES_PER_TRANSACTION, useOf } from './figures.ts';
+import { describeExtrapolations, estimateUse, HOST_NODES, peakRate, STORED_BYTES_PER_TRANSACTION } from './figures.ts';
 
 export const GIB = 2 ** 30;
 /** Assumed: machines start, pull the image and attach volumes; after the load the run is judged and removed. */
@@ -21,22 +21,22 @@ export interface Pod {
   readonly memoryGiB: number;
 }
 
-/** The pod of a network of this size. Its requests hold what the size's target load uses. */
-export function podOf(nodes: number): Pod {
+/** Returns the pod for a network of this size. Its requests hold what the size's target load uses. */
+export function sizePod(nodes: number): Pod {
   const large = { cores: nodes <= 5000 ? 1.5 : 1.75, memoryGiB: 1.5 };
   const requests = nodes <= 1000 ? { cores: 1, memoryGiB: 1 } : large;
   return { hostNodes: nodes === 150 ? 15 : HOST_NODES, ...requests };
 }
 
-/** The volume of each pod, for a run of so many transactions of which none is deleted. */
-export function volumeGiBOf(transactions: number): number {
+/** Returns the size of each pod's volume for a run of this many transactions, if none is deleted. */
+export function volumeGiBFor(transactions: number): number {
   return Math.max(VOLUME_GIB_MIN, Math.ceil((transactions * STORED_BYTES_PER_TRANSACTION * VOLUME_MARGIN) / GIB));
 }
 
 export interface Run {
   readonly scenario: string;
   readonly nodes: number;
-  /** Divides `nodes`. */
+  /** The nodes in each pod. It is a divisor of `nodes`. */
   readonly hostNodes: number;
   /** An open load that lasts more than 0 ms. */
   readonly load: Pick<LoadPlan, 'profile' | 'ratePerSecond' | 'durationMs'>;
@@ -64,20 +64,20 @@ export interface Sizing extends Run {
   readonly extrapolations: readonly string[];
 }
 
-export function sizingOf(run: Run): Sizing {
+export function sizeRun(run: Run): Sizing {
   const { nodes, hostNodes, load } = run;
   const pods = nodes / hostNodes;
   const seconds = load.durationMs / 1000;
   const shape = { ...load, durationSeconds: seconds };
   const rates = Array.from({ length: STEPS }, (_, step) => rateAt(shape, ((step + 0.5) * seconds) / STEPS));
   const rateOffered = Math.max(...rates, rateAt(shape, seconds));
-  const ratePeak = ratePeakOf(run);
+  const ratePeak = peakRate(run);
   const total = (each: (rate: number) => number) =>
     (rates.reduce((sum, rate) => sum + each(rate), 0) * seconds) / STEPS;
   const refused = total((rate) => Math.max(0, rate - ratePeak));
   const demand = { nodes, hostNodes, rate: rateOffered };
-  const { mainThread, signatureThreads, memoryBytes, sentBytesPerSecond } = useOf(demand);
-  const { cores, memoryGiB } = podOf(nodes);
+  const { mainThread, signatureThreads, memoryBytes, sentBytesPerSecond } = estimateUse(demand);
+  const { cores, memoryGiB } = sizePod(nodes);
   return {
     ...run,
     pods,
@@ -90,9 +90,9 @@ export function sizingOf(run: Run): Sizing {
       sentBytesPerSecond,
       writtenBytesPerSecond: Math.min(rateOffered, ratePeak) * STORED_BYTES_PER_TRANSACTION * WRITES_PER_BYTE,
     },
-    sentBytes: pods * total((rate) => useOf({ ...demand, rate }).sentBytesPerSecond),
-    volumeGiB: volumeGiBOf(plannedOperations(shape) - refused),
+    sentBytes: pods * total((rate) => estimateUse({ ...demand, rate }).sentBytesPerSecond),
+    volumeGiB: volumeGiBFor(plannedOperations(shape) - refused),
     hours: (load.durationMs + run.settleMs + OVERHEAD_MS) / 3_600_000,
-    extrapolations: extrapolationsOf(demand),
+    extrapolations: describeExtrapolations(demand),
   };
 }

@@ -20,7 +20,7 @@ const PRICE_WORDS: Readonly<Record<PriceName, string>> = {
   between_zones_gib: 'traffic between zones',
 };
 
-/** @param priceFile as the reader can open it */
+/** @param priceFile the path from the working directory */
 export function planText(plan: Plan, priceFile: string): string {
   const warnings = plan.warnings.map((warning) => labelled('Warning', warning));
   return [needs(plan.run), table(plan), basis(plan, priceFile), warnings]
@@ -82,7 +82,7 @@ function table({ clouds, budget, programme }: Plan): string[] {
   ]);
 }
 
-/** A column for each cloud, aligned to the right. */
+/** Lays out a table with a right-aligned column for each cloud. */
 function aligned(clouds: readonly CloudPlan[], rows: readonly Row[]): string[] {
   const cells = rows.map((row) => (typeof row === 'string' ? row : [row[0], ...clouds.map(row[1])]));
   const width = (column: number) =>

@@ -26,9 +26,9 @@ import {
   writeSummaryReport,
 } from '../../../../orchestrator/index.ts';
 import { CATALOGUE, type Planned } from './catalogue.ts';
-import { fitsOf, seriesOf } from './findings.ts';
+import { fitAll, toSeries } from './findings.ts';
 import { runAll, type ScaleRun } from './runs.ts';
-import { describeFiring, sectionsOf } from './sections.ts';
+import { buildSections, describeFiring } from './sections.ts';
 
 export interface ScaleFlags {
   readonly ci: boolean;
@@ -67,8 +67,8 @@ export async function scaleCommand(context: Context, flags: ScaleFlags): Promise
         `${`${++ended}/${plan.length}`.padStart(5)}  ${result.padEnd(12)}  ${name.padEnd(26)}  ${formatSeconds(wallSeconds, 0)}`,
       ),
   });
-  const fits = fitsOf(runs);
-  const firing = signal.aborted ? [] : await job.evaluateRules('scale', (now) => seriesOf(runs, fits, now));
+  const fits = fitAll(runs);
+  const firing = signal.aborted ? [] : await job.evaluateRules('scale', (now) => toSeries(runs, fits, now));
   const headline = conclude(runs, firing, signal.aborted, describeSelection(flags));
   const couldNotRun = headline.result !== 'fail' && runs.some(({ result }) => result === 'error');
   const exitCode = signal.aborted
@@ -77,7 +77,7 @@ export async function scaleCommand(context: Context, flags: ScaleFlags): Promise
       ? EXIT.couldNotRun
       : EXIT[headline.result];
   const document = { version: 1, exitCode, directory, ...headline, fits, firing, runs: runs.map(summarize) };
-  await writeSummaryReport(directory, { ...headline, ...ABOUT, sections: sectionsOf(runs, fits, directory) });
+  await writeSummaryReport(directory, { ...headline, ...ABOUT, sections: buildSections(runs, fits, directory) });
   writeFileSync(join(directory, 'scale.json'), `${JSON.stringify(document, null, 2)}\n`);
   if (flags.json) printJson(context, document);
   else show(context, headline, directory);

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { SimulationFigures } from '../../../../orchestrator/model/simulation.ts';
-import { fitLine, growthOf, linearFitOf, peakOf } from './findings.ts';
+import { findPeak, fitLine, linearRSquared, relativeGrowth } from './findings.ts';
 
 test('a line by least squares, of three points or more', () => {
   expect(
@@ -28,7 +28,7 @@ test('a line by least squares, of three points or more', () => {
 test('the peak is the best ten seconds, not the best one', () => {
   const served = [900, ...Array(10).fill(0), ...Array(10).fill(100), 0];
   const timeline = served.map((each) => ({ served: each, used: { network: each / 200 } }));
-  expect(peakOf({ timeline } as unknown as SimulationFigures)).toEqual({ perSecond: 100, used: { network: 0.5 } });
+  expect(findPeak({ timeline } as unknown as SimulationFigures)).toEqual({ perSecond: 100, used: { network: 0.5 } });
 });
 
 test.each([
@@ -36,11 +36,11 @@ test.each([
   [[8, 12, 16], 1],
   [[8, 15, 12], 1.25],
 ])('latencies of %j at 100, 1,000 and 10,000 nodes have the growth %d', (latencies, growth) => {
-  expect(growthOf(fitLine(latencies.map((y, i) => [2 + i, y]))!)).toBe(growth);
+  expect(relativeGrowth(fitLine(latencies.map((y, i) => [2 + i, y]))!)).toBe(growth);
 });
 
 test('a latency that is mostly constant grows less than log N, and is still seen to grow with N', () => {
   const fit = fitLine([100, 500, 1000, 5000, 10_000].map((nodes) => [Math.log10(nodes), 12 + nodes / 1000]))!;
-  expect(growthOf(fit)).toBeLessThan(1);
-  expect(linearFitOf(fit)).toBeGreaterThan(fit.r2);
+  expect(relativeGrowth(fit)).toBeLessThan(1);
+  expect(linearRSquared(fit)).toBeGreaterThan(fit.r2);
 });

@@ -8,7 +8,7 @@ import {
   type WrittenSeries,
 } from '../../../../orchestrator/index.ts';
 import { HARDWARE } from '../../../../simulator/cluster/hardware.ts';
-import type { MadeRun, ScaleRun } from './runs.ts';
+import type { FinishedRun, ScaleRun } from './runs.ts';
 
 export type Point = readonly [x: number, y: number];
 
@@ -26,7 +26,7 @@ export interface Fits {
   readonly throughputByCores?: Fit;
   /** p95 to accepted against the decimal logarithm of the number of nodes. */
   readonly latency?: Fit;
-  /** The same to confirmed. It is not judged: it is the time of the slowest 3 % of the processes. */
+  /** p95 to confirmed against the same logarithm. It is not judged: it is the time of the slowest 3 % of the processes. */
   readonly confirmedLatency?: Fit;
 }
 
@@ -34,12 +34,12 @@ const PEAK_SECONDS = 10;
 /** A line through two points always fits, so a fit needs three. */
 const POINTS_MIN = 3;
 
-export function madeOf(runs: readonly ScaleRun[], group?: string): MadeRun[] {
-  return runs.filter((run): run is MadeRun => run.made !== undefined && run.group === (group ?? run.group));
+export function finishedRuns(runs: readonly ScaleRun[], group?: string): FinishedRun[] {
+  return runs.filter((run): run is FinishedRun => run.made !== undefined && run.group === (group ?? run.group));
 }
 
-/** The best ten seconds in a row, and the share of each resource that was in use then. */
-export function peakOf({ timeline }: SimulationFigures): {
+/** Returns the throughput of the best ten consecutive seconds, and the use of each resource during them. */
+export function findPeak({ timeline }: SimulationFigures): {
   readonly perSecond: number;
   readonly used: Record<Resource, number>;
 } {
@@ -64,40 +64,40 @@ export function fitLine(points: readonly Point[]): Fit | undefined {
   return { points, slope: xy / xx, intercept: meanY - (xy / xx) * meanX, r2: yy === 0 ? 1 : xy ** 2 / (xx * yy) };
 }
 
-/** The largest y / x of the further points, compared with that of the first. Below 1, y grows more slowly than x at every size. */
-export function growthOf({ points }: Fit): number {
+/** Returns the largest y / x of the later points, divided by that of the first. Below 1, y grows more slowly than x at every size. */
+export function relativeGrowth({ points }: Fit): number {
   const [first, ...others] = points.toSorted(([a], [b]) => a - b).map(([x, y]) => y / x);
   return Math.max(...others) / first!;
 }
 
-/** R² of a line against N itself, for a fit against log N. If it is higher, the growth is not that of a logarithm, however small it is. */
-export function linearFitOf({ points }: Fit): number {
+/** For a fit against log N, returns the R² of a line against N itself. If that is higher, the growth is not logarithmic. */
+export function linearRSquared({ points }: Fit): number {
   return fitLine(points.map(([x, y]) => [10 ** x, y]))!.r2;
 }
 
-export function coresOf({ made }: MadeRun): number {
+export function coresOf({ made }: FinishedRun): number {
   return made.record.scenario.simulator?.cores ?? HARDWARE.cores;
 }
 
-export function fitsOf(runs: readonly ScaleRun[]): Fits {
-  const ramps = madeOf(runs, 'LT-002');
+export function fitAll(runs: readonly ScaleRun[]): Fits {
+  const ramps = finishedRuns(runs, 'LT-002');
   const processes = ramps.map(({ made }) => processesOf(made.record.scenario));
   const fewest = ramps.filter((_, i) => processes[i] === Math.min(...processes));
   return {
     throughput: fitLine(
       ramps
         .filter((run) => coresOf(run) === HARDWARE.cores)
-        .map(({ made }) => [processesOf(made.record.scenario), peakOf(made.figures).perSecond]),
+        .map(({ made }) => [processesOf(made.record.scenario), findPeak(made.figures).perSecond]),
     ),
-    throughputByCores: fitLine(fewest.map((run) => [coresOf(run), peakOf(run.made.figures).perSecond])),
-    latency: latencyFitOf(runs, 'accepted'),
-    confirmedLatency: latencyFitOf(runs, 'confirmed'),
+    throughputByCores: fitLine(fewest.map((run) => [coresOf(run), findPeak(run.made.figures).perSecond])),
+    latency: fitLatency(runs, 'accepted'),
+    confirmedLatency: fitLatency(runs, 'confirmed'),
   };
 }
 
-function latencyFitOf(runs: readonly ScaleRun[], answer: 'accepted' | 'confirmed'): Fit | undefined {
+function fitLatency(runs: readonly ScaleRun[], answer: 'accepted' | 'confirmed'): Fit | undefined {
   return fitLine(
-    madeOf(runs, 'LT-003').flatMap(({ nodes, made: { figures } }): Point[] => {
+    finishedRuns(runs, 'LT-003').flatMap(({ nodes, made: { figures } }): Point[] => {
       const p95 = figures[answer]?.p95 ?? null;
       return p95 === null ? [] : [[Math.log10(nodes), p95]];
     }),
@@ -105,12 +105,12 @@ function latencyFitOf(runs: readonly ScaleRun[], answer: 'accepted' | 'confirmed
 }
 
 /** The series that `alerts/scale.rules.yml` judges. */
-export function seriesOf(runs: readonly ScaleRun[], fits: Fits, timeMs: number): WrittenSeries[] {
+export function toSeries(runs: readonly ScaleRun[], fits: Fits, timeMs: number): WrittenSeries[] {
   const gauge = (name: string, labels: Record<string, string>, value: number | null | undefined): WrittenSeries[] =>
     value === null || value === undefined
       ? []
       : [{ labels: { __name__: name, ...labels }, samples: [{ timeMs, value }] }];
-  const ofRuns = madeOf(runs).flatMap(({ name: run, nodes, isComparison, made: { figures } }) => {
+  const ofRuns = finishedRuns(runs).flatMap(({ name: run, nodes, isComparison, made: { figures } }) => {
     const labels = (figure: string) => ({ figure, run, nodes: String(nodes) });
     return isComparison
       ? []
@@ -127,14 +127,14 @@ export function seriesOf(runs: readonly ScaleRun[], fits: Fits, timeMs: number):
   const { throughputByCores: throughput, latency } = fits;
   return [
     ...ofRuns,
-    // A throughput that does not rise has not scaled, however straight it is.
+    // A throughput that does not rise has not scaled, even if a line fits it well.
     ...gauge(
       'gameday_scale_fit_ratio',
       { figure: 'throughput' },
       throughput && (throughput.slope > 0 ? throughput.r2 : 0),
     ),
     ...gauge('gameday_scale_fit_ratio', { figure: 'latency' }, latency?.r2),
-    ...gauge('gameday_scale_growth_ratio', { figure: 'latency' }, latency && growthOf(latency)),
-    ...gauge('gameday_scale_linear_fit_ratio', { figure: 'latency' }, latency && linearFitOf(latency)),
+    ...gauge('gameday_scale_growth_ratio', { figure: 'latency' }, latency && relativeGrowth(latency)),
+    ...gauge('gameday_scale_linear_fit_ratio', { figure: 'latency' }, latency && linearRSquared(latency)),
   ];
 }

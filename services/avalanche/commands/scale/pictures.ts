@@ -12,7 +12,7 @@ import {
 import { CONFIRMED_HOSTILE_SHARE_MAX, HOSTILE_SHARE_MAX, pollParameters, toleratedBy } from '../../core/parameters.ts';
 import type { Fit, Point } from './findings.ts';
 import { type Axis, axisUpTo, COLOURS, Plot } from './plot.ts';
-import type { MadeRun } from './runs.ts';
+import type { FinishedRun } from './runs.ts';
 
 const count = (value: number) => formatValue(value, 'none');
 const percent = (share: number) => `${Math.round(100 * share)} %`;
@@ -22,7 +22,7 @@ function picture(name: string, plot: Plot, title: string, subtitle: string): Pic
 }
 
 /** A plot over the time of the load, with the faults shaded and named. If faults begin together, only the first is named. */
-function overTime({ made: { record, figures } }: MadeRun, y: Axis): Plot {
+function overTime({ made: { record, figures } }: FinishedRun, y: Axis): Plot {
   const round = axisUpTo(figures.seconds, 'seconds of load', count);
   const plot = new Plot(
     { ...round, to: figures.seconds, ticks: round.ticks.filter((tick) => tick <= figures.seconds) },
@@ -42,17 +42,17 @@ function overTime({ made: { record, figures } }: MadeRun, y: Axis): Plot {
   return plot;
 }
 
-function subtitleOf({ group, made: { record } }: MadeRun): string {
+function subtitleOf({ group, made: { record } }: FinishedRun): string {
   const { scenario } = record;
   return `${group}, simulated: ${describeNodes(scenario)}, ${count(scenario.load.ratePerSecond)} transactions a second, network ${scenario.simulator!.network}`;
 }
 
-export function acceptedOverTime(run: MadeRun): Picture {
+export function acceptedOverTime(run: FinishedRun): Picture {
   const plot = overTime(run, axisUpTo(1, 'nodes', percent));
   const points = run.made.figures.timeline.flatMap(({ acceptedShare }, second): Point[] =>
     acceptedShare === null ? [] : [[second + 1, acceptedShare]],
   );
-  // Each second has one transaction, which may be of either side of a cut.
+  // Each second samples one transaction, which may come from either side of a partition.
   const means = points.map(([second], i): Point => {
     const near = points.slice(Math.max(0, i - 2), i + 3);
     return [second, mean(near.map(([, share]) => share))];
@@ -61,7 +61,7 @@ export function acceptedOverTime(run: MadeRun): Picture {
   return picture('accepted', plot, 'Nodes at which what was sent 10 s before is final (mean of 5 s)', subtitleOf(run));
 }
 
-export function latencyHeatMap(run: MadeRun): Picture {
+export function latencyHeatMap(run: FinishedRun): Picture {
   const { timeline } = run.made.figures;
   const top = Math.max(...timeline.map(({ durations }) => durations.length));
   const bottom =

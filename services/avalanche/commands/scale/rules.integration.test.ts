@@ -5,7 +5,7 @@ import { runRegistry } from '../../../../orchestrator/run/conductor.ts';
 import { firingRules } from '../../../../orchestrator/run/prometheus/command_rules.ts';
 import { Playground, root } from '../../../../orchestrator/testing/cli.ts';
 import { obtain } from '../../../../tools/obtain.ts';
-import { fitLine, seriesOf } from './findings.ts';
+import { fitLine, toSeries } from './findings.ts';
 import type { ScaleRun } from './runs.ts';
 import { describeFiring } from './sections.ts';
 
@@ -42,7 +42,7 @@ test('Prometheus finds the figures that are beyond their limits, and the fit tha
     signal: new AbortController().signal,
     registry: runRegistry({ id: 'scale', path: scratch }),
   };
-  const firing = await firingRules('scale', (now) => seriesOf(runs, fits, now), place);
+  const firing = await firingRules('scale', (now) => toSeries(runs, fits, now), place);
   expect(firing.map(describeFiring).sort()).toEqual([
     'ScaleFitPoor: the R² of the throughput is 0.25',
     'ScaleLimitExceeded: "late" takes 31 s to recover',

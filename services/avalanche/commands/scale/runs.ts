@@ -15,7 +15,7 @@ import type { Planned } from './catalogue.ts';
 
 export interface ScaleRun extends Planned {
   readonly result: Result | 'error';
-  /** Empty for a pass. */
+  /** Why the run did not pass; empty if it did. */
   readonly reasons: readonly string[];
   /** The real time of the run, including its setup and its judging. */
   readonly wallSeconds: number;
@@ -23,7 +23,7 @@ export interface ScaleRun extends Planned {
   readonly made?: { readonly directory: string; readonly record: RunRecord; readonly figures: SimulationFigures };
 }
 
-export type MadeRun = ScaleRun & Required<Pick<ScaleRun, 'made'>>;
+export type FinishedRun = ScaleRun & Required<Pick<ScaleRun, 'made'>>;
 
 export interface RunsOptions {
   readonly root: string;

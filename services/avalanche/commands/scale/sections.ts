@@ -10,9 +10,9 @@ import {
   type Section,
   sampledText,
 } from '../../../../orchestrator/index.ts';
-import { coresOf, type Fit, type Fits, growthOf, linearFitOf, madeOf, peakOf } from './findings.ts';
+import { coresOf, type Fit, type Fits, findPeak, finishedRuns, linearRSquared, relativeGrowth } from './findings.ts';
 import { acceptedOverTime, latencyFit, latencyHeatMap, safeRegionPicture, throughputFit } from './pictures.ts';
-import type { MadeRun, ScaleRun } from './runs.ts';
+import type { FinishedRun, ScaleRun } from './runs.ts';
 
 const SYMBOLS = { pass: '✔', fail: '✘', error: '✘', inconclusive: '?' };
 const GOAL_PER_SECOND = 10_000;
@@ -40,10 +40,10 @@ const time = (seconds: number | null | undefined) => formatValue(seconds, 's');
 const percent = (share: number) => formatValue(share, 'percentunit', 0);
 const megabytes = (bytes: number) => `${formatValue(bytes / 1e6, 'none')} MB`;
 const networkOf = ({ made }: ScaleRun) => made?.record.scenario.simulator?.network ?? '';
-const processes = ({ made }: MadeRun) => count(processesOf(made.record.scenario));
-const sizeOf = (run: MadeRun) => `${count(run.nodes)} nodes in ${processes(run)} processes`;
+const processes = ({ made }: FinishedRun) => count(processesOf(made.record.scenario));
+const sizeOf = (run: FinishedRun) => `${count(run.nodes)} nodes in ${processes(run)} processes`;
 /** Describes a run's setup, with its differences from the default machines. */
-const setupOf = (run: MadeRun) => {
+const describeSetup = (run: FinishedRun) => {
   const { cores, costFactor, entries } = run.made.record.scenario.simulator!;
   const parts = [
     cores && `${cores} cores`,
@@ -54,20 +54,20 @@ const setupOf = (run: MadeRun) => {
 };
 const byShare = (shares: Readonly<Record<string, number>>) => Object.entries(shares).sort(([, a], [, b]) => b - a);
 
-/** Sections without runs are left out. @param directory where the report is */
-export function sectionsOf(runs: readonly ScaleRun[], fits: Fits, directory: string): Section[] {
-  const targets = madeOf(runs, 'target');
+/** Builds the sections that have runs. @param directory the report's folder */
+export function buildSections(runs: readonly ScaleRun[], fits: Fits, directory: string): Section[] {
+  const targets = finishedRuns(runs, 'target');
   const judged = targets.filter(({ isComparison }) => !isComparison);
-  const [attacked] = [...madeOf(runs, 'CT-003').reverse(), ...madeOf(runs, 'CT-004').reverse()];
-  const [cutOff = attacked] = madeOf(runs, 'CT-004').reverse();
-  const ramps = madeOf(runs, 'ST-001');
+  const [attacked] = [...finishedRuns(runs, 'CT-003').reverse(), ...finishedRuns(runs, 'CT-004').reverse()];
+  const [cutOff = attacked] = finishedRuns(runs, 'CT-004').reverse();
+  const ramps = finishedRuns(runs, 'ST-001');
   const sections: Record<string, readonly Block[] | false> = {
     'Results by size': targets.length > 0 && targetBlocks(targets),
     'Where the time goes': targets.length > 0 && termBlocks(targets),
     'Bottlenecks, and what to tune': judged.length > 0 && bottleneckBlocks(judged),
     Scaling: [
       ...(fits.throughputByCores ? [throughputFit(fits.throughputByCores)] : []),
-      ...rampBlocks(madeOf(runs, 'LT-002')),
+      ...rampBlocks(finishedRuns(runs, 'LT-002')),
       ...(fits.latency ? [latencyFit(fits.latency), growthSentence(fits.latency)] : []),
       ...(fits.confirmedLatency
         ? [`To confirmed, which no rule judges: ${growthSentence(fits.confirmedLatency)}`]
@@ -91,18 +91,18 @@ export function sectionsOf(runs: readonly ScaleRun[], fits: Fits, directory: str
   );
 }
 
-function resultOf({ result, isComparison }: ScaleRun): string {
+function formatResult({ result, isComparison }: ScaleRun): string {
   return isComparison ? `(${result})` : `${SYMBOLS[result]} ${result}`;
 }
 
-function targetBlocks(targets: readonly MadeRun[]): Block[] {
+function targetBlocks(targets: readonly FinishedRun[]): Block[] {
   const rows = targets.map((run) => {
     const { figures, record } = run.made;
     return [
       count(run.nodes),
       processes(run),
-      setupOf(run),
-      resultOf(run),
+      describeSetup(run),
+      formatResult(run),
       rate(figures.served / figures.seconds),
       time(figures.accepted.p95),
       time(record.scenario.objectives.acceptance_p95?.value),
@@ -137,12 +137,12 @@ function targetBlocks(targets: readonly MadeRun[]): Block[] {
   ];
 }
 
-function termBlocks(targets: readonly MadeRun[]): Block[] {
+function termBlocks(targets: readonly FinishedRun[]): Block[] {
   const names = Object.keys(targets[0]!.made.figures.terms);
   const rows = targets.map((run) => [
     count(run.nodes),
     processes(run),
-    setupOf(run),
+    describeSetup(run),
     ...names.map((name) => time(run.made.figures.terms[name])),
   ]);
   const missed = targets.flatMap((run) => {
@@ -152,7 +152,7 @@ function termBlocks(targets: readonly MadeRun[]): Block[] {
     if (run.result === 'pass' || largest === undefined) return [];
     const verb = largest[1] > target ? 'alone exceeds' : 'is the largest part of';
     return [
-      `${sizeOf(run)}, ${setupOf(run)}: "${largest[0]}" takes ${time(largest[1])}, and ${verb} the ${time(target)} of the target.`,
+      `${sizeOf(run)}, ${describeSetup(run)}: "${largest[0]}" takes ${time(largest[1])}, and ${verb} the ${time(target)} of the target.`,
     ];
   });
   return [
@@ -162,7 +162,7 @@ function termBlocks(targets: readonly MadeRun[]): Block[] {
   ];
 }
 
-function bottleneckBlocks(runs: readonly MadeRun[]): Block[] {
+function bottleneckBlocks(runs: readonly FinishedRun[]): Block[] {
   const largest = runs.find(({ nodes }) => nodes === Math.max(...runs.map((run) => run.nodes)))!;
   const parts = byShare(largest.made.figures.parts);
   const row = (name: string, of: (parts: Readonly<Record<string, number>>) => number) => [
@@ -175,7 +175,7 @@ function bottleneckBlocks(runs: readonly MadeRun[]): Block[] {
   ];
   return [
     "Shares of each process's main thread at the target's load.",
-    { head: ['Part', ...runs.map((run) => `${sizeOf(run)}, ${setupOf(run)}`)], rows },
+    { head: ['Part', ...runs.map((run) => `${sizeOf(run)}, ${describeSetup(run)}`)], rows },
     ...parts
       .slice(0, 3)
       .flatMap(([name, share]) => (name in ADVICE ? [`"${name}", ${percent(share)}: ${ADVICE[name]}`] : [])),
@@ -190,19 +190,19 @@ function growthSentence(fit: Fit): string {
   const sizes = `From ${count(10 ** firstLog)} to ${count(10 ** lastLog)} nodes`;
   const factors = `log N grows ${(lastLog / firstLog).toFixed(2)} times, and the p95 ${(lastP95 / firstP95).toFixed(2)} times`;
   const finding =
-    growthOf(fit) < 1
+    relativeGrowth(fit) < 1
       ? 'At every size the p95 has grown less than log N.'
       : 'At some size the p95 has grown at least as much as log N.';
-  return `${sizes} ${factors}. ${finding} A line against N itself has an R² of ${linearFitOf(fit).toFixed(2)}.`;
+  return `${sizes} ${factors}. ${finding} A line against N itself has an R² of ${linearRSquared(fit).toFixed(2)}.`;
 }
 
-function rampBlocks(ramps: readonly MadeRun[]): Block[] {
+function rampBlocks(ramps: readonly FinishedRun[]): Block[] {
   if (ramps.length === 0) return [];
   const rows = ramps.map((run) => [
     count(run.nodes),
     processes(run),
     count(coresOf(run)),
-    rate(peakOf(run.made.figures).perSecond),
+    rate(findPeak(run.made.figures).perSecond),
   ]);
   return [
     'Every process works on every transaction, so the peak grows with the cores of each, and not with their number. Signatures use at most four threads, and no real node with more than two cores was measured.',
@@ -210,11 +210,11 @@ function rampBlocks(ramps: readonly MadeRun[]): Block[] {
   ];
 }
 
-function peakBlocks(ramps: readonly MadeRun[]): Block[] {
+function peakBlocks(ramps: readonly FinishedRun[]): Block[] {
   const peaks = ramps.map(({ nodes, made }) => ({
     nodes,
     processes: processesOf(made.record.scenario),
-    ...peakOf(made.figures),
+    ...findPeak(made.figures),
   }));
   const ceilings = ({ perSecond, used }: (typeof peaks)[number]) =>
     Object.entries(used).map(([name, share]) => [name, perSecond / share] as const);
@@ -241,15 +241,15 @@ function peakBlocks(ramps: readonly MadeRun[]): Block[] {
   ];
 }
 
-function goalBlocks(targets: readonly MadeRun[]): Block[] {
+function goalBlocks(targets: readonly FinishedRun[]): Block[] {
   const runs = targets.filter(({ made }) => made.record.scenario.load.ratePerSecond >= GOAL_PER_SECOND);
   return runs.map((run) => {
     const { served, seconds, accepted, confirmed, final } = run.made.figures;
-    return `${sizeOf(run)} (${setupOf(run)}) served ${rate(served / seconds)}, with a p95 of ${time(accepted.p95)} to accepted, ${time(confirmed?.p95)} to confirmed and ${time(final.p95)} to final.`;
+    return `${sizeOf(run)} (${describeSetup(run)}) served ${rate(served / seconds)}, with a p95 of ${time(accepted.p95)} to accepted, ${time(confirmed?.p95)} to confirmed and ${time(final.p95)} to final.`;
   });
 }
 
-function peerBlocks(targets: readonly MadeRun[]): Block[] {
+function peerBlocks(targets: readonly FinishedRun[]): Block[] {
   const far = targets.filter((run) => networkOf(run) === 'multi-region');
   const own = (far.length > 0 ? far : targets).map((run) => {
     const { served, seconds, accepted, confirmed, final } = run.made.figures;
@@ -271,7 +271,7 @@ function peerBlocks(targets: readonly MadeRun[]): Block[] {
 function runTable(runs: readonly ScaleRun[], directory: string): Block {
   const rows = runs.map((run): Cell[] => {
     if (run.made === undefined)
-      return [run.name, resultOf(run), count(run.nodes), '', '', '', '', '', '', '', run.reasons[0] ?? ''];
+      return [run.name, formatResult(run), count(run.nodes), '', '', '', '', '', '', '', run.reasons[0] ?? ''];
     const { figures, record } = run.made;
     const { simulator, load } = record.scenario;
     const vertices = (figures.vertices * (simulator!.sampled?.fullMs ?? load.durationMs)) / load.durationMs;
@@ -285,7 +285,7 @@ function runTable(runs: readonly ScaleRun[], directory: string): Block {
     ];
     return [
       { text: run.name, href: `${relative(directory, run.made.directory)}/${RUN_FILES.reportHtml}` },
-      resultOf(run),
+      formatResult(run),
       count(run.nodes),
       count(processesOf(record.scenario)),
       networkOf(run),

@@ -19,7 +19,7 @@ export class Disk {
     this.#index = index;
   }
 
-  /** Writes become durable in their order. @param atUs when this one can be, by `Costs` */
+  /** Writes become durable in the order of the calls. @param atUs the earliest time for this write, from `Costs` */
   write(entries: readonly Entry[], atUs: Micros, onDurable?: () => void): void {
     this.#lastUs = Math.max(this.#lastUs, atUs);
     this.#machines.at(this.#index, this.#lastUs, () => {
@@ -32,7 +32,7 @@ export class Disk {
     this.#lastUs = 0;
   }
 
-  /** Each spent input, with the final transaction that spent it. */
+  /** Yields each spent input, with the final transaction that spent it. */
   *entries(): Iterable<LedgerEntry> {
     for (const { transactions } of this.archive.vertices)
       for (const transaction of transactions)

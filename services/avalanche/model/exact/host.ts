@@ -27,13 +27,13 @@ import type { Requests } from '../requests.ts';
 import type { Disk } from './disk.ts';
 import { Incoming } from './incoming.ts';
 
-/** A process asks for something once in this time. */
+/** A process does not repeat a request within this time. */
 const ASK_AGAIN_US = 100_000;
-/** Nobody forges a seal here. */
+/** The model never forges a seal, so every seal is valid. */
 const SEALS = { keyFor: () => SIGNATURE, keep: () => {}, seal: () => SIGNATURE, isSealedBy: () => true };
 
 interface Network extends Shared {
-  /** The latest life of each process. */
+  /** The latest incarnation of each process. */
   readonly hosts: Host[];
   readonly resolver: Resolver;
 }
@@ -49,14 +49,14 @@ export class Host {
   readonly #delivery: Delivery;
   readonly #incoming: Incoming;
   readonly #evidence = new EvidenceFilter();
-  /** Inputs that the current one has caused, and by process the envelopes that will share a frame. */
+  /** The inputs that the current input has caused. The envelopes for one process are collected, and share a frame. */
   readonly #inputs: Input[] = [];
   readonly #frames = new Map<number, Envelope[]>();
   readonly #asked = new Set<string>();
   readonly #unsent = new Set<Id>();
   #snapshot: ChainSnapshot | null = null;
   #snapshotHeight: Height;
-  /** Writes of certificates that are under way. */
+  /** The number of certificates that are being written. */
   #storing = 0;
   readonly nodes: Nodes;
 
@@ -135,7 +135,7 @@ export class Host {
     this.#disk.write(entries, this.#costs.sync(this.#index), onDurable);
   }
 
-  /** Time passes no faster than the work is done. */
+  /** The next tick waits for the work of this one, so a busy process ticks more slowly. */
   #tick(): void {
     const { now, resources } = this.#network.machines;
     this.#delivery.tick(now / 1000);
@@ -143,7 +143,7 @@ export class Host {
     this.#at(Math.max(now + 1000 * TICK_MS, resources.freeAt(this.#index)), () => this.#tick());
   }
 
-  /** Gives the core an input and all that waits for it, and sends what has gathered. */
+  /** Steps the core with this input and all queued ones, and then sends the collected messages. */
   #turn(input: Input | null): void {
     const { machines, hosts } = this.#network;
     if (input !== null) this.#inputs.push(input);
@@ -161,7 +161,7 @@ export class Host {
     const vertex = input.type === 'statement' && input.statement.type === 'vertex' ? input.statement.vertex : null;
     if (vertex !== null) this.#delivery.took(vertex);
     this.#handle(output);
-    // Votes wait for the certificates so far.
+    // Votes are held back until all earlier certificates are durable.
     const waiting = this.#storing > 0 ? output.messages.filter(({ message }) => message.type === 'votes') : [];
     if (waiting.length > 0)
       this.#disk.write([], 0, () => {
@@ -226,7 +226,7 @@ export class Host {
     this.#delivery.forget(core.height);
   }
 
-  /** Signed, then durable, then sent. */
+  /** Signs a statement, makes it durable, and only then sends it. */
   #publish({ statement, to, basis = [], isLie }: Spoken['statements'][number]): void {
     if (statement.type === 'preference') return;
     const signed = withSignature(statement, SIGNATURE);

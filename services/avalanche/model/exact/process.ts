@@ -4,7 +4,7 @@ import { Requests } from '../requests.ts';
 import { Disk } from './disk.ts';
 import { Host } from './host.ts';
 
-/** Each process has the product's whole core. It keeps its disk, and has a new `Host` for each life. */
+/** Creates processes that each run the product's whole core. A process keeps its disk, and gets a new `Host` at each start. */
 export function exactProcesses(network: Network): Process[] {
   const hosts: Host[] = [];
   const resolver = new Resolver();

@@ -50,13 +50,13 @@ export class Checkpoints {
   readonly #validators: readonly NodeIndex[];
   #accomplices: Accomplices | null = null;
   #round: Round;
-  /** For the height after this round. */
+  /** The statements that have arrived for the next height. */
   #early: Said[] = [];
   /** The statements that this process has signed in this round. */
   readonly #said = new Map<Id, Said>();
   #shown: Shown | undefined;
   #askedUs: Micros = -ASK_AGAIN_US;
-  /** The last tick that the round has had. */
+  /** The last tick that was given to the round. */
   #tick = 0;
 
   constructor(host: Host) {
@@ -84,7 +84,7 @@ export class Checkpoints {
     return this.#round.view;
   }
 
-  /** @param isHostile of the nodes of the electorate */
+  /** @param isHostile whether a node of the electorate is hostile */
   misbehave(isHostile: (node: NodeIndex) => boolean): void {
     const { attacks, network } = this.#process;
     const nodes = this.#validators;
@@ -102,7 +102,7 @@ export class Checkpoints {
     this.#accomplices = new Accomplices(parts, nodes.filter(isHostile), { checkpoints }, this.#accomplices);
   }
 
-  /** A poll was repeated. */
+  /** Called when a poll had to be repeated. */
   hurry(): void {
     if (this.#round.hasReported) return;
     this.#wake(this.#process.tick);
@@ -110,7 +110,7 @@ export class Checkpoints {
     this.#rest();
   }
 
-  /** A tick that ends a lull. */
+  /** Handles a tick that ends an idle period. */
   onTick(): void {
     const { tick } = this.#process;
     this.#wake(tick - 1);
@@ -119,13 +119,13 @@ export class Checkpoints {
     if (tick % this.#parts.config.repeatTicks === 0) this.#tellProgress();
   }
 
-  /** A new statement for this height or the next. */
+  /** Handles a new statement for this height or the next. */
   take(said: Said): void {
     if (said.height > this.#round.height) this.#early.push(said);
     else this.#step({ type: 'statement', statement: said.statement });
   }
 
-  /** Another process has said how far it is: helps it on, or catches up. */
+  /** Handles a peer's announcement of its progress: sends what the peer lacks, or catches up with it. */
   compare(peer: number): void {
     const { machines, index, network, height } = this.#process;
     const other = network.processes[peer]!;
@@ -140,12 +140,12 @@ export class Checkpoints {
     }
   }
 
-  /** Takes the ballots by which a process in a later view lets this one follow. */
+  /** Takes the ballots with which a process in a later view justifies that view. */
   admit(ballots: readonly Ballot[]): void {
     for (const ballot of ballots) this.#step({ type: 'statement', statement: { type: 'ballot', ballot } });
   }
 
-  /** Notes what a report shows. @returns one tip, which makes it differ from the empty report of an equivocator */
+  /** Records the contents of a report. Returns one tip, so that the report differs from an equivocator's empty one. */
   #show(): Id[] {
     const { conflicts, index, network } = this.#process;
     const { hasRivals } = network.shared;
@@ -178,10 +178,10 @@ export class Checkpoints {
     if (this.#round.isSlow(tick)) for (const statement of this.#round.own) outbox.state(statement);
   }
 
-  /** Gives the round what has come during its lull, up to a tick. */
+  /** Gives the round the statements that arrived during its idle period, and advances it to `tick`. */
   #wake(tick: number): void {
     const { network, index } = this.#process;
-    const heldBack = network.lulls.end(index);
+    const heldBack = network.idlePeriods.end(index);
     if (heldBack.length === 0 && tick === this.#tick) return;
     const round = this.#round;
     const { view } = round;
@@ -192,19 +192,19 @@ export class Checkpoints {
     round.advance(tick, outbox);
     const { statements, wanted, evidence } = outbox.toOutput();
     const isSilent = statements.length + wanted.length + evidence.length === 0;
-    assert(isSilent && round.view === view && round.certificate() === null, 'a round had work during its lull');
+    assert(isSilent && round.view === view && round.certificate() === null, 'a round had work during its idle period');
   }
 
-  /** Begins a lull. It ends in time for the regular repeats. */
+  /** Begins an idle period, which ends in time for the regular repeats. */
   #rest(): void {
     const { network, index, tick } = this.#process;
-    const { lulls, ledger } = network;
-    if (!lulls.areKept) return;
+    const { idlePeriods, ledger } = network;
+    if (!idlePeriods.areKept) return;
     const { repeatTicks } = this.#parts.config;
-    const lull = this.#round.lull();
+    const idlePeriod = this.#round.idlePeriod();
     const repeatTick = tick + repeatTicks - (tick % repeatTicks);
-    const reporters = lull.reports.map((id) => ledger.report(id)?.reporter);
-    lulls.begin(index, lull, repeatTick, reporters);
+    const reporters = idlePeriod.reports.map((id) => ledger.report(id)?.reporter);
+    idlePeriods.begin(index, idlePeriod, repeatTick, reporters);
   }
 
   #step(input: Input): void {
@@ -274,7 +274,7 @@ export class Checkpoints {
     }
   }
 
-  /** Reports that a proposal names. */
+  /** Looks for the reports that a proposal names. */
   #find(ids: readonly Id[], peer: number): void {
     const { machines, index, network, costs } = this.#process;
     const found = ids.flatMap((id) => network.ledger.report(id) ?? []);

@@ -3,10 +3,10 @@ import { consensusRules } from '../../core/rules.ts';
 import type { Height, NodeIndex } from '../../core/types.ts';
 import type { Network } from '../network.ts';
 
-/** Who signs checkpoints: each node, or each process with the stake of all its nodes. */
+/** The signers of checkpoints: either each node, or each process with the stake of all its nodes. */
 export class ProcessElectorate extends Electorate {
   readonly perProcess: number;
-  /** All processes ask for the same ones. */
+  /** The leaders by height and view. They are cached, since all processes ask for the same ones. */
   readonly #leaders: NodeIndex[][] = [];
 
   constructor({ machines, hostNodes }: Network, perProcess: number) {

@@ -10,8 +10,8 @@ import type { Costs } from '../costs.ts';
 import type { Network } from '../network.ts';
 import type { Requests } from '../requests.ts';
 import type { ProcessElectorate } from './electorate.ts';
+import type { IdlePeriods } from './idle_periods.ts';
 import type { Decision, Ledger } from './ledger.ts';
-import type { Lulls } from './lulls.ts';
 import type { Poll, Said, Visit } from './messages.ts';
 import type { SharedVertex } from './shared_vertex.ts';
 import type { Unsettled } from './unsettled.ts';
@@ -30,9 +30,9 @@ export interface Peers {
   readonly liars: Uint16Array;
   readonly ticks: Int32Array;
   readonly heights: Int32Array;
-  /** Before this tick the polls of a process have nothing to do. */
+  /** For each process, the first tick at which its polls have work. */
   readonly pollsDueTicks: Float64Array;
-  readonly lulls: Lulls;
+  readonly idlePeriods: IdlePeriods;
   readonly statements: {
     start(index: number): void;
     yieldTo(index: number, transactions: number): void;

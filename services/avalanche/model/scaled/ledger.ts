@@ -11,7 +11,7 @@ import type { Page, SharedVertex } from './shared_vertex.ts';
 
 /** The vertices and transactions that the nodes of a process prefer when they report. */
 export interface Shown {
-  /** With all their transactions: the bits of the vertices of each page. */
+  /** The vertices whose transactions are all preferred, as a bit set for each page. */
   readonly vertices: ReadonlyMap<Page, number>;
   readonly transactions: readonly Transaction[];
 }
@@ -30,16 +30,16 @@ export interface Decision {
   readonly contested: readonly Spending[];
 }
 
-/** The chain that all processes come to, computed once by the core's `resolve`. Each process knows it up to its own height. */
+/** The chain on which all processes agree, computed once by the core's `resolve`. Each process knows it up to its own height. */
 export class Ledger {
   readonly #stakes: readonly number[];
   readonly #chain = new Chain(LIMITS);
   readonly #decisions: Decision[] = [];
-  /** By input: the transaction that has spent it. */
+  /** For each input, the transaction that has spent it. */
   readonly #spent = new Map<string, { readonly id: Id; readonly height: Height }>();
-  /** By transaction. */
+  /** The vertex of each transaction. */
   readonly #vertices = new Map<Id, SharedVertex>();
-  /** For the checkpoints that are being agreed on. */
+  /** The reports for the checkpoints that are not yet decided. */
   readonly #reports = new Map<Id, Report>();
   readonly #shown = new Map<Id, Shown>();
   /** Vertices that were sent and are not settled, in their order. */
@@ -58,7 +58,7 @@ export class Ledger {
     return this.#vertices.get(id);
   }
 
-  /** @param shown none for a report that shows nothing */
+  /** @param shown undefined for an empty report */
   addReport(report: Report, shown: Shown | undefined): void {
     this.#reports.set(report.id, report);
     if (shown !== undefined) this.#shown.set(report.id, shown);
@@ -72,7 +72,7 @@ export class Ledger {
     return this.#decisions[height - 1]!;
   }
 
-  /** As a process sees it that knows this height. */
+  /** Returns the transaction's outcome as a process at this height sees it. */
   outcome(transaction: Spending, height: Height): 'final' | 'rejected' | null {
     for (const input of inputsOf(transaction)) {
       const spent = this.#spent.get(input);
@@ -85,7 +85,7 @@ export class Ledger {
     for (const [key, spent] of this.#spent) if (spent.height <= height) yield { key, value: spent.id };
   }
 
-  /** The first process that has a certificate decides for all. */
+  /** Records a certificate. The first process that has one decides the checkpoint for all. */
   certified(certificate: Certificate): void {
     const { id, height, reports } = certificate.checkpoint;
     if (height > this.#chain.height)
@@ -123,7 +123,7 @@ export class Ledger {
     });
   }
 
-  /** The reports with what they show. The vertices that all of them show are the parents of one tip, which is added to `byId`. */
+  /** Returns the reports with their contents. The vertices that are in all of them become the parents of one tip, which is added to `byId`. */
   #spelledOut(reports: readonly Report[], byId: Map<Id, Vertex>): Report[] {
     const shown = reports.map(({ id }) => this.#shown.get(id) ?? NOTHING_SHOWN);
     const common = commonTo(shown.map(({ vertices }) => vertices).filter(({ size }) => size > 0));
@@ -149,7 +149,7 @@ export class Ledger {
   }
 }
 
-/** The vertices that are in all of these sets. */
+/** Returns the vertices that are in all of these sets. */
 function commonTo(sets: readonly Shown['vertices'][]): Shown['vertices'] {
   const common = new Map(sets[0]);
   for (const set of sets) for (const [page, bits] of common) common.set(page, bits & (set.get(page) ?? 0));

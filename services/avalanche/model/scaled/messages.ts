@@ -16,7 +16,7 @@ export interface Poll {
   readonly questions: readonly Question[];
   readonly isRepeat: boolean;
   readonly endTick: number;
-  /** By process: whether its votes have come. */
+  /** For each process, whether its votes have arrived. */
   readonly heard: Uint8Array;
   unitsLeft: number;
   /** See `core/polls.ts`. */
@@ -24,20 +24,20 @@ export interface Poll {
   isOpen: boolean;
 }
 
-/** A vertex with its first query, on one way: to the processes that get it directly, or through one relay. */
+/** A vertex with its first query on one route: either directly to the processes, or through one relay. */
 export interface Visit {
   readonly vertex: SharedVertex;
   readonly poll: Poll;
-  /** -1: there is none. */
+  /** The relay's index, or -1 on the direct route. */
   readonly relay: number;
-  /** At the relay: members that have not voted. */
+  /** The number of the group's members whose votes the relay lacks. */
   silent: number;
   /** The voters in the order in which they came to the relay. All visits of a vertex share the array, each with its own range. */
   readonly voters: Uint16Array;
-  /** The range of those whose votes the relay has not sent yet. */
+  /** The range of the voters whose votes the relay has not sent yet. */
   begin: number;
   end: number;
-  /** The next in the relay's list of visits with such votes. */
+  /** The next visit in the relay's list of visits with unsent votes. */
   next: Visit | null;
 }
 
@@ -48,7 +48,7 @@ export interface Brought {
   readonly end: number;
 }
 
-/** A signed statement, once for all processes. */
+/** A signed statement. All processes share one object. */
 export interface Said {
   readonly statement: Statement;
   readonly type: Statement['type'];
@@ -57,6 +57,6 @@ export interface Said {
   readonly stake: number;
   readonly height: number;
   readonly bytes: number;
-  /** By process: whether its core has had it. */
+  /** For each process, whether its core has received the statement. */
   readonly taken: Uint8Array;
 }

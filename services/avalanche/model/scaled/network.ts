@@ -17,8 +17,8 @@ import {
   VOTES,
 } from './events.ts';
 import type { Peers } from './host.ts';
+import { IdlePeriods } from './idle_periods.ts';
 import { Ledger } from './ledger.ts';
-import { Lulls } from './lulls.ts';
 import type { Brought, Poll, Said, Visit } from './messages.ts';
 import { ScaledProcess } from './process.ts';
 import { Relays } from './relays.ts';
@@ -27,7 +27,7 @@ import { Statements } from './statements.ts';
 import { Unsettled } from './unsettled.ts';
 import { Vertices } from './vertices.ts';
 
-/** `acceptedShare` is of a vertex of this age. */
+/** `acceptedShare` looks at a vertex of this age. */
 const PROBE_US = 10_000_000;
 
 /**
@@ -44,7 +44,7 @@ export class ScaledNetwork implements Receiver, Peers {
   readonly ticks: Int32Array;
   readonly heights: Int32Array;
   readonly pollsDueTicks: Float64Array;
-  readonly lulls: Lulls;
+  readonly idlePeriods: IdlePeriods;
   readonly statements: Statements;
   readonly unsettled: Unsettled;
   readonly vertices: Vertices;
@@ -63,7 +63,7 @@ export class ScaledNetwork implements Receiver, Peers {
     this.ticks = new Int32Array(machines.count);
     this.heights = new Int32Array(machines.count);
     this.pollsDueTicks = new Float64Array(machines.count);
-    this.lulls = new Lulls(machines.count, !isSplit);
+    this.idlePeriods = new IdlePeriods(machines.count, !isSplit);
     this.statements = new Statements(this);
     this.unsettled = new Unsettled(machines.count);
     this.vertices = new Vertices(this);
@@ -86,7 +86,7 @@ export class ScaledNetwork implements Receiver, Peers {
     else if (kind === PROGRESS) this.processes[machine]!.checkpoints.compare(value);
   }
 
-  /** Time passes no faster than the work is done. */
+  /** The next tick waits for the work of this one, so a busy process ticks more slowly. */
   onTick(index: number): void {
     const { machines, costs } = this.shared;
     const tick = ++this.ticks[index]!;
@@ -94,7 +94,7 @@ export class ScaledNetwork implements Receiver, Peers {
     this.relays.onTick(index, tick);
     if (tick >= this.pollsDueTicks[index]!) this.processes[index]!.polls.onTick();
     this.statements.onTick(index);
-    if (this.lulls.endsAt(index, tick, this.unsettled.transactionsAt(index)))
+    if (this.idlePeriods.endsAt(index, tick, this.unsettled.transactionsAt(index)))
       this.processes[index]!.checkpoints.onTick();
     machines.post(index, Math.max(machines.now + 1000 * TICK_MS, machines.resources.freeAt(index)), TICK, 0, null);
   }

@@ -15,9 +15,9 @@ interface Watched {
 /** The polls of one process, as `core/polls.ts` makes them. An answer is read from the asked process when it arrives. */
 export class Polls {
   readonly #process: Host;
-  /** In the order in which they began. */
+  /** The open polls, in the order in which they began. */
   #open: Poll[] = [];
-  /** Vertices that clients wait for, those first that were asked about longest ago. */
+  /** The vertices that clients wait for. The one that was polled longest ago comes first. */
   #watched: Watched[] = [];
   #nextTick = 0;
 
@@ -25,7 +25,7 @@ export class Polls {
     this.#process = host;
   }
 
-  /** The first poll about a new vertex; `Relays` sends its queries. */
+  /** Begins the first poll about a new vertex; `Relays` sends its queries. */
   first(vertex: SharedVertex): Poll {
     const poll = this.#begin([vertex], false);
     const { costs, index } = this.#process;
@@ -34,7 +34,7 @@ export class Polls {
     return poll;
   }
 
-  /** Regular polls ask about it. */
+  /** Includes the vertex in the regular polls. */
   watch(vertex: SharedVertex): void {
     this.#watched.unshift({ vertex, dueTick: 0 });
     this.#setDueTick();
@@ -53,7 +53,7 @@ export class Polls {
     this.#setDueTick();
   }
 
-  /** The query of a regular poll has arrived. @param isUrgent unless its process is busy */
+  /** Handles the query of a regular poll. @param isUrgent true unless the asking process is busy */
   asked(poll: Poll, isUrgent: boolean): void {
     const { machines, index, network, checkpoints } = this.#process;
     if (poll.process !== index) machines.received(index, BYTES.query(poll.vertices));
@@ -62,7 +62,7 @@ export class Polls {
     this.answer(poll);
   }
 
-  /** Straight to the process that asks. */
+  /** Sends the votes directly to the asking process. */
   answer(poll: Poll): void {
     const { machines, index, costs, nodes } = this.#process;
     costs.step(index);
@@ -76,7 +76,7 @@ export class Polls {
     this.count(poll, from, poll.isOpen ? machines.links.roundTripUs(index, from) : 0);
   }
 
-  /** Counts the votes of the nodes of a process. @param roundTripsUs on their way */
+  /** Counts the votes of the nodes of a process. @param roundTripsUs the time that they spent on the network */
   count(poll: Poll, from: number, roundTripsUs: Micros): void {
     const { network, index } = this.#process;
     if (poll.heard[from] === 1) return;

@@ -12,7 +12,7 @@ import type { Host, Peers } from './host.ts';
 import type { Decision } from './ledger.ts';
 import { Polls } from './polls.ts';
 
-/** A process of the scaled mode. A crash costs it the work under way; what it had stored or signed stays. */
+/** A process of the scaled mode. A crash loses its work in progress, but not what it has stored or signed. */
 export class ScaledProcess implements Process, Host {
   readonly network: Peers;
   readonly machines: Machines;
@@ -20,7 +20,7 @@ export class ScaledProcess implements Process, Host {
   readonly nodes: readonly NodeIndex[];
   readonly costs: Costs;
   readonly requests: Requests;
-  /** With rivals it has all transactions. Without, only those that clients wait for here: the others are preferred as soon as they are known. */
+  /** With double spends this holds all transactions. Otherwise it holds only those that local clients wait for; the rest are preferred at once. */
   readonly conflicts: Conflicts;
   readonly polls: Polls;
   readonly checkpoints: Checkpoints;
@@ -96,12 +96,12 @@ export class ScaledProcess implements Process, Host {
     return this.network.ledger.entries(this.height);
   }
 
-  /** Preferences count at once: their writes are not followed. */
+  /** Preferences take effect at once, since the model does not track their writes. */
   keepPreferences(): void {
     for (const id of this.conflicts.takeRemembered()) this.conflicts.stored(id);
   }
 
-  /** Goes on to the next checkpoint. */
+  /** Applies a decided checkpoint. */
   apply({ id, height, final, reports, contested }: Decision): void {
     const { ledger, vertices, heights } = this.network;
     heights[this.index] = height;

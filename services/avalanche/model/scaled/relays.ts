@@ -1,7 +1,7 @@
 import { Queue } from '../../../../basics/queue.ts';
 import type { Machines } from '../../../../simulator/cluster/machines.ts';
 import { TICK_MS } from '../../host/parameters.ts';
-import { Groups, patienceTicks, type Route } from '../../relay/groups.ts';
+import { Groups, type Route, relayTimeoutTicks } from '../../relay/groups.ts';
 import { BYTES, type Costs } from '../costs.ts';
 import { BROUGHT, GATHERED, VERTEX } from './events.ts';
 import type { Peers } from './host.ts';
@@ -15,13 +15,13 @@ interface Spread {
   readonly transactions: number;
 }
 
-/** What one process keeps until it crashes. */
+/** The state that a process loses when it crashes. */
 interface Memory {
   readonly groups: Groups;
   readonly unchecked: Queue<Spread>;
 }
 
-/** Each process as issuer, relay and member of a group, as `services/avalanche/relay/` has them. `index` is the process. */
+/** Models each process as issuer, relay and member of a group, as in `services/avalanche/relay/`. `index` is the process. */
 export class Relays {
   readonly #network: Peers;
   readonly #machines: Machines;
@@ -30,9 +30,9 @@ export class Relays {
   /** The size of the sealed votes of one process. */
   readonly #voteBytes: number;
   readonly #memories: Memory[];
-  /** The tick at which the patience for the first of `unchecked` ends. */
+  /** The tick at which the relays of the first vertex in `unchecked` time out. */
   readonly #dueTicks: Float64Array;
-  /** The latest visit with votes that go on at the next tick; `next` leads to the earlier ones. */
+  /** The latest visit whose votes are forwarded at the next tick; `next` leads to the earlier ones. */
   readonly #gathering: (Visit | null)[];
 
   constructor(network: Peers) {
@@ -74,7 +74,7 @@ export class Relays {
       if (other !== index && !machines.reaches(index, other)) network.vertices.miss(other, vertex);
   }
 
-  /** As the relay, when the signatures are verified. */
+  /** The relay passes the vertex on to its group, once it has verified the signatures. */
   pass(index: number, visit: Visit): void {
     const machines = this.#machines;
     const { groups } = this.#memories[index]!;
@@ -83,7 +83,7 @@ export class Relays {
     for (const to of others) machines.transmit(index, to, visit.vertex.bytes, VERTEX, 0, visit);
   }
 
-  /** The nodes of this process can vote on the vertex. */
+  /** Called when the nodes of this process can vote on the vertex. */
   vote(index: number, visit: Visit): void {
     if (visit.relay < 0) {
       this.#network.processes[index]!.polls.answer(visit.poll);
@@ -94,7 +94,7 @@ export class Relays {
     this.#machines.transmit(index, visit.relay, this.#voteBytes, GATHERED, index, visit);
   }
 
-  /** As the relay. */
+  /** The relay collects the votes of one member. */
   gather(index: number, visit: Visit, from: number): void {
     if (from !== index) this.#machines.received(index, this.#voteBytes);
     visit.silent -= 1;
@@ -109,7 +109,7 @@ export class Relays {
     }
   }
 
-  /** As the issuer. */
+  /** The issuer counts the votes that a relay has forwarded. */
   count(index: number, { visit: { poll, relay, voters }, begin, end }: Brought): void {
     const { machines, costs, polls } = this.#network.processes[index]!;
     const { links } = machines;
@@ -142,13 +142,13 @@ export class Relays {
     };
   }
 
-  /** The pause of a process changes only with a vertex of its own, which it then spreads. */
+  /** The due tick stays valid, since a process's pause changes only when it issues a vertex, which calls this again. */
   #setDueTick(index: number): void {
     const { first } = this.#memories[index]!.unchecked;
     this.#dueTicks[index] =
       first === undefined
         ? Number.POSITIVE_INFINITY
-        : first.tick + patienceTicks(this.#network.processes[index]!.pauseMs / TICK_MS, first.transactions);
+        : first.tick + relayTimeoutTicks(this.#network.processes[index]!.pauseMs / TICK_MS, first.transactions);
   }
 
   /** Sends the oldest unchecked vertex to all that have not voted. */
@@ -165,7 +165,7 @@ export class Relays {
     this.#setDueTick(index);
   }
 
-  /** After a crash the visit may be in no list. */
+  /** Removes a visit from the relay's list. After a crash it may not be there. */
   #unlist(index: number, visit: Visit): void {
     let later = this.#gathering[index] ?? null;
     if (later === visit) this.#gathering[index] = visit.next;
@@ -173,7 +173,7 @@ export class Relays {
     if (later !== null && later !== visit) later.next = visit.next;
   }
 
-  /** The earliest first. */
+  /** Forwards the votes of all visits in the list, the earliest first. */
   #bringAll(index: number, latest: Visit): void {
     const visits = [latest];
     for (let visit = latest.next; visit !== null; visit = visit.next) visits.push(visit);

@@ -6,7 +6,7 @@ import { BYTES } from '../costs.ts';
 /** The states of a vertex at one process. */
 export const [ON_ITS_WAY, MISSED, STORING, KNOWN] = [0, 1, 2, 3];
 
-/** A vertex, once for all processes. It has no parents and never becomes void. */
+/** A vertex that all processes share as one object. It has no parents and never becomes void. */
 export class SharedVertex implements Vertex {
   readonly id: Id;
   readonly issuer = 0;
@@ -17,19 +17,19 @@ export class SharedVertex implements Vertex {
   readonly height = Number.POSITIVE_INFINITY;
   readonly parents: readonly Id[] = [];
   readonly transactions: readonly Transaction[];
-  /** The number of those. */
+  /** The number of its transactions. */
   readonly size: number;
   readonly signature = UNSIGNED;
-  /** By process. */
+  /** The vertex's state at each process. */
   readonly states: Uint8Array;
   readonly page: Page;
-  /** Stands for it in the sets of its page. */
+  /** The bit that represents the vertex in the sets of its page. */
   readonly bit: number;
   /** The checkpoint that has decided all its transactions. */
   settledAt: Height = 2 ** 30;
   readonly times = { issuedUs: 0 as Micros, sentUs: 0 as Micros };
 
-  /** @param page one that is not full */
+  /** @param page a page that is not full */
   constructor(id: Id, origin: number, issuedAt: Height, transactions: readonly Transaction[], page: Page) {
     this.id = id;
     this.issuedAt = issuedAt;
@@ -49,9 +49,9 @@ const PAGE_VERTICES = 32;
 export class Page {
   readonly #vertices: SharedVertex[] = [];
   readonly #sizes: number[] = [];
-  /** By process: those that it has, and does not know to be settled. */
+  /** For each process, the vertices that it has and does not know to be settled. */
   readonly unsettled: Int32Array;
-  /** The last answer of `settledBy`, since all processes ask the same. */
+  /** The last result of `settledBy` is cached, since all processes ask for the same height. */
   #settled = { height: 0, bits: 0 };
 
   constructor(processes: number) {
@@ -62,13 +62,13 @@ export class Page {
     return this.#vertices.length === PAGE_VERTICES;
   }
 
-  /** @returns its bit */
+  /** Adds the vertex, and returns its bit. */
   add(vertex: SharedVertex): number {
     this.#sizes.push(vertex.size);
     return 1 << (this.#vertices.push(vertex) - 1);
   }
 
-  /** @param height of a checkpoint that is decided */
+  /** Returns the bits of the vertices that are settled at the height of a decided checkpoint. */
   settledBy(height: Height): number {
     if (this.#settled.height !== height) {
       const bits = this.#vertices.reduce((all, { settledAt, bit }) => (settledAt <= height ? all | bit : all), 0);

@@ -5,7 +5,7 @@ import { CHECKED, STATEMENT } from './events.ts';
 import type { Peers } from './host.ts';
 import type { Said } from './messages.ts';
 
-/** The way of statements about checkpoints, from the pacer of one process to the round of another. `index` is the process. */
+/** Carries statements about checkpoints from the pacer of one process to the round of another. `index` is the process. */
 export class Statements {
   readonly #network: Peers;
   readonly #machines: Machines;
@@ -29,7 +29,7 @@ export class Statements {
     this.#pacers[index] = new Pacer(index, this.#machines.count, send, this.#allowances);
   }
 
-  /** The core has had a vertex with so many transactions. */
+  /** Called when the core has received a vertex with this many transactions. */
   yieldTo(index: number, transactions: number): void {
     this.#allowances.yieldTo(index, transactions);
   }
@@ -44,7 +44,7 @@ export class Statements {
     }
   }
 
-  /** To all other processes, a few in each tick. */
+  /** Sends a statement to all other processes, a few in each tick. */
   pace(index: number, said: Said, isRepeat: boolean): void {
     this.#isPacing[index] = 1;
     this.#pacers[index]!.add(said, isRepeat);
@@ -54,7 +54,7 @@ export class Statements {
     this.#pacers[index]!.sendAtOnce(said);
   }
 
-  /** A repeat costs both sides, and changes nothing where it is known. */
+  /** Sends a statement at once. A repeat costs work on both sides, even if the receiver already has it. */
   send(index: number, said: Said, processes: readonly number[]): void {
     const machines = this.#machines;
     for (const to of processes)
@@ -68,13 +68,13 @@ export class Statements {
     if (said.taken[index] === 0) this.#machines.post(index, this.#costs.check(index, 1), CHECKED, 0, said);
   }
 
-  /** Its signature is verified, or it is the process's own. */
+  /** Delivers a statement whose signature is verified, or which is the process's own. */
   take(index: number, said: Said): void {
-    const { heights, lulls, processes } = this.#network;
+    const { heights, idlePeriods, processes } = this.#network;
     const ahead = said.height - (heights[index]! + 1);
     if (said.taken[index] === 1 || ahead < 0 || ahead > 1) return;
     said.taken[index] = 1;
     this.#costs.takeStatement(index, said.type !== 'ballot', said.bytes);
-    if (ahead === 1 || !lulls.hold(index, said)) processes[index]!.checkpoints.take(said);
+    if (ahead === 1 || !idlePeriods.hold(index, said)) processes[index]!.checkpoints.take(said);
   }
 }

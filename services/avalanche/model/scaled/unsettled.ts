@@ -1,9 +1,9 @@
 import type { Height } from '../../core/types.ts';
 import type { Page, SharedVertex } from './shared_vertex.ts';
 
-/** For each process: the vertices that it has, until it knows the checkpoint that settles them. */
+/** Tracks the vertices that each process has, until it knows the checkpoint that settles them. */
 export class Unsettled {
-  /** The pages in which it has any. */
+  /** For each process, the pages in which it has unsettled vertices. */
   readonly #pages: Page[][];
   readonly #transactions: Int32Array;
 
@@ -12,7 +12,7 @@ export class Unsettled {
     this.#transactions = new Int32Array(processes);
   }
 
-  /** @param vertex one that the process did not have */
+  /** Adds a vertex that the process did not have. */
   add(index: number, { page, bit, size }: SharedVertex): void {
     const bits = page.unsettled[index]!;
     if (bits === 0) this.#pages[index]!.push(page);
@@ -24,14 +24,14 @@ export class Unsettled {
     return this.#transactions[index]!;
   }
 
-  /** A copy, with the bits of each page. */
+  /** Returns a copy of the process's vertices, as a bit set for each page. */
   verticesAt(index: number): Map<Page, number> {
     const vertices = new Map<Page, number>();
     for (const page of this.#pages[index]!) vertices.set(page, page.unsettled[index]!);
     return vertices;
   }
 
-  /** The process knows this checkpoint. */
+  /** Drops the vertices that the checkpoint at this height has settled. */
   settle(index: number, height: Height): void {
     const pages: Page[] = [];
     let transactions = 0;

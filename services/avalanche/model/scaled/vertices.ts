@@ -7,24 +7,24 @@ import type { Peers } from './host.ts';
 import type { Visit } from './messages.ts';
 import { KNOWN, MISSED, ON_ITS_WAY, Page, SharedVertex, STORING } from './shared_vertex.ts';
 
-/** As `REMIND_MS` of the real host. */
+/** This is `REMIND_MS` of the real host. */
 const ASK_AGAIN_US = 250_000;
 
-/** How each process issues its vertices, and takes in those of the others. `index` is the process, also in the arrays. */
+/** Models how each process issues its vertices, and receives those of the others. `index` is the process, also in the arrays. */
 export class Vertices {
   readonly #network: Peers;
   readonly #machines: Machines;
   readonly #costs: Costs;
-  /** By process and issuer: vertices that did not arrive. They are asked for when their issuer is heard of. */
+  /** The vertices that did not arrive, by process and issuer. The process asks for them when it next hears from their issuer. */
   readonly #missed = new Map<number, { readonly vertices: SharedVertex[]; askedUs: Micros }>();
-  /** Until then new vertices wait for a parent that was asked for. */
+  /** The time until which new vertices wait for a requested parent. */
   readonly #blockedUs: Float64Array;
-  /** When the last vertex that has arrived is durable. */
+  /** The time at which the last vertex that arrived becomes durable. */
   readonly #durableUs: Float64Array;
-  /** Their votes wait for a checkpoint that their issuers know, or for the last certificate to be durable. */
+  /** The visits whose votes wait for a checkpoint that their issuers know, or for the last certificate to be durable. */
   readonly #early: Visit[][];
   readonly #isStoring: Uint8Array;
-  /** Takes the next vertex, unless it is full. */
+  /** The page that gets the next vertex, unless it is full. */
   #page: Page;
 
   constructor(network: Peers) {
@@ -61,7 +61,7 @@ export class Vertices {
     });
   }
 
-  /** A client has sent a transaction of another process's vertex here, too. */
+  /** Called when a client submits a transaction here that is already in another process's vertex. */
   watch(index: number, vertex: SharedVertex, transaction: Transaction): void {
     const { conflicts, polls, requests } = this.#network.processes[index]!;
     if (conflicts.get(transaction.id) === undefined) conflicts.add(transaction);
@@ -110,13 +110,13 @@ export class Vertices {
     if (this.#missed.size > 0 && this.#missed.has(this.#pairOf(index, peer))) this.#ask(index, peer);
   }
 
-  /** The process knows this checkpoint now. */
+  /** Called when the process learns of the checkpoint at this height. */
   reached(index: number, height: Height): void {
     this.#network.unsettled.settle(index, height);
     this.#isStoring[index] = 1;
   }
 
-  /** The certificate of this checkpoint is durable. */
+  /** Called when the certificate of this checkpoint has become durable. */
   certified(index: number, height: Height): void {
     if (height < this.#network.heights[index]!) return;
     this.#isStoring[index] = 0;
@@ -134,7 +134,7 @@ export class Vertices {
     }
   }
 
-  /** The core takes in a durable vertex. */
+  /** Gives a durable vertex to the core. */
   #take(index: number, vertex: SharedVertex): void {
     const network = this.#network;
     if (this.has(index, vertex)) return;

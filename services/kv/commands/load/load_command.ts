@@ -86,7 +86,7 @@ export async function loadCommand(context: BombarderContext, name: LoadName, fla
   const outcome: LoadOutcome = { name, request, run, verification, chaos: chaos?.events, promised: flags.chaos?.kills };
   if (flags.json) printJson(context, document(outcome));
   else showOutcome(context, outcome);
-  return exitCodeOf(outcome);
+  return loadExitCode(outcome);
 }
 
 function makeRequest(name: LoadName, flags: LoadFlags, cluster: StandingNodes): LoadRequest {
@@ -140,7 +140,7 @@ interface LoadOutcome {
   readonly promised: number | undefined;
 }
 
-export function exitCodeOf(
+export function loadExitCode(
   outcome: Pick<LoadOutcome, 'verification' | 'promised' | 'chaos'> & { run: { result: LoadResult } },
 ) {
   const { run, verification, promised = 0, chaos } = outcome;

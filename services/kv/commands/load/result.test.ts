@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import pc from 'picocolors';
 import { type LoadSummary, parseLoadSummary } from '../../../../orchestrator/programs/k6/summary.ts';
-import { exitCodeOf } from './load_command.ts';
+import { loadExitCode } from './load_command.ts';
 import { historySeconds, loadResult, resultLines } from './result.ts';
 
 /** As `--summary-export` writes it. */
@@ -49,7 +49,7 @@ describe('exit code', () => {
   const outcome = (ok: number, change: object = {}) => ({
     run: { result: loadResult(summary(ok, 100 - ok), 100, 1) },
     verification: { result: 'equal', index: 1, sentence: '', nodes: [] } as Parameters<
-      typeof exitCodeOf
+      typeof loadExitCode
     >[0]['verification'],
     chaos: undefined,
     promised: undefined,
@@ -67,7 +67,7 @@ describe('exit code', () => {
     ['as many kills as promised', outcome(100, { chaos: [kill, kill], promised: 2 }), 0],
     ['fewer kills than promised', outcome(100, { chaos: [kill], promised: 2 }), 3],
     ['a failure outweighs what is not known', outcome(99, inconclusive), 1],
-  ])('%s', (_, given, code) => expect(exitCodeOf(given as Parameters<typeof exitCodeOf>[0])).toBe(code));
+  ])('%s', (_, given, code) => expect(loadExitCode(given as Parameters<typeof loadExitCode>[0])).toBe(code));
 });
 
 test('how long: from the first start to the last end of the load, without its preparation', () => {

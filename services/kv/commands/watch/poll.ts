@@ -3,7 +3,7 @@
 import { recordState, StateAgreement } from '../../../../orchestrator/index.ts';
 import type { FollowerSync, NodeStatus, RaftHealth } from '../../api.ts';
 import { NodeClient } from '../node_client.ts';
-import { stateOf } from '../verify.ts';
+import { toReportedState } from '../verify.ts';
 
 /** A node at one poll. Unknown values are null. */
 export interface NodeView {
@@ -17,7 +17,7 @@ export interface NodeView {
   readonly follower: FollowerSync | null;
   /** Client requests per second since the previous poll. */
   readonly operationsPerSecond: number | null;
-  /** `equal` with every other node that could be compared, at one applied index. */
+  /** This is `equal` if the node's state matches that of every node with which it shares an applied index. */
   readonly agreement: 'equal' | 'different' | 'unknown';
 }
 
@@ -42,7 +42,7 @@ interface RequestCount {
   readonly atMs: number;
 }
 
-/** Indices kept for each node. At two a second, a repaired difference stays visible for half a minute. */
+/** The number of indices that are kept for each node. At two a second, a repaired difference stays visible for half a minute. */
 const REMEMBERED = 60;
 
 export class ClusterPoller {
@@ -66,10 +66,10 @@ export class ClusterPoller {
       if (status === undefined) this.#agreement.forget(node);
       else {
         this.#ids[node] = status.node_id;
-        recordState(this.#agreement, node, stateOf(status));
+        recordState(this.#agreement, node, toReportedState(status));
       }
     }
-    const leader = leaderOf(polled);
+    const leader = findLeader(polled);
     const sync = leader === null ? undefined : await this.#clients[leader]!.syncStatus();
     const views = polled.map((answers, node) => this.#view(node, answers, sync?.followers ?? []));
     const nodes = views.toSorted((a, b) => (a.node ?? Infinity) - (b.node ?? Infinity) || a.url.localeCompare(b.url));
@@ -139,7 +139,7 @@ export class ClusterPoller {
 }
 
 /** If several nodes claim to lead, the one with the highest term does: the others have not heard of it yet. */
-function leaderOf(polled: readonly NodeAnswers[]): number | null {
+function findLeader(polled: readonly NodeAnswers[]): number | null {
   const leaders = polled.flatMap(({ status }, node) => (status?.is_leader ? [{ node, term: status.term }] : []));
   return leaders.sort((a, b) => b.term - a.term)[0]?.node ?? null;
 }

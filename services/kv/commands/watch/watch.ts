@@ -2,7 +2,7 @@
 
 import type { WatchPoll } from '../../../../api/watch.ts';
 import { type ExitCode, keepWatching } from '../../../../orchestrator/index.ts';
-import { nodesOf } from '../cluster_commands.ts';
+import { chooseNodes } from '../cluster_commands.ts';
 import type { BombarderContext } from '../context.ts';
 import { EventLog } from './events.ts';
 import { ClusterPoller } from './poll.ts';
@@ -28,7 +28,7 @@ export async function watchCommand(
   context: BombarderContext,
   flags: { readonly leader?: string; readonly interval: number },
 ): Promise<ExitCode> {
-  const urls = await nodesOf(context, flags.leader === undefined ? undefined : [flags.leader]);
+  const urls = await chooseNodes(context, flags.leader === undefined ? undefined : [flags.leader]);
   const poll = watchNodes(urls, { verify: 'bombarder verify', resync: 'bombarder cluster resync --target ADDR' });
   return keepWatching(context, { title: 'bombarder watch', intervalSeconds: flags.interval }, poll);
 }

@@ -1,4 +1,4 @@
-/** Orders of a careless operator. A change of membership among them must be refused; the others must do no harm. */
+/** An operator's mistakes. A node must refuse the invalid changes of membership, and the other orders must do no harm. */
 
 import type { Membership, MembershipChange, NodeId, Output } from '../../services/kv/core/raft/types.ts';
 import type { Engine } from '../../services/kv/driver/engine.ts';
@@ -6,11 +6,11 @@ import { violated } from './invariants.ts';
 
 type Order = Parameters<Engine['input']>[0];
 
-const ID = 'blunder';
+const ID = 'mistake';
 const NOBODY: NodeId = 999;
 
-/** Each blunder is a list of inputs for one node, which has this membership and may or may not lead. */
-export function blunders({ voters, learners, retired, addresses }: Membership): (readonly Order[])[] {
+/** Returns the mistakes. Each is a list of inputs for one node, which has this membership and may or may not lead. */
+export function operatorMistakes({ voters, learners, retired, addresses }: Membership): (readonly Order[])[] {
   const add = (node: NodeId): MembershipChange => ({ type: 'addLearner', node, address: addresses[node] ?? 'gone' });
   const changes: MembershipChange[] = [
     ...[voters[0]!, ...learners, ...retired.slice(0, 1)].map(add),
@@ -30,7 +30,7 @@ export function blunders({ voters, learners, retired, addresses }: Membership): 
   ];
 }
 
-export function assertNoBlunderAccepted(node: NodeId, { accepted }: Output): void {
+export function assertNoMistakeAccepted(node: NodeId, { accepted }: Output): void {
   const taken = accepted.find(({ id }) => id === ID);
   if (taken !== undefined) violated('assertion', `node ${node} has put a wrong change of membership at ${taken.index}`);
 }

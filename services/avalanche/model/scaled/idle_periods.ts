@@ -1,12 +1,12 @@
-import type { Lull } from '../../core/round.ts';
+import type { IdlePeriod } from '../../core/round.ts';
 import type { Said } from './messages.ts';
 
-/** So many statements are held back for one process at most. */
+/** The most statements that are held back for one process. */
 const HELD_MAX = 64;
 const NOBODY = -1;
 const NOTHING: readonly Said[] = [];
 
-/** The figures of a process lie side by side. These end its lull, as in `Lull`; without a lull they are 0. */
+/** Offsets into a process's part of the array. The first five are the thresholds of `IdlePeriod`, and are 0 while the round is not idle. */
 const TICK = 0;
 const TRANSACTIONS = 1;
 const REPORT_STAKE = 2;
@@ -17,10 +17,10 @@ const HELD = 5;
 const FIGURES = 6;
 
 /**
- * Most ticks and statements make a round do nothing but count. They are held back while the round is in a `Lull`, and it gets them
+ * Most ticks and statements make a round do nothing but count. They are held back while the round is idle, and it gets them
  * together: that gives the same result, and its objects are fetched from memory once instead of for each.
  */
-export class Lulls {
+export class IdlePeriods {
   /** False if nodes may contradict themselves: then every round gets everything at once. */
   readonly areKept: boolean;
   readonly #figures: Float64Array;
@@ -33,21 +33,21 @@ export class Lulls {
   }
 
   /**
-   * @param tick at which it ends at the latest
-   * @param reporters the processes whose reports the lull names; undefined for one that is not known
+   * @param tick the tick at which the period ends at the latest
+   * @param reporters the processes whose reports the round waits for; undefined for one that is not known
    */
-  begin(index: number, lull: Lull, tick: number, reporters: readonly (number | undefined)[]): void {
+  begin(index: number, idlePeriod: IdlePeriod, tick: number, reporters: readonly (number | undefined)[]): void {
     const figures = this.#figures;
     const at = FIGURES * index;
     const awaitsAny = reporters.length > 1 || reporters.includes(undefined);
-    figures[at + TICK] = Math.min(tick, lull.tick);
-    figures[at + TRANSACTIONS] = lull.transactions;
-    figures[at + REPORT_STAKE] = awaitsAny ? 0 : lull.reportStake;
-    figures[at + BALLOT_STAKE] = lull.ballotStake;
+    figures[at + TICK] = Math.min(tick, idlePeriod.tick);
+    figures[at + TRANSACTIONS] = idlePeriod.transactions;
+    figures[at + REPORT_STAKE] = awaitsAny ? 0 : idlePeriod.reportStake;
+    figures[at + BALLOT_STAKE] = idlePeriod.ballotStake;
     figures[at + REPORTER] = reporters[0] ?? NOBODY;
   }
 
-  /** Whether the round needs this tick. @param transactions undecided ones at the process */
+  /** Whether the round needs this tick. @param transactions the number of undecided transactions at the process */
   endsAt(index: number, tick: number, transactions: number): boolean {
     const at = FIGURES * index;
     return tick >= this.#figures[at + TICK]! || transactions >= this.#figures[at + TRANSACTIONS]!;
@@ -68,7 +68,7 @@ export class Lulls {
     return true;
   }
 
-  /** @returns what was held back, in its order */
+  /** Ends the idle period, and returns the statements that were held back, in order. */
   end(index: number): readonly Said[] {
     const at = FIGURES * index;
     const held = this.#figures[at + HELD]! | 0;

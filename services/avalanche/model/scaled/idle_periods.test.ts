@@ -7,7 +7,7 @@ import { createSystem } from '../model.ts';
 
 const PROCESSES = 20;
 
-/** With one node in each process, an attack that is announced and never begun changes nothing but that there are no lulls. */
+/** With one node in each process, an attack that is announced and never begun changes nothing but that there are no idle periods. */
 function run(misbehaviours: string[]) {
   const advance = jest.spyOn(Round.prototype, 'advance');
   const machines = new Machines(PROCESSES, PROFILES.get('multi-region')!, 1);
@@ -28,7 +28,7 @@ function run(misbehaviours: string[]) {
   return { steps, trace: machines.traceHash, height: system.processes[0]!.progress() };
 }
 
-test('lulls spare the rounds most of their steps, and change no event', () => {
+test('idle periods spare the rounds most of their steps, and change no event', () => {
   const lazy = run([]);
   const eager = run(['checkpoints_withhold']);
   expect(lazy.height).toBeGreaterThan(1);
