@@ -2,13 +2,13 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
+import { nodeFinder } from '../../model/node_finder.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { addressValues, addressVariablesIn, writtenAddresses } from '../../programs/k6/address_variables.ts';
 import type { ScriptChanges } from '../../programs/k6/entry.ts';
 import { sourcesOf } from '../../programs/k6/imports.ts';
 import { hostOf, namedHosts } from '../../programs/k6/named_hosts.ts';
-import { nodeFinder } from '../../verdict/evidence/addresses.ts';
 import type { Front } from '../cluster/types.ts';
 
 export interface Addressing {

@@ -12,7 +12,7 @@ import { type LoadInput, loadInput } from '../../programs/k6/environment.ts';
 import { findPeak } from '../../programs/k6/peak.ts';
 import { runK6 } from '../../programs/k6/run.ts';
 import type { LoadSummary } from '../../programs/k6/summary.ts';
-import { operationsOf, totalOf } from '../../verdict/k6_output.ts';
+import { operationsOf, totalOf } from '../../programs/k6/totals.ts';
 import type { LoadContext } from './context.ts';
 import { k6Options } from './k6_options.ts';
 import type { SpeedMeter } from './speed_meter.ts';
