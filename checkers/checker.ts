@@ -120,6 +120,3 @@ export function summarize(
   if (holds === 'unknown') return { result: 'inconclusive', line: words.line, sentence: reason ?? words.sentence };
   return { result: holds ? 'pass' : 'fail', ...words, seconds };
 }
-
-// Forwards to the new place until the importers have followed.
-export type { Checker } from '../orchestrator/inputs/checkers/list.ts';

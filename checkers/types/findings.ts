@@ -154,6 +154,3 @@ export interface DurabilityResult {
   /** The lost writes. Absent for counters, whose sum does not tell which write is lost, and in older records. */
   readonly occurrences?: Occurrences;
 }
-
-// Forwards to the new place until the importers have followed.
-export type { CheckerName, CheckersRecord } from '../../orchestrator/model/checkers.ts';

@@ -1,2 +1,0 @@
-// Forwards to the new place until the importers have followed.
-export * from '../orchestrator/inputs/checkers/list.ts';

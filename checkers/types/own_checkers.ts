@@ -1,2 +1,0 @@
-// Forwards to the new place until the importers have followed.
-export type { OwnCheckersSource } from '../../orchestrator/model/checkers.ts';
