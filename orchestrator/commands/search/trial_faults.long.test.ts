@@ -18,7 +18,7 @@ beforeEach(() => {
 });
 afterEach(() => playground.remove());
 
-test('a scenario that judges safety passes despite brisk faults, and fails by its checker on a broken system', async () => {
+test('a scenario that judges safety passes despite overlapping faults, and fails by its checker on a broken system', async () => {
   const faults = `faults:
   - { name: nap, at: 1s, pause: leader, heal_after: 500ms, every: 1s, count: 6 }
   - { name: crash, after: nap, wait: 100ms, kill: same, heal_after: 100ms }`;
