@@ -20,8 +20,7 @@ export { COMPLETION_SUMMARY, EXIT_CODES, examples, pointToOwnHelp, section, with
 export { type Colors, columns, resultPaints, shorten, type Terminal, widthOf } from './commands/cli/terminal.ts';
 export { runCommandLine } from './commands/command_line.ts';
 export { declareCompletion } from './commands/completion.ts';
-// The types of the operations below.
-export type { Job } from './commands/operations/job.ts';
+// The parts of a summary report.
 export type { Block, Cell, Headline, Picture, Section } from './commands/operations/summary_report.ts';
 // Watching nodes, and comparing their states.
 export { printVerification, verdictLine } from './commands/verify/output.ts';
