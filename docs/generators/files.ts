@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { backendsPage, faultsPage } from './backends.ts';
 import { commandsPage } from './commands.ts';
 import { environmentPage } from './environment.ts';
-import { jsonSchemaFile } from './json_schema.ts';
+import { JSON_SCHEMA, jsonSchemaFile } from './json_schema.ts';
 import { SCENARIO_SCHEMA, scenarioSchema } from './scenario_schema.ts';
 
 export interface GeneratedFile {
@@ -18,10 +18,10 @@ export interface GeneratedFile {
 export const GENERATED: readonly GeneratedFile[] = [
   { path: 'docs/reference/commands.md', render: commandsPage },
   { path: 'docs/reference/environment.md', render: environmentPage },
-  { path: 'docs/reference/generated/gameday.schema.json', render: jsonSchemaFile },
   { path: 'docs/reference/backends.md', render: backendsPage },
   { path: 'docs/reference/faults.md', render: faultsPage },
   { path: SCENARIO_SCHEMA, render: scenarioSchema },
+  { path: JSON_SCHEMA, render: jsonSchemaFile },
 ];
 
 /** The files that are missing or differ from what the code gives, each with the text that it should have. */

@@ -5,8 +5,8 @@ import { afterAll, expect, test } from '@jest/globals';
 import { errorDocument } from '../../orchestrator/commands/cli/error_document.ts';
 import { commandLine } from '../../orchestrator/commands/testing/command_line.ts';
 import { GamedayError, problemsError } from '../../orchestrator/model/error.ts';
-import { DOCUMENTS, jsonSchemaFile } from './json_schema.ts';
-import { schemaProblems } from './testing/schema.ts';
+import { jsonSchemaFile, SHARED } from './json_schema.ts';
+import { PUBLISHED_SCHEMA, schemaProblems } from './testing/schema.ts';
 
 /** Written by `gameday run kv/leader-kill --ci`. */
 const stored = join(import.meta.dirname, 'testdata/run.json');
@@ -15,15 +15,25 @@ const base = mkdtempSync(join(tmpdir(), 'gameday-schema-'));
 cpSync(stored, join(base, 'runs', record.id, 'run.json'));
 afterAll(() => rmSync(base, { recursive: true }));
 
+test('the schema is what the types give: `npm run node -- docs/generate.ts` writes it', () => {
+  expect(PUBLISHED_SCHEMA).toEqual(JSON.parse(jsonSchemaFile()));
+}, 120_000);
+
 test('a stored run fits the schema, field by field', () => {
   expect(schemaProblems('record', record)).toEqual([]);
 });
 
 test('the published schema allows new fields, and refuses a missing one and another type', () => {
-  const published = JSON.parse(jsonSchemaFile());
-  expect(schemaProblems('record', { ...record, added: 1 }, published)).toEqual([]);
+  expect(schemaProblems('record', { ...record, added: 1 }, PUBLISHED_SCHEMA)).toEqual([]);
   expect(schemaProblems('record', { ...record, added: 1 })).toHaveLength(1);
-  expect(schemaProblems('record', { ...record, id: undefined, seed: '7' }, published)).toHaveLength(2);
+  expect(schemaProblems('record', { ...record, id: undefined, seed: '7' }, PUBLISHED_SCHEMA)).toHaveLength(2);
+});
+
+test('the published schema accepts a run that lacks newer fields, or has a kind of fault that it does not know', () => {
+  const older = { ...record, scenario: { ...record.scenario, version: undefined } };
+  const later = { ...record, faults: [{ name: 'a', kind: 'flood', target: 'any' }] };
+  expect(schemaProblems('record', older, PUBLISHED_SCHEMA)).toEqual([]);
+  expect(schemaProblems('record', later, PUBLISHED_SCHEMA)).toEqual([]);
 });
 
 test.each([
@@ -65,7 +75,8 @@ test('json.md names every document, and every command that takes --json', () => 
     .join()
     .replaceAll(/ --\w+/g, '');
   expect(commands.filter((command) => !commandColumn.includes(`\`${command}\``))).toEqual([]);
-  expect(Object.keys(DOCUMENTS).filter((name) => !documentColumn.includes(`\`${name}\``))).toEqual([]);
+  const documents = Object.keys(PUBLISHED_SCHEMA.$defs).filter((name) => name === 'record' || !SHARED.includes(name));
+  expect(documents.filter((name) => !documentColumn.includes(`\`${name}\``))).toEqual([]);
 });
 
 test.each([

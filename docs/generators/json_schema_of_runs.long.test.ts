@@ -4,8 +4,7 @@
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { Playground, portForUp } from '../../orchestrator/testing/cli.ts';
-import type { DocumentName } from './json_schema.ts';
-import { schemaProblems } from './testing/schema.ts';
+import { type DocumentName, schemaProblems } from './testing/schema.ts';
 
 const playground = new Playground();
 playground.environment.STRESS_TEST_DATA = join(playground.directory, 'bombarder-data');

@@ -32,9 +32,9 @@ export interface CheckersRecord {
 }
 
 export interface NodeState {
-  /** Index of the node. */
+  /** The index of the node. */
   readonly node: number;
-  /** Index of the last applied entry of the log. */
+  /** The index of the last applied entry of the log. */
   readonly index: number;
   readonly hash: string;
 }
@@ -43,7 +43,7 @@ export interface StateComparison {
   readonly result: 'equal' | 'different' | 'not comparable';
   /** The log index at which all nodes were compared; null if their indices differ. */
   readonly index: number | null;
-  /** Number of different hashes at that index; null when they are not comparable. */
+  /** The number of different hashes at that index; null when they are not comparable. */
   readonly distinct: number | null;
   /** Nodes that differ from the most common hash; all of them when no hash is the most common. */
   readonly odd: readonly number[];
@@ -52,12 +52,12 @@ export interface StateComparison {
   readonly reason: string;
 }
 
-/** `checkers.convergence` in run.json: whether the replicas came to hold the same after the load. */
+/** Whether the replicas came to hold the same after the load. */
 export interface ConvergenceResult {
   readonly converged: boolean;
   /** The nodes that were compared. */
   readonly nodes: readonly number[];
-  /** Those that differ from the leader, or else from the largest group; all of them if there is neither. */
+  /** The nodes that differ from the leader, or else from the largest group; all of them if there is neither. */
   readonly odd: readonly number[];
   /** One sentence that explains the result. */
   readonly reason: string;
@@ -72,7 +72,7 @@ export interface OwnCheckersSource {
   readonly file: string;
   readonly names: readonly string[];
   readonly parameters: ParameterValues;
-  /** The time limit of each checker. Default: 60 s. */
+  /** The time limit of each checker. The default is 60 s. */
   readonly withinMs?: number;
 }
 
@@ -81,11 +81,11 @@ export interface OwnCheck {
   /** The number of its findings, of which `findings` are the first. */
   readonly count: number;
   readonly findings: readonly string[];
-  /** Why it has no result. */
+  /** Why the checker has no result. */
   readonly problem?: string;
 }
 
-/** `checkers.own` in run.json. */
+/** The results of the manifest's `ownCheckers`. */
 export interface OwnCheckersResult {
   readonly operations: number;
   readonly seconds: number;

@@ -11,7 +11,7 @@ import type { PagingRecord } from './paging.ts';
 import type { PeakRecord } from './peak.ts';
 import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
-import type { Span, Verdict } from './verdict.ts';
+import type { EpochMs, Span, Verdict } from './verdict.ts';
 
 /** Files of a run directory, by their path relative to it. */
 export const RUN_FILES = {
@@ -54,7 +54,7 @@ export interface ExistingRecord {
   /** Label matchers that every series had to meet, such as `cluster="prod"`. */
   readonly match: readonly string[];
   /** The start of the copy in epoch milliseconds: the start of the window minus the time that rules look back. */
-  readonly dataFrom: number;
+  readonly dataFrom: EpochMs;
   readonly series: number;
   readonly samples: number;
   /** The sample interval of the series with the most samples. Rules are evaluated at the same interval. */
@@ -112,6 +112,7 @@ export interface RunRecord {
   readonly system: string;
   /** The system's home, absolute; `files` are relative to it. Absent, like `files`, in the records of older versions. */
   readonly home?: string;
+  /** The manifest's `files`. */
   readonly files?: SystemManifest['files'];
   /** The file that `--system` named, absolute; absent for the project's own systems. */
   readonly manifestFile?: string;
@@ -152,7 +153,7 @@ export interface RunRecord {
     readonly cores?: number;
     readonly memoryBytes: number;
   };
-  readonly startedAt: number;
+  readonly startedAt: EpochMs;
   /** The release that the nodes started from, when the scenario upgrades them; `ref` is a tag or a commit. */
   readonly startedFrom?: { readonly version: string; readonly ref: string };
   readonly phases: readonly Phase[];
@@ -197,7 +198,7 @@ export interface RunRecord {
     readonly problems: Readonly<Partial<Record<CheckerName, string>>>;
   };
   /** Set when a signal ended the run early. */
-  readonly interrupted?: { readonly signal: InterruptionSignal; readonly at: number };
+  readonly interrupted?: { readonly signal: InterruptionSignal; readonly at: EpochMs };
   /** Set if an error ended the run. A failed criterion is no error; see `verdict`. */
   readonly error?: ErrorRecord;
   readonly verdict?: Verdict;
@@ -219,14 +220,14 @@ export interface Pause extends Span {
    * When the orchestrator was killed. If a fault was in progress, the pause starts earlier, at that fault's injection,
    * and the fault is injected again.
    */
-  readonly killedAt: number;
+  readonly killedAt: EpochMs;
 }
 
 export interface Phase {
   readonly name: PhaseName;
-  readonly from: number;
+  readonly from: EpochMs;
   /** Absent while the phase lasts. */
-  readonly to?: number;
+  readonly to?: EpochMs;
 }
 
 export interface NodeRecord {
@@ -265,15 +266,15 @@ export interface FaultRecord {
   /** The positions of the nodes that a permanent fault took out of the cluster. */
   readonly lost?: readonly number[];
   /** When a permanent fault was undone, after the judged time. */
-  readonly undoneAt?: number;
+  readonly undoneAt?: EpochMs;
   /** The delay caused by waiting for the recovery from the previous injection; absent if the injection was on time. */
   readonly lateMs?: number;
-  readonly injectedAt?: number;
-  readonly healedAt?: number;
+  readonly injectedAt?: EpochMs;
+  readonly healedAt?: EpochMs;
   /** When a client's request first succeeded again, through any node. */
-  readonly serviceRecoveredAt?: number;
+  readonly serviceRecoveredAt?: EpochMs;
   /** When all nodes were ready again after the heal, apart from those that are lost. */
-  readonly recoveredAt?: number;
+  readonly recoveredAt?: EpochMs;
   /** The number of ready nodes just before the injection, such as `3/3`. */
   readonly healthBefore?: string;
   readonly healthAfter?: string;
@@ -324,8 +325,8 @@ export function plannedInjections({ name, kind, target, parameters, repeat, isPe
 
 export interface LoadRecord {
   readonly script: string;
-  readonly from: number;
-  readonly to?: number;
+  readonly from: EpochMs;
+  readonly to?: EpochMs;
   /** When each k6 process ended; absent in the records of older versions. */
   readonly segmentEnds?: readonly number[];
   /** The statuses from 400 to 499 that the script names; absent in the records of older versions. */

@@ -203,7 +203,7 @@ export interface FaultPlan {
 /** Either a share of the nodes in [0, 1] with the resulting count (the seed picks the nodes), or a list of nodes. */
 export type FaultGroup = { readonly share: number; readonly size: number } | { readonly nodes: readonly number[] };
 
-/** The parameters of a fault. `fault_kinds.ts` says which ones each kind requires and accepts. */
+/** The parameters of a fault. Its kind decides which ones are required and which are accepted. */
 export interface FaultParameters {
   readonly direction?: 'both' | 'in' | 'out';
   readonly delayMs?: number;

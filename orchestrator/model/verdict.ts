@@ -4,6 +4,9 @@ import type { Evidence } from './evidence.ts';
 import type { AlertNotJudged } from './scenario.ts';
 import type { SlowTraces } from './traces.ts';
 
+/** Milliseconds since 1970, UTC. */
+export type EpochMs = number;
+
 export type Result = 'pass' | 'fail' | 'inconclusive';
 
 /**
@@ -11,8 +14,8 @@ export type Result = 'pass' | 'fail' | 'inconclusive';
  * it, or the end of the judged window.
  */
 export interface Span {
-  readonly from: number;
-  readonly to: number;
+  readonly from: EpochMs;
+  readonly to: EpochMs;
 }
 
 /** A span in which one label set of an alert was pending or firing. */
@@ -45,7 +48,7 @@ export interface Verdict {
    */
   readonly slowTraces?: readonly SlowTraces[];
   /** When the run was judged. It is the only field in which two judgements of one run may differ. */
-  readonly judgedAt: number;
+  readonly judgedAt: EpochMs;
 }
 
 export interface AlertLeftOut extends AlertNotJudged {

@@ -26,7 +26,10 @@ export interface ComparedCriterion {
   /** The result in each run. It is null if that run did not judge the criterion. */
   readonly a: Result | null;
   readonly b: Result | null;
-  /** The run that did worse, and the reason. Null if both results are equal, or if only one run judged the criterion and passed. */
+  /**
+   * The run that did worse; `reason` says why. Both are null if the results are equal, or if only one run judged the
+   * criterion and it passed.
+   */
   readonly worse: 'A' | 'B' | null;
   readonly reason: string | null;
 }

@@ -74,7 +74,7 @@ export function progressOf(record: RunRecord, now: number): string {
 
 /** Describes the pauses of a resumed run. Undefined for any other run. */
 export function pausesText(record: RunRecord): string | undefined {
-  const spans = record.pauses?.map((pause) => spanText(pause, originOf(record))).join(', ');
+  const spans = record.pauses?.map((pause) => spanText(pause, loadStart(record))).join(', ');
   return spans && `The run was resumed. Not judged, and added to the load: ${spans}.`;
 }
 
@@ -191,7 +191,7 @@ export function firingSpans({ record, panels }: ReportInput): readonly (Span & {
 /**
  * Returns the start of the load. Scenarios count the times of faults from it, and so does every `+m:ss` of a report.
  */
-export function originOf(record: RunRecord): number {
+export function loadStart(record: RunRecord): number {
   return record.load?.from ?? record.phases.find((phase) => phase.name === 'loading')?.from ?? record.startedAt;
 }
 
@@ -204,7 +204,7 @@ export function runEnd(record: RunRecord): number {
 /** The window of charts, tiles and timeline, in epoch milliseconds: the load and the settling after it. */
 export function reportWindow(record: RunRecord): { readonly from: number; readonly to: number } {
   const settled = record.phases.find((phase) => phase.name === 'settling')?.to;
-  const from = Math.max(record.startedAt, originOf(record));
+  const from = Math.max(record.startedAt, loadStart(record));
   return { from, to: Math.max(settled ?? runEnd(record), from + 1_000) };
 }
 

@@ -18,8 +18,8 @@ import {
   alertHeadline,
   furtherReasons,
   groupUnjudgedAlerts,
+  loadStart,
   OUTCOMES,
-  originOf,
   outcomeOf,
   pausesText,
   type ReportInput,
@@ -79,7 +79,7 @@ function evidence({ record }: ReportInput): string[] {
 }
 
 function faults({ record }: ReportInput): string[] {
-  const origin = originOf(record);
+  const origin = loadStart(record);
   const lines = record.faults.map((fault) => {
     const what = describeFaultRecord(fault);
     const name = asWritten(injectionName(fault));
@@ -132,7 +132,7 @@ function repetition({ record, program }: ReportInput): string[] {
 }
 
 function clues({ record, attempts = [], logs = [] }: ReportInput): string[] {
-  const origin = originOf(record);
+  const origin = loadStart(record);
   const failed = attempts.map(
     ({ outcome, count, nodes, from, to }) =>
       `- ${asWritten(outcome)}: ${count}, ${spanText({ from, to }, origin)}, ${asWritten(nodesText(nodes))}`,

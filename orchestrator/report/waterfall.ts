@@ -3,7 +3,7 @@
 import { formatOffset, formatSeconds } from '../model/format.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { SlowTraces, Waterfall } from '../model/traces.ts';
-import { originOf } from './input.ts';
+import { loadStart } from './input.ts';
 import { findSlowSpan } from './slow_span.ts';
 
 const BAR = { min: 10, max: 40 };
@@ -16,7 +16,7 @@ export function describeSlowTraces(record: RunRecord, width: number) {
     title: slowTitle(slow),
     faults: activeFaultsText(slow),
     waterfalls: slow.traces.map((trace) => ({
-      heading: traceTitle(trace, originOf(record)),
+      heading: traceTitle(trace, loadStart(record)),
       lines: waterfallLines(trace, width),
     })),
   }));

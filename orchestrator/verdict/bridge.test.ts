@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { verdictOf } from './conclusion.ts';
+import { concludeRun } from './conclusion.ts';
 import { type Given, inputOf } from './testing/evidence.ts';
 
 const url = 'http://127.0.0.1:4000';
@@ -7,7 +7,7 @@ const BUSY = { url, bottleneck: 'the bridge was busy' };
 const LATE = { url, delay: 'the bridge was late' };
 const LATENCY = 'histogram_quantile(0.99, rate(k6_operation_duration_seconds[5s])) > 1';
 
-const verdictWith = (bridge: object, given: Given = {}) => verdictOf(inputOf({ ...given, record: { bridge } }));
+const verdictWith = (bridge: object, given: Given = {}) => concludeRun(inputOf({ ...given, record: { bridge } }));
 
 test('a run whose bridge was the bottleneck does not pass; short delays alone take no pass away', () => {
   expect(verdictWith(BUSY)).toMatchObject({ result: 'inconclusive', reasons: ['the bridge was busy'] });
@@ -52,6 +52,6 @@ test("a missed objective and k6's thresholds are not blamed on the system either
     requests: [{ all: 72 }, { all: 48, outcome: 'error' }],
   });
   const withCrossed = (metric: string) =>
-    verdictOf({ ...input, load: { ...input.load!, crossed: [{ metric, expression: 'count<=0', value: 3 }] } }).result;
+    concludeRun({ ...input, load: { ...input.load!, crossed: [{ metric, expression: 'count<=0', value: 3 }] } }).result;
   expect(['operations{outcome:failed}', 'stale_reads'].map(withCrossed)).toEqual(['inconclusive', 'fail']);
 });

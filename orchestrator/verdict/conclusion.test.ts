@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Result } from '../model/verdict.ts';
-import { verdictOf } from './conclusion.ts';
+import { concludeRun } from './conclusion.ts';
 import { inputOf } from './testing/evidence.ts';
 import type { CrossedThreshold } from './thresholds.ts';
 
@@ -10,11 +10,11 @@ function conclude(changes: Partial<RunRecord>, results: readonly CriterionResult
   const input = inputOf();
   const alerts = results.map(({ alert }) => ({ name: alert, selectors: [], isOwn: false }));
   const load = { ...input.load!, crossed };
-  return verdictOf({ record: { ...input.record, ...changes }, results, alerts, load });
+  return concludeRun({ record: { ...input.record, ...changes }, results, alerts, load });
 }
 
 test('a run whose criteria are met does not pass without the evidence of its load', () => {
-  const verdict = verdictOf({ ...inputOf(), load: null });
+  const verdict = concludeRun({ ...inputOf(), load: null });
   expect(verdict).toMatchObject({
     result: 'inconclusive',
     reasons: ['k6 left no summary, so what the load was is not known'],
@@ -71,12 +71,12 @@ test.each([
     runtime: { ...runtime, cores: 2 },
   };
   const load = { ...input.load!, crossed: [{ metric, expression: 'count<1', value: 3 }] };
-  expect(verdictOf({ ...input, record, load }).result).toBe(result);
+  expect(concludeRun({ ...input, record, load }).result).toBe(result);
 });
 
 test('a missed objective fails the run', () => {
   const scenario = { objectives: { availability: { unit: 'ratio', value: 0.999 } } };
-  expect(verdictOf(inputOf({ scenario, requests: [{ all: 72 }, { all: 48, outcome: 'error' }] }))).toMatchObject({
+  expect(concludeRun(inputOf({ scenario, requests: [{ all: 72 }, { all: 48, outcome: 'error' }] }))).toMatchObject({
     result: 'fail',
     failures: 1,
     reasons: ['the availability was 60%, and the objective is 99.9%: 48 of 120 requests failed'],
@@ -176,7 +176,7 @@ test('a shared alert that cannot apply is marked as such, unless it was judged a
     { alert: 'B', ...unable },
     { alert: 'C', ...unable },
   ];
-  const { result, notJudged } = verdictOf(inputOf({ scenario: { inapplicable }, alerts }));
+  const { result, notJudged } = concludeRun(inputOf({ scenario: { inapplicable }, alerts }));
   expect(result).toBe('fail');
   expect(notJudged).toEqual([
     { alert: 'B', reason: 'no objective', applies: false },

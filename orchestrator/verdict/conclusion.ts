@@ -17,7 +17,7 @@ import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
  * not meant to cross. Otherwise it passes only if it has every kind of evidence. An interrupted run is always
  * inconclusive.
  */
-export function verdictOf(given: EvidenceInput): Verdict {
+export function concludeRun(given: EvidenceInput): Verdict {
   const { record } = given;
   const results = given.results.map((result) =>
     bridgedCriterion(record, unattendedCriterion(record, excuseMonitoringGap(result))),

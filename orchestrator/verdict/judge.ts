@@ -17,7 +17,7 @@ import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
-import { verdictOf } from './conclusion.ts';
+import { concludeRun } from './conclusion.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';
 import type { AlertFacts, Load } from './evidence/inputs.ts';
 import { ExistingSystem } from './existing_queries.ts';
@@ -93,7 +93,7 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
     load: await readLoad(api, options),
   }));
   const results = withSlowPages(record, withCheckerReasons(record, criteria));
-  return verdictOf({ record, results, alerts: await alertFacts(rules), load, machine });
+  return concludeRun({ record, results, alerts: await alertFacts(rules), load, machine });
 }
 
 /** Reads k6's results; null if k6 did not run to its end or left no summary. */
@@ -306,5 +306,5 @@ function unjudged(record: RunRecord): Verdict {
   };
   const because = 'the run ended before its load could be judged';
   const results = record.scenario.criteria.map((criterion) => judgeCriterion(criterion, null, { because }, run));
-  return verdictOf({ record, results, alerts: [], load: null });
+  return concludeRun({ record, results, alerts: [], load: null });
 }

@@ -54,5 +54,3 @@ async function readLogs(logFiles: readonly string[]): Promise<Omit<K6Output, 'su
   }
   return { thrown, exception, redirectLoops };
 }
-
-export { operationsOf, totalOf } from '../programs/k6/totals.ts';

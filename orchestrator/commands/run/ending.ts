@@ -14,7 +14,7 @@ import { repeatCommand } from '../../model/repetition.ts';
 import { pathFrom, shellWord } from '../../model/shell_word.ts';
 import { blindSpotsOf } from '../../model/verdict.ts';
 import { type Figures, readFigures } from '../../report/figures.ts';
-import { originOf, pausesText, spanText } from '../../report/input.ts';
+import { loadStart, pausesText, spanText } from '../../report/input.ts';
 import type { StoredRun } from '../../run/backend.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
 import { type Colors, labelledLines, resultPaints } from '../cli/terminal.ts';
@@ -86,7 +86,7 @@ function faultRows(record: RunRecord): Row[] {
   if (first === undefined) return [];
   const from = Math.min(...injected.map(({ injectedAt }) => injectedAt!));
   const to = Math.max(...injected.map(({ injectedAt, healedAt, undoneAt }) => healedAt ?? undoneAt ?? injectedAt!));
-  const when = spanText({ from, to }, originOf(record));
+  const when = spanText({ from, to }, loadStart(record));
   if (injected.length === 1) return [['fault', `${when}  ${injectionName(first)}: ${describeFaultRecord(first)}`]];
   const kinds = [...new Set(injected.map(({ kind }) => kind))];
   return [['faults', `${when}  ${counted(injected.length, 'injection')}: ${kinds.join(', ')}`]];

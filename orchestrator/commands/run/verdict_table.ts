@@ -9,8 +9,7 @@ import type { Finding } from '../../model/evidence.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { blindSpotsOf, type CriterionResult, type Result } from '../../model/verdict.ts';
-import { originOf } from '../../report/input.ts';
-import { activeFaultsText, slowTitle, traceTitle, waterfallLines } from '../../report/waterfall.ts';
+import { describeSlowTraces } from '../../report/waterfall.ts';
 import { type Colors, columns, resultPaints, shorten } from '../cli/terminal.ts';
 
 export const SYMBOL: Readonly<Record<Result, string>> = { pass: '✔', fail: '✘', inconclusive: '?' };
@@ -67,15 +66,11 @@ function evidence({ verdict }: RunRecord, width: number, colors: Colors): string
 
 /** Formats the slowest traces. They come before the table, so that the verdict stays on the screen. */
 function traces(record: RunRecord, width: number, colors: Colors): string[] {
-  return (record.verdict!.slowTraces ?? []).flatMap((slow) => [
-    colors.bold(wrap(slowTitle(slow), width, 2)),
-    wrap(activeFaultsText(slow), width, 2),
+  return describeSlowTraces(record, width - 2).flatMap(({ title, faults, waterfalls }) => [
+    colors.bold(wrap(title, width, 2)),
+    wrap(faults, width, 2),
     '',
-    ...slow.traces.flatMap((trace) => [
-      colors.dim(traceTitle(trace, originOf(record))),
-      ...waterfallLines(trace, width - 2).map((line) => `  ${line}`),
-      '',
-    ]),
+    ...waterfalls.flatMap(({ heading, lines }) => [colors.dim(heading), ...lines.map((line) => `  ${line}`), '']),
   ]);
 }
 
@@ -92,7 +87,7 @@ function othersRow(met: readonly CriterionResult[]): string[][] {
 }
 
 /** Returns a text such as `silent outside faults` or `firing during leader-dies within 10s`. */
-export function expectation({ expect, during, outside, withinMs, stretch }: CriterionResult): string {
+function expectation({ expect, during, outside, withinMs, stretch }: CriterionResult): string {
   const parts = [
     expect,
     ...(during === undefined ? [] : [`during ${during}`]),

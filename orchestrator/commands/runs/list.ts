@@ -2,17 +2,17 @@
 
 import { formatDuration } from '../../model/duration.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import type { RunRecord } from '../../model/record.ts';
+import type { Result } from '../../model/verdict.ts';
 import { isLocked, type RunDirectory, readRecord } from '../../run/directory.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { columns, resultPaints, widthOf } from '../cli/terminal.ts';
 
 /** The state `none` means that the run was interrupted or could not run, and has no verdict. */
-type State = NonNullable<RunRecord['verdict']>['result'] | 'running' | 'none' | 'unreadable';
+type State = Result | 'running' | 'none' | 'unreadable';
 
 /** A run in the output of `--json`. The fields of an unreadable record are null. */
-interface ListedRun {
+export interface ListedRun {
   readonly id: string;
   readonly scenario: string | null;
   readonly system: string | null;

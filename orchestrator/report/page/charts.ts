@@ -3,7 +3,7 @@
 import { counted } from '../../../basics/counted.ts';
 import { html, json, type Markup } from '../../../basics/markup.ts';
 import { injectionName } from '../../model/record.ts';
-import { firingSpans, originOf, runEnd } from '../input.ts';
+import { firingSpans, loadStart, runEnd } from '../input.ts';
 import { type DashboardData, hasData, type PanelData, type Panels } from '../panels.ts';
 import { criterionChartData } from './criterion_charts.ts';
 import type { ChartData, PageData } from './data.ts';
@@ -96,7 +96,7 @@ export function renderData(input: PageInput): Markup {
   const ofCriteria = criterionChartData(input).map(([id, chart]) => [id, shortened(chart)] as const);
   const seconds = (time: number) => time / 1000;
   const data: PageData = {
-    origin: seconds(originOf(record)),
+    origin: seconds(loadStart(record)),
     times: panels.times.map(seconds),
     faults: record.faults.flatMap((fault) =>
       fault.injectedAt === undefined

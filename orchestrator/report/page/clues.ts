@@ -2,13 +2,13 @@
 
 import { html, type Markup } from '../../../basics/markup.ts';
 import { type FailedAttempts, OUTCOME_TEXTS } from '../attempts.ts';
-import { type NodeLog, originOf, type ReportInput, spanText } from '../input.ts';
+import { loadStart, type NodeLog, type ReportInput, spanText } from '../input.ts';
 import { renderTable } from './table.ts';
 
 /** Renders nothing if there are neither log lines nor failed requests. */
 export function renderClues({ record, logs = [], attempts = [] }: ReportInput): Markup | false {
   if (logs.length === 0 && attempts.length === 0) return false;
-  const origin = originOf(record);
+  const origin = loadStart(record);
   return html`<section id="clues"><h2>${cluesTitle(logs)}</h2>${logs.map(nodeLog)}${attempts.length > 0 && failedAttempts(attempts, origin)}</section>`;
 }
 

@@ -10,7 +10,7 @@ import {
   expandDescription,
   expandSummary,
   groupUnjudgedAlerts,
-  originOf,
+  loadStart,
   type ReportInput,
   sortedCriteria,
   spanText,
@@ -66,7 +66,7 @@ function details(criterion: CriterionResult, { record, runbooks }: ReportInput):
 
 function whatHappened(criterion: CriterionResult, input: ReportInput): Markup {
   const description = expandDescription(criterion);
-  return html`<p>${renderSentence(criterion.reason)}</p>${times(criterion, originOf(input.record))}${
+  return html`<p>${renderSentence(criterion.reason)}</p>${times(criterion, loadStart(input.record))}${
     description !== null && html`<p><span class="label">the alert says</span> ${renderSentence(description)}</p>`
   }${details(criterion, input)}`;
 }

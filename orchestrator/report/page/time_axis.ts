@@ -4,7 +4,7 @@ import { html, type Markup } from '../../../basics/markup.ts';
 import { formatClock, formatOffset } from '../../model/format.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
-import { originOf, reportWindow } from '../input.ts';
+import { loadStart, reportWindow } from '../input.ts';
 
 /** The round steps between two ticks, in seconds. */
 const TICK_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14_400, 21_600];
@@ -20,7 +20,7 @@ export interface TimeAxis extends Span {
 
 export function timeAxis(record: RunRecord): TimeAxis {
   const { from, to } = reportWindow(record);
-  const origin = originOf(record);
+  const origin = loadStart(record);
   const seconds = (to - from) / 1000;
   const step =
     TICK_STEPS.find((candidate) => seconds / candidate <= TICKS_MAX) ?? Math.ceil(seconds / TICKS_MAX / 3600) * 3600;

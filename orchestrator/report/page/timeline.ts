@@ -9,7 +9,7 @@ import { recoveryStart } from '../../model/permanent_faults.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
 import { union } from '../../model/spans.ts';
 import type { CriterionResult, Span } from '../../model/verdict.ts';
-import { originOf, type ReportInput, reportWindow, runEnd, sortedCriteria, tookText } from '../input.ts';
+import { loadStart, type ReportInput, reportWindow, runEnd, sortedCriteria, tookText } from '../input.ts';
 import type { FiringInterval } from '../panels.ts';
 import type { PageInput } from './input.ts';
 import { renderOperations } from './operations.ts';
@@ -219,7 +219,7 @@ export function renderTimeline(input: PageInput): Markup {
 /** Renders the table of faults and recoveries, or nothing if the run has no faults. */
 export function renderFaults({ record, panels }: ReportInput): Markup | false {
   if (record.faults.length === 0) return false;
-  const origin = originOf(record);
+  const origin = loadStart(record);
   const { to } = reportWindow(record);
   const rows = record.faults.map((fault) => faultRow(fault, origin, to, panels !== null));
   return html`<section id="faults"><h2>Faults and recoveries</h2>${renderTable(

@@ -3,7 +3,7 @@
 import { html, type Markup } from '../../../basics/markup.ts';
 import { formatSeconds } from '../../model/format.ts';
 import type { Waterfall } from '../../model/traces.ts';
-import { originOf, type ReportInput } from '../input.ts';
+import { loadStart, type ReportInput } from '../input.ts';
 import { activeFaultsText, slowSpanText, slowTitle, traceTitle, waterfallRows } from '../waterfall.ts';
 
 /** The narrowest bar in percent of the width, so that the shortest span is visible. */
@@ -13,7 +13,7 @@ const TICKS_MAX = 6;
 export function renderTraces({ record }: ReportInput): Markup | false {
   const groups = record.verdict?.slowTraces?.map(
     (slow) =>
-      html`<h3>${slowTitle(slow)}</h3><p class="lead">${activeFaultsText(slow)}</p>${slow.traces.map((trace, place) => waterfall(trace, originOf(record), place === 0))}`,
+      html`<h3>${slowTitle(slow)}</h3><p class="lead">${activeFaultsText(slow)}</p>${slow.traces.map((trace, place) => waterfall(trace, loadStart(record), place === 0))}`,
   );
   return groups !== undefined && html`<section id="traces"><h2>Traces</h2>${groups}</section>`;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { FaultRecord } from '../../model/record.ts';
-import { verdictOf } from '../conclusion.ts';
+import { concludeRun } from '../conclusion.ts';
 import { type Given, inputOf } from '../testing/evidence.ts';
 
 const KILL = { name: 'dies', kind: 'kill', target: 'leader' } as const;
@@ -10,7 +10,7 @@ const NO_TARGET = { ...KILL, error: 'no running node matched the target "leader"
 /** A run in which half of the operations fail. */
 function verdict(faults: readonly Partial<FaultRecord>[], { record, ...given }: Given = {}, succeeded = 60) {
   const count = 120;
-  return verdictOf(
+  return concludeRun(
     inputOf({
       metrics: { iterations: { count }, operations: { count }, operations_succeeded: { count: succeeded } },
       requests: [],

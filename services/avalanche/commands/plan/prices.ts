@@ -58,8 +58,37 @@ const SCHEMA = object({
   ),
 });
 
-export type Cloud = z.infer<typeof cloud> & { readonly name: CloudName };
-export type PriceName = keyof Cloud['prices'];
+export type PriceName =
+  | 'machine_hour'
+  | 'spot_machine_hour'
+  | 'runner_hour'
+  | 'control_plane_hour'
+  | 'volume_gib_month'
+  | 'between_zones_gib';
+
+/** A cloud of the price file. It is written out because `plan --json` prints it, and the JSON Schema needs a plain type. */
+export interface Cloud {
+  readonly name: CloudName;
+  readonly region: string;
+  readonly machine: { readonly type: string; readonly cores: number; readonly memory_gib: number };
+  readonly runner: string;
+  readonly volume: string;
+  readonly limits: {
+    readonly network_mb_per_second: number;
+    readonly machine_disk_mb_per_second: number;
+    readonly volume_mb_per_second: number;
+    readonly volume_gib: number;
+    readonly source: string;
+  };
+  readonly prices: Readonly<Record<PriceName, Price>>;
+}
+
+interface Price {
+  readonly usd: number;
+  readonly date?: string;
+  readonly source?: string;
+  readonly assumed?: string;
+}
 
 /**
  * Returns the clouds of a price file, in the order of `CLOUDS`.

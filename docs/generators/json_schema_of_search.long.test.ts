@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { type Behaviour, fakeSearch, LOST } from '../../../orchestrator/search/testing/fake_search.ts';
-import { schemaProblems } from '../testing/schema.ts';
+import { type Behaviour, fakeSearch, LOST } from '../../orchestrator/search/testing/fake_search.ts';
+import { schemaProblems } from './testing/schema.ts';
 
 const parent = mkdtempSync(join(tmpdir(), 'gameday-schema-'));
 afterAll(() => rmSync(parent, { recursive: true }));

@@ -1,1 +1,0 @@
-export { FIGURES, type GateRecord } from '../gate/index.ts';

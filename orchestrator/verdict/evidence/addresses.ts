@@ -1,1 +1,0 @@
-export * from '../../model/node_finder.ts';
