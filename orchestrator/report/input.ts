@@ -61,7 +61,7 @@ export const OUTCOMES: Readonly<
 };
 
 /** Describes the progress of a run, such as `Load: 0:25 of 1:00`. */
-export function progressOf(record: RunRecord, now: number): string {
+export function progressText(record: RunRecord, now: number): string {
   const phase = record.phases.at(-1)?.name;
   if (phase !== 'loading') return phase === 'starting' ? 'The nodes are starting' : 'The load is over';
   const clock = (ms: number) => formatOffset(ms).slice(1);
@@ -106,7 +106,7 @@ export function reasonsOfRun({ verdict, error, interrupted, inconclusive }: RunR
 }
 
 /** Returns one sentence that says why the run ended as it did. */
-export function sentenceOf(record: RunRecord): string {
+export function explainOutcome(record: RunRecord): string {
   const { verdict, faults } = record;
   const [first] = withCausesOnce(reasonsOfRun(record));
   if (first !== undefined) return first.text;

@@ -8,7 +8,7 @@ import { type Content, html, type Markup, trusted } from '../../basics/markup.ts
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult, Verdict } from '../model/verdict.ts';
 import { expectationText } from './criteria_table.ts';
-import { reasonsOfRun, runEnd, sentenceOf } from './input.ts';
+import { explainOutcome, reasonsOfRun, runEnd } from './input.ts';
 
 interface Case {
   readonly name: string;
@@ -34,7 +34,9 @@ function testCases(record: RunRecord): Case[] {
   const { verdict, scenario } = record;
   if (verdict === undefined) {
     const asked = scenario.criteria.map(({ alert, expect }) => `${alert} ${expect}`);
-    return (asked.length > 0 ? asked : ['verdict']).map((name) => runCase(name, 'inconclusive', sentenceOf(record)));
+    return (asked.length > 0 ? asked : ['verdict']).map((name) =>
+      runCase(name, 'inconclusive', explainOutcome(record)),
+    );
   }
   const others = reasonsOfRun(record).filter(({ criterion }) => criterion === undefined);
   return [

@@ -16,6 +16,7 @@ import { checkerExamples, checkerRows } from './checkers.ts';
 import { CRITERIA_COLUMNS } from './criteria_table.ts';
 import {
   alertHeadline,
+  explainOutcome,
   furtherReasons,
   groupUnjudgedAlerts,
   loadStart,
@@ -25,7 +26,6 @@ import {
   type ReportInput,
   reportWindow,
   runEnd,
-  sentenceOf,
   sortedCriteria,
   spanText,
   startedFromText,
@@ -181,7 +181,7 @@ export function renderMarkdown(input: ReportInput): string {
     `### ${emoji} ${word}: ${asWritten(scenario.title)}`,
     '',
     ...(headline === null ? [] : [`**${asWritten(headline)}**`]),
-    asWritten(sentenceOf(record)),
+    asWritten(explainOutcome(record)),
     ...(further.length === 0 ? [] : ['', ...further.map(({ text }) => `- ${asWritten(text)}`)]),
     ...(record.observed
       ? ['', ...existingText(record.observed, reportWindow(record)).map((text) => `- ${asWritten(text)}`)]

@@ -5,7 +5,7 @@
 import { counted } from '../../../basics/counted.ts';
 import { formatValue } from '../../model/format.ts';
 import { repeatCommand } from '../../model/repetition.ts';
-import { OUTCOMES, type Outcome, outcomeOf, sentenceOf } from '../../report/input.ts';
+import { explainOutcome, OUTCOMES, type Outcome, outcomeOf } from '../../report/input.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
 import { columns, resultPaints } from '../cli/terminal.ts';
 import { type EndedRun, indented, type Page } from './ending.ts';
@@ -27,7 +27,7 @@ export function suiteTable(place: Place, runs: readonly EndedRun[], { width, col
       const repeat = repeatCommand(record, programName(place));
       return [
         `${paints[outcome](colors.bold(`${symbol} ${word}`))}  ${record.scenario.id}`,
-        indented(withProgramNames(place, sentenceOf(record)), width),
+        indented(withProgramNames(place, explainOutcome(record)), width),
         `  open    ${programName(place)} open ${record.id}`,
         ...(repeat === undefined ? [] : [`  repeat  ${repeat}`]),
       ].join('\n');

@@ -3,7 +3,7 @@
 import type { WatchRow, WatchText, WatchView } from '../../../api/watch.ts';
 import { formatSeconds, formatValue } from '../../model/format.ts';
 import { describeFaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
-import { progressOf } from '../../report/input.ts';
+import { progressText } from '../../report/input.ts';
 import { QUANTILES } from '../../report/live/traffic.ts';
 import type { Snapshot } from '../../standing/index.ts';
 
@@ -15,7 +15,7 @@ const COLUMNS = [{ head: 'node' }, { head: 'state' }, { head: 'lag', align: 'rig
  */
 export function snapshotView(snapshot: Snapshot | string, record?: RunRecord): WatchView {
   const now = Date.now();
-  const progress: WatchRow[] = record === undefined ? [] : [{ label: 'run', text: progressOf(record, now) }];
+  const progress: WatchRow[] = record === undefined ? [] : [{ label: 'run', text: progressText(record, now) }];
   const sections: WatchRow[][] =
     typeof snapshot === 'string'
       ? [[...progress, { label: 'metrics', text: snapshot, severity: 'warning' }]]

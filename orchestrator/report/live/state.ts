@@ -3,7 +3,7 @@ import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
 import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
-import { progressOf } from '../input.ts';
+import { progressText } from '../input.ts';
 import type { Firing } from './alert_watch.ts';
 import type { Entry, Headline, LiveState, Tone } from './data.ts';
 import { type Readings, tilesOfReadings } from './readings.ts';
@@ -46,7 +46,7 @@ export function liveState(input: StateInput): LiveState {
     hasCharts,
     headline: isBlind ? { tone: 'unsure', symbol: '?', word: 'NO DATA', what: notice, details: '' } : headline,
     notice: isBlind ? '' : notice,
-    progress: record === undefined ? '' : progressOf(record, now),
+    progress: record === undefined ? '' : progressText(record, now),
     adviceIfGone:
       record === undefined
         ? '"gameday status" shows whether the cluster is still up.'

@@ -11,6 +11,7 @@ import { repeatCommand } from '../../model/repetition.ts';
 import type { Objective } from '../../model/scenario.ts';
 import {
   alertHeadline,
+  explainOutcome,
   firedWithoutCriterion,
   furtherReasons,
   OUTCOMES,
@@ -19,7 +20,6 @@ import {
   type ReportInput,
   reportWindow,
   runEnd,
-  sentenceOf,
   startedFromText,
 } from '../input.ts';
 import { formatLoad } from '../load_sentence.ts';
@@ -52,7 +52,7 @@ export function renderHeader(input: ReportInput): Markup {
 <p class="verdict"><span class="symbol" aria-hidden="true">${symbol}</span> <span class="word">${word}</span></p>
 <div class="about">
 <h1>${scenario.title}</h1>
-<p class="sentence">${headline !== null && html`<b>${renderSentence(headline)}</b> `}${renderSentence(sentenceOf(record))}</p>${record.pauses && html`<p class="facts">${pausesText(record)}</p>`}
+<p class="sentence">${headline !== null && html`<b>${renderSentence(headline)}</b> `}${renderSentence(explainOutcome(record))}</p>${record.pauses && html`<p class="facts">${pausesText(record)}</p>`}
 ${list(further.slice(0, FURTHER_OPEN))}${further.length > FURTHER_OPEN && html`<details><summary>${counted(further.length - FURTHER_OPEN, 'more reason')}</summary>${list(further.slice(FURTHER_OPEN))}</details>`}
 ${record.error && errorText(record.error).trim().includes('\n') && html`<details class="whole"><summary>The whole error</summary><pre>${errorText(record.error)}</pre></details>\n`}<p class="facts"><span>${scenario.id}</span><span>${record.system}, ${describeNodes(scenario)}</span>${setupWords(record).map((word) => html`<span>${word}</span>`)}<span>${record.observed === undefined ? formatLoad(scenario.load) : 'an existing system'}</span>${startedFromText(record) && html`<span>${startedFromText(record)}</span>`}${scenario.overlay === 'ci' && html`<span>shrunk for CI</span>`}${scenario.timeScale !== 1 && html`<span>time × ${scenario.timeScale}</span>`}<span><time datetime="${new Date(record.startedAt).toISOString()}">${formatInstant(
     record.startedAt,
