@@ -7,8 +7,9 @@ test('a result becomes a table, without its notes', () => {
   const metric = { name: 'writes_per_second', value: 9100, unit: 'writes/s', peer: 'etcd', peer_value: 4550, ratio: 2 };
   const notes = ['target met: writes_per_second, ratio at least 2: 2.00', '2 cores'];
   expect(resultInMarkdown({ bench: 'kv', metrics: [metric], notes }).split('\n')).toEqual([
-    ...['| Metric | Gameday | Compared with | Ratio | Target |', '|---|---|---|---|---|'],
-    ...['| `writes_per_second` | 9,100 writes/s | 4,550 writes/s (etcd) | 2.00 | ratio at least 2 |'],
+    '| Metric | Gameday | Compared with | Ratio |',
+    '|---|---|---|---|',
+    '| `writes_per_second` | 9,100 writes/s | 4,550 writes/s (etcd) | 2.00 |',
   ]);
 });
 
@@ -20,12 +21,6 @@ test.each([
   [14_763, 'bytes', '14,763 bytes'],
   [0.0042, 'cores', '0.0042 cores'],
 ])('%d %s is %s', (value, unit, text) => expect(figure(value, unit)).toBe(text));
-
-test('a metric has only the targets of its own benchmark', () => {
-  const metrics = [{ name: 'catch_up_seconds', value: 1, unit: 'seconds', peer: null, peer_value: null, ratio: null }];
-  expect(resultInMarkdown({ bench: 'counter', metrics, notes: [] })).toContain('value below 5');
-  expect(resultInMarkdown({ bench: 'kv', metrics, notes: [] })).not.toContain('below');
-});
 
 test('a part is replaced between its marks, and nothing else', () => {
   const guide = 'a\n<!-- begin kv -->\nold\n<!-- end kv -->\nb\n';

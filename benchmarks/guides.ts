@@ -4,21 +4,9 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { BenchResult, Metric } from '../orchestrator/model/benchmark.ts';
-import { TARGETS as AVALANCHE_TARGETS } from './avalanche/targets.ts';
-import { TARGETS as COUNTER_TARGETS } from './counter/targets.ts';
-import { TARGETS as GRAPH_TARGETS } from './graph/targets.ts';
-import { TARGETS as KV_TARGETS } from './kv/targets.ts';
-import type { Target } from './targets.ts';
+import type { BenchResult } from '../orchestrator/model/benchmark.ts';
 
 const PAGE = join(import.meta.dirname, '../docs/guides/performance.md');
-/** By benchmark: two of them may have a metric of the same name. */
-const TARGETS: Readonly<Record<string, readonly Target[]>> = {
-  kv: KV_TARGETS,
-  counter: COUNTER_TARGETS,
-  graph: GRAPH_TARGETS,
-  avalanche: AVALANCHE_TARGETS,
-};
 
 /** @throws when the guide has no such marks */
 export function replacePart(guide: string, name: string, content: string): string {
@@ -31,34 +19,15 @@ export function replacePart(guide: string, name: string, content: string): strin
 }
 
 /** A table of the metrics, in Markdown. */
-export function resultInMarkdown({ bench, metrics }: BenchResult): string {
-  const rows = metrics.map((metric) => {
-    const { name, value, unit, peer, peer_value, ratio } = metric;
+export function resultInMarkdown({ metrics }: BenchResult): string {
+  const rows = metrics.map(({ name, value, unit, peer, peer_value, ratio }) => {
     const beside = peer === null ? '' : `${figure(peer_value!, unit)} (${peer})`;
-    const cells = [
-      `\`${name}\``,
-      figure(value, unit),
-      beside,
-      ratio === null ? '' : ratio.toFixed(2),
-      targetOf(metric, TARGETS[bench] ?? []),
-    ];
-    return `| ${cells.join(' | ')} |`;
+    return `| \`${name}\` | ${figure(value, unit)} | ${beside} | ${ratio === null ? '' : ratio.toFixed(2)} |`;
   });
-  return ['| Metric | Gameday | Compared with | Ratio | Target |', '|---|---|---|---|---|', ...rows].join('\n');
+  return ['| Metric | Gameday | Compared with | Ratio |', '|---|---|---|---|', ...rows].join('\n');
 }
 
-function targetOf({ name, value, ratio }: Metric, targets: readonly Target[]): string {
-  return targets
-    .filter((target) => target.metric === name && (target.of === 'ratio' ? ratio : value) !== null)
-    .map((target) => `${target.of} ${target.is} ${bound(target)}`)
-    .join(', ');
-}
-
-function bound({ bound: limit }: Target): string {
-  return limit.toLocaleString('en', { maximumFractionDigits: 6 });
-}
-
-/** In the unit that a person would choose. */
+/** Writes a value in the unit that a person would choose. */
 export function figure(value: number, unit: string): string {
   switch (unit) {
     case 'seconds':

@@ -5,24 +5,32 @@ import { plan } from './plan.ts';
 import { PROMISES } from './promises.ts';
 
 const root = join(import.meta.dirname, '..');
-const readme = readFileSync(join(root, 'README.md'), 'utf8');
+const read = (page: string) => readFileSync(join(root, page), 'utf8');
+const readme = read('README.md');
+const OTHER_PAGES = [
+  'docs/guides/install.md',
+  'docs/guides/template.md',
+  'docs/reference/commands.md',
+  'docs/compatibility.md',
+];
 const quotes = PROMISES.flatMap((promise) => promise.quotes);
 const isGuarded = (text: string) => quotes.some((quote) => text.includes(quote));
 /** They say what Gameday does not do. */
-const NO_PROMISES = ['**Limits.**', '**Never run.**'];
+const NO_PROMISES = ['**Platforms.**', '**Never run.**'];
 
-test('each promise stands in the README', () => {
-  expect(quotes.filter((quote) => !readme.includes(quote))).toEqual([]);
+test('each promise stands in the README or the manual', () => {
+  const pages = [readme, ...OTHER_PAGES.map(read)].join('\n');
+  expect(quotes.filter((quote) => !pages.includes(quote))).toEqual([]);
 });
 
 test('each command that the README shows has a guard', () => {
   const commands = [...readme.matchAll(/^```sh\n(.*?)\n```/gms)].flatMap(([, block]) => block!.split('\n'));
-  expect(commands.length).toBeGreaterThan(20);
+  expect(commands.length).toBeGreaterThan(10);
   expect(commands.filter((command) => !isGuarded(command))).toEqual([]);
 });
 
-test('each claim of "What to expect" has a guard', () => {
-  const claims = readme.match(/^- \*\*.*?\*\*/gm)!.map((claim) => claim.slice(2));
+test('each bold claim of the README has a guard', () => {
+  const claims = readme.match(/\*\*.*?\*\*/g)!;
   expect(claims.filter((claim) => !isGuarded(claim) && !NO_PROMISES.includes(claim))).toEqual([]);
 });
 

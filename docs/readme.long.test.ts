@@ -49,7 +49,10 @@ test(
   'the scenario passes, and writes the files for CI',
   async () => {
     await expectOutput('mkdir ~/scenario && cd ~/scenario', [], 0);
-    reader.write('leader-dies.yaml', blocksUnder('A scenario').find(({ language }) => language === 'yaml')!.text);
+    reader.write(
+      'leader-dies.yaml',
+      blocksUnder('Gate a pull request').find(({ language }) => language === 'yaml')!.text,
+    );
     await expectOutput('gameday run leader-dies.yaml --ci', ['✔ PASS  leader-dies: …'], 0);
     const runs = join(reader.home, 'scenario/.gameday/runs');
     const files = readdirSync(join(runs, readdirSync(runs)[0]!));
