@@ -1,6 +1,6 @@
 /**
- * What the README promises, each with the shortest tests that fail when the promise is broken. `npm run test:ci` runs them.
- * `promises.test.ts` checks that no command or bold claim of the README is missing here.
+ * What the README and the commands promise, each with the shortest tests that fail when the promise is broken. `npm run test:ci` runs
+ * them. `promises.test.ts` checks that no command or bold claim of the README is missing here.
  */
 
 export interface Guard {
@@ -11,7 +11,7 @@ export interface Guard {
 }
 
 export interface ReadmePromise {
-  /** The README's own words. */
+  /** The words of the README, or of another page that `promises.test.ts` names. */
   readonly quotes: readonly string[];
   readonly guards: readonly Guard[];
 }
@@ -38,7 +38,7 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['npm install -g .', 'You need Node 20.18.1 or later'],
     guards: long('packaging/install', 'packing', 'tests a cluster', 'every link', 'drills an alert', 'npm install -g'),
   },
-  { quotes: ['npm, pnpm or Yarn'], guards: long('packaging/install', 'pnpm.mjs installs it', 'under Yarn 4') },
+  { quotes: ['pnpm', 'Yarn'], guards: long('packaging/install', 'pnpm.mjs installs it', 'under Yarn 4') },
   {
     quotes: [
       'gameday init my-redis --from redis',
@@ -52,68 +52,61 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['`--from postgres` loses commits', '`--from nats` loses messages'],
     guards: long('tests/examples/failover', 'postgres loses', 'nats loses'),
   },
-  { quotes: ['gameday search --system kv'], guards: long('orchestrator/commands/search/search', 'finds a defect') },
+  { quotes: ['gameday search'], guards: long('orchestrator/commands/search/search', 'finds a defect') },
   {
-    quotes: ['gameday init    #', 'gameday run     #', 'gameday run k6/load.js'],
+    quotes: ['gameday init    #', 'gameday run     #'],
     guards: long('orchestrator/backends/compose/named_services', 'passes when it is healthy', 'fails with 40 % errors'),
   },
   {
     quotes: ['leads to a found loss and a pass'],
     guards: long('docs/guides/tutorials', 'your-own-system.md'),
   },
-  { quotes: ['gameday init my-system'], guards: long('orchestrator/inputs/init/home') },
+  { quotes: ['gameday init my-system'], guards: long('orchestrator/init/home') },
   { quotes: ['The report of a run'], guards: long('orchestrator/report/report') },
   {
-    quotes: [
-      'gameday list  ',
-      'gameday list --runs',
-      'gameday report NEW',
-      'gameday open',
-      'gameday down kv',
-      'Nothing is mocked',
-    ],
+    quotes: ['gameday list', 'gameday report', 'gameday open', 'gameday down'],
     guards: [SMOKE],
   },
   {
-    quotes: ['gameday run kv/leader-pause', 'Correctness is checked, too'],
+    quotes: ['Correctness is checked, too'],
     guards: [
       ...long('tests/systems/kv', 'a leader that is cut off'),
       ...long('tests/runs/workloads', 'set names exactly', 'register fails'),
     ],
   },
   {
-    quotes: ['gameday run kv/soak --observe', 'gameday up kv --observe'],
-    guards: long('orchestrator/commands/observe/observe', 'run --observe shows the run', 'starts Grafana without'),
+    quotes: ['gameday run kv/soak --observe', 'gameday up'],
+    guards: long('orchestrator/run/observe/observe', 'run --observe shows the run', 'starts Grafana without'),
   },
   {
     quotes: ['gameday watch', 'turns red when a forbidden alert fires'],
     guards: [...long('orchestrator/commands/watch/command'), ...long('orchestrator/report/live/page', 'turns red')],
   },
-  { quotes: ['gameday fault inject'], guards: long('orchestrator/commands/fault/command', 'faults are listed') },
+  { quotes: ['gameday fault'], guards: long('orchestrator/commands/fault/command', 'faults are listed') },
   { quotes: ['gameday history check'], guards: long('orchestrator/commands/history/command') },
-  { quotes: ['gameday simulate kv'], guards: long('simulator/command/command', 'pass with 0') },
+  { quotes: ['gameday simulate'], guards: long('simulator/command/command', 'pass with 0') },
   {
-    quotes: ['gameday scale --ci'],
+    quotes: ['gameday scale'],
     guards: long('services/avalanche/commands/scale/command', 'one run of the catalogue'),
   },
   {
     // Only `npm run test:kubernetes` has a real cluster, which takes 20 minutes to build.
-    quotes: ['gameday run kv/leader-kill --backend kubernetes'],
+    quotes: ['as pods of Kubernetes'],
     guards: [
       ...long('orchestrator/backends/kubernetes/outages'),
       ...long('orchestrator/commands/kubernetes/generated'),
     ],
   },
   {
-    quotes: ['gameday plan --nodes'],
+    quotes: ['gameday plan'],
     guards: long('services/avalanche/commands/plan/command', 'plans the target'),
   },
   { quotes: ['gameday drill KvDiskFull'], guards: long('orchestrator/commands/drill/command') },
   { quotes: ['gameday rules export'], guards: long('orchestrator/commands/rules/export') },
-  { quotes: ['gameday dashboards export'], guards: [{ path: 'orchestrator/commands/dashboards/command.test.ts' }] },
+  { quotes: ['gameday dashboards'], guards: [{ path: 'orchestrator/commands/dashboards/command.test.ts' }] },
   { quotes: ['gameday gate --base main'], guards: long('orchestrator/commands/gate/scripts', 'each scenario runs') },
   { quotes: ['gameday doctor'], guards: long('orchestrator/commands/doctor') },
-  { quotes: ['A pass needs [evidence]'], guards: long('tests/runs/sabotage', 'checks.js') },
+  { quotes: ['A pass needs evidence'], guards: long('tests/runs/sabotage', 'checks.js') },
   {
     quotes: ['Faults from outside need Linux'],
     guards: [
@@ -129,5 +122,5 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['Four systems come with it'],
     guards: [...long('tests/systems/counter'), ...long('tests/systems/graph'), ...long('tests/systems/avalanche')],
   },
-  { quotes: ['what keeps working from release to release'], guards: long('packaging/first_release') },
+  { quotes: ['A later release opens what an earlier one wrote'], guards: long('packaging/first_release') },
 ];
