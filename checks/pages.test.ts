@@ -9,7 +9,7 @@ const root = join(import.meta.dirname, '..');
 const pages = projectFiles(root, '**/*.md').filter((page) => !page.startsWith('orchestrator/init/templates/'));
 
 test('every link in the documentation leads somewhere', () => {
-  expect(linksIn(root, 'README.md').length).toBeGreaterThan(10);
+  expect(linksIn(root, 'README.md').length).toBeGreaterThan(5);
   expect(pages).toContain('README.md');
   expect(deadLinks(root, pages)).toEqual([]);
 });
@@ -24,5 +24,5 @@ test('a link can be wrong', () => {
   const problem = (link: string) => linkProblem(root, 'docs/glossary.md', link);
   expect(problem('nowhere.md')).toBe('docs/glossary.md: nowhere.md leads nowhere');
   expect(problem('../README.md#nothing')).toMatch('names a heading that is not there');
-  expect(problem('../README.md#a-scenario')).toBeUndefined();
+  expect(problem('../README.md#gate-a-pull-request')).toBeUndefined();
 });

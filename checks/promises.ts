@@ -52,7 +52,7 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['`--from postgres` loses commits', '`--from nats` loses messages'],
     guards: long('tests/examples/failover', 'postgres loses', 'nats loses'),
   },
-  { quotes: ['gameday search'], guards: long('orchestrator/commands/search/search', 'finds a defect') },
+  { quotes: ['gameday search'], guards: long('orchestrator/search/search', 'finds a defect') },
   {
     quotes: ['gameday init    #', 'gameday run     #'],
     guards: long('orchestrator/backends/compose/named_services', 'passes when it is healthy', 'fails with 40 % errors'),
@@ -61,7 +61,7 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['leads to a found loss and a pass'],
     guards: long('docs/guides/tutorials', 'your-own-system.md'),
   },
-  { quotes: ['gameday init my-system'], guards: long('orchestrator/init/home') },
+  { quotes: ['gameday init'], guards: long('orchestrator/init/home') },
   { quotes: ['The report of a run'], guards: long('orchestrator/report/report') },
   {
     quotes: ['gameday list', 'gameday report', 'gameday open', 'gameday down'],

@@ -67,7 +67,7 @@ describe('a core is pure', () => {
     ["import { open } from 'node:fs';", 'imports node:fs: a core imports its own files'],
     ["import fastify from 'fastify';", 'imports fastify: a core imports its own files'],
     [
-      "import { counter } from '../../../../kit/metrics.ts';",
+      "import { counter } from '../../../../basics/metrics.ts';",
       'imports basics/metrics.ts: a core imports its own files',
     ],
     ["import type { Disk } from '../../storage/disk.ts';", 'imports the types of services/kv/storage/disk.ts'],
@@ -87,8 +87,8 @@ describe('a core is pure', () => {
     expect(violations('services/kv/core/raft/good.ts', source)).toEqual([]);
   });
 
-  test('its own files, the basics of the kit, and packages in tests are allowed', () => {
-    const source = "import { a } from '../store/a.ts'; import { assert } from '../../../../kit/assert.ts';";
+  test('its own files, the basics, and packages in tests are allowed', () => {
+    const source = "import { a } from '../store/a.ts'; import { assert } from '../../../../basics/assert.ts';";
     expect(violations('services/kv/core/raft/good.ts', source)).toEqual([]);
     expect(violations('services/kv/core/raft/good.test.ts', "import { test } from '@jest/globals';")).toEqual([]);
   });
@@ -96,28 +96,29 @@ describe('a core is pure', () => {
 
 describe('imports', () => {
   test.each([
-    ['services/kit/http.ts', '../services/kv/app.ts', 'the kit imports nothing of the project'],
+    ['api/system.ts', '../basics/assert.ts', 'the public types import nothing of the project'],
+    ['basics/wrap.ts', '../services/kit/http.ts', 'the basics import only the public types'],
+    ['checkers/check.ts', '../orchestrator/model/index.ts', 'the checkers know nothing of runs'],
+    ['services/kit/http.ts', '../kv/app.ts', 'a service imports the kit and itself only'],
     ['services/kv/app.ts', '../graph/app.ts', 'a service imports the kit and itself only'],
-    ['services/kv/app.ts', '../../orchestrator/model/record.ts', 'a service imports the kit and itself only'],
+    ['services/kv/app.ts', '../../orchestrator/index.ts', 'a service imports the kit and itself only'],
     ['services/index.ts', './kv/app.ts', 'the registry knows manifests only'],
-    ['orchestrator/commands/main.ts', '../../services/kv/system.ts', 'knows a system through its manifest only'],
-    ['orchestrator/model/record.ts', '../verdict/judge.ts', 'a room imports only model,'],
-    [
-      'orchestrator/run/conductor.ts',
-      '../backends/index.ts',
-      'only model, files, programs, home, verdict, report, run,',
-    ],
-    ['orchestrator/run/conductor.ts', '../testing/cli.ts', 'a room imports only'],
-    ['services/kv/commands/verify.ts', '../../../services/kv/app.ts', 'knows a system through its manifest only'],
-    ['tools/obtain.ts', '../kit/http.ts', "tools import the kit's basics only"],
-    ['tools/obtain.ts', '../orchestrator/commands/cli/terminal.ts', "tools import the kit's basics only"],
-    ['loadtests/kv/steady.ts', '../../kit/prng.ts', 'k6 resolves relative imports'],
+    ['services/kv/commands/verify.ts', '../../../orchestrator/run/index.ts', 'through its entry files'],
+    ['orchestrator/commands/main.ts', '../../services/kv/system.ts', 'knows a system only by its manifest'],
+    ['orchestrator/commands/main.ts', '../../services/index.ts', 'knows a system only by its manifest'],
+    ['orchestrator/commands/main.ts', '../verdict/judge.ts', 'imports only the index.ts of'],
+    ['orchestrator/report/write.ts', '../../checkers/check.ts', 'imports only the index.ts of'],
+    ['orchestrator/verdict/judge.ts', '../run/index.ts', 'only the index.ts of model, programs, inputs,'],
+    ['orchestrator/gate/gate.ts', '../search/index.ts', 'only the index.ts of model, files, programs, inputs, run,'],
+    ['orchestrator/run/conductor.ts', '../testing/cli.ts', 'run/ imports only'],
+    ['tools/obtain.ts', '../services/kit/http.ts', 'tools import the basics only'],
+    ['loadtests/kv/steady.ts', '../../basics/prng.ts', 'k6 resolves relative imports'],
     ['loadtests/kv/steady.ts', 'lodash', 'k6 resolves relative imports'],
     ['grafana/kv.ts', 'fastify', 'dashboards import the foundation SDK'],
     ['checks/run.ts', '../orchestrator/commands/main.ts', 'checks know the tree'],
     ['benchmarks/check.ts', '../services/kv/app.ts', 'a benchmark measures the program from outside'],
-    ['orchestrator/run/conductor.ts', '../../benchmarks/check.ts', 'knows a system through its manifest only'],
-    ['orchestrator/commands/bench.ts', '../../benchmarks/index.ts', 'a room imports only'],
+    ['orchestrator/run/conductor.ts', '../../benchmarks/check.ts', 'run/ imports only'],
+    ['orchestrator/commands/bench.ts', '../../benchmarks/index.ts', 'commands/ imports only'],
     ['simulator/run.ts', './kv/driver.ts', 'the engine of the simulator knows no system'],
     ['simulator/kv/driver.ts', '../../services/kv/storage/wal.ts', 'what is pure of its system'],
     ['services/kv/app.ts', 'prom-client', 'imports prom-client, which only basics/metrics.ts may'],
@@ -128,11 +129,10 @@ describe('imports', () => {
   test.each([
     ['basics/metrics.ts', "import { Counter } from 'prom-client';"],
     ['services/index.ts', "export const systems = { kv: () => import('./kv/system.ts') };"],
-    ['services/kv/app.ts', "import { createApp } from '../../kit/http.ts';"],
-    ['orchestrator/commands/main.ts', "import { judge } from '../verdict/judge.ts';"],
-    ['orchestrator/run/conductor.ts', "import { systems } from '../../services/index.ts';"],
-    ['orchestrator/verdict/judge.ts', "import type { RunRecord } from '../model/record.ts';"],
-    ['services/kv/commands/verify.ts', "import type { NodeStatus } from '../../../services/kv/api.ts';"],
+    ['services/kv/app.ts', "import { createApp } from '../kit/http.ts';"],
+    ['orchestrator/commands/main.ts', "import { judgeRun } from '../verdict/index.ts';"],
+    ['orchestrator/verdict/judge.test.ts', "import type { RunRecord } from '../model/record.ts';"],
+    ['services/kv/commands/verify.ts', "import type { NodeStatus } from '../api.ts';"],
     ['benchmarks/linearizability.ts', "import { historyOf } from '../checkers/history/history.ts';"],
     ['loadtests/kv/steady.ts', "import http from 'k6/http'; import { a } from '../lib/a.ts';"],
   ])('%s may: %s', (path, source) => {

@@ -1,26 +1,16 @@
-/** The systems and commands that come with Gameday. This is the only file of this folder that the orchestrator imports. */
-import type { CommandModule } from '../api/commands.ts';
-import type { SystemManifest } from '../api/system.ts';
+/** The systems and commands that come with Gameday. The orchestrator loads this file by its path. */
+import type { Bundle, BundledCommand } from '../basics/bundle.ts';
 
 /** The manifests by the names of their systems. `npm start` runs the first one. */
-export const systems: Readonly<Record<string, () => Promise<{ readonly default: SystemManifest }>>> = {
+export const systems: Bundle['systems'] = {
   kv: () => import('./kv/system.ts'),
   counter: () => import('./counter/system.ts'),
   graph: () => import('./graph/system.ts'),
   avalanche: () => import('./avalanche/system.ts'),
 };
 
-export interface BundledCommand {
-  readonly summary: string;
-  /** The command of the orchestrator after which the help lists this one. */
-  readonly after: string;
-  /** Whether a clone also has the command as a program of its own, in `bin/`. */
-  readonly isProgram?: boolean;
-  load(name: string): Promise<CommandModule>;
-}
-
 /** `gameday --help` lists these commands without loading a manifest. */
-export const commands: Readonly<Record<string, BundledCommand>> = {
+export const commands: Bundle['commands'] = {
   simulate: {
     summary: 'Run a system in simulated time under random faults',
     after: 'search',

@@ -1,6 +1,6 @@
 /** The tables of backends and of fault kinds. */
 import { listText } from '../../basics/list_text.ts';
-import { BACKENDS } from '../../orchestrator/backends/index.ts';
+import { BACKENDS } from '../../orchestrator/backends/list.ts';
 import { FAULT_KINDS, FAULTS, type FaultFamily, type FaultKind } from '../../orchestrator/model/fault_kinds.ts';
 import { isFilterFault } from '../../orchestrator/model/isolation.ts';
 import { type Backend, FEATURES, type Feature } from '../../orchestrator/run/backend.ts';

@@ -17,7 +17,7 @@ import type { Problem } from '../../orchestrator/model/problems.ts';
 import type { RunRecord } from '../../orchestrator/model/record.ts';
 import type { EpochMs, Interval, Result } from '../../orchestrator/model/verdict.ts';
 import type { ComparedCriterion, ComparedFigure, ComparedText } from '../../orchestrator/report/comparison.ts';
-import type { Finding } from '../../orchestrator/run/machine/doctor.ts';
+import type { MachineFinding } from '../../orchestrator/run/machine/doctor.ts';
 import type { Firing } from '../../orchestrator/run/prometheus/command_rules.ts';
 import type { SearchResult } from '../../orchestrator/search/index.ts';
 import type { SystemStatus, Verification } from '../../orchestrator/standing/index.ts';
@@ -54,7 +54,7 @@ export interface Documents {
   drills: { drills: Pick<DrillOutcome, 'alert' | 'scenario' | 'fault'>[] };
   explain: Explanation;
   status: { systems: SystemStatus[] };
-  doctor: { findings: Finding[] };
+  doctor: { findings: MachineFinding[] };
   faults: { faults: ListedFault[] };
   gate: { exitCode: ExitCode; directory: string; record: GateRecord };
   simulate: Simulation;

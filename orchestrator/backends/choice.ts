@@ -3,16 +3,11 @@
 import type { Option } from 'commander';
 import type { SystemManifest } from '../../api/system.ts';
 import { listText } from '../../basics/list_text.ts';
-import type { Systems } from '../inputs/manifest/systems.ts';
-import type { LoadedScenario } from '../inputs/scenario/load.ts';
-import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
-import { GamedayError } from '../model/error.ts';
-import type { RunRecord } from '../model/record.ts';
-import { backendOf, flagWords } from '../model/repetition.ts';
-import type { Scenario } from '../model/scenario.ts';
-import type { Backend, Feature, Host } from '../run/backend.ts';
-import type { PlannedRun } from '../run/conductor.ts';
-import { BACKENDS } from './index.ts';
+import type { LoadedScenario, ScenarioOptions, Systems } from '../inputs/index.ts';
+import type { RunRecord, Scenario } from '../model/index.ts';
+import { backendOf, flagWords, GamedayError } from '../model/index.ts';
+import type { Backend, Feature, Host, PlannedRun } from '../run/index.ts';
+import { BACKENDS } from './list.ts';
 
 /** `--backend`, and the flags of all backends by their names in commander. */
 export interface BackendFlagValues {

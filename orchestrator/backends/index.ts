@@ -1,11 +1,11 @@
-/** The backends. To add one, give it a folder with a `backend.ts`, and a line here. */
-import type { Backend } from '../run/backend.ts';
-import { compose } from './compose/backend.ts';
-import { elsewhere } from './elsewhere/backend.ts';
-import { kubernetes } from './kubernetes/backend.ts';
-import { processes } from './processes/backend.ts';
-import { prometheus } from './prometheus/backend.ts';
-import { simulator } from './simulator/backend.ts';
-
-/** The first one is the default. */
-export const BACKENDS: readonly Backend[] = [processes, elsewhere, compose, kubernetes, simulator, prometheus];
+/** The places where the nodes of a run can be. */
+export { BackendChoice, type BackendFlagValues, backendOfRun } from './choice.ts';
+export { targetsOption } from './elsewhere/backend.ts';
+export { kubernetes } from './kubernetes/backend.ts';
+export { exportExperiment } from './kubernetes/experiment/export.ts';
+export { imageOption, namespaceOption } from './kubernetes/flags.ts';
+export { BACKENDS } from './list.ts';
+export { processes } from './processes/backend.ts';
+export { ProcessCluster } from './processes/cluster.ts';
+export { manifestOfServers, ProcessNode } from './processes/node.ts';
+export { processSource } from './processes/source.ts';

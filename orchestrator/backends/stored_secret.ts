@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasSecret, newSecret } from '../model/secret.ts';
+import { hasSecret, newSecret } from '../model/index.ts';
 
 export const SECRET_FILE = '.gameday-secret';
 

@@ -1,6 +1,6 @@
 /** The flags and help of `bench`. */
 import type { Command } from 'commander';
-import { integerFrom } from '../backends/flag_values.ts';
+import { integerFrom } from '../model/index.ts';
 import type { BenchFlags } from './bench.ts';
 import type { Cli } from './cli/cli.ts';
 import { JSON_ONLY } from './cli/flags.ts';

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { type Command, CommanderError } from 'commander';
 import { printable } from '../../basics/printable.ts';
 import { VERSION } from '../../basics/version.ts';
-import { EXIT, type ExitCode } from '../model/exit_code.ts';
+import { EXIT, type ExitCode } from '../model/index.ts';
 import type { Cli } from './cli/cli.ts';
 import { createTerminal } from './cli/terminal.ts';
 

@@ -1,8 +1,8 @@
 /** The commands of `gameday`, under the headings of its help. A command's flags and code are loaded only when it is called. */
 
 import type { Command } from 'commander';
+import { loadBundle } from '../../basics/bundle.ts';
 import { IS_CLONE } from '../../basics/installation.ts';
-import { commands as bundledCommands } from '../../services/index.ts';
 import type { Cli } from './cli/cli.ts';
 import { COMPLETION_SUMMARY } from './cli/help.ts';
 
@@ -140,6 +140,8 @@ const OWN_COMMANDS: Readonly<Record<string, CommandGroup>> = {
     },
   },
 };
+
+const { commands: bundledCommands } = await loadBundle();
 
 /** The orchestrator's commands and those of the bundled systems, by heading. */
 export const COMMANDS: Readonly<Record<string, CommandGroup>> = Object.fromEntries(

@@ -1,7 +1,7 @@
 /** `doctor`: checks this machine's tools, disk, ports and limits. */
 
-import { EXIT, type ExitCode } from '../model/exit_code.ts';
-import { examineMachine, type Finding } from '../run/machine/doctor.ts';
+import { EXIT, type ExitCode } from '../model/index.ts';
+import { examineMachine, type MachineFinding } from '../run/index.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
 import { columns } from './cli/terminal.ts';
 
@@ -18,7 +18,7 @@ export async function doctorCommand(context: Context, flags: { readonly json: bo
   return missing.length > 0 ? EXIT.fail : EXIT.pass;
 }
 
-function table(context: Context, findings: readonly Finding[]): string {
+function table(context: Context, findings: readonly MachineFinding[]): string {
   const { outColors } = context.terminal;
   const paint = { ok: outColors.green, note: outColors.yellow, missing: outColors.red };
   const rows = findings.map(({ subject, state, detail }) => [subject, state, detail]);

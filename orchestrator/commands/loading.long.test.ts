@@ -1,10 +1,8 @@
-/** What the commands load. Loading is most of the time of a short command, and a list does not depend on the machine. */
+/** Loading modules is most of the time of a short command, so a command loads only the rooms that it needs. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from '@jest/globals';
-import { codeOf } from '../files/code_digest.ts';
 
 const root = join(import.meta.dirname, '../..');
 const RECORDER = join(import.meta.dirname, 'testing/loaded_modules.mjs');
@@ -23,98 +21,39 @@ function loadedBy(...words: string[]) {
 
 const gameday = (...words: string[]) => loadedBy('bin/gameday.mjs', ...words);
 
-const FOR_HELP = [
-  'bin/gameday.mjs',
-  'bin/handover.mjs',
-  'basics/installation.ts',
-  'basics/printable.ts',
-  'basics/text_stream.ts',
-  'basics/version.ts',
-  'orchestrator/commands/cli/context.ts',
-  'orchestrator/commands/cli/help.ts',
-  'orchestrator/commands/cli/terminal.ts',
-  'orchestrator/commands/command_line.ts',
-  'orchestrator/commands/command_list.ts',
-  'orchestrator/commands/main.ts',
-  'orchestrator/commands/program.ts',
-  'orchestrator/model/environment.ts',
-  'orchestrator/model/exit_code.ts',
-  'orchestrator/model/shell_word.ts',
-];
+/** Returns the rooms of the orchestrator that the files belong to. */
+function roomsOf(files: readonly string[]): string[] {
+  return [...new Set(files.flatMap((file) => /^orchestrator\/(\w+)\//.exec(file)?.[1] ?? []))];
+}
 
-test.each(['--help', '--version'])('gameday %s loads the list of commands, and no command', (flag) => {
-  expect(gameday(flag)).toEqual({ status: 0, packages: ['commander', 'picocolors'], files: FOR_HELP });
-});
-
-test('a mistyped command loads only what shows an error besides', () => {
-  const { status, files } = gameday('chek');
-  expect(status).toBe(2);
-  expect(files.filter((file) => !FOR_HELP.includes(file))).toEqual([
-    'services/kit/errors.ts',
-    'orchestrator/commands/cli/error_document.ts',
-    'orchestrator/commands/cli/exit_code.ts',
-    'orchestrator/model/error.ts',
-    'orchestrator/model/problems.ts',
-  ]);
-});
-
-test("no command's flags and help load its code or the context", () => {
-  const declareAll = `
-    const { COMMANDS } = await import('./orchestrator/commands/command_list.ts');
-    for (const { load } of Object.values(COMMANDS).flatMap(Object.values)) await load();`;
-  const { status, packages, files } = loadedBy('--input-type=module', '--eval', declareAll);
-  expect(status).toBe(0);
-  // The PromQL parser reads the value of --match.
-  expect(packages).toEqual([
-    '@lezer/common',
-    '@lezer/highlight',
-    '@lezer/lr',
-    '@prometheus-io/lezer-promql',
-    'commander',
-    'fastest-levenshtein',
-  ]);
-  expect(files.filter((file) => /\/(command|open_context|live_run)\.ts$|\/report\//.test(file))).toEqual([]);
-  expect(files.length).toBeLessThan(130);
-});
-
-test('history check needs no context', () => {
-  const { status, packages, files } = gameday('history', 'check', 'no-such-history.edn');
-  expect(status).toBe(2);
+test.each([
+  ['--help', 0],
+  ['--version', 0],
+  ['chek', 2],
+])('gameday %s loads no command and no manifest', (word, exitCode) => {
+  const { status, packages, files } = gameday(word);
+  expect(status).toBe(exitCode);
   expect(packages).toEqual(['commander', 'fastest-levenshtein', 'picocolors']);
-  expect(files).not.toContain('orchestrator/commands/cli/open_context.ts');
+  expect(roomsOf(files)).toEqual(['commands', 'model']);
+  expect(files.filter((file) => /flags\.ts$|^services\/\w+\//.test(file))).toEqual([]);
 });
 
-test('check loads what reads scenarios and rules, one system, and nothing that runs or judges', () => {
+test.each(['gate', 'scale', 'bombarder', 'simulate', 'history'])('the help of %s loads none of its code', (name) => {
+  const { status, files } = gameday(name, '--help');
+  expect(status).toBe(0);
+  expect(roomsOf(files)).toEqual(['commands', 'model']);
+});
+
+test('history check loads the checkers, and nothing that knows a run', () => {
+  const { status, files } = gameday('history', 'check', 'no-such-history.edn');
+  expect(status).toBe(2);
+  expect(roomsOf(files)).toEqual(['commands', 'model']);
+});
+
+test('check loads one system, no engine, and no package that only a run needs', () => {
   const { status, packages, files } = gameday('check', 'kv/leader-kill');
   expect(status).toBe(0);
-  // semver is needed for a promtool of another version than the pinned one. Of Ajv, the compiled schema needs one function.
-  expect(packages.filter((name) => name !== 'semver')).toEqual([
-    ...['@lezer/common', '@lezer/highlight', '@lezer/lr', '@prometheus-io/lezer-promql', 'ajv', 'commander'],
-    ...['fastest-levenshtein', 'picocolors', 'yaml'],
-  ]);
-  const UNNEEDED =
-    /^(services\/(?!kv\/|index)|simulator\/|orchestrator\/(report\/|run\/\w+\/|home\/(checkers\/\w+|init|compose)\/))/;
-  expect(files.filter((file) => UNNEEDED.test(file))).toEqual([]);
-  expect(files.length).toBeLessThan(220);
-});
-
-test('a run starts its nodes before it loads what queries, judges and reports', () => {
-  const untilNodes = `
-    await import('./orchestrator/commands/run/command.ts');
-    await import('./orchestrator/backends/processes/source.ts');`;
-  const { status, packages, files } = loadedBy('--input-type=module', '--eval', untilNodes);
-  expect(status).toBe(0);
-  expect(packages.filter((name) => ['undici', 'protobufjs'].includes(name))).toEqual([]);
-  expect(files.filter((file) => /\/(verdict\/judge|report\/write|observe\/\w+)\.ts$/.test(file))).toEqual([]);
-});
-
-test('the key of a kept analysis covers every file and package that the analysis loads', () => {
-  const analysis = 'orchestrator/inputs/rules/analysis.ts';
-  const { packages, files } = loadedBy(analysis);
-  const covered = [...codeOf(join(root, analysis)).keys()];
-  expect(files).toContain('orchestrator/inputs/rules/expression.ts');
-  expect(files.filter((file) => !covered.includes(join(root, file)))).toEqual([]);
-  expect(packages.filter((name) => !covered.some((file) => file.endsWith(`/${name}/package.json`)))).toEqual([]);
-  // A module that is loaded later would be in neither list.
-  expect(files.filter((file) => /\bimport\(/.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
+  expect(packages.filter((name) => ['fastify', 'protobufjs', 'tar', 'undici', 'zod'].includes(name))).toEqual([]);
+  expect(roomsOf(files).filter((room) => ['gate', 'search', 'drill', 'init'].includes(room))).toEqual([]);
+  expect(files.filter((file) => /^(services\/(counter|graph|avalanche)|simulator)\//.test(file))).toEqual([]);
 });

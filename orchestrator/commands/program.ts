@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { Command } from 'commander';
-import { variablesHelp } from '../model/environment.ts';
+import { variablesHelp } from '../model/index.ts';
 import type { Cli } from './cli/cli.ts';
 import { MANIFEST, pathWord } from './cli/context.ts';
 import { EXIT_CODES, examples, HELP_COMMAND, pointToOwnHelp, section, withHelp } from './cli/help.ts';
@@ -52,7 +52,7 @@ async function addManifestCommands(program: Command, cli: Cli, called: string, w
   if (named === undefined && !existsSync(join(cli.workingDirectory, MANIFEST))) return;
   const file = named ?? (await import('./cli/system_choice.ts')).manifestHere(cli);
   if (file === undefined || !existsSync(resolve(cli.workingDirectory, file))) return;
-  const { loadManifestFile, manifestError } = await import('../inputs/manifest/file.ts');
+  const { loadManifestFile, manifestError } = await import('../inputs/index.ts');
   const { manifest } = await loadManifestFile(file, cli.workingDirectory);
   for (const [name, load] of Object.entries(manifest.commands ?? {})) {
     if (program.commands.some((own) => own.name() === name)) continue;

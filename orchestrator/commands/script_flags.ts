@@ -1,6 +1,6 @@
 /** The flags and help of `script`. */
 import type { Command } from 'commander';
-import { targetsOption } from '../backends/elsewhere/backend.ts';
+import { targetsOption } from '../backends/index.ts';
 import type { Cli } from './cli/cli.ts';
 import { withSystem } from './cli/flags.ts';
 import { examples } from './cli/help.ts';

@@ -15,7 +15,7 @@ import { createHash } from 'node:crypto';
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { GamedayError } from '../model/error.ts';
+import { GamedayError } from '../model/index.ts';
 import { AFTER_SUDO, noteWritten, tidy } from './housekeeping.ts';
 import { replaceFile } from './replace_file.ts';
 

@@ -21,7 +21,7 @@ import {
   Parser,
   type SchemaOptions,
 } from 'yaml';
-import { GamedayError } from '../model/error.ts';
+import { GamedayError } from '../model/index.ts';
 
 export interface YamlLimits {
   /** The size of the file. */

@@ -1,13 +1,8 @@
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
-import type { Systems } from '../inputs/manifest/systems.ts';
-import type { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
-import type { LoadedScenario } from '../inputs/scenario/load.ts';
-import type { ProcessRegistry } from '../programs/process/registry.ts';
-import type { Backend, Source } from '../run/backend.ts';
-import type { Cluster, ClusterOptions } from '../run/cluster/types.ts';
-import type { RunDirectories, RunDirectory } from '../run/directory.ts';
-import type { Tools } from '../run/options.ts';
+import type { LoadedScenario, ScenarioCatalogue, Systems } from '../inputs/index.ts';
+import type { ProcessRegistry } from '../programs/index.ts';
+import type { Backend, Cluster, ClusterOptions, RunDirectories, RunDirectory, Source, Tools } from '../run/index.ts';
 import type { GateOptions } from './options.ts';
 
 /** What a gate needs from its caller. */

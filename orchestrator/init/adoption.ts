@@ -5,15 +5,19 @@ import { basename, join, relative } from 'node:path';
 import type { ComposeNodes } from '../../api/system.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
-import { type Layout, layoutOf, namedEndpoint } from '../inputs/compose/layout.ts';
-import type { ComposeProject } from '../inputs/compose/project.ts';
-import { readProject } from '../inputs/compose/reading.ts';
-import { readScrapeJobs, type ScrapeJob } from '../inputs/compose/scrape_jobs.ts';
-import { endpointAt, whyLeftOut } from '../inputs/compose/services.ts';
-import type { FileRule } from '../inputs/rules/file.ts';
-import { GamedayError } from '../model/error.ts';
-import { addressVariables, writtenAddresses } from '../programs/k6/address_variables.ts';
-import { sourcesOf } from '../programs/k6/imports.ts';
+import type { ComposeProject, FileRule } from '../inputs/index.ts';
+import {
+  endpointAt,
+  type Layout,
+  layoutOf,
+  namedEndpoint,
+  readProject,
+  readScrapeJobs,
+  type ScrapeJob,
+  whyLeftOut,
+} from '../inputs/index.ts';
+import { GamedayError } from '../model/index.ts';
+import { addressVariables, sourcesOf, writtenAddresses } from '../programs/index.ts';
 import {
   chooseEntry,
   chooseNodes,

@@ -4,11 +4,20 @@ import { existsSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { listText } from '../../basics/list_text.ts';
-import { type Layout, namedEndpoint } from '../inputs/compose/layout.ts';
-import type { ComposeProject, Service } from '../inputs/compose/project.ts';
-import { readRulePatterns, type ScrapeJob } from '../inputs/compose/scrape_jobs.ts';
-import { endpointAt, mainPort, programOf, runsK6, tcpPorts, whyLeftOut } from '../inputs/compose/services.ts';
-import { GamedayError } from '../model/error.ts';
+import type { ComposeProject, Service } from '../inputs/index.ts';
+import {
+  endpointAt,
+  type Layout,
+  mainPort,
+  namedEndpoint,
+  programOf,
+  readRulePatterns,
+  runsK6,
+  type ScrapeJob,
+  tcpPorts,
+  whyLeftOut,
+} from '../inputs/index.ts';
+import { GamedayError } from '../model/index.ts';
 
 type Entry = Layout['entry'];
 

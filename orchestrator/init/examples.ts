@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { DATA_FOLDER } from '../files/data_directory.ts';
+import { DATA_FOLDER } from '../files/index.ts';
 import type { HomeFile } from './home.ts';
 
 const EXAMPLES = join(import.meta.dirname, '../../examples');

@@ -2,10 +2,9 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { writeHomeLibrary } from '../files/home_library.ts';
-import { GamedayError } from '../model/error.ts';
-import { suggestion } from '../model/problems.ts';
-import { shellWord } from '../model/shell_word.ts';
+import { suggestion } from '../../basics/suggestion.ts';
+import { writeHomeLibrary } from '../files/index.ts';
+import { GamedayError, shellWord } from '../model/index.ts';
 import { exampleFiles, exampleNames, examplePackages, PACKAGE_FILE } from './examples.ts';
 import { checkedName, type Destination, type InitOptions, pathWord } from './options.ts';
 import { type CreatedHome, writeFiles } from './writing.ts';

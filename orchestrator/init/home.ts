@@ -5,8 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { makeFolder } from '../files/data_directory.ts';
-import { noteWritten } from '../files/housekeeping.ts';
+import { makeFolder, noteWritten } from '../files/index.ts';
 
 export interface HomeOptions {
   readonly name: string;

@@ -2,10 +2,8 @@
 
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
-import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/manifest/targets.ts';
-import { GamedayError } from '../model/error.ts';
-import { withoutPassword } from '../model/node_address.ts';
-import { pathFrom, shellWord } from '../model/shell_word.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/index.ts';
+import { GamedayError, pathFrom, shellWord, withoutPassword } from '../model/index.ts';
 import { type HomeOptions, nearestName } from './home.ts';
 
 export interface InitOptions {

@@ -1,18 +1,17 @@
 /** What a team's rule files say about the jobs that they watch, and which of their alerts a run cannot judge. */
 
-import { readText } from '../files/read_text.ts';
+import { readText } from '../files/index.ts';
 import {
+  type FileRule,
   type LabelMatcher,
   labelMatchers,
   readExpression,
+  readRuleFile,
   type Selector,
   selectorsOf,
-} from '../inputs/rules/expression.ts';
-import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
-import { GamedayError } from '../model/error.ts';
-import { EXIT } from '../model/exit_code.ts';
-import { formatProblem } from '../model/problems.ts';
-import type { AlertNotJudged } from '../model/scenario.ts';
+} from '../inputs/index.ts';
+import type { AlertNotJudged } from '../model/index.ts';
+import { EXIT, formatProblem, GamedayError } from '../model/index.ts';
 
 type Labels = Readonly<Record<string, string>>;
 

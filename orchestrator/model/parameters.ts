@@ -1,7 +1,7 @@
 /** The parameters of a system: the manifest's defaults, overridden by the scenario and then by `--set`. */
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
+import { suggestion } from '../../basics/suggestion.ts';
 import { GamedayError } from './error.ts';
-import { suggestion } from './problems.ts';
 
 type Declaring = Pick<SystemManifest, 'name' | 'parameters'>;
 

@@ -1,6 +1,6 @@
 /** The failed requests of the load, by outcome. Retries hide them from the counts of operations. */
 import { groupBy } from '../../basics/group_by.ts';
-import type { FailedAttempt } from '../inputs/history/timings.ts';
+import type { FailedAttempt } from '../inputs/index.ts';
 import type { QueryWindow } from './interpolate.ts';
 import { promDuration } from './interpolate.ts';
 import type { RangeQueries } from './panels.ts';

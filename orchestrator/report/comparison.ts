@@ -1,10 +1,17 @@
 /** Compares two runs: their setup, their criteria and their figures. */
 
-import { formatOffset, formatSeconds, formatValue } from '../model/format.ts';
-import { describeNodes } from '../model/hosting.ts';
-import { recoveryStart } from '../model/permanent_faults.ts';
-import { describeFaultRecord, injectionName, plannedInjections, type RunRecord } from '../model/record.ts';
-import type { Result } from '../model/verdict.ts';
+import type { Result } from '../model/index.ts';
+import {
+  describeFaultRecord,
+  describeNodes,
+  formatOffset,
+  formatSeconds,
+  formatValue,
+  injectionName,
+  plannedInjections,
+  type RunRecord,
+  recoveryStart,
+} from '../model/index.ts';
 import { expectationText } from './criteria_table.ts';
 import { type ReportInput, sortedCriteria } from './input.ts';
 import { formatLoad, loadName } from './load_sentence.ts';

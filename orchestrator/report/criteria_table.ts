@@ -1,8 +1,7 @@
 /** The columns of the table of criteria in `report.html` and `report.md`. A new column needs only an entry here. */
 
-import { formatSeconds } from '../model/format.ts';
-import type { Criterion } from '../model/scenario.ts';
-import type { CriterionResult } from '../model/verdict.ts';
+import type { Criterion, CriterionResult } from '../model/index.ts';
+import { formatSeconds } from '../model/index.ts';
 import { OUTCOMES } from './input.ts';
 
 export interface CriteriaColumn {

@@ -3,17 +3,24 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '../../basics/message_of.ts';
-import { type Condition, conditionsOf } from '../inputs/rules/conditions.ts';
-import { readConfiguredRules } from '../inputs/rules/configuration.ts';
-import { type Expression, forRangeQuery, readExpression } from '../inputs/rules/expression.ts';
-import { dependencies, type RecordingRule, type RuleSet } from '../inputs/rules/rule_set.ts';
-import { paceOf, shortened, variantOf } from '../inputs/rules/stretch/shorten.ts';
-import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import { SCRAPE_MS } from '../model/scrape_times.ts';
-import type { CriterionResult } from '../model/verdict.ts';
-import { type MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
-import { keyOf, piecesOf } from '../programs/prometheus/pieces.ts';
-import { judgedExpression, materialise } from '../verdict/materialise.ts';
+import {
+  type Condition,
+  conditionsOf,
+  dependencies,
+  type Expression,
+  forRangeQuery,
+  paceOf,
+  type RecordingRule,
+  type RuleSet,
+  readConfiguredRules,
+  readExpression,
+  shortened,
+  variantOf,
+} from '../inputs/index.ts';
+import type { CriterionResult } from '../model/index.ts';
+import { RUN_FILES, type RunRecord, SCRAPE_MS } from '../model/index.ts';
+import { keyOf, type MatrixSeries, PromApi, piecesOf } from '../programs/index.ts';
+import { judgedExpression, materialise } from '../verdict/index.ts';
 import { reportWindow } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
 import { gridTimes, promGrid, type RangeQueries, windowOf } from './panels.ts';

@@ -1,20 +1,25 @@
 /** The input of a report, and the texts and times that its formats share. */
 
 import { counted } from '../../basics/counted.ts';
-import { expandTemplate, labelsText } from '../inputs/rules/text.ts';
-import { formatOffset, formatSeconds } from '../model/format.ts';
-import { compareReasons, type Reason, reasonsOf, withCausesOnce } from '../model/reasons.ts';
-import { loadedMs, type RunRecord } from '../model/record.ts';
-import { union } from '../model/spans.ts';
+import { expandTemplate, labelsText } from '../inputs/index.ts';
 import {
   type AlertLeftOut,
   blindSpotsOf,
   type CriterionResult,
+  compareReasons,
+  formatOffset,
+  formatSeconds,
   type Interval,
+  loadedMs,
+  type Reason,
   type Result,
+  type RunRecord,
+  reasonsOf,
   type Span,
-} from '../model/verdict.ts';
-import type { LoadSummary } from '../programs/k6/summary.ts';
+  union,
+  withCausesOnce,
+} from '../model/index.ts';
+import type { LoadSummary } from '../programs/index.ts';
 import type { FailedAttempts } from './attempts.ts';
 import type { Figures } from './figures.ts';
 import type { Panels } from './panels.ts';

@@ -1,16 +1,21 @@
 /** Renders `report.md`, the verdict for a comment on a pull request. */
 
 import { counted } from '../../basics/counted.ts';
-import { EVIDENCE_TITLES } from '../model/evidence.ts';
-import { existingText } from '../model/existing_text.ts';
-import { formatInstant, formatOffset, formatSeconds } from '../model/format.ts';
-import { describeNodes } from '../model/hosting.ts';
-import { recoveryStart } from '../model/permanent_faults.ts';
-import { describeFaultRecord, injectionName } from '../model/record.ts';
-import { repeatCommand } from '../model/repetition.ts';
-import type { CriterionResult } from '../model/verdict.ts';
+import { asCode, asCodeBlock, asWritten } from '../../basics/markdown_text.ts';
+import type { CriterionResult } from '../model/index.ts';
+import {
+  describeFaultRecord,
+  describeNodes,
+  EVIDENCE_TITLES,
+  existingText,
+  formatInstant,
+  formatOffset,
+  formatSeconds,
+  injectionName,
+  recoveryStart,
+  repeatCommand,
+} from '../model/index.ts';
 import { describeExample } from './anomaly.ts';
-import { asCode, asCodeBlock, asWritten } from './as_written.ts';
 import { baselineCells, compareWithPublished } from './baseline.ts';
 import { checkerExamples, checkerRows } from './checkers.ts';
 import { CRITERIA_COLUMNS } from './criteria_table.ts';

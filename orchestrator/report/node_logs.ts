@@ -2,8 +2,7 @@
 import { open } from 'node:fs/promises';
 import path from 'node:path';
 import { printable, withoutColors } from '../../basics/printable.ts';
-import type { RunRecord } from '../model/record.ts';
-import type { CriterionResult } from '../model/verdict.ts';
+import type { CriterionResult, RunRecord } from '../model/index.ts';
 import { type NodeLog, runEnd, sortedCriteria } from './input.ts';
 
 /** The most nodes, and lines for each node, that a report shows. */

@@ -2,9 +2,9 @@
 
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import Fastify, { type FastifyInstance } from 'fastify';
-import { RUN_FILES } from '../model/record.ts';
-import { refusalOf } from '../programs/loopback.ts';
+import type { FastifyInstance } from 'fastify';
+import { RUN_FILES } from '../model/index.ts';
+import { refusalOf } from '../programs/index.ts';
 
 /** The files that are served, by URL path. The path of a request is never used as a file path. */
 const SERVED: Readonly<Record<string, readonly [file: string, type: string]>> = {
@@ -34,12 +34,13 @@ export interface ServedReport {
 
 /** @param port on 127.0.0.1; by default a free one. Rejects if it is taken. */
 export async function serveReport(runDirectory: string, port = 0): Promise<ServedReport> {
-  const app = server(runDirectory);
+  const app = await server(runDirectory);
   return { url: await app.listen({ host: '127.0.0.1', port }), close: () => app.close() };
 }
 
-function server(runDirectory: string): FastifyInstance {
-  const app = Fastify({ logger: false, forceCloseConnections: true });
+async function server(runDirectory: string): Promise<FastifyInstance> {
+  const { fastify } = await import('fastify');
+  const app = fastify({ logger: false, forceCloseConnections: true });
   app.addHook('onRequest', async (request, reply) => {
     const refusal = refusalOf(request.headers);
     if (refusal !== undefined)

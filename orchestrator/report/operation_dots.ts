@@ -1,6 +1,6 @@
 /** Collects a dot for each operation of the history, and thins them if the chart has no room for all. */
-import { readTimings, type Timing } from '../inputs/history/timings.ts';
-import type { Span } from '../model/verdict.ts';
+import { readTimings, type Timing } from '../inputs/index.ts';
+import type { Span } from '../model/index.ts';
 
 /** Up to this many operations of one outcome are all kept. */
 const DOTS_MAX = 10_000;

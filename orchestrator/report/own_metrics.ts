@@ -3,8 +3,8 @@
  * of Prometheus (https://prometheus.io/docs/practices/naming/).
  */
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
-import { jobMatcher } from '../model/jobs.ts';
-import type { MatrixSeries } from '../programs/prometheus/api.ts';
+import { jobMatcher } from '../model/index.ts';
+import type { MatrixSeries } from '../programs/index.ts';
 import { promDuration, type QueryWindow } from './interpolate.ts';
 import type { RangeQueries } from './panels.ts';
 import {

@@ -2,8 +2,8 @@
 
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import { messageOf } from '../../basics/message_of.ts';
-import type { Grid } from '../model/verdict.ts';
-import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
+import type { Grid } from '../model/index.ts';
+import type { MatrixSeries, PromApi } from '../programs/index.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';
 import { formatLegend, interpolate, legendLabels, promDuration, type QueryWindow } from './interpolate.ts';
 

@@ -1,6 +1,7 @@
 /** The parameters and programs of a run, as rows for the report and for the comparison of two runs. */
-import { formatValue } from '../model/format.ts';
-import type { RunRecord } from '../model/record.ts';
+
+import type { RunRecord } from '../model/index.ts';
+import { formatValue } from '../model/index.ts';
 
 const SOURCES = { 'conda-forge': 'from conda-forge', go: 'from its Go module', path: 'from the PATH' };
 

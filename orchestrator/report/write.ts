@@ -5,10 +5,9 @@
 
 import path from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
-import { replaceFile } from '../files/replace_file.ts';
-import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import { withoutSecrets } from '../model/secret.ts';
-import { readLoadSummary } from '../programs/k6/totals.ts';
+import { replaceFile } from '../files/index.ts';
+import { RUN_FILES, type RunRecord, withoutSecrets } from '../model/index.ts';
+import { readLoadSummary } from '../programs/index.ts';
 import { collectFailedAttempts } from './attempts.ts';
 import { withShortValues } from './checkers.ts';
 import type { Comparison } from './comparison.ts';

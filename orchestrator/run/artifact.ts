@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { RUN_FILES, type RunRecord } from '../model/record.ts';
+import { RUN_FILES, type RunRecord } from '../model/index.ts';
 
 /** `ci/summary.mjs` writes this file beside the runs. */
 const RESULTS_FILE = 'results.json';

@@ -3,13 +3,9 @@
 import type { Option } from 'commander';
 import type { SystemManifest } from '../../api/system.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
-import type { Systems } from '../inputs/manifest/systems.ts';
-import type { LoadedScenario } from '../inputs/scenario/load.ts';
-import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
-import type { FaultKind } from '../model/fault_kinds.ts';
-import type { RunRecord } from '../model/record.ts';
-import type { Namespace } from '../programs/namespaces/own.ts';
-import type { ProcessRegistry } from '../programs/process/registry.ts';
+import type { LoadedScenario, ScenarioOptions, Systems } from '../inputs/index.ts';
+import type { FaultKind, RunRecord } from '../model/index.ts';
+import type { Namespace, ProcessRegistry } from '../programs/index.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
 import type { RunDirectory } from './directory.ts';
 import type { Faults } from './faults/types.ts';

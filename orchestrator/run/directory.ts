@@ -3,14 +3,10 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { DataDirectory, makeFolder } from '../files/data_directory.ts';
-import { noteWritten, tidy, tidyAway } from '../files/housekeeping.ts';
-import { replaceFile } from '../files/replace_file.ts';
-import { GamedayError } from '../model/error.ts';
-import { nearest } from '../model/problems.ts';
-import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import { withoutSecrets } from '../model/secret.ts';
-import { identify, isRunning, type ProcessIdentity } from '../programs/process/identity.ts';
+import { nearest } from '../../basics/suggestion.ts';
+import { DataDirectory, makeFolder, noteWritten, replaceFile, tidy, tidyAway } from '../files/index.ts';
+import { GamedayError, RUN_FILES, type RunRecord, withoutSecrets } from '../model/index.ts';
+import { identify, isRunning, type ProcessIdentity } from '../programs/index.ts';
 import { holdsRuns, runsBelow } from './artifact.ts';
 
 const KEEP_FILE = 'keep';

@@ -1,8 +1,7 @@
 /** The progress events that a run emits for display. */
 import type { ToolProgress } from '../../tools/obtain.ts';
-import type { Notification } from '../model/paging.ts';
-import type { FaultRecord, PhaseName, RunRecord } from '../model/record.ts';
-import type { LiveViewEvent } from '../report/live/run_view.ts';
+import type { FaultRecord, Notification, PhaseName, RunRecord } from '../model/index.ts';
+import type { LiveViewEvent } from '../report/index.ts';
 
 export type RunEvent =
   | LiveViewEvent

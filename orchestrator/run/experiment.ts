@@ -5,16 +5,18 @@
 
 import { join } from 'node:path';
 import { programFolders } from '../../tools/programs/obtain.ts';
-import { claimsOf } from '../inputs/manifest/claims.ts';
-import { ownCheckersOf } from '../inputs/manifest/own_checkers.ts';
-import { toolPaths } from '../inputs/manifest/systems.ts';
-import { scriptFile } from '../inputs/scenario/script_file.ts';
-import { processesOf } from '../model/hosting.ts';
-import { withCredentials } from '../model/node_address.ts';
-import { remainingNodes } from '../model/permanent_faults.ts';
-import { type FaultRecord, type PhaseName, RUN_FILES } from '../model/record.ts';
-import { loadFiles, segmentFiles } from '../model/segment.ts';
-import { namedStatuses } from '../programs/k6/statuses.ts';
+import { claimsOf, ownCheckersOf, scriptFile, toolPaths } from '../inputs/index.ts';
+import {
+  type FaultRecord,
+  loadFiles,
+  type PhaseName,
+  processesOf,
+  RUN_FILES,
+  remainingNodes,
+  segmentFiles,
+  withCredentials,
+} from '../model/index.ts';
+import { namedStatuses } from '../programs/index.ts';
 import type { ClusterDriver, RunContext } from './backend.ts';
 import { assertMethods } from './bridge/in_run.ts';
 import type { CheckerMetrics } from './checkers/metrics.ts';

@@ -1,8 +1,14 @@
 /** Keeps `run.json` up to date: every change is on disk before the run goes on. */
 import { availableParallelism, cpus, totalmem } from 'node:os';
-import type { LoadedScenario } from '../inputs/scenario/load.ts';
-import { type FaultRecord, injectionName, type PhaseName, plannedInjections, type RunRecord } from '../model/record.ts';
-import { scrapeTimes } from '../model/scrape_times.ts';
+import type { LoadedScenario } from '../inputs/index.ts';
+import {
+  type FaultRecord,
+  injectionName,
+  type PhaseName,
+  plannedInjections,
+  type RunRecord,
+  scrapeTimes,
+} from '../model/index.ts';
 import { type RunDirectory, writeRecord } from './directory.ts';
 
 export class Journal {

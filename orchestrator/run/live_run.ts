@@ -5,18 +5,19 @@
 
 import { join } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
-import { isProbed } from '../inputs/manifest/connected.ts';
-import { ruleFilesOfRun } from '../inputs/manifest/systems.ts';
-import { seriesRules } from '../inputs/rules/series_rules.ts';
-import { processesOf } from '../model/hosting.ts';
-import { RUN_FILES } from '../model/record.ts';
-import { RESULTS_SEEN_MS, type ScrapeTimes, scrapeTimes } from '../model/scrape_times.ts';
-import { Rehearsal } from '../programs/alertmanager/rehearsal.ts';
-import { pidsExceptK6, splitCores } from '../programs/k6/own_core.ts';
-import { receiveSpans, type SpanReceiver } from '../programs/otlp/receiver.ts';
-import type { ProcessRegistry } from '../programs/process/registry.ts';
-import { type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
-import { trustForGo } from '../programs/trust.ts';
+import { isProbed, ruleFilesOfRun, seriesRules } from '../inputs/index.ts';
+import { processesOf, RESULTS_SEEN_MS, RUN_FILES, type ScrapeTimes, scrapeTimes } from '../model/index.ts';
+import type { ProcessRegistry } from '../programs/index.ts';
+import {
+  type Prometheus,
+  pidsExceptK6,
+  Rehearsal,
+  receiveSpans,
+  type SpanReceiver,
+  splitCores,
+  startPrometheus,
+  trustForGo,
+} from '../programs/index.ts';
 import type { ClusterDriver, RunContext, Source } from './backend.ts';
 import { noteStrain, watchBridge } from './bridge/in_run.ts';
 import { expectedCheckers } from './checkers/stage.ts';

@@ -1,11 +1,9 @@
 /** The options of a run, and what judging and reporting need of a stored one. */
 
 import type { ObtainedTool, ToolName } from '../../tools/obtain.ts';
-import type { LoadedScenario } from '../inputs/scenario/load.ts';
-import type { RunRecord } from '../model/record.ts';
-import type { Routes } from '../programs/alertmanager/routes.ts';
-import type { ProcessRegistry } from '../programs/process/registry.ts';
-import type { Endpoint } from '../programs/prometheus/endpoint.ts';
+import type { LoadedScenario } from '../inputs/index.ts';
+import type { RunRecord } from '../model/index.ts';
+import type { Endpoint, ProcessRegistry, Routes } from '../programs/index.ts';
 import type { RunDirectories, RunDirectory } from './directory.ts';
 import type { RunEvent } from './events.ts';
 import type { KilledRun } from './resume/killed_run.ts';

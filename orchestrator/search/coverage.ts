@@ -1,6 +1,6 @@
 /** Counts what the trials of a search have covered, and says whether that is enough for a result. */
 import { counted } from '../../basics/counted.ts';
-import type { TrialResult } from '../model/trial.ts';
+import type { TrialResult } from '../model/index.ts';
 import { allFaults, type Design } from './design.ts';
 
 type Counts = Record<string, number>;

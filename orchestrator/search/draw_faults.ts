@@ -2,8 +2,7 @@
  * Draws the faults of a trial: up to three recurring faults of different kinds, which run side by side and so overlap.
  */
 import type { Prng } from '../../basics/prng.ts';
-import { FAULTS, type FaultKind } from '../model/fault_kinds.ts';
-import { whyNotDuring } from '../model/overlap.ts';
+import { FAULTS, type FaultKind, whyNotDuring } from '../model/index.ts';
 import type { Fault, RecurringFault } from './design.ts';
 import { pickWeighted, type Sampler, type Weights } from './sampler.ts';
 import type { Choices, FaultChoice } from './space.ts';

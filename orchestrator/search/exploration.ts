@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { counted } from '../../basics/counted.ts';
 import { Prng } from '../../basics/prng.ts';
-import { GamedayError } from '../model/error.ts';
-import type { TrialResult } from '../model/trial.ts';
+import type { TrialResult } from '../model/index.ts';
+import { GamedayError } from '../model/index.ts';
 import type { SearchContext } from './context.ts';
 import { Coverage, isJudged, whyUnjudged } from './coverage.ts';
 import { type Design, designText, scenarioText } from './design.ts';

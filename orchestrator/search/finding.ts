@@ -1,5 +1,5 @@
 /** What a search has found. Its scenario file is replaced with every change, so an interrupted search keeps what it has. */
-import type { Objection } from '../model/trial.ts';
+import type { Objection } from '../model/index.ts';
 import type { SearchContext } from './context.ts';
 import { type Design, scenarioText } from './design.ts';
 import type { FailedTrial } from './exploration.ts';

@@ -1,7 +1,5 @@
 /** A whole search, and its result as `--json` prints it. */
-import { errorRecord, errorText } from '../model/error.ts';
-import { EXIT, type ExitCode } from '../model/exit_code.ts';
-import { interruptedBy } from '../model/interruption.ts';
+import { EXIT, type ExitCode, errorRecord, errorText, interruptedBy } from '../model/index.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { SearchContext } from './context.ts';
 import type { Coverage } from './coverage.ts';

@@ -1,19 +1,12 @@
 /** Runs the trials of a search on real nodes. */
 import { join } from 'node:path';
-import { tidyAway } from '../files/housekeeping.ts';
-import type { Systems } from '../inputs/manifest/systems.ts';
-import { scenarioLoader } from '../inputs/project.ts';
-import type { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
-import type { LoadedScenario, ScenarioLoader } from '../inputs/scenario/load.ts';
-import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
-import { hasCode } from '../model/error.ts';
-import { RUN_FILES } from '../model/record.ts';
-import type { TrialResult } from '../model/trial.ts';
-import type { StoredRun } from '../run/backend.ts';
-import type { PlannedRun } from '../run/conductor.ts';
-import type { RunDirectories } from '../run/directory.ts';
-import type { Launcher } from '../run/namespaces/parent.ts';
-import { runTrial } from '../run/trial/trial.ts';
+import { tidyAway } from '../files/index.ts';
+import type { LoadedScenario, ScenarioCatalogue, ScenarioLoader, ScenarioOptions, Systems } from '../inputs/index.ts';
+import { scenarioLoader } from '../inputs/index.ts';
+import type { TrialResult } from '../model/index.ts';
+import { hasCode, RUN_FILES } from '../model/index.ts';
+import type { Launcher, PlannedRun, RunDirectories, StoredRun } from '../run/index.ts';
+import { runTrial } from '../run/index.ts';
 import type { Progress, Refusal, TrialRunner } from './context.ts';
 import { type Design, scenarioText } from './design.ts';
 import type { SearchFolder } from './folder.ts';

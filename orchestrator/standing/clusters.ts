@@ -3,22 +3,22 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, SystemManifest } from '../../api/system.ts';
-import { ProcessCluster } from '../backends/processes/cluster.ts';
-import { makeFolder } from '../files/data_directory.ts';
-import { replaceFile } from '../files/replace_file.ts';
-import { BRIDGE } from '../model/bridge.ts';
-import { GamedayError } from '../model/error.ts';
-import type { DialledLink } from '../model/links.ts';
-import { setWords } from '../model/parameters.ts';
-import { shellWord } from '../model/shell_word.ts';
-import { REMAINS_GRACE_MS } from '../model/stop_timeout.ts';
-import { Child, type ChildOptions } from '../programs/process/child.ts';
-import { isRunning } from '../programs/process/identity.ts';
-import { causeIn, tailOf } from '../programs/process/log_cause.ts';
-import { ProcessTree } from '../programs/process/process_tree.ts';
-import { type RegisteredProcess, readRegistry } from '../programs/process/registry.ts';
-import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../run/cluster/readiness.ts';
-import type { ClusterNode, ClusterOptions } from '../run/cluster/types.ts';
+import { ProcessCluster } from '../backends/index.ts';
+import { makeFolder, replaceFile } from '../files/index.ts';
+import type { DialledLink } from '../model/index.ts';
+import { BRIDGE, GamedayError, REMAINS_GRACE_MS, setWords, shellWord } from '../model/index.ts';
+import {
+  Child,
+  type ChildOptions,
+  causeIn,
+  isRunning,
+  ProcessTree,
+  type RegisteredProcess,
+  readRegistry,
+  tailOf,
+} from '../programs/index.ts';
+import type { ClusterNode, ClusterOptions } from '../run/index.ts';
+import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../run/index.ts';
 import { type ClusterFolders, openRegistry, registryFile, StandingNodes } from './nodes.ts';
 import { assignPorts, refuseTakenPorts } from './ports.ts';
 

@@ -1,5 +1,6 @@
 /** Standing clusters: nodes that keep running between commands, with the programs that watch them. */
 
+export { StateAgreement } from './agreement.ts';
 export { type AttachedCluster, type StandingCluster, StandingClusters, type UpOptions } from './clusters.ts';
 export { cleanUpKilledRuns, thawKilledRuns } from './killed_runs.ts';
 export { linkOpener } from './links.ts';
@@ -11,4 +12,4 @@ export { assignPorts } from './ports.ts';
 export { type Snapshot, trySnapshot } from './snapshot.ts';
 export { stateReader } from './state_reader.ts';
 export { readStatus, type SystemStatus } from './status.ts';
-export { compareStates, type Verification } from './verification.ts';
+export { compareStates, recordState, type Verification } from './verification.ts';

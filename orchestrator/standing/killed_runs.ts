@@ -1,12 +1,11 @@
 /** For `down --all`: lets each backend remove what its killed runs have left, such as containers and pods. */
 
 import { join } from 'node:path';
-import { backendOfRun } from '../backends/choice.ts';
-import { errorRecord, errorText } from '../model/error.ts';
-import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import { thawLeftDisks } from '../programs/disk/node_disks.ts';
-import type { Host } from '../run/backend.ts';
-import { isLocked, type RunDirectory, readRecord, runsIn } from '../run/directory.ts';
+import { backendOfRun } from '../backends/index.ts';
+import { errorRecord, errorText, RUN_FILES, type RunRecord } from '../model/index.ts';
+import { thawLeftDisks } from '../programs/index.ts';
+import type { Host } from '../run/index.ts';
+import { isLocked, type RunDirectory, readRecord, runsIn } from '../run/index.ts';
 
 export interface CleanUp {
   /** A sentence for each run that had left something. */

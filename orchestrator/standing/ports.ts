@@ -2,8 +2,8 @@
 
 import type { PortPlan, SystemManifest } from '../../api/system.ts';
 import { portOwner } from '../../basics/port_owner.ts';
-import { GamedayError } from '../model/error.ts';
-import { isPortFree } from '../programs/process/ports.ts';
+import { GamedayError } from '../model/index.ts';
+import { isPortFree } from '../programs/index.ts';
 
 /** The ports of one node, by name. */
 export type NodePorts = Readonly<Record<string, number>>;

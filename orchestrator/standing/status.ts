@@ -1,12 +1,11 @@
 /** Asks the processes of a standing cluster how they are. */
 
 import type { SystemManifest } from '../../api/system.ts';
-import { manifestOfServers } from '../backends/processes/node.ts';
-import { BRIDGE, bridgeUrlOf } from '../model/bridge.ts';
-import { sidecarName } from '../model/sidecar_name.ts';
-import type { RegisteredProcess } from '../programs/process/registry.ts';
-import { isReady } from '../programs/process/server.ts';
-import { NodeClient } from '../run/cluster/node_client.ts';
+import { manifestOfServers } from '../backends/index.ts';
+import { BRIDGE, bridgeUrlOf, sidecarName } from '../model/index.ts';
+import type { RegisteredProcess } from '../programs/index.ts';
+import { isReady } from '../programs/index.ts';
+import { NodeClient } from '../run/index.ts';
 import type { StandingClusters } from './clusters.ts';
 import { observerAnswers } from './monitoring/observers.ts';
 

@@ -3,9 +3,9 @@
  * count against the system. Lost or wrong data still do, since the bridge acknowledges only what the driver has
  * acknowledged.
  */
-import { LEADER_METRIC } from '../model/bridge.ts';
-import type { RunRecord } from '../model/record.ts';
-import type { CriterionResult } from '../model/verdict.ts';
+
+import type { CriterionResult, RunRecord } from '../model/index.ts';
+import { LEADER_METRIC } from '../model/index.ts';
 import type { CrossedThreshold } from './thresholds.ts';
 
 /** Matches rules and thresholds on the clients' latency. */

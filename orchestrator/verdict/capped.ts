@@ -6,15 +6,18 @@
 import type { SyntaxNode } from '@lezer/common';
 import {
   calledFunction,
+  dependencies,
   type Expression,
   edited,
   forRangeQuery,
   operands,
   parseExpression,
+  type RecordingRule,
+  type Rule,
+  type RuleSet,
   selectorsOf,
   textOf,
-} from '../inputs/rules/expression.ts';
-import { dependencies, type RecordingRule, type Rule, type RuleSet } from '../inputs/rules/rule_set.ts';
+} from '../inputs/index.ts';
 import { judgedName } from './materialise.ts';
 
 export interface Uncapped {

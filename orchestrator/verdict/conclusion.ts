@@ -1,8 +1,7 @@
 /** The verdict of a run from its criteria and its evidence. Pure. */
 
-import { lackOfCores } from '../model/cores.ts';
-import { sentenceOf } from '../model/reasons.ts';
-import type { AlertLeftOut, CriterionResult, Verdict } from '../model/verdict.ts';
+import type { AlertLeftOut, CriterionResult, Verdict } from '../model/index.ts';
+import { lackOfCores, sentenceOf } from '../model/index.ts';
 import { bridgedCriterion, bridgedThreshold } from './bridge.ts';
 import { type EvidenceInput, isLeftOpen } from './evidence/inputs.ts';
 import { watchesTest } from './evidence/judged.ts';

@@ -2,14 +2,7 @@
  * Most libraries export `requests_total{code="500"}` only after the first error, so a healthy service lacks the series
  * that its error rule reads. This finds the selectors whose absence means "no errors", and not a mistake in the rule.
  */
-import {
-  type Expression,
-  edited,
-  type LabelMatcher,
-  labelMatchers,
-  readExpression,
-} from '../inputs/rules/expression.ts';
-import { partsIn } from '../inputs/rules/stretch/parts.ts';
+import { type Expression, edited, type LabelMatcher, labelMatchers, partsIn, readExpression } from '../inputs/index.ts';
 
 /** The labels that tell how something ended. `job`, `handler` and the like must always match. */
 const OUTCOME = /(^|_)(r?code|status|statuscode|result|outcome|error|exception|success|level)$/i;

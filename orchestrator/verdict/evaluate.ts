@@ -3,10 +3,8 @@
  * Pure. The checks below follow the rows of the decision table in README.md.
  */
 
-import { formatDuration } from '../model/duration.ts';
-import type { Criterion } from '../model/scenario.ts';
-import { cutTo, intersect, lengthOf, longest, subtract, union } from '../model/spans.ts';
-import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
+import type { Criterion, CriterionResult, Interval, Result, Span } from '../model/index.ts';
+import { cutTo, formatDuration, intersect, lengthOf, longest, subtract, union } from '../model/index.ts';
 import { describeFirings, type Firing } from './firing_text.ts';
 import { Firings } from './firings.ts';
 import type { NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';

@@ -1,12 +1,7 @@
 /** Says, while a run is under way, whether its scenario lets an alert fire. It asks the judge's own `Scope`. Pure. */
-import { whyUnjudged } from '../inputs/rules/catalogue.ts';
-import { judgedSpan, type RuleSet } from '../inputs/rules/rule_set.ts';
-import { planStretch } from '../inputs/rules/stretch/plan.ts';
-import { plannedSchedule } from '../inputs/scenario/check_criteria_stretch.ts';
-import { isAutomatic, isOwnRule } from '../model/other_alerts.ts';
-import type { RunRecord } from '../model/record.ts';
-import type { Criterion } from '../model/scenario.ts';
-import { SCRAPE_MS } from '../model/scrape_times.ts';
+import { judgedSpan, plannedSchedule, planStretch, type RuleSet, whyUnjudged } from '../inputs/index.ts';
+import type { Criterion, RunRecord } from '../model/index.ts';
+import { isAutomatic, isOwnRule, SCRAPE_MS } from '../model/index.ts';
 import { faultWindows } from './facts.ts';
 import { losingFault, windowsFor } from './permanent_faults.ts';
 import { ruleFacts } from './rule_queries.ts';

@@ -1,7 +1,7 @@
 /** Derives the phases, fault windows and reasons of a run from `run.json`. Pure. */
-import { instanceOf } from '../model/node_address.ts';
-import type { FaultRecord, RunRecord } from '../model/record.ts';
-import type { Span } from '../model/verdict.ts';
+
+import type { FaultRecord, RunRecord, Span } from '../model/index.ts';
+import { instanceOf } from '../model/index.ts';
 import type { FaultWindow } from './inputs.ts';
 
 /** The time of the load, and the judged window (load and settling). Null if the load never began. */

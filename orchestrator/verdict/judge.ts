@@ -6,16 +6,26 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
-import { type RunConfiguration, readConfiguration } from '../inputs/rules/configuration.ts';
-import { needs, parseRules, type RuleSet, readRuleSources } from '../inputs/rules/rule_set.ts';
-import { GamedayError } from '../model/error.ts';
-import { objectivesAt } from '../model/fault_objectives.ts';
-import { isAutomatic, isOwnRule, withOthers } from '../model/other_alerts.ts';
-import { RUN_FILES, type RunRecord } from '../model/record.ts';
-import type { Criterion } from '../model/scenario.ts';
-import type { CriterionResult, Verdict } from '../model/verdict.ts';
-import type { PromApi } from '../programs/prometheus/api.ts';
-import { type SeriesAccess, withStoredSeries } from '../programs/prometheus/stored.ts';
+import {
+  needs,
+  parseRules,
+  type RuleSet,
+  type RunConfiguration,
+  readConfiguration,
+  readRuleSources,
+} from '../inputs/index.ts';
+import type { Criterion, CriterionResult, Verdict } from '../model/index.ts';
+import {
+  GamedayError,
+  isAutomatic,
+  isOwnRule,
+  objectivesAt,
+  RUN_FILES,
+  type RunRecord,
+  withOthers,
+} from '../model/index.ts';
+import type { PromApi } from '../programs/index.ts';
+import { type SeriesAccess, withStoredSeries } from '../programs/index.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';

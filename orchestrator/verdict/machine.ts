@@ -3,11 +3,10 @@
  * recorded.
  */
 
-import { isDuration } from '../inputs/rules/text.ts';
-import { formatDuration } from '../model/duration.ts';
-import { firstWhere } from '../model/span_overlaps.ts';
-import type { Interval, Span } from '../model/verdict.ts';
-import type { PromApi } from '../programs/prometheus/api.ts';
+import { isDuration } from '../inputs/index.ts';
+import type { Interval, Span } from '../model/index.ts';
+import { firstWhere, formatDuration } from '../model/index.ts';
+import type { PromApi } from '../programs/index.ts';
 import type { FaultWindow, MachineSeries, Point, RuleFacts } from './inputs.ts';
 
 /** If processes wait for a processor for this share of the time, the slowest 1 % of the responses had to wait. */

@@ -1,8 +1,7 @@
 /** Sorts and rewords the reasons of a verdict for display. Pure. */
 
-import { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric } from '../model/reasons.ts';
-import type { RunRecord } from '../model/record.ts';
-import type { CriterionResult } from '../model/verdict.ts';
+import type { CriterionResult, RunRecord } from '../model/index.ts';
+import { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric } from '../model/index.ts';
 import { withCheckerReasons } from './checker_reasons.ts';
 import { isTwin } from './thresholds.ts';
 

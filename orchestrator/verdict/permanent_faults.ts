@@ -3,8 +3,9 @@
  * and from then on only alerts about the nodes that it lost. A criterion that names the fault means all of its time.
  * Pure.
  */
-import { type Criterion, isExcused } from '../model/scenario.ts';
-import type { CriterionResult, Interval } from '../model/verdict.ts';
+
+import type { CriterionResult, Interval } from '../model/index.ts';
+import { type Criterion, isExcused } from '../model/index.ts';
 import type { FaultWindow, NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';
 
 type Labels = Interval['labels'];

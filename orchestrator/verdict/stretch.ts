@@ -12,19 +12,11 @@
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { selectorsOf } from '../inputs/rules/expression.ts';
-import { type AlertingRule, dependencies, type Rule, type RuleSet } from '../inputs/rules/rule_set.ts';
-import { formatDuration } from '../model/duration.ts';
-import { GamedayError } from '../model/error.ts';
-import { RUN_FILES } from '../model/record.ts';
-import type { CriterionResult, Interval, Span } from '../model/verdict.ts';
-import type { MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
-import { exponentialHistogram } from '../programs/prometheus/histogram.ts';
-import { keyOf } from '../programs/prometheus/pieces.ts';
-import type { WrittenSample, WrittenSeries } from '../programs/prometheus/remote_write.ts';
-import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';
-import type { StoredOptions } from '../programs/prometheus/stored.ts';
-import { store } from '../programs/prometheus/write_series.ts';
+import { type AlertingRule, dependencies, type Rule, type RuleSet, selectorsOf } from '../inputs/index.ts';
+import type { CriterionResult, Interval, Span } from '../model/index.ts';
+import { formatDuration, GamedayError, RUN_FILES } from '../model/index.ts';
+import type { MatrixSeries, PromApi, StoredOptions, WrittenSample, WrittenSeries } from '../programs/index.ts';
+import { exponentialHistogram, judgeConfiguration, keyOf, startPrometheus, store } from '../programs/index.ts';
 
 /** Converts between the run's time and virtual time, both in epoch milliseconds. */
 export class Stretch {

@@ -4,17 +4,26 @@
  */
 
 import { listText } from '../../basics/list_text.ts';
-import { type Expression, isAbsent, parseExpression, selectorsOf } from '../inputs/rules/expression.ts';
-import { type AlertingRule, dependencies, needs } from '../inputs/rules/rule_set.ts';
-import { partsOf } from '../inputs/rules/stretch/parts.ts';
-import { planStretch, type StretchPlan } from '../inputs/rules/stretch/plan.ts';
-import { type Pace, paceOf, type Reading, rewritten, shortened, variantOf } from '../inputs/rules/stretch/shorten.ts';
-import { formatDuration } from '../model/duration.ts';
-import type { Criterion } from '../model/scenario.ts';
-import { noticeMs } from '../model/scrape_times.ts';
-import { intersect, lengthOf } from '../model/spans.ts';
-import { durationLiteral } from '../model/units.ts';
-import type { CriterionResult, Span, StretchedRule } from '../model/verdict.ts';
+import {
+  type AlertingRule,
+  dependencies,
+  type Expression,
+  isAbsent,
+  needs,
+  type Pace,
+  paceOf,
+  parseExpression,
+  partsOf,
+  planStretch,
+  type Reading,
+  rewritten,
+  type StretchPlan,
+  selectorsOf,
+  shortened,
+  variantOf,
+} from '../inputs/index.ts';
+import type { Criterion, CriterionResult, Span, StretchedRule } from '../model/index.ts';
+import { durationLiteral, formatDuration, intersect, lengthOf, noticeMs } from '../model/index.ts';
 import { errorSelector, mismatches, selectsErrors, withSelectors } from './error_series.ts';
 import { judgeAlert, type QueriedRule } from './evaluate.ts';
 import type { RuleData, RuleFacts } from './inputs.ts';

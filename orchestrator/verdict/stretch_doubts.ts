@@ -4,9 +4,9 @@
  * criterion inconclusive. Pure.
  */
 import { groupBy } from '../../basics/group_by.ts';
-import type { Traits } from '../inputs/rules/stretch/traits.ts';
-import { lengthOf } from '../model/spans.ts';
-import type { Interval, Span } from '../model/verdict.ts';
+import type { Traits } from '../inputs/index.ts';
+import type { Interval, Span } from '../model/index.ts';
+import { lengthOf } from '../model/index.ts';
 import type { AlertLife } from './alert_state.ts';
 import type { Doubt, RuleData, RunFacts } from './inputs.ts';
 import { at } from './sentence.ts';

@@ -3,10 +3,9 @@
  * (`loadtests/lib/objectives.ts`) has a twin: the alert rule that checks the same objective.
  */
 
-import { OTHERS } from '../model/other_alerts.ts';
-import type { AlertNotJudged, Criterion } from '../model/scenario.ts';
-import type { Span } from '../model/verdict.ts';
-import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../programs/k6/summary.ts';
+import type { AlertNotJudged, Criterion, Span } from '../model/index.ts';
+import { OTHERS } from '../model/index.ts';
+import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../programs/index.ts';
 import type { FaultWindow, MachineSeries } from './inputs.ts';
 import { machineCause, starvation } from './machine.ts';
 

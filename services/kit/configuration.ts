@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import { Ajv } from 'ajv';
-import { nearestName } from '../../basics/nearest_name.ts';
+import { nearest } from '../../basics/suggestion.ts';
 import { wrap } from '../../basics/wrap.ts';
 import { describeViolation } from './schema.ts';
 
@@ -157,8 +157,8 @@ function readFlags(schema: ConfigurationSchema, argv: readonly string[]): Map<st
 }
 
 function unknownFlag(schema: ConfigurationSchema, flag: string, known: readonly string[]): string {
-  const nearest = nearestName(flag, known);
-  return `unknown flag ${flag}${nearest === undefined ? '' : `: did you mean ${nearest}?`}${seeHelp(schema)}`;
+  const meant = nearest(flag, known);
+  return `unknown flag ${flag}${meant === undefined ? '' : `: did you mean ${meant}?`}${seeHelp(schema)}`;
 }
 
 function seeHelp(schema: ConfigurationSchema): string {

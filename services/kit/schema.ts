@@ -1,6 +1,6 @@
 import type { ErrorObject } from 'ajv';
 import { counted } from '../../basics/counted.ts';
-import { nearestName } from '../../basics/nearest_name.ts';
+import { nearest } from '../../basics/suggestion.ts';
 
 /**
  * Describes a violation of a schema in one sentence, with the value and the rule: `body.key = 5: requires a string`.
@@ -38,8 +38,8 @@ export function describeViolation(error: ErrorObject, root: string): string {
 
 function knownFields(error: ErrorObject): string {
   const names = Object.keys((error.parentSchema?.properties as object | undefined) ?? {});
-  const nearest = nearestName(String(error.params.additionalProperty ?? ''), names);
-  return nearest === undefined ? `the fields are ${names.join(', ')}` : `did you mean "${nearest}"?`;
+  const meant = nearest(String(error.params.additionalProperty ?? ''), names);
+  return meant === undefined ? `the fields are ${names.join(', ')}` : `did you mean "${meant}"?`;
 }
 
 const VALUE_CHARACTERS_MAX = 60;

@@ -2,6 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
+import { suggestion } from '../../basics/suggestion.ts';
 import { withTimeLimit } from '../../basics/time_limit.ts';
 import {
   type Context,
@@ -12,7 +13,6 @@ import {
   note,
   print,
   printJson,
-  suggestion,
   withProgramNames,
 } from '../../orchestrator/index.ts';
 import { unreachedBranches } from '../coverage.ts';

@@ -1,6 +1,7 @@
 /** `simulate --exhaustive`: visits every state of a system within small bounds. */
 
 import { availableParallelism } from 'node:os';
+import { suggestion } from '../../basics/suggestion.ts';
 import { withTimeLimit } from '../../basics/time_limit.ts';
 import {
   type Context,
@@ -10,7 +11,6 @@ import {
   interruptedBy,
   print,
   printJson,
-  suggestion,
   withProgramNames,
 } from '../../orchestrator/index.ts';
 import { searchSpaces } from '../exhaustive/search.ts';

@@ -1,7 +1,7 @@
 /** The command `simulate`, its flags and its help. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type Cli, duration, examples, integerFrom, JSON_ONLY, section } from '../../orchestrator/index.ts';
+import { type Cli, duration, examples, integerFrom, JSON_ONLY, section } from '../../orchestrator/flags.ts';
 import { parseIndices } from '../indices.ts';
 import { CALMS, type Calm } from '../reduction.ts';
 import type { SimulateFlags } from './settings.ts';

@@ -1,21 +1,22 @@
 /** The ports on loopback through which k6, Prometheus and Gameday reach the containers of a run. */
 
 import type { SystemMetrics } from '../../../api/system.ts';
-import { type Layout, type ReplicaPort, replicaPorts } from '../../inputs/compose/layout.ts';
 import {
   type Endpoint,
   endpointAt,
   HOST_NAMES,
   healthRequest,
   hostNamesOf,
+  type Layout,
   publishedAs,
+  type ReplicaPort,
+  replicaPorts,
   runsK6,
   tcpPorts,
-} from '../../inputs/compose/services.ts';
-import { scrapeTimes } from '../../model/scrape_times.ts';
-import { isAddressName } from '../../programs/k6/address_variables.ts';
-import type { Front } from '../../run/cluster/types.ts';
-import type { TargetGroup } from '../../run/prometheus/files.ts';
+} from '../../inputs/index.ts';
+import { scrapeTimes } from '../../model/index.ts';
+import { isAddressName } from '../../programs/index.ts';
+import type { Front, TargetGroup } from '../../run/index.ts';
 import type { Publication } from './own_copy.ts';
 
 /** The host names that k6 accepts in its option `hosts`. */

@@ -1,7 +1,7 @@
 /** Nodes in the containers of a Compose file. Docker provides the hooks of the backend `elsewhere`. */
 
-import type { Backend } from '../../run/backend.ts';
-import { LIVE_FEATURES } from '../../run/backend.ts';
+import type { Backend } from '../../run/index.ts';
+import { LIVE_FEATURES, liveSource } from '../../run/index.ts';
 import { elsewhere } from '../elsewhere/backend.ts';
 import { COMPOSE_FILE, inContainers } from './containers.ts';
 
@@ -20,7 +20,6 @@ export const compose: Backend = {
     const { manifest, home } = loaded;
     if (manifest.compose === undefined) return (await import('./labelled_services.ts')).labelledSource(loaded);
     const { namedServicesDriver } = await import('./named_services.ts');
-    const { liveSource } = await import('../../run/live_run.ts');
     return liveSource(await namedServicesDriver(manifest, manifest.compose, home));
   },
 

@@ -4,10 +4,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Elsewhere, ElsewhereTarget, SystemManifest } from '../../../api/system.ts';
 import { IS_CLONE, PROJECT_ROOT } from '../../../basics/installation.ts';
-import { GamedayError } from '../../model/error.ts';
-import { stopTimeoutMs } from '../../model/stop_timeout.ts';
-import { docker, stopContainer } from '../../programs/docker.ts';
-import { causeIn } from '../../programs/process/log_cause.ts';
+import { GamedayError, stopTimeoutMs } from '../../model/index.ts';
+import { causeIn, docker, stopContainer } from '../../programs/index.ts';
 
 /** The Compose file, relative to the home of the systems. */
 export const COMPOSE_FILE = 'docker-compose.scale-test.yml';

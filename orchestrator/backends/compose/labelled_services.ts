@@ -2,11 +2,10 @@
 
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { GamedayError } from '../../model/error.ts';
-import type { ClusterDriver, Source, StoredRun } from '../../run/backend.ts';
-import type { RunDirectory } from '../../run/directory.ts';
-import { liveSource, runLive } from '../../run/live_run.ts';
+import type { LoadedScenario } from '../../inputs/index.ts';
+import { GamedayError } from '../../model/index.ts';
+import type { ClusterDriver, RunDirectory, Source, StoredRun } from '../../run/index.ts';
+import { liveSource, runLive } from '../../run/index.ts';
 import { hookDriver } from '../elsewhere/source.ts';
 import { composeOf, REMOVE_BY_HAND } from './containers.ts';
 

@@ -8,11 +8,10 @@ import { chmodSync, copyFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { messageOf } from '../../../basics/message_of.ts';
-import { DATA_FOLDER } from '../../files/data_directory.ts';
-import type { Layout } from '../../inputs/compose/layout.ts';
-import type { Mount, Service } from '../../inputs/compose/project.ts';
-import { GamedayError } from '../../model/error.ts';
-import { docker } from '../../programs/docker.ts';
+import { DATA_FOLDER } from '../../files/index.ts';
+import type { Layout, Mount, Service } from '../../inputs/index.ts';
+import { GamedayError } from '../../model/index.ts';
+import { docker } from '../../programs/index.ts';
 
 /** Where the images of databases and brokers keep their data. */
 const DATA_TARGET = /^\/(var\/lib|bitnami)\/|^\/data\/(config)?db\/?$|(\/|\/pg)data\/?$/;

@@ -3,9 +3,8 @@
  * writable file with the original, so both can run at the same time.
  */
 
-import type { Layout, ReplicaPort } from '../../inputs/compose/layout.ts';
-import type { ComposeProject, Service } from '../../inputs/compose/project.ts';
-import { replicaNames, replicasOf } from '../../inputs/compose/services.ts';
+import type { ComposeProject, Layout, ReplicaPort, Service } from '../../inputs/index.ts';
+import { replicaNames, replicasOf } from '../../inputs/index.ts';
 import type { OwnMounts } from './mounts.ts';
 
 /** A container's port with the port on loopback that leads to it. */

@@ -3,10 +3,10 @@
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemManifest } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import { httpAnswer, isSuccess } from '../../programs/http_answer.ts';
-import { NodeClient } from '../../run/cluster/node_client.ts';
-import type { ReadyOptions } from '../../run/cluster/types.ts';
+import { GamedayError } from '../../model/index.ts';
+import { httpAnswer, isSuccess } from '../../programs/index.ts';
+import type { ReadyOptions } from '../../run/index.ts';
+import { NodeClient } from '../../run/index.ts';
 import type { ContainerState, RunningCopy } from './running_copy.ts';
 
 const ANSWER_MS = 1000;

@@ -6,9 +6,8 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { GamedayError } from '../../model/error.ts';
-import { shellWord } from '../../model/shell_word.ts';
-import { docker } from '../../programs/docker.ts';
+import { GamedayError, shellWord } from '../../model/index.ts';
+import { docker } from '../../programs/index.ts';
 
 /** A folder in the run directory, for as long as anything of the copy may exist. */
 const FOLDER = 'compose';

@@ -4,13 +4,10 @@ import { addAbortListener } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Elsewhere } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import { withoutSecrets } from '../../model/secret.ts';
-import { docker, dockerError, stopContainer } from '../../programs/docker.ts';
-import { Child } from '../../programs/process/child.ts';
-import { causeIn } from '../../programs/process/log_cause.ts';
-import { LOG_LINES } from '../../run/cluster/readiness.ts';
-import type { ClusterOptions } from '../../run/cluster/types.ts';
+import { GamedayError, withoutSecrets } from '../../model/index.ts';
+import { Child, causeIn, docker, dockerError, stopContainer } from '../../programs/index.ts';
+import type { ClusterOptions } from '../../run/index.ts';
+import { LOG_LINES } from '../../run/index.ts';
 import type { OwnCopy } from './own_copy.ts';
 import { type CopyPlace, ofCopy } from './removal.ts';
 

@@ -1,12 +1,9 @@
 /** Nodes that are already running, at the addresses of `--targets` or of the manifest's `elsewhere`. */
 
 import { Option } from 'commander';
-import { GamedayError } from '../../model/error.ts';
-import { FAULT_KINDS, FAULTS } from '../../model/fault_kinds.ts';
-import { baseUrl } from '../../model/node_address.ts';
-import type { Backend } from '../../run/backend.ts';
-import { LIVE_FEATURES } from '../../run/backend.ts';
-import { commaSeparated } from '../flag_values.ts';
+import { baseUrl, commaSeparated, FAULT_KINDS, FAULTS, GamedayError } from '../../model/index.ts';
+import type { Backend } from '../../run/index.ts';
+import { LIVE_FEATURES } from '../../run/index.ts';
 
 export interface ElsewhereFlags {
   /** The base URLs of the nodes. */

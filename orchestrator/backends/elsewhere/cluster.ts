@@ -2,16 +2,11 @@
 
 import type { ClusterPlan, ElsewhereTarget, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
 import { within } from '../../../basics/within.ts';
-import type { Hook } from '../../model/fault_kinds.ts';
-import { baseUrl, urlOf } from '../../model/node_address.ts';
-import { stopTimeoutMs } from '../../model/stop_timeout.ts';
-import type { Ending } from '../../programs/process/process_tree.ts';
-import type { Bridge } from '../../run/bridge/bridge.ts';
-import { untilWritable } from '../../run/bridge/first_write.ts';
-import { NodeClient } from '../../run/cluster/node_client.ts';
-import { untilOutOfService } from '../../run/cluster/out_of_service.ts';
-import { waitUntilReady } from '../../run/cluster/readiness.ts';
-import type { Cluster, ClusterNode, ClusterOptions, NodeState } from '../../run/cluster/types.ts';
+import type { Hook } from '../../model/index.ts';
+import { baseUrl, stopTimeoutMs, urlOf } from '../../model/index.ts';
+import type { Ending } from '../../programs/index.ts';
+import type { Bridge, Cluster, ClusterNode, ClusterOptions, NodeState } from '../../run/index.ts';
+import { NodeClient, untilOutOfService, untilWritable, waitUntilReady } from '../../run/index.ts';
 import { manifestOfServers } from '../processes/node.ts';
 
 /** The timeout of a hook, which may have to reach its node by ssh or through an API. */

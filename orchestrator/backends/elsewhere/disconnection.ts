@@ -1,8 +1,7 @@
 /** A partition without proxies: single nodes are taken off the network, clients included. */
-import { GamedayError } from '../../model/error.ts';
-import type { ClusterNode } from '../../run/cluster/types.ts';
-import { injectWithEffect } from '../../run/faults/process.ts';
-import type { Fault, Strike } from '../../run/faults/types.ts';
+import { GamedayError } from '../../model/index.ts';
+import type { ClusterNode, Fault, Strike } from '../../run/index.ts';
+import { injectWithEffect } from '../../run/index.ts';
 
 const EFFECT = 'the hook `disconnect` reported success; the traffic of nodes elsewhere cannot be seen';
 

@@ -1,10 +1,8 @@
 /** The source of a run whose nodes are already running. */
 import type { SystemManifest } from '../../../api/system.ts';
-import { systemTools } from '../../inputs/manifest/systems.ts';
-import type { ClusterDriver, Source } from '../../run/backend.ts';
-import { Bridge } from '../../run/bridge/bridge.ts';
-import type { NodeClient } from '../../run/cluster/node_client.ts';
-import { liveSource } from '../../run/live_run.ts';
+import { systemTools } from '../../inputs/index.ts';
+import type { ClusterDriver, NodeClient, Source } from '../../run/index.ts';
+import { Bridge, liveSource } from '../../run/index.ts';
 import { storedSecret } from '../stored_secret.ts';
 import { connectElsewhere } from './cluster.ts';
 import { disconnection } from './disconnection.ts';

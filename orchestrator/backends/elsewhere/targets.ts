@@ -1,9 +1,8 @@
 /** Applies `--targets` to a manifest. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import { manifestError } from '../../inputs/manifest/file.ts';
-import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from '../../inputs/manifest/targets.ts';
-import { withoutPassword } from '../../model/node_address.ts';
+import { BASE_URL_FORM, duplicateTargets, isBaseUrl, manifestError, portOf } from '../../inputs/index.ts';
+import { withoutPassword } from '../../model/index.ts';
 
 /** The system with its nodes at these base URLs. It keeps its hooks. Throws MANIFEST_INVALID for a wrong address. */
 export function atTargets(manifest: SystemManifest, targets: readonly string[]): SystemManifest {

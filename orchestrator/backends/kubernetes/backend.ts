@@ -1,9 +1,8 @@
 /** Nodes as pods of a Kubernetes cluster. A runner pod makes the load and the faults, and the run is judged here. */
 
 import { Option } from 'commander';
-import { durationLiteral } from '../../model/units.ts';
-import type { Backend } from '../../run/backend.ts';
-import { duration } from '../flag_values.ts';
+import { duration, durationLiteral } from '../../model/index.ts';
+import type { Backend } from '../../run/index.ts';
 import type { KubernetesFlags } from './flags.ts';
 import { imageOf, imageOption, namespaceOption, overlayName } from './flags.ts';
 import { inPods } from './manifest.ts';

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
-import type { Host } from '../../run/backend.ts';
+import type { Host } from '../../run/index.ts';
 
 export interface KubernetesFlags {
   readonly context?: string;

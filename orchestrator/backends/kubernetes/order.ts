@@ -1,7 +1,7 @@
 /** The messages between the command and the runner's pod. */
-import type { RunRecord } from '../../model/record.ts';
-import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
-import type { RunEvent } from '../../run/events.ts';
+import type { RunRecord } from '../../model/index.ts';
+import type { Endpoint } from '../../programs/index.ts';
+import type { RunEvent } from '../../run/index.ts';
 
 /** Paths below the runner's `/work`. */
 export const WORK = {

@@ -6,17 +6,12 @@ import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { GamedayError, recordedError } from '../../model/error.ts';
-import type { KubernetesRecord } from '../../model/record.ts';
-import { RUN_FILES } from '../../model/record.ts';
-import { kubernetesFacts } from '../../model/repetition.ts';
-import type { LoadPlan } from '../../model/scenario.ts';
-import type { Source } from '../../run/backend.ts';
-import type { RunEvent } from '../../run/events.ts';
-import { needsFaultEndpoints, newFaultToken } from '../../run/faults/run_faults.ts';
-import type { Journal } from '../../run/journal.ts';
-import type { RunOptions } from '../../run/options.ts';
+import { yamlOf } from '../../files/index.ts';
+import type { LoadedScenario } from '../../inputs/index.ts';
+import type { KubernetesRecord, LoadPlan } from '../../model/index.ts';
+import { GamedayError, kubernetesFacts, RUN_FILES, recordedError } from '../../model/index.ts';
+import type { Journal, RunEvent, RunOptions, Source } from '../../run/index.ts';
+import { needsFaultEndpoints, newFaultToken } from '../../run/index.ts';
 import { requireChaosMesh, requireRights } from './access.ts';
 import { Claim, command, isNewNamespace, otherRuns } from './claim.ts';
 import { Kubectl } from './kubectl.ts';
@@ -28,7 +23,6 @@ import { WORK } from './order.ts';
 import { obstacleText, untilReady } from './rollout.ts';
 import { fetchResults, followRunner, sendOrder } from './runner_link.ts';
 import { type KubernetesObject, RUN_LABEL, RUNNER } from './types.ts';
-import { yamlOf } from './yaml_of.ts';
 
 export interface Destination {
   /** kubectl's path. */

@@ -1,8 +1,8 @@
 /** Nodes as processes of this machine, started as the manifest's `start` says. */
 
-import { FAULT_KINDS } from '../../model/fault_kinds.ts';
-import type { Backend } from '../../run/backend.ts';
-import { LIVE_FEATURES } from '../../run/backend.ts';
+import { FAULT_KINDS } from '../../model/index.ts';
+import type { Backend } from '../../run/index.ts';
+import { LIVE_FEATURES } from '../../run/index.ts';
 import { diskObstacle, isolationObstacle } from './obstacles.ts';
 
 export const processes: Backend = {

@@ -4,9 +4,8 @@ import { constants, lstatSync, readdirSync, readFileSync, readlinkSync, realpath
 import { basename, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { NodeCommand } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import { listeningPorts } from '../../programs/process/listening.ts';
-import { markOf } from '../../programs/process/mark.ts';
+import { GamedayError } from '../../model/index.ts';
+import { listeningPorts, markOf } from '../../programs/index.ts';
 
 const ABSOLUTE_PATH = /(?<![\w./:])\/[^\s"',;:]+/g;
 /** Two processes of such a program are not the same server. */

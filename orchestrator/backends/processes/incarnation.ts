@@ -1,8 +1,14 @@
 /** One incarnation of a node: the process of its command, and all descendants of that process. */
-import type { NodeProcess } from '../../programs/process/adopted.ts';
-import { isStopped, type ProcessRow, type ProcessTable, readProcess } from '../../programs/process/process_table.ts';
-import { anyAwake, type Ending, ProcessTree } from '../../programs/process/process_tree.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import type { NodeProcess, ProcessRegistry } from '../../programs/index.ts';
+import {
+  anyAwake,
+  type Ending,
+  isStopped,
+  type ProcessRow,
+  type ProcessTable,
+  ProcessTree,
+  readProcess,
+} from '../../programs/index.ts';
 
 /** How often a pause is checked. Outside Linux each check starts `ps`. */
 const PAUSE_CHECK_MS = process.platform === 'linux' ? 100 : 1000;

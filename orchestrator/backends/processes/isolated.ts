@@ -1,14 +1,17 @@
 /** The nodes of a run in network namespaces: when they get them, and how they start there. */
 import type { PortPlan } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import { isolationOf } from '../../model/isolation.ts';
-import { THIS_MACHINE } from '../../programs/namespaces/availability.ts';
-import { GATEWAY, NodeNetwork } from '../../programs/namespaces/node_network.ts';
-import { isInOwn } from '../../programs/namespaces/own.ts';
-import { type Entrance, openEntrance, relayTo } from '../../programs/relay.ts';
-import type { ClusterDriver, RunContext } from '../../run/backend.ts';
-import type { Cluster, ClusterOptions } from '../../run/cluster/types.ts';
-import { filterFaults } from '../../run/faults/nftables.ts';
+import { GamedayError, isolationOf } from '../../model/index.ts';
+import {
+  type Entrance,
+  GATEWAY,
+  isInOwn,
+  NodeNetwork,
+  openEntrance,
+  relayTo,
+  THIS_MACHINE,
+} from '../../programs/index.ts';
+import type { Cluster, ClusterDriver, ClusterOptions, RunContext } from '../../run/index.ts';
+import { filterFaults } from '../../run/index.ts';
 import { LoopbackWatch } from './loopback_watch.ts';
 import type { Subject } from './obstacles.ts';
 import { isolationObstacle, networkAvailable } from './obstacles.ts';

@@ -3,18 +3,19 @@
 import { appendFileSync, closeSync, constants, fchmodSync, openSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import type { ClusterPlan, NodeCommand, NodePlace } from '../../../api/system.ts';
-import { giveTree } from '../../files/owned_tree.ts';
+import { giveTree } from '../../files/index.ts';
+import type { ProcessRegistry } from '../../programs/index.ts';
 import {
   type Account,
   accountOf,
   asAccount,
+  behindCovers,
+  Child,
+  findProgram,
+  newMark,
   variablesOf,
   withoutCapabilities,
-} from '../../programs/process/account.ts';
-import { Child } from '../../programs/process/child.ts';
-import { findProgram, newMark } from '../../programs/process/mark.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
-import { behindCovers } from '../../programs/process/view.ts';
+} from '../../programs/index.ts';
 import { refuseForeignData } from './foreign_data.ts';
 import { coversOf } from './reach.ts';
 import { holdsSecret, refuseSecretInWords } from './secret_use.ts';

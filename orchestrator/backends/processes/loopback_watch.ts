@@ -1,8 +1,7 @@
 /** Finds nodes that listen only on loopback. In a namespace of their own, nobody can reach them there. */
 import { readFileSync, statSync } from 'node:fs';
-import { hasCode } from '../../model/error.ts';
-import type { NodeNetwork } from '../../programs/namespaces/node_network.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import { hasCode } from '../../model/index.ts';
+import type { NodeNetwork, ProcessRegistry } from '../../programs/index.ts';
 
 interface Member {
   readonly name: string;

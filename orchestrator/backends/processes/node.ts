@@ -10,22 +10,19 @@ import type {
   SystemManifest,
 } from '../../../api/system.ts';
 import { portOwner } from '../../../basics/port_owner.ts';
-import type { GamedayError } from '../../model/error.ts';
-import { hasSecret } from '../../model/secret.ts';
-import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
-import { Disk } from '../../programs/disk/disk.ts';
-import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
-import type { Child } from '../../programs/process/child.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
-import { isRunning } from '../../programs/process/identity.ts';
-import { listeningPorts } from '../../programs/process/listening.ts';
-import { untilPidFilesAreStale } from '../../programs/process/pid_files.ts';
-import type { ProcessTable } from '../../programs/process/process_table.ts';
-import type { Ending } from '../../programs/process/process_tree.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
-import { NodeClient } from '../../run/cluster/node_client.ts';
-import { untilOutOfService } from '../../run/cluster/out_of_service.ts';
-import type { ClusterNode, ClusterOptions, NodeNetwork, NodeState } from '../../run/cluster/types.ts';
+import type { GamedayError } from '../../model/index.ts';
+import { hasSecret, REMAINS_GRACE_MS } from '../../model/index.ts';
+import type { Child, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
+import {
+  AdoptedProcess,
+  Disk,
+  isRunning,
+  listeningPorts,
+  type NodeProcess,
+  untilPidFilesAreStale,
+} from '../../programs/index.ts';
+import type { ClusterNode, ClusterOptions, NodeNetwork, NodeState } from '../../run/index.ts';
+import { NodeClient, untilOutOfService } from '../../run/index.ts';
 import { Incarnation } from './incarnation.ts';
 import { type Launch, launcher } from './launcher.ts';
 import { NodeData } from './node_data.ts';

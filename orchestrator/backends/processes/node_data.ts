@@ -14,9 +14,9 @@ import {
 } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
 import type { NodeCommand } from '../../../api/system.ts';
-import { giveTree } from '../../files/owned_tree.ts';
-import { GamedayError } from '../../model/error.ts';
-import { type Account, accountOf } from '../../programs/process/account.ts';
+import { giveTree } from '../../files/index.ts';
+import { GamedayError } from '../../model/index.ts';
+import { type Account, accountOf } from '../../programs/index.ts';
 import { SECRET_FILE } from '../stored_secret.ts';
 
 /** The group may write, and the sticky bit keeps it from renaming or removing the files of others. */

@@ -1,10 +1,7 @@
 /** What this machine may lack for a scenario: namespaces, and disks of their own for the nodes. */
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { faultOfOwnDisks } from '../../model/fault_kinds.ts';
-import { isAlwaysIsolated, isFilterFault, isolationOf } from '../../model/isolation.ts';
-import { whyNoOwnDisks } from '../../programs/disk/availability.ts';
-import { type Machine, namespaceAvailable, THIS_MACHINE } from '../../programs/namespaces/availability.ts';
-import { isInOwn } from '../../programs/namespaces/own.ts';
+import type { LoadedScenario } from '../../inputs/index.ts';
+import { faultOfOwnDisks, isAlwaysIsolated, isFilterFault, isolationOf } from '../../model/index.ts';
+import { isInOwn, type Machine, namespaceAvailable, THIS_MACHINE, whyNoOwnDisks } from '../../programs/index.ts';
 
 export type Subject = Pick<LoadedScenario, 'manifest' | 'scenario'>;
 

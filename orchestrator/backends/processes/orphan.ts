@@ -4,26 +4,30 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
 import { FAILED_TEST } from '../../../tools/k6/interface.ts';
-import { tidyAway } from '../../files/housekeeping.ts';
-import { BRIDGE } from '../../model/bridge.ts';
-import { FAULTS } from '../../model/fault_kinds.ts';
-import { type FaultRecord, RUN_FILES, type RunRecord } from '../../model/record.ts';
-import { loadFiles } from '../../model/segment.ts';
-import { stopTimeoutMs } from '../../model/stop_timeout.ts';
-import { K6 } from '../../programs/k6/k6.ts';
-import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
-import { endLeftovers } from '../../programs/process/leftovers.ts';
-import { isAlive } from '../../programs/process/process_tree.ts';
-import { type RegisteredProcess, readRegistry } from '../../programs/process/registry.ts';
-import { PromApi } from '../../programs/prometheus/api.ts';
-import type { Prometheus } from '../../programs/prometheus/server.ts';
-import { ToxiproxyApi } from '../../programs/toxiproxy.ts';
-import { waitUntilReady } from '../../run/cluster/readiness.ts';
-import type { ClusterNode, ClusterOptions } from '../../run/cluster/types.ts';
-import type { KilledRun } from '../../run/resume/killed_run.ts';
-import { whyNotResumable } from '../../run/resume/pause.ts';
-import { type ResumeState, readResumeState } from '../../run/resume/state.ts';
+import { tidyAway } from '../../files/index.ts';
+import {
+  BRIDGE,
+  FAULTS,
+  type FaultRecord,
+  loadFiles,
+  RUN_FILES,
+  type RunRecord,
+  stopTimeoutMs,
+} from '../../model/index.ts';
+import type { ExitStatus, Prometheus } from '../../programs/index.ts';
+import {
+  AdoptedProcess,
+  endLeftovers,
+  isAlive,
+  K6,
+  type NodeProcess,
+  PromApi,
+  type RegisteredProcess,
+  readRegistry,
+  ToxiproxyApi,
+} from '../../programs/index.ts';
+import type { ClusterNode, ClusterOptions, KilledRun } from '../../run/index.ts';
+import { type ResumeState, readResumeState, waitUntilReady, whyNotResumable } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
 
 /** The credentials of `--remote-write`, the hold of Prometheus, and the judge's folder, which is made before the settling ends. */

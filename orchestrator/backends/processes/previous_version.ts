@@ -4,11 +4,11 @@ import { execFile, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { extract } from 'tar';
 import type { SystemManifest } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
+import { loadSystemsIn } from '../../../basics/bundle.ts';
+import { GamedayError } from '../../model/index.ts';
 
 export interface PreviousVersion {
   /** The version in the release's package.json. */
@@ -45,9 +45,7 @@ export async function obtainVersion(root: string, base: string, ref: string): Pr
 
 /** The earlier version's own manifest of a system, which says how to start its nodes. */
 export async function manifestOf(previous: PreviousVersion, system: string): Promise<SystemManifest> {
-  const index = pathToFileURL(join(previous.root, 'services/index.ts')).href;
-  const { systems } = (await import(index)) as typeof import('../../../services/index.ts');
-  const load = systems[system];
+  const load = (await loadSystemsIn(previous.root))[system];
   if (load === undefined)
     throw new GamedayError(
       'PREVIOUS_VERSION',

@@ -2,10 +2,9 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import { shellWord } from '../../model/shell_word.ts';
-import type { Account } from '../../programs/process/account.ts';
-import { type Cover, coversFor, foldersAbove, isClosed, mayCover, statsOf } from '../../programs/process/view.ts';
+import { GamedayError, shellWord } from '../../model/index.ts';
+import type { Account } from '../../programs/index.ts';
+import { type Cover, coversFor, foldersAbove, isClosed, mayCover, statsOf } from '../../programs/index.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 

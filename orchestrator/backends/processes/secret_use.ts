@@ -1,7 +1,6 @@
 /** How a command may use `plan.secret`. */
 import type { NodeCommand } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import { hasSecret } from '../../model/secret.ts';
+import { GamedayError, hasSecret } from '../../model/index.ts';
 
 export function holdsSecret({ environment, files = {} }: NodeCommand): boolean {
   return hasSecret(JSON.stringify([environment, files]));

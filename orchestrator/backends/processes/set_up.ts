@@ -3,14 +3,10 @@
 import { appendFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeCommand } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import { shellWord } from '../../model/shell_word.ts';
-import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
-import type { Child } from '../../programs/process/child.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
-import { causeIn } from '../../programs/process/log_cause.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
-import { exitText, LOG_LINES } from '../../run/cluster/readiness.ts';
+import { GamedayError, REMAINS_GRACE_MS, shellWord } from '../../model/index.ts';
+import type { Child, ExitStatus, ProcessRegistry } from '../../programs/index.ts';
+import { causeIn } from '../../programs/index.ts';
+import { exitText, LOG_LINES } from '../../run/index.ts';
 import { Incarnation } from './incarnation.ts';
 import type { Launch } from './launcher.ts';
 import type { NodeData } from './node_data.ts';

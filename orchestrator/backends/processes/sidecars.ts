@@ -1,13 +1,11 @@
 /** The sidecars of one node. They start with the node, and whatever Gameday does to its processes, it does to theirs. */
 
 import type { NodeCommand } from '../../../api/system.ts';
-import type { GamedayError } from '../../model/error.ts';
-import { sidecarName } from '../../model/sidecar_name.ts';
-import { AdoptedProcess } from '../../programs/process/adopted.ts';
-import type { Child } from '../../programs/process/child.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
-import { exitText, failedStart } from '../../run/cluster/readiness.ts';
+import type { GamedayError } from '../../model/index.ts';
+import { sidecarName } from '../../model/index.ts';
+import type { Child, ExitStatus, ProcessRegistry } from '../../programs/index.ts';
+import { AdoptedProcess } from '../../programs/index.ts';
+import { exitText, failedStart } from '../../run/index.ts';
 import { Incarnation } from './incarnation.ts';
 import type { Launch } from './launcher.ts';
 

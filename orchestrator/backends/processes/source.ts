@@ -1,10 +1,9 @@
 /** The source of a run whose nodes are processes of this machine. */
 import type { SystemManifest } from '../../../api/system.ts';
-import { systemTools } from '../../inputs/manifest/systems.ts';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import type { ClusterDriver, RunContext, Source } from '../../run/backend.ts';
-import { needsLinks } from '../../run/faults/run_faults.ts';
-import { liveSource, runLive } from '../../run/live_run.ts';
+import type { LoadedScenario } from '../../inputs/index.ts';
+import { systemTools } from '../../inputs/index.ts';
+import type { ClusterDriver, RunContext, Source } from '../../run/index.ts';
+import { liveSource, needsLinks, runLive } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
 import { inNamespaces, isIsolated } from './isolated.ts';
 import { assertOwnMounts, ownDiskBytes } from './own_disks.ts';

@@ -1,14 +1,12 @@
 /** Judges a running system by the series in its own Prometheus. Nothing is started, loaded or broken. */
 
 import { InvalidArgumentError, Option } from 'commander';
-import type { LabelMatcher } from '../../inputs/rules/expression.ts';
-import { GamedayError } from '../../model/error.ts';
-import { durationLiteral } from '../../model/units.ts';
-import type { Span } from '../../model/verdict.ts';
-import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
-import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
-import type { Backend, Host } from '../../run/backend.ts';
-import { duration } from '../flag_values.ts';
+import type { LabelMatcher } from '../../inputs/index.ts';
+import type { Span } from '../../model/index.ts';
+import { duration, durationLiteral, GamedayError } from '../../model/index.ts';
+import type { Endpoint } from '../../programs/index.ts';
+import { parseEndpoint } from '../../programs/index.ts';
+import type { Backend, Host } from '../../run/index.ts';
 import { parseMatch } from './selectors.ts';
 
 export interface PrometheusFlags {

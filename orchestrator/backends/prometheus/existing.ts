@@ -3,22 +3,22 @@
  * rules and objectives. Nothing is started, loaded or broken.
  */
 
-import { rulesOf } from '../../inputs/project.ts';
-import { type LabelMatcher, type Selector, selectorsOf } from '../../inputs/rules/expression.ts';
-import { type AlertingRule, dependencies, type RuleSet, reactionTime } from '../../inputs/rules/rule_set.ts';
-import type { ErrorCode } from '../../model/error.ts';
-import { GamedayError } from '../../model/error.ts';
-import { existingText } from '../../model/existing_text.ts';
-import { withOthers } from '../../model/other_alerts.ts';
-import type { ExistingRecord } from '../../model/record.ts';
-import type { Scenario } from '../../model/scenario.ts';
-import type { Span } from '../../model/verdict.ts';
-import { PromApi } from '../../programs/prometheus/api.ts';
-import { authorization, type Endpoint } from '../../programs/prometheus/endpoint.ts';
-import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import type { RunContext, Source } from '../../run/backend.ts';
-import { backfill, writeRules } from '../../run/prometheus/backfill.ts';
-import { changesOfFiles } from '../../run/prometheus/changes.ts';
+import {
+  type AlertingRule,
+  dependencies,
+  type LabelMatcher,
+  type RuleSet,
+  reactionTime,
+  rulesOf,
+  type Selector,
+  selectorsOf,
+} from '../../inputs/index.ts';
+import type { ErrorCode, ExistingRecord, Scenario, Span } from '../../model/index.ts';
+import { existingText, GamedayError, withOthers } from '../../model/index.ts';
+import type { WrittenSeries } from '../../programs/index.ts';
+import { authorization, type Endpoint, PromApi } from '../../programs/index.ts';
+import type { RunContext, Source } from '../../run/index.ts';
+import { backfill, changesOfFiles, writeRules } from '../../run/index.ts';
 import { type Copy, copySeries } from './copy.ts';
 import { isObjective, type StandIn, standIns } from './stand_ins.ts';
 

@@ -3,9 +3,9 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Option } from 'commander';
-import type { SimulatorOptions } from '../../inputs/scenario/virtual_time.ts';
-import type { Backend, Host } from '../../run/backend.ts';
-import { share } from '../flag_values.ts';
+import type { SimulatorOptions } from '../../inputs/index.ts';
+import { share } from '../../model/index.ts';
+import type { Backend, Host } from '../../run/index.ts';
 
 type SimulatorFlags = Pick<SimulatorOptions, 'network' | 'mode' | 'sample'>;
 

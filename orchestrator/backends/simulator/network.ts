@@ -3,11 +3,10 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
 import { type NetworkProfile, PROFILES, parseMatrix } from '../../../simulator/cluster/profiles.ts';
-import { readText } from '../../files/read_text.ts';
-import { YAML_LIMITS } from '../../files/yaml_limits.ts';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { suggestion } from '../../model/problems.ts';
+import { readText, YAML_LIMITS } from '../../files/index.ts';
+import type { LoadedScenario } from '../../inputs/index.ts';
 
 /** The profile that the scenario names, or that of a file beside the scenario. Returns a message if there is none. */
 export function networkOf(loaded: LoadedScenario): NetworkProfile | string {

@@ -8,21 +8,31 @@ import { Machines } from '../../../simulator/cluster/machines.ts';
 import type { NetworkProfile } from '../../../simulator/cluster/profiles.ts';
 import { START_SPREAD_US } from '../../../simulator/cluster/steady.ts';
 import type { ClusterModel, ModelSystem } from '../../../simulator/cluster/types.ts';
-import { formatSeconds } from '../../model/format.ts';
-import { describeNodes, processesOf } from '../../model/hosting.ts';
-import { remainingNodes } from '../../model/permanent_faults.ts';
-import { type FaultRecord, RUN_FILES, sampledText } from '../../model/record.ts';
-import type { Scenario } from '../../model/scenario.ts';
-import { loadFiles, segmentFiles } from '../../model/segment.ts';
-import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import type { Source } from '../../run/backend.ts';
-import { expectedCheckers, runCheckers } from '../../run/checkers/stage.ts';
-import { faultStep } from '../../run/events.ts';
-import { FaultScheduler } from '../../run/faults/scheduler.ts';
-import type { Journal } from '../../run/journal.ts';
-import { createRunMetrics, type MetricPhase, type RunMetrics } from '../../run/metrics.ts';
-import type { RunOptions } from '../../run/options.ts';
-import { backfill, writeRules } from '../../run/prometheus/backfill.ts';
+import type { Scenario } from '../../model/index.ts';
+import {
+  describeNodes,
+  type FaultRecord,
+  formatSeconds,
+  loadFiles,
+  processesOf,
+  RUN_FILES,
+  remainingNodes,
+  sampledText,
+  segmentFiles,
+} from '../../model/index.ts';
+import type { WrittenSeries } from '../../programs/index.ts';
+import type { Journal, RunOptions, Source } from '../../run/index.ts';
+import {
+  backfill,
+  createRunMetrics,
+  expectedCheckers,
+  FaultScheduler,
+  faultStep,
+  type MetricPhase,
+  type RunMetrics,
+  runCheckers,
+  writeRules,
+} from '../../run/index.ts';
 import { VirtualClock } from './clock.ts';
 import { SimulatedCluster } from './cluster.ts';
 import { Figures } from './figures.ts';

@@ -1,8 +1,8 @@
 /** Chooses the backend, for the commands that check or run scenarios. */
 
-import type { BackendFlagValues } from '../../backends/choice.ts';
-import { BackendChoice } from '../../backends/choice.ts';
-import type { Host } from '../../run/backend.ts';
+import type { BackendFlagValues } from '../../backends/index.ts';
+import { BackendChoice } from '../../backends/index.ts';
+import type { Host } from '../../run/index.ts';
 import type { Context } from './context.ts';
 import type { Named, SystemFlags } from './system_choice.ts';
 import { contextOf } from './system_choice.ts';

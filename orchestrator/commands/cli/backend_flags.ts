@@ -1,7 +1,7 @@
 /** `--backend` and the backends' own flags, for the commands that check or run scenarios. */
 import { type Command, Option } from 'commander';
 import { BACKENDS } from '../../backends/index.ts';
-import type { Feature } from '../../run/backend.ts';
+import type { Feature } from '../../run/index.ts';
 
 /** Adds the flags of all backends, or of those that have the feature. Call it last, since it starts new groups in the help. */
 export function withBackends(command: Command, feature?: Feature): Command {

@@ -1,12 +1,12 @@
 import { join, sep } from 'node:path';
-import { commands } from '../../../services/index.ts';
-import type { Systems } from '../../inputs/manifest/systems.ts';
-import type { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
-import { pathFrom, shellWord } from '../../model/shell_word.ts';
-import type { RunDirectories } from '../../run/directory.ts';
+import { loadBundle } from '../../../basics/bundle.ts';
+import type { ScenarioCatalogue, Systems } from '../../inputs/index.ts';
+import { pathFrom, shellWord } from '../../model/index.ts';
+import type { RunDirectories } from '../../run/index.ts';
 import type { SignalWatch } from './signals.ts';
 import type { Terminal } from './terminal.ts';
 
+const { commands } = await loadBundle();
 /** The commands that are programs of their own in a clone, and commands of `gameday` elsewhere. */
 const OTHER_PROGRAMS = Object.keys(commands).filter((name) => commands[name]!.isProgram);
 const PROGRAM_IN_TEXT = new RegExp(

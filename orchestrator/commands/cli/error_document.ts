@@ -2,11 +2,8 @@
 
 import { CommanderError } from 'commander';
 import { messageOf } from '../../../basics/message_of.ts';
-import type { ErrorRecord } from '../../model/error.ts';
-import { errorRecord, errorText, GamedayError } from '../../model/error.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
-import { EXIT } from '../../model/exit_code.ts';
-import type { Problem } from '../../model/problems.ts';
+import type { ErrorRecord, ExitCode, Problem } from '../../model/index.ts';
+import { EXIT, errorRecord, errorText, GamedayError } from '../../model/index.ts';
 import type { Cli } from './cli.ts';
 import { withProgramNames } from './context.ts';
 import { exitCodeOfError } from './exit_code.ts';

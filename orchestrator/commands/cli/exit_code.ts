@@ -1,11 +1,8 @@
 /** Derives a command's exit code from its result or its error. */
 
 import { CommanderError } from 'commander';
-import { GamedayError } from '../../model/error.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
-import { EXIT } from '../../model/exit_code.ts';
-import type { RunRecord } from '../../model/record.ts';
-import type { Verdict } from '../../model/verdict.ts';
+import type { ExitCode, RunRecord, Verdict } from '../../model/index.ts';
+import { EXIT, GamedayError } from '../../model/index.ts';
 
 /** `warnInconclusive` turns inconclusive into success (`--inconclusive=warn`). */
 export function exitCodeOfRun(record: RunRecord, warnInconclusive: boolean): ExitCode {

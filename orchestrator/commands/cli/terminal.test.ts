@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { parse } from 'yaml';
-import { yamlOf } from '../../backends/kubernetes/yaml_of.ts';
+import { yamlOf } from '../../files/kubernetes_yaml.ts';
 import { rulesYaml } from '../../inputs/rules/file.ts';
 import { createTerminal } from './terminal.ts';
 

@@ -2,8 +2,7 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
-import { withoutPassword } from '../../model/node_address.ts';
-import { shellWord } from '../../model/shell_word.ts';
+import { shellWord, withoutPassword } from '../../model/index.ts';
 
 export function showPrograms(write: (line: string) => void): void {
   subscribe('child_process', (message) => {

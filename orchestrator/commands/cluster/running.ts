@@ -1,7 +1,7 @@
 /** Finds the running cluster that a command is about, and words the hints for clusters and nodes that are down. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError } from '../../model/index.ts';
 import type { StandingCluster } from '../../standing/index.ts';
 import { standingSystem } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';

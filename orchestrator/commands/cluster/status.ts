@@ -2,8 +2,7 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { LEADER, rivalsText } from '../../model/bridge.ts';
-import { EXIT, type ExitCode } from '../../model/exit_code.ts';
+import { EXIT, type ExitCode, LEADER, rivalsText } from '../../model/index.ts';
 import { readStatus, type SystemStatus } from '../../standing/index.ts';
 import { systemsSeen } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';

@@ -2,13 +2,10 @@
 
 import { join, resolve } from 'node:path';
 import { counted } from '../../../basics/counted.ts';
-import type { BackendChoice, BackendFlagValues } from '../../backends/choice.ts';
+import type { BackendChoice, BackendFlagValues } from '../../backends/index.ts';
 import { type DrillHost, type DrillResults, Drills, type ExpectedRun } from '../../drill/index.ts';
-import { formatDuration } from '../../model/duration.ts';
-import { GamedayError } from '../../model/error.ts';
-import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { setWords } from '../../model/parameters.ts';
-import { scenarioOfChild } from '../../run/namespaces/child.ts';
+import { EXIT, type ExitCode, formatDuration, GamedayError, setWords } from '../../model/index.ts';
+import { scenarioOfChild } from '../../run/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';

@@ -7,7 +7,7 @@ import {
   JEPSEN_DEFAULTS as DEFAULTS,
   type JepsenOptions,
 } from '../../../checkers/index.ts';
-import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
+import { commaSeparated, integerFrom } from '../../model/index.ts';
 import { secondsFrom } from '../cli/duration_flags.ts';
 
 export interface CheckFlags extends JepsenOptions {

@@ -2,9 +2,8 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { counted } from '../../../basics/counted.ts';
-import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { exportHistory } from '../../run/checkers/export_history.ts';
-import { readConfinedRecord } from '../../run/confinement.ts';
+import { EXIT, type ExitCode } from '../../model/index.ts';
+import { exportHistory, readConfinedRecord } from '../../run/index.ts';
 import { type Context, note, print } from '../cli/context.ts';
 
 export interface ExportFlags {

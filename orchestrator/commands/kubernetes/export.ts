@@ -1,13 +1,10 @@
 /** `kubernetes export`: writes a scenario as objects of k6-operator and Chaos Mesh, for nodes that are already deployed. */
 
 import { randomInt } from 'node:crypto';
-import { BackendChoice } from '../../backends/choice.ts';
-import { kubernetes } from '../../backends/kubernetes/backend.ts';
-import { exportExperiment } from '../../backends/kubernetes/experiment/export.ts';
-import { scenarioLoader } from '../../inputs/project.ts';
-import { GamedayError } from '../../model/error.ts';
-import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
+import { BackendChoice, exportExperiment, kubernetes } from '../../backends/index.ts';
+import { scenarioLoader } from '../../inputs/index.ts';
+import { EXIT, type ExitCode, GamedayError } from '../../model/index.ts';
+import { parseEndpoint } from '../../programs/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { type Context, note, print } from '../cli/context.ts';
 

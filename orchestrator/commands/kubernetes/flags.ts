@@ -1,8 +1,8 @@
 /** The command `kubernetes`, with its flags and help. */
 
 import type { Command } from 'commander';
-import { integerFrom } from '../../backends/flag_values.ts';
-import { imageOption, namespaceOption } from '../../backends/kubernetes/flags.ts';
+import { imageOption, namespaceOption } from '../../backends/index.ts';
+import { integerFrom } from '../../model/index.ts';
 import type { Cli } from '../cli/cli.ts';
 import { examples } from '../cli/help.ts';
 import type { KubernetesExportFlags } from './export.ts';

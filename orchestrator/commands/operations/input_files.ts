@@ -1,10 +1,7 @@
 /** Reads the files that a system's own command takes as input. */
-import { scenarioLoader } from '../../inputs/project.ts';
-import { ALL_ALIASES, parseYamlText, readYamlText } from '../../inputs/scenario/yaml_text.ts';
-import { GamedayError } from '../../model/error.ts';
+import { ALL_ALIASES, parseYamlText, readYamlText, scenarioLoader } from '../../inputs/index.ts';
+import { GamedayError } from '../../model/index.ts';
 import type { Context } from '../cli/context.ts';
-
-export { object, schemaMistakes, text, whole } from '../../inputs/manifest/schema_messages.ts';
 
 /** Returns a function that loads scenarios as for the simulator, to which the limits of one machine do not apply. */
 export function scenarioReader({ root, systems }: Context) {

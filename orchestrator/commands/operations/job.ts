@@ -2,15 +2,13 @@
 import { randomBytes } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeFolder } from '../../files/data_directory.ts';
-import { tidyAway } from '../../files/housekeeping.ts';
-import { RUN_FILES } from '../../model/record.ts';
-import { type K6RunOptions, runK6 } from '../../programs/k6/run.ts';
-import type { LoadSummary } from '../../programs/k6/summary.ts';
-import { runRegistry } from '../../run/conductor.ts';
-import { runId } from '../../run/directory.ts';
-import type { Tools } from '../../run/options.ts';
-import { type Firing, firingRules } from '../../run/prometheus/command_rules.ts';
+import { programCommand } from '../../../basics/program_command.ts';
+import { makeFolder, tidyAway } from '../../files/index.ts';
+import { RUN_FILES } from '../../model/index.ts';
+import type { LoadSummary } from '../../programs/index.ts';
+import { type K6RunOptions, runK6 } from '../../programs/index.ts';
+import type { Tools } from '../../run/index.ts';
+import { type Firing, firingRules, runId, runRegistry } from '../../run/index.ts';
 import type { Context } from '../cli/context.ts';
 import { obtainTools } from '../cli/obtain_tools.ts';
 
@@ -69,4 +67,9 @@ function deleteOldFolders(parent: string, kept: number): void {
     .sort()
     .reverse();
   tidyAway(...newestFirst.slice(kept).map((id) => join(parent, id)));
+}
+
+/** Returns the command that starts `gameday` as a child process. */
+export function gamedayCommand() {
+  return programCommand(join(import.meta.dirname, '../main.ts'), {});
 }

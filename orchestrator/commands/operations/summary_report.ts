@@ -1,14 +1,11 @@
 /** Writes a report on many runs as HTML and as Markdown, and its pictures as files. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { asWritten } from '../../../basics/markdown_text.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
-import { RUN_FILES } from '../../model/record.ts';
-import type { Result } from '../../model/verdict.ts';
-import { asWritten } from '../../report/as_written.ts';
-import { OUTCOMES } from '../../report/input.ts';
-import { loadAssets } from '../../report/page/assets.ts';
-import { renderFrame } from '../../report/page/frame.ts';
-import { renderTable } from '../../report/page/table.ts';
+import type { Result } from '../../model/index.ts';
+import { RUN_FILES } from '../../model/index.ts';
+import { loadAssets, OUTCOMES, renderFrame, renderTable } from '../../report/index.ts';
 
 /** Cells of up to this many characters stay on one line. */
 const UNBROKEN_MAX = 14;

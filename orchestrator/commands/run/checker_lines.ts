@@ -1,8 +1,8 @@
 /** Formats the checkers' results for the terminal: one line each, with the first example of what is wrong. */
 
-import { CHECKERS_IN_RUN_ORDER, recordedResult } from '../../inputs/checkers/list.ts';
-import type { RunRecord } from '../../model/record.ts';
-import { describeExample } from '../../report/anomaly.ts';
+import { CHECKERS_IN_RUN_ORDER, recordedResult } from '../../inputs/index.ts';
+import type { RunRecord } from '../../model/index.ts';
+import { describeExample } from '../../report/index.ts';
 
 export interface CheckerLine {
   readonly text: string;

@@ -7,15 +7,22 @@ import { join } from 'node:path';
 import { counted } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { wrap } from '../../../basics/wrap.ts';
-import { errorText } from '../../model/error.ts';
-import { reasonsOf, withCausesOnce } from '../../model/reasons.ts';
-import { describeFaultRecord, injectionName, RUN_FILES, type RunRecord, sampledText } from '../../model/record.ts';
-import { repeatCommand } from '../../model/repetition.ts';
-import { pathFrom, shellWord } from '../../model/shell_word.ts';
-import { blindSpotsOf } from '../../model/verdict.ts';
-import { type Figures, readFigures } from '../../report/figures.ts';
-import { loadStart, pausesText, spanText } from '../../report/input.ts';
-import type { StoredRun } from '../../run/backend.ts';
+import {
+  blindSpotsOf,
+  describeFaultRecord,
+  errorText,
+  injectionName,
+  pathFrom,
+  RUN_FILES,
+  type RunRecord,
+  reasonsOf,
+  repeatCommand,
+  sampledText,
+  shellWord,
+  withCausesOnce,
+} from '../../model/index.ts';
+import { type Figures, loadStart, pausesText, readFigures, spanText } from '../../report/index.ts';
+import type { StoredRun } from '../../run/index.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
 import { type Colors, labelledLines, resultPaints } from '../cli/terminal.ts';
 import { figureRows, type Row } from './figure_lines.ts';

@@ -1,8 +1,7 @@
 /** The commands `start` and `run`, with their flags and help. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { integerFrom, share } from '../../backends/flag_values.ts';
-import { variablesHelp } from '../../model/environment.ts';
+import { integerFrom, share, variablesHelp } from '../../model/index.ts';
 import { withBackends } from '../cli/backend_flags.ts';
 import type { Cli } from '../cli/cli.ts';
 import { HOST_NODES, inconclusiveOption, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';

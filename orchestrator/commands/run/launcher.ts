@@ -1,4 +1,4 @@
-import type { Launcher } from '../../run/namespaces/parent.ts';
+import type { Launcher } from '../../run/index.ts';
 import type { Context } from '../cli/context.ts';
 import { obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';
 import { LAUNCHER_VARIABLE } from '../cli/signals.ts';

@@ -6,15 +6,18 @@
 import { printableLine } from '../../../basics/printable.ts';
 import { CLEAR_LINE } from '../../../basics/text_stream.ts';
 import { createProgressRenderer, type ProgressRenderer } from '../../../tools/progress.ts';
-import { rivalsText } from '../../model/bridge.ts';
-import { describeValues } from '../../model/parameters.ts';
-import { recoveryStart } from '../../model/permanent_faults.ts';
-import { describeFaultRecord, type FaultRecord, injectionName } from '../../model/record.ts';
-import type { Scenario } from '../../model/scenario.ts';
-import { durationLiteral } from '../../model/units.ts';
-import { withShortValues } from '../../report/checkers.ts';
-import { firingName } from '../../report/live/state.ts';
-import type { RunEvent } from '../../run/events.ts';
+import type { Scenario } from '../../model/index.ts';
+import {
+  describeFaultRecord,
+  describeValues,
+  durationLiteral,
+  type FaultRecord,
+  injectionName,
+  recoveryStart,
+  rivalsText,
+} from '../../model/index.ts';
+import { firingName, withShortValues } from '../../report/index.ts';
+import type { RunEvent } from '../../run/index.ts';
 import { shorten, type Terminal, widthOf } from '../cli/terminal.ts';
 import { describeCheckers } from './checker_lines.ts';
 import { linkLines, type PagedRun } from './page_links.ts';

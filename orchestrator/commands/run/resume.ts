@@ -1,11 +1,10 @@
 /** `resume`: continues a run whose orchestrator was killed. */
 
-import { backendOfRun } from '../../backends/choice.ts';
-import { GamedayError } from '../../model/error.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
-import { backendOf } from '../../model/repetition.ts';
-import { findLeftovers } from '../../programs/process/leftovers.ts';
-import { isLocked, readRecord } from '../../run/directory.ts';
+import { backendOfRun } from '../../backends/index.ts';
+import type { ExitCode } from '../../model/index.ts';
+import { backendOf, GamedayError } from '../../model/index.ts';
+import { findLeftovers } from '../../programs/index.ts';
+import { isLocked, readRecord } from '../../run/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import type { Context } from '../cli/context.ts';
 import { programName } from '../cli/context.ts';

@@ -1,6 +1,5 @@
-import { EXIT, type ExitCode } from '../../model/exit_code.ts';
-import { serveRun } from '../../run/observe/finished_run.ts';
-import { Viewer } from '../../run/observe/viewer.ts';
+import { EXIT, type ExitCode } from '../../model/index.ts';
+import { serveRun, Viewer } from '../../run/index.ts';
 import type { Context } from '../cli/context.ts';
 import { withRun } from './stored_run.ts';
 import { viewerHost } from './viewer_host.ts';

@@ -1,14 +1,16 @@
-import { ownCheckersOf } from '../../inputs/manifest/own_checkers.ts';
-import { homeHere } from '../../inputs/system_files.ts';
-import { GamedayError } from '../../model/error.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
-import type { RunRecord } from '../../model/record.ts';
-import { reportRun } from '../../report/stored_run.ts';
-import { recheckHistory, withCompletedCheckers, withStoredHistory } from '../../run/checkers/stored_history.ts';
-import { writeRecord } from '../../run/directory.ts';
-import type { StageInput } from '../../run/options.ts';
-import { judgeByCurrentRules } from '../../run/prometheus/current_rules.ts';
-import { judgeRun } from '../../verdict/judge.ts';
+import { homeHere, ownCheckersOf } from '../../inputs/index.ts';
+import type { ExitCode, RunRecord } from '../../model/index.ts';
+import { GamedayError } from '../../model/index.ts';
+import { reportRun } from '../../report/index.ts';
+import type { StageInput } from '../../run/index.ts';
+import {
+  judgeByCurrentRules,
+  recheckHistory,
+  withCompletedCheckers,
+  withStoredHistory,
+  writeRecord,
+} from '../../run/index.ts';
+import { judgeRun } from '../../verdict/index.ts';
 import { type Context, note, print, printJson } from '../cli/context.ts';
 import { exitCodeOfVerdict } from '../cli/exit_code.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';

@@ -1,4 +1,4 @@
-import type { ViewerHost } from '../../run/observe/viewer.ts';
+import type { ViewerHost } from '../../run/index.ts';
 import { type Context, note, print } from '../cli/context.ts';
 import { obtainOptionalTools } from '../cli/obtain_tools.ts';
 

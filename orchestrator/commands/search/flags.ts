@@ -1,9 +1,8 @@
 /** The command `search`, its flags and its help. */
 import { type Command, InvalidArgumentError } from 'commander';
+import { suggestion } from '../../../basics/suggestion.ts';
 import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
-import { commaSeparated, integerFrom } from '../../backends/flag_values.ts';
-import { suggestion } from '../../model/problems.ts';
-import { TRIAL_FAULTS } from '../../model/trial_faults.ts';
+import { commaSeparated, integerFrom, TRIAL_FAULTS } from '../../model/index.ts';
 import type { Cli } from '../cli/cli.ts';
 import { JSON_ONLY, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';

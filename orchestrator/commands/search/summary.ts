@@ -1,7 +1,7 @@
 /** Formats the result of a search for the terminal. */
 import { counted, grouped } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
-import { durationLiteral } from '../../model/units.ts';
+import { durationLiteral } from '../../model/index.ts';
 import type { FindingResult, Incident, SearchResult } from '../../search/index.ts';
 import { labelledLines } from '../cli/terminal.ts';
 import type { Page } from '../run/ending.ts';

@@ -1,10 +1,8 @@
 /** Turns a snapshot of any system into the view that `watch` shows. */
 
 import type { WatchRow, WatchText, WatchView } from '../../../api/watch.ts';
-import { formatSeconds, formatValue } from '../../model/format.ts';
-import { describeFaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
-import { progressText } from '../../report/input.ts';
-import { QUANTILES } from '../../report/live/traffic.ts';
+import { describeFaultRecord, formatSeconds, formatValue, injectionName, type RunRecord } from '../../model/index.ts';
+import { progressText, QUANTILES } from '../../report/index.ts';
 import type { Snapshot } from '../../standing/index.ts';
 
 const COLUMNS = [{ head: 'node' }, { head: 'state' }, { head: 'lag', align: 'right' }, { head: 'role' }] as const;

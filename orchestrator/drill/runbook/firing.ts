@@ -1,14 +1,11 @@
 /** Follows a drill's run, and runs the commands of each runbook as soon as its alert fires. */
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { RUN_FILES, type RunRecord } from '../../model/record.ts';
-import { type KnownCluster, runbookVariables } from '../../model/runbook_variables.ts';
-import type { Criterion } from '../../model/scenario.ts';
-import { QUERY_OFFSET_MS } from '../../model/scrape_times.ts';
-import { type ActiveAlert, PromApi } from '../../programs/prometheus/api.ts';
-import type { RunContext } from '../../run/backend.ts';
-import type { RunEvent } from '../../run/events.ts';
-import { readResumeState } from '../../run/resume/state.ts';
+import type { Criterion } from '../../model/index.ts';
+import { type KnownCluster, QUERY_OFFSET_MS, RUN_FILES, type RunRecord, runbookVariables } from '../../model/index.ts';
+import { type ActiveAlert, PromApi } from '../../programs/index.ts';
+import type { RunContext, RunEvent } from '../../run/index.ts';
+import { readResumeState } from '../../run/index.ts';
 import { runCommands } from './commands.ts';
 import type { StepResult } from './result.ts';
 import type { Command } from './steps.ts';

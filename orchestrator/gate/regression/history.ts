@@ -4,8 +4,7 @@
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { makeFolder } from '../../files/data_directory.ts';
-import { noteWritten } from '../../files/housekeeping.ts';
+import { makeFolder, noteWritten } from '../../files/index.ts';
 import type { Figure, FigureResult, GateRecord } from '../record.ts';
 import { isUndisturbed } from './outcome.ts';
 

@@ -1,6 +1,6 @@
 /** Lets Prometheus evaluate the gate's alert rule. */
 
-import { firingRules } from '../../run/prometheus/command_rules.ts';
+import { firingRules } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import type { Figure, SystemResult } from '../record.ts';
 import { toSeries } from './series.ts';

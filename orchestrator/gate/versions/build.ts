@@ -3,12 +3,11 @@
 import { addAbortListener } from 'node:events';
 import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { loadSystemsIn } from '../../../basics/bundle.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { Systems } from '../../inputs/manifest/systems.ts';
-import { GamedayError } from '../../model/error.ts';
-import { RUN_FILES } from '../../model/record.ts';
-import { Child } from '../../programs/process/child.ts';
+import { Systems } from '../../inputs/index.ts';
+import { GamedayError, RUN_FILES } from '../../model/index.ts';
+import { Child } from '../../programs/index.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
 import { checkOut, type MissingSubmodule } from './checkout.ts';
@@ -49,8 +48,7 @@ export async function build(
       if (warning !== undefined) context.say('warning', `${side}: ${warning}`);
     }
     if (systems.manifestFile === undefined) {
-      const registry = await import(pathToFileURL(join(home, 'services/index.ts')).href);
-      return { systems: new Systems(registry.systems, home), borrowed: [] };
+      return { systems: new Systems(await loadSystemsIn(home), home), borrowed: [] };
     }
     const borrowed: string[] = [];
     const file = basename(systems.manifestFile);

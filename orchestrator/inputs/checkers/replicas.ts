@@ -1,7 +1,7 @@
 /** Explains the results of the two checkers that ask the running nodes. `run/checkers/replicas/` obtains those results. */
 import { ENTRY_MODELS } from '../../../api/checkers.ts';
 import type { Explainer } from '../../../checkers/index.ts';
-import type { ConvergenceResult, StateComparison } from '../../model/checkers.ts';
+import type { ConvergenceResult, StateComparison } from '../../model/index.ts';
 
 /** A checker that asks the running nodes. It cannot be repeated after the run. */
 export interface NodesChecker<R = unknown> extends Explainer<R> {

@@ -2,8 +2,8 @@
 
 import { resolve } from 'node:path';
 import type { ComposeNodes, SystemMetrics } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import { suggestion } from '../../model/problems.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
+import { GamedayError } from '../../model/index.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { readProject } from './reading.ts';
 import { readScrapeJobs, type ScrapeJob } from './scrape_jobs.ts';

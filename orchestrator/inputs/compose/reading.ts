@@ -2,9 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { GamedayError, hasCode } from '../../model/error.ts';
-import { COMPOSE_SECRET } from '../../model/secret.ts';
-import { docker, NOT_INSTALLED } from '../../programs/docker.ts';
+import { COMPOSE_SECRET, GamedayError, hasCode } from '../../model/index.ts';
+import { docker, NOT_INSTALLED } from '../../programs/index.ts';
 import { readPlainly } from './plain_reading.ts';
 import type { ComposeProject } from './project.ts';
 

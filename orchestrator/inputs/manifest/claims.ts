@@ -1,7 +1,6 @@
 /** A manifest's `claims` and `search`, which may depend on the run's parameters. */
 import type { ByParameters, Claims, ParameterValues, SearchSpace, SystemManifest } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import { describeValues } from '../../model/parameters.ts';
+import { describeValues, GamedayError } from '../../model/index.ts';
 
 type Promising = Pick<SystemManifest, 'name' | 'parameters' | 'claims' | 'search'>;
 

@@ -2,8 +2,8 @@
 
 import { isAbsolute, join, normalize } from 'node:path';
 import type { Command, NodeCommand } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import { suggestion } from '../../model/problems.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
+import { GamedayError } from '../../model/index.ts';
 import { wrongAnswer } from './answer.ts';
 
 export interface CommandOrigin {

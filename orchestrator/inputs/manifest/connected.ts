@@ -1,6 +1,6 @@
 /** What a manifest gets from its `connect`: the role `leader`, checkers and a probe. */
 import type { SystemManifest } from '../../../api/system.ts';
-import { entriesAtBridge, isLeaderAtBridge } from '../../programs/bridge_api.ts';
+import { entriesAtBridge, isLeaderAtBridge } from '../../programs/index.ts';
 
 /** `connect` with the file from which the bridge, a process of its own, imports it again. */
 type ConnectInFile = NonNullable<SystemManifest['connect']> & { readonly file?: string };

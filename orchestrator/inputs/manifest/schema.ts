@@ -15,14 +15,14 @@ import {
 } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
+import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from '../../../basics/zod_messages.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
-import { withoutPassword } from '../../model/node_address.ts';
-import { suggestion } from '../../model/problems.ts';
+import { withoutPassword } from '../../model/index.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { COUNT_MAX, completeManifest } from './complete.ts';
 import { CLAIMS, promiseMistakes, SEARCH } from './schema_claims.ts';
-import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from './schema_messages.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from './targets.ts';
 
 const PORT = whole(1, 65_535);

@@ -3,10 +3,9 @@ import { boolean, custom, optional, union } from 'zod';
 import { ISOLATION_LEVELS } from '../../../api/claims.ts';
 import type { ParameterValues, SearchSpace, SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
+import { callable, list, object, oneOf, record, schemaMistakes, text } from '../../../basics/zod_messages.ts';
 import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
-import { FAULT_KINDS } from '../../model/fault_kinds.ts';
-import { unknownParameter } from '../../model/parameters.ts';
-import { callable, list, object, oneOf, record, schemaMistakes, text } from './schema_messages.ts';
+import { FAULT_KINDS, unknownParameter } from '../../model/index.ts';
 
 const WORKLOAD_NAMES = WORKLOADS.map(({ name }) => name);
 

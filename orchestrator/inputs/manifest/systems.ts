@@ -3,11 +3,11 @@
 import { dirname, join, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { SystemManifest } from '../../../api/system.ts';
+import { loadBundle } from '../../../basics/bundle.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
-import { readText } from '../../files/read_text.ts';
-import { GamedayError } from '../../model/error.ts';
-import { type Asked, NODE_ALERT } from '../../model/other_alerts.ts';
-import { suggestion } from '../../model/problems.ts';
+import { readText } from '../../files/index.ts';
+import { type Asked, GamedayError, NODE_ALERT } from '../../model/index.ts';
 import { scenarioFolder, scriptFolder } from '../scenario/folders.ts';
 
 /** The registry of a home: names to modules whose default export is a manifest. */
@@ -48,7 +48,7 @@ export class Systems {
 
   /** The systems that come with Gameday. Their home is its root. */
   static async project(root: string): Promise<Systems> {
-    const { systems } = await import('../../../services/index.ts');
+    const { systems } = await loadBundle();
     return new Systems(systems, root);
   }
 

@@ -1,7 +1,7 @@
 /** Validates the addresses of remote nodes. */
 
 import type { ElsewhereTarget, SystemManifest } from '../../../api/system.ts';
-import { baseUrl, urlOf, withoutPassword } from '../../model/node_address.ts';
+import { baseUrl, urlOf, withoutPassword } from '../../model/index.ts';
 
 /** Yields a problem if a remote node serves its metrics on a port whose number the target does not give. */
 export function* portOf(target: ElsewhereTarget, { metrics, ports }: SystemManifest): Iterable<string> {

@@ -1,8 +1,7 @@
 /** Summarises a system's alert rules for the checks of a scenario. */
 
 import { resolve } from 'node:path';
-import { GamedayError } from '../../model/error.ts';
-import { isOwnRule } from '../../model/other_alerts.ts';
+import { GamedayError, isOwnRule } from '../../model/index.ts';
 import type { AlertShape } from '../scenario/check.ts';
 import type { RuleSource } from './file.ts';
 import {

@@ -3,8 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
-import { parsePrometheusDuration } from '../../model/duration.ts';
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError, parsePrometheusDuration } from '../../model/index.ts';
 import { parseRules, type RuleSet, readRuleSources } from './rule_set.ts';
 
 export interface RunConfiguration {

@@ -3,9 +3,10 @@
  * the version of the Prometheus that will judge the run.
  */
 import { execFile } from 'node:child_process';
+import { suggestion } from '../../../basics/suggestion.ts';
 import { type LocatedTool, locate } from '../../../tools/locate.ts';
 import { thisMachine } from '../../../tools/surroundings.ts';
-import { type Problem, suggestion } from '../../model/problems.ts';
+import type { Problem } from '../../model/index.ts';
 import { type FileGroup, type RuleFile, rulesJson } from './file.ts';
 
 const CHECK = ['check', 'rules', '--lint=none'];

@@ -1,7 +1,6 @@
 /** Finds comparisons whose meaning depends on the scrape interval, even though none of their ranges is too short for it. */
 import type { SyntaxNode } from '@lezer/common';
-import { formatDuration } from '../../model/duration.ts';
-import { SCRAPE_MS } from '../../model/scrape_times.ts';
+import { formatDuration, SCRAPE_MS } from '../../model/index.ts';
 import { conditionsOf } from './conditions.ts';
 import { binaryOperands, calledFunction, type Expression, operands, readExpression, textOf } from './expression.ts';
 import { SAMPLES_IN_OFFSET_MIN } from './widening.ts';

@@ -3,8 +3,8 @@
  * merges, an empty value is absent, and an unknown field is an error.
  */
 import { isAlias, isMap, isNode, isScalar, isSeq, type Node } from 'yaml';
-import type { ParsedYaml } from '../../files/yaml_limits.ts';
-import { nearest, suggestion } from '../../model/problems.ts';
+import { nearest, suggestion } from '../../../basics/suggestion.ts';
+import type { ParsedYaml } from '../../files/index.ts';
 
 /** Reads one value; undefined if it is invalid. `what` is its name in messages. */
 export type Shape<T> = (node: Node, what: string) => T | undefined;

@@ -1,10 +1,23 @@
 /** The checks of a scenario's criteria: that the alerts exist, and that the schedule and the objectives let them be judged. */
 
-import { isAutomatic, OTHERS, withOthers } from '../../model/other_alerts.ts';
-import { type Problem, suggestion } from '../../model/problems.ts';
-import { type Criterion, isExcused, type Objective, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
-import { lastingMs, noticeMs, QUERY_OFFSET_MS, RESULTS_SEEN_MS, scrapeTimes } from '../../model/scrape_times.ts';
-import { durationLiteral } from '../../model/units.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
+import {
+  type Criterion,
+  durationLiteral,
+  isAutomatic,
+  isExcused,
+  lastingMs,
+  noticeMs,
+  type Objective,
+  OTHERS,
+  objectiveMetricName,
+  type Problem,
+  QUERY_OFFSET_MS,
+  RESULTS_SEEN_MS,
+  type Scenario,
+  scrapeTimes,
+  withOthers,
+} from '../../model/index.ts';
 import { stretchObstacle, unstretchableOthers } from './check_criteria_stretch.ts';
 import { faultPath } from './check_faults.ts';
 import type { AlertShape, Check, CheckInput } from './check_input.ts';

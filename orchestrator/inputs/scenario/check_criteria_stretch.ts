@@ -2,11 +2,8 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { isAutomatic, OTHERS, withOthers } from '../../model/other_alerts.ts';
-import type { Problem } from '../../model/problems.ts';
-import type { Criterion, Scenario } from '../../model/scenario.ts';
-import { SCRAPE_MS, scrapeTimes } from '../../model/scrape_times.ts';
-import { durationLiteral } from '../../model/units.ts';
+import type { Criterion, Problem, Scenario } from '../../model/index.ts';
+import { durationLiteral, isAutomatic, OTHERS, SCRAPE_MS, scrapeTimes, withOthers } from '../../model/index.ts';
 import type { Schedule } from '../rules/stretch/plan.ts';
 import type { AlertShape, CheckInput } from './check_input.ts';
 import { plannedWindows } from './planned_faults.ts';

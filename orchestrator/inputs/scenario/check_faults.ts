@@ -2,17 +2,26 @@
 
 import { OBSERVERS, type SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
-import type { ParameterName } from '../../model/fault_kinds.ts';
-import { FAULTS, familyOf, PARAMETER_NAMES } from '../../model/fault_kinds.ts';
-import { processesOf } from '../../model/hosting.ts';
-import { canBeIsolated } from '../../model/isolation.ts';
-import { withOthers } from '../../model/other_alerts.ts';
-import { type Problem, suggestion } from '../../model/problems.ts';
-import { processesIn, roundingOf, shareOf } from '../../model/process_share.ts';
-import { injectionName, plannedInjections } from '../../model/record.ts';
-import type { FaultGroup, FaultPlan, Scenario } from '../../model/scenario.ts';
-import { meansSame, QUORUM_TARGETS, quorumOf } from '../../model/targets.ts';
-import { durationLiteral } from '../../model/units.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
+import type { FaultGroup, FaultPlan, ParameterName, Scenario } from '../../model/index.ts';
+import {
+  canBeIsolated,
+  durationLiteral,
+  FAULTS,
+  familyOf,
+  injectionName,
+  meansSame,
+  PARAMETER_NAMES,
+  type Problem,
+  plannedInjections,
+  processesIn,
+  processesOf,
+  QUORUM_TARGETS,
+  quorumOf,
+  roundingOf,
+  shareOf,
+  withOthers,
+} from '../../model/index.ts';
 import type { Check, CheckInput } from './check_input.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';

@@ -1,7 +1,6 @@
 /** The types that all checks of a scenario share. */
 import type { SystemManifest } from '../../../api/system.ts';
-import type { Problem } from '../../model/problems.ts';
-import type { Criterion, Scenario } from '../../model/scenario.ts';
+import type { Criterion, Problem, Scenario } from '../../model/index.ts';
 import type { Schedule, StretchPlan } from '../rules/stretch/plan.ts';
 import type { Locator, ScenarioSource } from './document.ts';
 

@@ -1,11 +1,18 @@
 /** Checks faults that follow another one (`after`), and faults that are never healed. */
-import { processesOf } from '../../model/hosting.ts';
-import { whyNotDuring } from '../../model/overlap.ts';
-import { losesNodes, mayStayUnhealed } from '../../model/permanent_faults.ts';
-import { type Problem, suggestion } from '../../model/problems.ts';
-import { processesIn } from '../../model/process_share.ts';
-import type { FaultPlan } from '../../model/scenario.ts';
-import { meansSame, quorumOf, quorumSize } from '../../model/targets.ts';
+
+import { suggestion } from '../../../basics/suggestion.ts';
+import type { FaultPlan } from '../../model/index.ts';
+import {
+  losesNodes,
+  mayStayUnhealed,
+  meansSame,
+  type Problem,
+  processesIn,
+  processesOf,
+  quorumOf,
+  quorumSize,
+  whyNotDuring,
+} from '../../model/index.ts';
 import type { Check, CheckInput } from './check_input.ts';
 
 export const SEQUENCE_CHECKS: readonly Check[] = [starts, predecessors, sameTargets, quorums, permanence];

@@ -11,9 +11,8 @@ import type { DefinedError, ErrorObject, ValidateFunction } from 'ajv/dist/2020.
 import { type Document, isAlias, isMap, isNode, isPair, isScalar, type LineCounter, visit } from 'yaml';
 import type { ParameterValues } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
-import type { FaultKind } from '../../model/fault_kinds.ts';
-import type { Problem } from '../../model/problems.ts';
-import { nearest, suggestion } from '../../model/problems.ts';
+import { nearest, suggestion } from '../../../basics/suggestion.ts';
+import type { FaultKind, Problem } from '../../model/index.ts';
 import { Mender } from './mend.ts';
 import { ALL_ALIASES, parseYamlText, type YamlText } from './yaml_text.ts';
 

@@ -1,9 +1,15 @@
 /** Objectives that hold during one fault: the criteria that they add to a scenario, and their checks. */
 
-import type { Problem } from '../../model/problems.ts';
-import { type Criterion, type FaultPlan, objectiveMetricName, type Scenario } from '../../model/scenario.ts';
-import { noticeMs, scrapeTimes } from '../../model/scrape_times.ts';
-import { durationLiteral } from '../../model/units.ts';
+import type { Problem } from '../../model/index.ts';
+import {
+  type Criterion,
+  durationLiteral,
+  type FaultPlan,
+  noticeMs,
+  objectiveMetricName,
+  type Scenario,
+  scrapeTimes,
+} from '../../model/index.ts';
 import { faultPath } from './check_faults.ts';
 import type { AlertShape, Check, CheckInput } from './check_input.ts';
 import { plannedWindows } from './planned_faults.ts';

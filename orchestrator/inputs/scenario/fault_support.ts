@@ -2,9 +2,17 @@
 
 import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { FAULT_KINDS, FAULTS, type FaultKind, familyOf, type Hook } from '../../model/fault_kinds.ts';
-import { canBeIsolated, isFilterFault, losesPacketsOnlyIfIsolated } from '../../model/isolation.ts';
-import { hasLinks } from '../../model/links.ts';
+import {
+  canBeIsolated,
+  FAULT_KINDS,
+  FAULTS,
+  type FaultKind,
+  familyOf,
+  type Hook,
+  hasLinks,
+  isFilterFault,
+  losesPacketsOnlyIfIsolated,
+} from '../../model/index.ts';
 
 export function supportedFaults(manifest: SystemManifest): FaultKind[] {
   return FAULT_KINDS.filter((kind) => missingFor(kind, manifest) === undefined);

@@ -2,12 +2,18 @@
 
 import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import { hasCode, problemsError } from '../../model/error.ts';
-import { NODE_ALERT, withOthers } from '../../model/other_alerts.ts';
-import { parameterValues } from '../../model/parameters.ts';
-import { formatProblem, nearest, type Problem, suggestion } from '../../model/problems.ts';
-import type { LoadPlan, Scenario } from '../../model/scenario.ts';
-import { ownTargets } from '../../model/targets.ts';
+import { nearest, suggestion } from '../../../basics/suggestion.ts';
+import type { LoadPlan, Scenario } from '../../model/index.ts';
+import {
+  formatProblem,
+  hasCode,
+  NODE_ALERT,
+  ownTargets,
+  type Problem,
+  parameterValues,
+  problemsError,
+  withOthers,
+} from '../../model/index.ts';
 import { checkPromises } from '../manifest/claims.ts';
 import { forWorkloads } from '../manifest/connected.ts';
 import { hasOwnNodeAlert } from '../manifest/systems.ts';

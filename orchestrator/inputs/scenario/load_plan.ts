@@ -1,8 +1,7 @@
 /** Turns a scenario's `load` into a plan, and computes how long the load may take. */
 
-import { parseDuration } from '../../model/duration.ts';
-import type { ClosedLoad, LoadPlan } from '../../model/scenario.ts';
-import { parsePercent, parseRate, parseSize } from '../../model/units.ts';
+import type { ClosedLoad, LoadPlan } from '../../model/index.ts';
+import { parseDuration, parsePercent, parseRate, parseSize } from '../../model/index.ts';
 import type { LoadSource, OverlaySource } from './document.ts';
 import { parsed } from './parsed.ts';
 import { WORKLOAD_SCRIPT } from './workload.ts';

@@ -4,7 +4,7 @@
  * placeholders.
  */
 import type { DefinedError, ValidateFunction } from 'ajv/dist/2020.js';
-import { nearest } from '../../model/problems.ts';
+import { nearest } from '../../../basics/suggestion.ts';
 
 interface Schema {
   readonly $ref?: string;

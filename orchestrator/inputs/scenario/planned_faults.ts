@@ -1,4 +1,4 @@
-import type { FaultPlan } from '../../model/scenario.ts';
+import type { FaultPlan } from '../../model/index.ts';
 
 /**
  * Places the faults on the load's clock. A fault with `after` gets its earliest start and the repetition of the fault

@@ -2,12 +2,16 @@
 
 import type { ParameterValues } from '../../../api/system.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
-import { parseDuration } from '../../model/duration.ts';
-import type { FaultKind } from '../../model/fault_kinds.ts';
-import { FAULT_KINDS } from '../../model/fault_kinds.ts';
-import { processesOf } from '../../model/hosting.ts';
-import type { FaultGroup, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/scenario.ts';
-import { parseDataRate, parseObjective, parseOffset, parsePercent } from '../../model/units.ts';
+import type { FaultGroup, FaultKind, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/index.ts';
+import {
+  FAULT_KINDS,
+  parseDataRate,
+  parseDuration,
+  parseObjective,
+  parseOffset,
+  parsePercent,
+  processesOf,
+} from '../../model/index.ts';
 import { readCriteria } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
 import { loadPlan } from './load_plan.ts';

@@ -1,9 +1,9 @@
 /** Checks what a ready-made workload (`loadtests/workloads/`) needs of a scenario and its manifest. */
 import type { SystemManifest } from '../../../api/system.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
 import { WAYS, WORKLOADS, type Workload, workloadNamed } from '../../../loadtests/workloads/list.ts';
-import { type Problem, suggestion } from '../../model/problems.ts';
-import type { LoadPlan } from '../../model/scenario.ts';
-import { entriesAtBridge } from '../../programs/bridge_api.ts';
+import type { LoadPlan, Problem } from '../../model/index.ts';
+import { entriesAtBridge } from '../../programs/index.ts';
 import { claimsOf } from '../manifest/claims.ts';
 import type { CheckInput } from './check_input.ts';
 

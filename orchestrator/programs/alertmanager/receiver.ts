@@ -1,6 +1,6 @@
 /** Receives Alertmanager's webhooks on loopback. */
 import { randomUUID } from 'node:crypto';
-import type { Notification } from '../../model/paging.ts';
+import type { Notification } from '../../model/index.ts';
 
 /** Version 4 of the webhook's body. */
 interface Webhook {

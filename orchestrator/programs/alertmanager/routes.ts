@@ -4,10 +4,8 @@
 
 import { stringify } from 'yaml';
 import { messageOf } from '../../../basics/message_of.ts';
-import { readText } from '../../files/read_text.ts';
-import { parseYaml, YAML_LIMITS } from '../../files/yaml_limits.ts';
-import { parsePrometheusDuration } from '../../model/duration.ts';
-import { GamedayError, hasCode } from '../../model/error.ts';
+import { parseYaml, readText, YAML_LIMITS } from '../../files/index.ts';
+import { GamedayError, hasCode, parsePrometheusDuration } from '../../model/index.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -4,7 +4,7 @@
  */
 import { constants, readdirSync, readFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError } from '../../model/index.ts';
 import { runProgram } from './system_programs.ts';
 
 export const LOOP_MAJOR = 7;

@@ -1,7 +1,6 @@
 /** Wraps dashboards in ConfigMaps, which the sidecar of Grafana's Helm chart and of kube-prometheus-stack loads. */
 import { createHash } from 'node:crypto';
-import { GamedayError } from '../../model/error.ts';
-import { parseLabels } from '../../model/kubernetes_labels.ts';
+import { GamedayError, parseLabels } from '../../model/index.ts';
 import type { DashboardJson } from './dashboard_files.ts';
 
 /** The sidecar looks for this label by default. */

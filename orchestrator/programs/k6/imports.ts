@@ -3,8 +3,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { nearestName } from '../../../basics/nearest_name.ts';
-import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/home_library.ts';
+import { nearest } from '../../../basics/suggestion.ts';
+import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/index.ts';
 
 export interface UnresolvedImport {
   /** The importing file, relative to the home. */
@@ -113,7 +113,7 @@ function similar(home: string, file: string, path: string): string {
     .map((other) => resolve(home, 'loadtests', other))
     .filter((other) => other !== file);
   const byName = new Map(scripts.map((other) => [parse(other).name, other]));
-  const name = nearestName(parse(path).name, [...byName.keys()]);
+  const name = nearest(parse(path).name, [...byName.keys()]);
   if (name === undefined) return '';
   return ` — did you mean "${relative(dirname(file), byName.get(name)!).replace(/^(?!\.)/, './')}"?`;
 }

@@ -13,7 +13,7 @@ import {
   runArguments,
   STATUS,
 } from '../../../tools/k6/interface.ts';
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError } from '../../model/index.ts';
 import { Child, type ChildOptions } from '../process/child.ts';
 import type { ExitStatus } from '../process/exit_status.ts';
 import { tailOf } from '../process/log_cause.ts';

@@ -6,7 +6,7 @@
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError } from '../../model/index.ts';
 import type { ChildOptions } from '../process/child.ts';
 import type { ProcessRegistry } from '../process/registry.ts';
 

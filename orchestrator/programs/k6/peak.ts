@@ -2,8 +2,7 @@
  * Finds a system's peak throughput. The rate of a steady load doubles until it overloads the system twice in a row, and
  * two bisection steps follow.
  */
-import { GamedayError } from '../../model/error.ts';
-import { type PeakRecord, type PeakStep, speedRatio } from '../../model/peak.ts';
+import { GamedayError, type PeakRecord, type PeakStep, speedRatio } from '../../model/index.ts';
 
 /** A step is beyond the peak if less than this share of its operations succeeds. */
 const SERVED_MIN = 0.95;

@@ -1,6 +1,6 @@
 /** Runs a command under another account, or without the capabilities that Gameday has in namespaces of its own. */
 import { spawnSync } from 'node:child_process';
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError } from '../../model/index.ts';
 import { isInNamespaces } from '../namespaces/own.ts';
 import { findProgram } from './mark.ts';
 

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { tidyAway } from '../../files/housekeeping.ts';
+import { tidyAway } from '../../files/index.ts';
 import { identify, isRunning, type ProcessIdentity } from './identity.ts';
 import { ProcessTree } from './process_tree.ts';
 import {

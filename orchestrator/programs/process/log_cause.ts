@@ -1,7 +1,7 @@
 /** Extracts the cause of a process's failure from the end of its log, as one readable line, for any log format. */
 import { readFileSync } from 'node:fs';
 import { withoutColors } from '../../../basics/printable.ts';
-import { withoutSecrets } from '../../model/secret.ts';
+import { withoutSecrets } from '../../model/index.ts';
 
 const SERIOUS =
   /\b(error|exception|panic|fatal|cannot|could not|failed|refused|denied|in use|requires?|invalid|unknown)\b/i;

@@ -3,7 +3,7 @@
  * even after the orchestrator was killed.
  */
 import { readFileSync } from 'node:fs';
-import { replaceFile } from '../../files/replace_file.ts';
+import { replaceFile } from '../../files/index.ts';
 import { ENDED_AT_ONCE, identify, type ProcessIdentity } from './identity.ts';
 import { isAlive, type TreeRoot } from './process_tree.ts';
 

@@ -4,8 +4,8 @@
  */
 import { lstatSync, readFileSync, readlinkSync, type Stats, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
-import type { Owner } from '../../files/owned_tree.ts';
-import { shellWord } from '../../model/shell_word.ts';
+import type { Owner } from '../../files/index.ts';
+import { shellWord } from '../../model/index.ts';
 import { isInOwn } from '../namespaces/own.ts';
 import { findProgram } from './mark.ts';
 

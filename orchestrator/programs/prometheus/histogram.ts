@@ -1,7 +1,7 @@
 /**
  * Converts a native histogram from a query response back to its stored form, for recording rules that yield histograms.
  */
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError } from '../../model/index.ts';
 import type { HistogramBucket, NativeHistogram } from './api.ts';
 import { parseValue } from './api.ts';
 

@@ -1,11 +1,12 @@
 /** Writes series into a Prometheus by remote write. */
 import type { PromApi } from './api.ts';
-import { encodeWriteRequest, type WrittenSeries } from './remote_write.ts';
+import type { WrittenSeries } from './remote_write.ts';
 
 const SAMPLES_PER_REQUEST = 20_000;
 
 /** Writes samples of any age, in requests small enough for Prometheus. */
 export async function store(series: readonly WrittenSeries[], api: PromApi): Promise<void> {
+  const { encodeWriteRequest } = await import('./remote_write.ts');
   for (const batch of batches(series)) await api.write(encodeWriteRequest(batch));
 }
 

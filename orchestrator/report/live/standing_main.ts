@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { RUN_FILES } from '../../model/record.ts';
-import { PromApi } from '../../programs/prometheus/api.ts';
+import { RUN_FILES } from '../../model/index.ts';
+import { PromApi } from '../../programs/index.ts';
 import { AlertWatch, ANSWER_MS } from './alert_watch.ts';
 import { faultsByHand } from './faults_by_hand.ts';
 import { LivePage } from './server.ts';

@@ -1,9 +1,8 @@
 /** The last section of the report: the run's environment, and the commands to type next. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
-import { formatInstant } from '../../model/format.ts';
-import type { NodeRecord, RemoteWriteRecord } from '../../model/record.ts';
-import { backendFactsOf, backendOf, repeatCommand } from '../../model/repetition.ts';
+import type { NodeRecord, RemoteWriteRecord } from '../../model/index.ts';
+import { backendFactsOf, backendOf, formatInstant, repeatCommand } from '../../model/index.ts';
 import { type ReportInput, startedFromText } from '../input.ts';
 import { environmentFacts, setupFacts } from '../setup_facts.ts';
 import { renderSentence } from './sentence.ts';

@@ -1,7 +1,7 @@
 /** The four kinds of evidence that a pass needs, and what the run has of each. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
-import { EVIDENCE_TITLES } from '../../model/evidence.ts';
+import { EVIDENCE_TITLES } from '../../model/index.ts';
 import { OUTCOMES, type ReportInput } from '../input.ts';
 import { renderSentence } from './sentence.ts';
 import { renderBadge, renderTable } from './table.ts';

@@ -1,8 +1,8 @@
 /** The chart under the timeline: a dot for each operation at its start and its latency, coloured by its outcome. */
 import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
-import { formatSeconds, formatValue } from '../../model/format.ts';
-import type { RunRecord } from '../../model/record.ts';
+import type { RunRecord } from '../../model/index.ts';
+import { formatSeconds, formatValue } from '../../model/index.ts';
 import { type Dot, LATENCY_MS_MIN, type OperationDots, type OutcomeDots } from '../operation_dots.ts';
 import type { PageInput } from './input.ts';
 import { position, renderTickLines, type TimeAxis } from './time_axis.ts';

@@ -1,8 +1,7 @@
 /** The value, name and objective of a tile, which is the report's form of a stat panel. */
 
-import { formatValue } from '../../model/format.ts';
-import type { RunRecord } from '../../model/record.ts';
-import type { Objective } from '../../model/scenario.ts';
+import type { Objective, RunRecord } from '../../model/index.ts';
+import { formatValue } from '../../model/index.ts';
 import type { Figures } from '../figures.ts';
 import { outcomeOf } from '../input.ts';
 import { hasData, type PanelData, type Panels } from '../panels.ts';

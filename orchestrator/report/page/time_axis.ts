@@ -1,9 +1,8 @@
 /** The time axis that the timeline and the chart of operations share. */
 
 import { html, type Markup } from '../../../basics/markup.ts';
-import { formatClock, formatOffset } from '../../model/format.ts';
-import type { RunRecord } from '../../model/record.ts';
-import type { Span } from '../../model/verdict.ts';
+import type { RunRecord, Span } from '../../model/index.ts';
+import { formatClock, formatOffset } from '../../model/index.ts';
 import { loadStart, reportWindow } from '../input.ts';
 
 /** The round steps between two ticks, in seconds. */

@@ -4,11 +4,18 @@ import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { type Content, html, type Markup } from '../../../basics/markup.ts';
 import type { Moment } from '../../../checkers/index.ts';
-import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
-import { recoveryStart } from '../../model/permanent_faults.ts';
-import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
-import { union } from '../../model/spans.ts';
-import type { CriterionResult, Span } from '../../model/verdict.ts';
+import type { CriterionResult, Span } from '../../model/index.ts';
+import {
+  describeFaultRecord,
+  type FaultRecord,
+  formatClock,
+  formatOffset,
+  formatSeconds,
+  injectionName,
+  type RunRecord,
+  recoveryStart,
+  union,
+} from '../../model/index.ts';
 import { loadStart, type ReportInput, reportWindow, runEnd, sortedCriteria, tookText } from '../input.ts';
 import type { FiringInterval } from '../panels.ts';
 import type { PageInput } from './input.ts';

@@ -1,7 +1,7 @@
 /** Decides whether the bridge, and not the system, limited a load. Pure. */
-import { CONNECTIONS_VARIABLE, type Strain } from '../../model/bridge.ts';
-import { formatDuration } from '../../model/duration.ts';
-import type { Span } from '../../model/verdict.ts';
+
+import type { Span } from '../../model/index.ts';
+import { CONNECTIONS_VARIABLE, formatDuration, type Strain } from '../../model/index.ts';
 
 /** Probes and role checks give up after this time, so a longer stall looks like an outage. */
 const STALL_MS_MAX = 1000;

@@ -7,22 +7,18 @@ import { delimiter, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ClusterPlan, SystemManifest } from '../../../api/system.ts';
 import { programCommand } from '../../../basics/program_command.ts';
-import { fileOfConnect } from '../../inputs/manifest/connected.ts';
+import { fileOfConnect } from '../../inputs/index.ts';
 import {
   BRIDGE,
   type BridgeOrder,
   type BridgeState,
   bridgeUrlOf,
   CONNECTIONS_VARIABLE,
+  GamedayError,
   type Strain,
-} from '../../model/bridge.ts';
-import { GamedayError } from '../../model/error.ts';
-import { askBridge } from '../../programs/bridge_api.ts';
-import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
-import { Child } from '../../programs/process/child.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
-import { causeIn } from '../../programs/process/log_cause.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
+} from '../../model/index.ts';
+import type { ExitStatus, ProcessRegistry } from '../../programs/index.ts';
+import { AdoptedProcess, askBridge, Child, causeIn, type NodeProcess } from '../../programs/index.ts';
 
 const ADDRESS_FILE = 'bridge-url';
 const CONNECTIONS = 64;

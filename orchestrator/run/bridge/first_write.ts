@@ -2,9 +2,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../basics/message_of.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
-import { rivalsText } from '../../model/bridge.ts';
-import { GamedayError } from '../../model/error.ts';
-import { askBridge, entriesAtBridge } from '../../programs/bridge_api.ts';
+import { GamedayError, rivalsText } from '../../model/index.ts';
+import { askBridge, entriesAtBridge } from '../../programs/index.ts';
 import type { ClusterNode, ReadyOptions } from '../cluster/types.ts';
 import type { Bridge } from './bridge.ts';
 import { leadershipOf } from './leaders.ts';

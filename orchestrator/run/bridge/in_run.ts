@@ -6,13 +6,11 @@
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import type { Metrics } from '../../../basics/metrics.ts';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { type ConnectionMethods, LEADER, LEADER_METRIC } from '../../model/bridge.ts';
-import { GamedayError } from '../../model/error.ts';
-import { suggestion } from '../../model/problems.ts';
-import type { FaultPlan } from '../../model/scenario.ts';
-import { LATENCY_OBJECTIVE } from '../../model/scenario.ts';
-import { isLeaderAtBridge, methodsAtBridge } from '../../programs/bridge_api.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
+import type { LoadedScenario } from '../../inputs/index.ts';
+import type { FaultPlan } from '../../model/index.ts';
+import { type ConnectionMethods, GamedayError, LATENCY_OBJECTIVE, LEADER, LEADER_METRIC } from '../../model/index.ts';
+import { isLeaderAtBridge, methodsAtBridge } from '../../programs/index.ts';
 import type { Cluster } from '../cluster/types.ts';
 import type { Journal } from '../journal.ts';
 import { bottleneckOf, delayOf, isOnlyFull } from './bottleneck.ts';

@@ -1,6 +1,6 @@
 /** Finds out who leads. A cluster in which several nodes say that they lead has not recovered, even if each of them is ready. */
-import { LEADER } from '../../model/bridge.ts';
-import { askBridge } from '../../programs/bridge_api.ts';
+import { LEADER } from '../../model/index.ts';
+import { askBridge } from '../../programs/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 
 const ROLE_MS = 1000;

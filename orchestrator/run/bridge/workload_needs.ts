@@ -1,5 +1,6 @@
 /** Finds the methods that a connection lacks for a scenario's workload. */
 import { listText } from '../../../basics/list_text.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
 import {
   choicesOf,
   isOffered,
@@ -11,8 +12,7 @@ import {
   type Workload,
   workloadNamed,
 } from '../../../loadtests/workloads/list.ts';
-import { suggestion } from '../../model/problems.ts';
-import type { LoadPlan } from '../../model/scenario.ts';
+import type { LoadPlan } from '../../model/index.ts';
 
 type Load = Pick<LoadPlan, 'workload' | 'mix' | 'readShare'>;
 

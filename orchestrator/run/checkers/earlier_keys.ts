@@ -6,8 +6,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
-import { RUN_FILES } from '../../model/record.ts';
-import { entriesAtBridge } from '../../programs/bridge_api.ts';
+import { RUN_FILES } from '../../model/index.ts';
+import { entriesAtBridge } from '../../programs/index.ts';
 
 const FILE = join(RUN_FILES.load, 'earlier-keys.json');
 const READ_MS_MAX = 10_000;

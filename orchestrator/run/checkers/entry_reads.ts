@@ -2,7 +2,7 @@
 import type { EntryModel } from '../../../api/checkers.ts';
 import type { History } from '../../../checkers/index.ts';
 import { lacksWrites } from '../../../checkers/index.ts';
-import { entriesAtBridge } from '../../programs/bridge_api.ts';
+import { entriesAtBridge } from '../../programs/index.ts';
 import { earlierKeys } from './earlier_keys.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { type FinalReadsOptions, type FinalState, readFinalStates, readNow, toReads } from './final_reads.ts';

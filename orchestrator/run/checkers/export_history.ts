@@ -1,11 +1,9 @@
 /** Converts the history of a run to Jepsen's form, such that `history check` gives the answer of the run's checkers. */
 import type { Model } from '../../../api/checkers.ts';
 import { toJepsen } from '../../../checkers/index.ts';
-import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
-import { readRunHistory } from '../../inputs/history/files.ts';
-import type { CheckerName } from '../../model/checkers.ts';
-import { GamedayError } from '../../model/error.ts';
-import type { RunRecord } from '../../model/record.ts';
+import { CHECKERS, readRunHistory, recordedResult } from '../../inputs/index.ts';
+import type { CheckerName, RunRecord } from '../../model/index.ts';
+import { GamedayError } from '../../model/index.ts';
 
 type Checked = NonNullable<RunRecord['checkers']>;
 

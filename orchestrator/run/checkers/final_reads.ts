@@ -11,9 +11,8 @@ import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { within } from '../../../basics/within.ts';
 import type { NodeEntries, Operation } from '../../../checkers/index.ts';
 import { FINAL_READER, withValue } from '../../../checkers/index.ts';
-import { wrongAnswer } from '../../inputs/manifest/answer.ts';
-import { hasCode } from '../../model/error.ts';
-import { RUN_FILES } from '../../model/record.ts';
+import { wrongAnswer } from '../../inputs/index.ts';
+import { hasCode, RUN_FILES } from '../../model/index.ts';
 import type { NodeState } from '../cluster/types.ts';
 import { isSame } from './replicas/watch.ts';
 

@@ -5,8 +5,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { LEADER } from '../../model/bridge.ts';
-import { askBridge } from '../../programs/bridge_api.ts';
+import { LEADER } from '../../model/index.ts';
+import { askBridge } from '../../programs/index.ts';
 import {
   distinctStates,
   type FinalReadsOptions,

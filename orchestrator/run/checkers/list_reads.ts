@@ -2,7 +2,7 @@
 
 import type { Operation } from '../../../checkers/index.ts';
 import { eachOperation, FINAL_READER } from '../../../checkers/index.ts';
-import { callAtBridge } from '../../programs/bridge_api.ts';
+import { callAtBridge } from '../../programs/index.ts';
 import { watchEntries } from './entry_reads.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import type { FinalState } from './final_reads.ts';

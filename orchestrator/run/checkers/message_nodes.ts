@@ -3,8 +3,8 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import type { Operation } from '../../../checkers/index.ts';
 import { FINAL_READER } from '../../../checkers/index.ts';
-import { LEADER } from '../../model/bridge.ts';
-import { BridgeCallError, callAtBridge, logAtBridge } from '../../programs/bridge_api.ts';
+import { LEADER } from '../../model/index.ts';
+import { BridgeCallError, callAtBridge, logAtBridge } from '../../programs/index.ts';
 import type { FinalReaderInput } from './final_reader.ts';
 import { rolesAtBridge } from './leader_reads.ts';
 

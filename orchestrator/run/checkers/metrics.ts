@@ -4,8 +4,8 @@
  */
 
 import type { Metrics } from '../../../basics/metrics.ts';
-import type { Checker } from '../../inputs/checkers/list.ts';
-import type { CheckerName } from '../../model/checkers.ts';
+import type { Checker } from '../../inputs/index.ts';
+import type { CheckerName } from '../../model/index.ts';
 
 export interface CheckerMetrics {
   /** Exports the checker's own metrics and its duration. */

@@ -9,16 +9,15 @@ import { join } from 'node:path';
 import type { Claims, SystemCheckers, SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { appliesTo, type History, HistoryReader, type NoResult } from '../../../checkers/index.ts';
+import type { OwnInput } from '../../inputs/index.ts';
 import {
   CHECKERS,
   CHECKERS_IN_RUN_ORDER,
   type Checker,
   type CheckerOfHistory,
   missingHook,
-} from '../../inputs/checkers/list.ts';
-import type { OwnInput } from '../../inputs/checkers/own/checker.ts';
-import type { CheckerName, CheckersRecord, OwnCheckersSource } from '../../model/checkers.ts';
-import type { FaultRecord, RunRecord } from '../../model/record.ts';
+} from '../../inputs/index.ts';
+import type { CheckerName, CheckersRecord, FaultRecord, OwnCheckersSource, RunRecord } from '../../model/index.ts';
 import { readEntries } from './entry_reads.ts';
 import type { FinalReader, FinalReads } from './final_reader.ts';
 import { FINAL_FILE, type ReadNode, writeFinalReads } from './final_reads.ts';

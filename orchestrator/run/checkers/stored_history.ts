@@ -5,11 +5,8 @@ import { join } from 'node:path';
 import { ENTRY_MODELS } from '../../../api/checkers.ts';
 import type { Tally } from '../../../checkers/index.ts';
 import { finalEntries, type History, type NodeEntries } from '../../../checkers/index.ts';
-import { CHECKERS, recordedResult } from '../../inputs/checkers/list.ts';
-import { readRunHistory } from '../../inputs/history/files.ts';
-import type { CheckerName, OwnCheckersSource } from '../../model/checkers.ts';
-import type { RunRecord } from '../../model/record.ts';
-import type { Verdict } from '../../model/verdict.ts';
+import { CHECKERS, readRunHistory, recordedResult } from '../../inputs/index.ts';
+import type { CheckerName, OwnCheckersSource, RunRecord, Verdict } from '../../model/index.ts';
 import { FINAL_FILE } from './final_reads.ts';
 
 export interface StoredHistoryResult {

@@ -5,12 +5,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { isProbed } from '../../inputs/manifest/connected.ts';
-import { LEADER } from '../../model/bridge.ts';
-import { remainingNodes } from '../../model/permanent_faults.ts';
-import { type FaultRecord, injectionName } from '../../model/record.ts';
-import { hasFailedToHeal } from '../../model/safety.ts';
-import { causeIn } from '../../programs/process/log_cause.ts';
+import { isProbed } from '../../inputs/index.ts';
+import { type FaultRecord, hasFailedToHeal, injectionName, LEADER, remainingNodes } from '../../model/index.ts';
+import { causeIn } from '../../programs/index.ts';
 import { exitText, LOG_LINES } from './readiness.ts';
 import { isAnyServing } from './serving.ts';
 import type { ClusterNode } from './types.ts';

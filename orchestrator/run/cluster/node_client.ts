@@ -3,10 +3,8 @@ import { connect } from 'node:net';
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { within } from '../../../basics/within.ts';
-import { withCredentials } from '../../model/node_address.ts';
-import { askBridge, isLeaderAtBridge } from '../../programs/bridge_api.ts';
-import { httpAnswer, isSuccess } from '../../programs/http_answer.ts';
-import { tlsMistake } from '../../programs/trust.ts';
+import { withCredentials } from '../../model/index.ts';
+import { askBridge, httpAnswer, isLeaderAtBridge, isSuccess, tlsMistake } from '../../programs/index.ts';
 
 const READY_TIMEOUT_MS = 1000;
 /** A node that does not report its role within this time counts as not having it. */

@@ -2,7 +2,7 @@
 
 import { relative } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import type { NodeRecord } from '../../model/record.ts';
+import type { NodeRecord } from '../../model/index.ts';
 import type { Cluster } from './types.ts';
 
 export function nodeRecords({ nodes }: Cluster, { metrics }: SystemManifest, runDirectory: string): NodeRecord[] {

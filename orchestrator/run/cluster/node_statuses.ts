@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { refusalOf } from '../../programs/loopback.ts';
+import { refusalOf } from '../../programs/index.ts';
 import type { ClusterNode } from './types.ts';
 
 export interface NodeStatus {

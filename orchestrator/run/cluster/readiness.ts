@@ -2,9 +2,9 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemManifest } from '../../../api/system.ts';
-import { GamedayError } from '../../model/error.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
-import { causeIn } from '../../programs/process/log_cause.ts';
+import { GamedayError } from '../../model/index.ts';
+import type { ExitStatus } from '../../programs/index.ts';
+import { causeIn } from '../../programs/index.ts';
 import type { ClusterNode, ReadyOptions } from './types.ts';
 
 const READY_SECONDS = 30;

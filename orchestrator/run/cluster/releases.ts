@@ -5,7 +5,7 @@ import valid from 'semver/functions/valid.js';
 import type { SystemRelease } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { within } from '../../../basics/within.ts';
-import { GamedayError } from '../../model/error.ts';
+import { GamedayError } from '../../model/index.ts';
 
 const RELEASE_MS = 10_000;
 

@@ -1,13 +1,8 @@
 /** The interfaces of a cluster and its nodes, which each backend with real nodes implements. */
 
 import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
-import type { GamedayError } from '../../model/error.ts';
-import type { DialledLink } from '../../model/links.ts';
-import type { Disk } from '../../programs/disk/disk.ts';
-import type { ExitStatus } from '../../programs/process/exit_status.ts';
-import type { ProcessTable } from '../../programs/process/process_table.ts';
-import type { Ending } from '../../programs/process/process_tree.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import type { DialledLink, GamedayError } from '../../model/index.ts';
+import type { Disk, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
 import type { Bridge } from '../bridge/bridge.ts';
 import type { TargetGroup } from '../prometheus/files.ts';
 

@@ -3,7 +3,7 @@
  * the configured address, and then advertise their real addresses.
  */
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
-import type { Link } from '../../model/links.ts';
+import type { Link } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { peerName, readByteCounts, readSockets, type Socket, socketHolders, socketName } from './connections.ts';
 import type { LinkOptions } from './types.ts';

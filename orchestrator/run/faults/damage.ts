@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { glob } from 'tinyglobby';
 import { counted } from '../../../basics/counted.ts';
 import type { Prng } from '../../../basics/prng.ts';
-import type { FileDamage } from '../../model/fault_kinds.ts';
+import type { FileDamage } from '../../model/index.ts';
 
 export interface Damage {
   /** What was done, such as `bit 3 of byte 812 of wal/1.log (4,096 bytes) was flipped`. */

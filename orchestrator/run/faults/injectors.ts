@@ -1,10 +1,8 @@
 /** One injector for each row of `model/fault_kinds.ts`. The type checker names a row that has none. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import { missingFor } from '../../inputs/scenario/fault_support.ts';
-import { familyOf } from '../../model/fault_kinds.ts';
-import { hasLinks } from '../../model/links.ts';
-import { stopTimeoutMs } from '../../model/stop_timeout.ts';
+import { missingFor } from '../../inputs/index.ts';
+import { familyOf, hasLinks, stopTimeoutMs } from '../../model/index.ts';
 import { corruptFile } from './corrupt_file.ts';
 import { diskFaults } from './disk.ts';
 import { linkFaults } from './links.ts';

@@ -3,7 +3,7 @@
  * drops a stream hides it from the faults that delay it, and from those that came later: their toxics change nothing.
  */
 
-import type { Stream, Toxic } from '../../programs/toxiproxy.ts';
+import type { Stream, Toxic } from '../../programs/index.ts';
 import { type Bypass, BypassWatch } from './bypass.ts';
 import { struckLinks } from './struck_links.ts';
 import { streamName, type Traffic, TrafficMeter, type Treatment, untilCounted } from './traffic.ts';

@@ -3,11 +3,9 @@
  * has a table of its own, whose counter is its evidence.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { GamedayError } from '../../model/error.ts';
-import { THIS_MACHINE } from '../../programs/namespaces/availability.ts';
-import { unshareWords } from '../../programs/namespaces/own.ts';
-import { runProgram, systemProgram } from '../../programs/namespaces/system_programs.ts';
-import type { Child, ChildOptions } from '../../programs/process/child.ts';
+import { GamedayError } from '../../model/index.ts';
+import type { Child, ChildOptions } from '../../programs/index.ts';
+import { runProgram, systemProgram, THIS_MACHINE, unshareWords } from '../../programs/index.ts';
 import { dropAtRandom, effectText, packetsIn, priorityOf, tableText } from './nft_rules.ts';
 import type { Fault, Finding, Heal, Strike } from './types.ts';
 

@@ -2,7 +2,7 @@
  * Writes the tables that faults put into nftables, and reads their counters.
  * All tables are of the family `inet`. No kernel of WSL2 has the family `bridge`, and its 5.15 has no `netdev` either.
  */
-import type { FilterFaultKind } from '../../model/isolation.ts';
+import type { FilterFaultKind } from '../../model/index.ts';
 
 /** Rules by their hooks. */
 export type Chains = Readonly<Partial<Record<'prerouting' | 'input' | 'output', readonly string[]>>>;

@@ -5,10 +5,10 @@
 
 import { groupBy } from '../../../basics/group_by.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { GamedayError } from '../../model/error.ts';
-import type { FilterFaultKind } from '../../model/isolation.ts';
-import type { NodeNetwork } from '../../programs/namespaces/node_network.ts';
-import { runProgram, startProgram, systemProgram } from '../../programs/namespaces/system_programs.ts';
+import type { FilterFaultKind } from '../../model/index.ts';
+import { GamedayError } from '../../model/index.ts';
+import type { NodeNetwork } from '../../programs/index.ts';
+import { runProgram, startProgram, systemProgram } from '../../programs/index.ts';
 import { type Chains, dropAtRandom, effectText, packetsIn, priorityOf, tableText } from './nft_rules.ts';
 import { struckLinks } from './struck_links.ts';
 import type { Fault, Finding, Heal, Strike } from './types.ts';

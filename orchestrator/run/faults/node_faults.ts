@@ -6,8 +6,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { FSYNC_LIES, type NodeFaultKind, type NodeFaultSet } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { GamedayError } from '../../model/error.ts';
-import type { FaultParameters } from '../../model/scenario.ts';
+import type { FaultParameters } from '../../model/index.ts';
+import { GamedayError } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { injectWithEffect } from './process.ts';
 import type { Fault, Strike } from './types.ts';

@@ -2,7 +2,7 @@
  * Watches a cluster recover from its faults. The *service* has recovered when a client's request succeeds through any node. The
  * *system* has recovered when every node is ready again, and at most one leads.
  */
-import type { FaultRecord } from '../../model/record.ts';
+import type { FaultRecord } from '../../model/index.ts';
 import { leadershipOf } from '../bridge/leaders.ts';
 import { isAnyServing } from '../cluster/serving.ts';
 import type { ClusterNode } from '../cluster/types.ts';

@@ -13,13 +13,21 @@ import { OBSERVERS } from '../../../api/system.ts';
 import { type Deferred, deferred } from '../../../basics/deferred.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import type { Prng } from '../../../basics/prng.ts';
-import { changesNode, whyUnstrikable } from '../../model/overlap.ts';
-import { lostBy, lostNodes, remainingNodes } from '../../model/permanent_faults.ts';
-import { roundingOf } from '../../model/process_share.ts';
-import { type FaultRecord, injectionName, plannedInjections } from '../../model/record.ts';
-import { NOT_HEALED } from '../../model/safety.ts';
-import type { FaultPlan, Scenario } from '../../model/scenario.ts';
-import { meansSame, quorumOf } from '../../model/targets.ts';
+import type { FaultPlan, Scenario } from '../../model/index.ts';
+import {
+  changesNode,
+  type FaultRecord,
+  injectionName,
+  lostBy,
+  lostNodes,
+  meansSame,
+  NOT_HEALED,
+  plannedInjections,
+  quorumOf,
+  remainingNodes,
+  roundingOf,
+  whyUnstrikable,
+} from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Clock } from './clock.ts';
 import { POLL_MS, RecoveryWatch, type Wait } from './recovery.ts';

@@ -1,4 +1,4 @@
-import type { Link } from '../../model/links.ts';
+import type { Link } from '../../model/index.ts';
 import type { Strike } from './types.ts';
 
 /**

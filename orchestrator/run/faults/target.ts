@@ -1,10 +1,8 @@
 /** Resolves a fault's target to nodes at the time of the injection. */
 
 import type { Prng } from '../../../basics/prng.ts';
-import { FAULTS } from '../../model/fault_kinds.ts';
-import { processesIn } from '../../model/process_share.ts';
-import type { FaultGroup, FaultPlan } from '../../model/scenario.ts';
-import { quorumOf, quorumSize, type Targeted } from '../../model/targets.ts';
+import type { FaultGroup, FaultPlan } from '../../model/index.ts';
+import { FAULTS, processesIn, quorumOf, quorumSize, type Targeted } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 
 export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'state' | 'hasRole'>;

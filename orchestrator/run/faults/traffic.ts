@@ -4,7 +4,7 @@
  * counts for open connections are added.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { proxyName, type Stream } from '../../programs/toxiproxy.ts';
+import { proxyName, type Stream } from '../../programs/index.ts';
 import { readByteCounts, readSockets } from './connections.ts';
 import type { LinkOptions } from './types.ts';
 

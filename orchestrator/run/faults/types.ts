@@ -1,9 +1,6 @@
 import type { LinkPlan, Observer } from '../../../api/system.ts';
-import type { FaultKind } from '../../model/fault_kinds.ts';
-import type { FaultRecord } from '../../model/record.ts';
-import type { FaultParameters } from '../../model/scenario.ts';
-import type { ProcessTable } from '../../programs/process/process_table.ts';
-import type { ToxiproxyApi } from '../../programs/toxiproxy.ts';
+import type { FaultKind, FaultParameters, FaultRecord } from '../../model/index.ts';
+import type { ProcessTable, ToxiproxyApi } from '../../programs/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 
 /** Undoes a fault. Called once; resolves when the cause is gone, which is before the system has recovered. */

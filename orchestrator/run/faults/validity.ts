@@ -1,7 +1,7 @@
 /** Decides whether an injection proves anything. Pure. */
-import { rivalsText } from '../../model/bridge.ts';
-import { recoveryStart } from '../../model/permanent_faults.ts';
-import type { FaultRecord } from '../../model/record.ts';
+
+import type { FaultRecord } from '../../model/index.ts';
+import { recoveryStart, rivalsText } from '../../model/index.ts';
 
 /** Returns the reason why a completed injection proves nothing, or undefined if it is valid. */
 export function whyInvalid(outcome: FaultRecord, outcomes: readonly FaultRecord[]): string | undefined {

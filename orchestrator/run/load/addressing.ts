@@ -2,13 +2,17 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { nodeFinder } from '../../model/node_finder.ts';
-import type { RunRecord } from '../../model/record.ts';
-import type { LoadPlan } from '../../model/scenario.ts';
-import { addressValues, addressVariablesIn, writtenAddresses } from '../../programs/k6/address_variables.ts';
-import type { ScriptChanges } from '../../programs/k6/entry.ts';
-import { sourcesOf } from '../../programs/k6/imports.ts';
-import { hostOf, namedHosts } from '../../programs/k6/named_hosts.ts';
+import type { LoadPlan, RunRecord } from '../../model/index.ts';
+import { nodeFinder } from '../../model/index.ts';
+import type { ScriptChanges } from '../../programs/index.ts';
+import {
+  addressValues,
+  addressVariablesIn,
+  hostOf,
+  namedHosts,
+  sourcesOf,
+  writtenAddresses,
+} from '../../programs/index.ts';
 import type { Front } from '../cluster/types.ts';
 
 export interface Addressing {

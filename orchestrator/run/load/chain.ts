@@ -2,13 +2,15 @@
 
 import { join } from 'node:path';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
-import { toolPaths } from '../../inputs/manifest/systems.ts';
-import { loadTimeMaxMs } from '../../inputs/scenario/load_plan.ts';
-import { scriptFile } from '../../inputs/scenario/script_file.ts';
-import { loadedMs, RUN_FILES } from '../../model/record.ts';
-import { historyFile, loadFiles, type Segment } from '../../model/segment.ts';
-import { type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../../programs/k6/environment.ts';
-import { K6, type LoadProgress } from '../../programs/k6/k6.ts';
+import { loadTimeMaxMs, scriptFile, toolPaths } from '../../inputs/index.ts';
+import { historyFile, loadedMs, loadFiles, RUN_FILES, type Segment } from '../../model/index.ts';
+import {
+  K6,
+  type LoadEnvironmentOptions,
+  type LoadProgress,
+  loadEnvironment,
+  loadInput,
+} from '../../programs/index.ts';
 import type { KilledRun } from '../resume/killed_run.ts';
 import { WARM_UP_MS } from '../resume/pause.ts';
 import { addressing } from './addressing.ts';

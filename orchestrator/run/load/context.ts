@@ -1,4 +1,4 @@
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import type { ProcessRegistry } from '../../programs/index.ts';
 import type { Front } from '../cluster/types.ts';
 import type { Journal } from '../journal.ts';
 import type { RunOptions, Tools } from '../options.ts';

@@ -1,6 +1,6 @@
-import { scriptFile } from '../../inputs/scenario/script_file.ts';
-import { entryFor } from '../../programs/k6/entry.ts';
-import type { K6Options } from '../../programs/k6/k6.ts';
+import { scriptFile } from '../../inputs/index.ts';
+import type { K6Options } from '../../programs/index.ts';
+import { entryFor } from '../../programs/index.ts';
 import { addressing } from './addressing.ts';
 import type { LoadContext } from './context.ts';
 

@@ -1,7 +1,6 @@
 /** Warns of what a user has asked of k6 and will not get. */
-import type { LoadPlan } from '../../model/scenario.ts';
-import { ignoredOptions } from '../../programs/k6/k6_environment.ts';
-import { splitCores } from '../../programs/k6/own_core.ts';
+import type { LoadPlan } from '../../model/index.ts';
+import { ignoredOptions, splitCores } from '../../programs/index.ts';
 
 export function optionWarnings({ hasOwnCore }: LoadPlan, environment: NodeJS.ProcessEnv): string[] {
   const warnings: string[] = [];

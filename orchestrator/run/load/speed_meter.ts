@@ -4,9 +4,9 @@
  */
 import { join } from 'node:path';
 import { programCommand } from '../../../basics/program_command.ts';
-import { mean } from '../../model/statistics.ts';
-import { Child } from '../../programs/process/child.ts';
-import type { ProcessRegistry } from '../../programs/process/registry.ts';
+import { mean } from '../../model/index.ts';
+import type { ProcessRegistry } from '../../programs/index.ts';
+import { Child } from '../../programs/index.ts';
 
 export class SpeedMeter {
   readonly #child: Child;

@@ -1,5 +1,5 @@
 /** Computes the default for `--traces`: the share of a load's operations that are traced. */
-import type { LoadPlan } from '../../model/scenario.ts';
+import type { LoadPlan } from '../../model/index.ts';
 
 /** This many traces per second catch the slow operations before an alert fires, at negligible cost. */
 const PER_SECOND = 5;

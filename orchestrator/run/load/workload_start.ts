@@ -1,9 +1,8 @@
 /** Asks the nodes for their roles and their entries before a ready-made workload begins. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { LEADER } from '../../model/bridge.ts';
-import { GamedayError } from '../../model/error.ts';
-import type { LoadPlan } from '../../model/scenario.ts';
-import { methodsAtBridge } from '../../programs/bridge_api.ts';
+import type { LoadPlan } from '../../model/index.ts';
+import { GamedayError, LEADER } from '../../model/index.ts';
+import { methodsAtBridge } from '../../programs/index.ts';
 import { noteEarlierKeys } from '../checkers/earlier_keys.ts';
 import { rolesAtBridge } from '../checkers/leader_reads.ts';
 import type { LoadContext } from './context.ts';

@@ -9,13 +9,11 @@ import { portOwner } from '../../../basics/port_owner.ts';
 import { distributionOf, isOptional } from '../../../tools/catalogue.ts';
 import { isSwitchedOff } from '../../../tools/locate.ts';
 import { survey } from '../../../tools/survey.ts';
-import { FILTER_FAULTS } from '../../model/isolation.ts';
-import { whyNoOwnDisks } from '../../programs/disk/availability.ts';
-import { namespaceAvailable } from '../../programs/namespaces/availability.ts';
-import { isPortFree } from '../../programs/process/ports.ts';
+import { FILTER_FAULTS } from '../../model/index.ts';
+import { isPortFree, namespaceAvailable, whyNoOwnDisks } from '../../programs/index.ts';
 import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
 
-export interface Finding {
+export interface MachineFinding {
   readonly subject: string;
   readonly state: 'ok' | 'note' | 'missing';
   readonly detail: string;
@@ -25,44 +23,50 @@ export interface Finding {
 const DISK_BYTES_MIN = 5e9;
 
 /** @param root the root of Gameday's own files */
-export async function examineMachine(root: string, manifests: readonly SystemManifest[]): Promise<Finding[]> {
+export async function examineMachine(root: string, manifests: readonly SystemManifest[]): Promise<MachineFinding[]> {
   return [...(await tools()), runtime(), await disk(root), ...(await ports(manifests)), ...kernel(), ...faults()];
 }
 
 /** A tool that the first run can obtain is a `note`. One that cannot be obtained here is `missing`, unless no run needs it. */
-async function tools(): Promise<Finding[]> {
-  return (await survey()).map(({ name, found, attempts, next, variable, pinned, accepts, obtainable }): Finding => {
-    if (isSwitchedOff(name, { environment: process.env }))
-      return { subject: name, state: 'note', detail: `not used, since ${variable} is "off"` };
-    const unusable = attempts.filter(({ isPresent }) => isPresent).map(({ reason }) => reason);
-    if (found === undefined) {
-      const state = unusable.length > 0 ? unusable.join('; ') : `not installed (needs ${accepts})`;
-      const detail = `${state}; next: ${[...next, `set ${variable}`].join(', or ')}`;
-      const isNeeded = name !== 'micromamba' && !isOptional(distributionOf(name));
-      return { subject: name, state: obtainable || !isNeeded ? 'note' : 'missing', detail };
-    }
-    const detail = `${found.version} (${found.source}) ${found.path}`;
-    if (attempts.some(({ hasFailedSelfTest }) => hasFailedSelfTest))
-      return { subject: name, state: 'note', detail: `${detail}, since ${unusable.join('; ')}` };
-    if (found.isSelfTested && found.inRange)
-      return { subject: name, state: 'ok', detail: `${detail}: passes the self-test; the tested version is ${pinned}` };
-    if (found.inRange) return { subject: name, state: 'ok', detail };
-    return { subject: name, state: 'note', detail: `${detail}: not in the range ${accepts}` };
-  });
+async function tools(): Promise<MachineFinding[]> {
+  return (await survey()).map(
+    ({ name, found, attempts, next, variable, pinned, accepts, obtainable }): MachineFinding => {
+      if (isSwitchedOff(name, { environment: process.env }))
+        return { subject: name, state: 'note', detail: `not used, since ${variable} is "off"` };
+      const unusable = attempts.filter(({ isPresent }) => isPresent).map(({ reason }) => reason);
+      if (found === undefined) {
+        const state = unusable.length > 0 ? unusable.join('; ') : `not installed (needs ${accepts})`;
+        const detail = `${state}; next: ${[...next, `set ${variable}`].join(', or ')}`;
+        const isNeeded = name !== 'micromamba' && !isOptional(distributionOf(name));
+        return { subject: name, state: obtainable || !isNeeded ? 'note' : 'missing', detail };
+      }
+      const detail = `${found.version} (${found.source}) ${found.path}`;
+      if (attempts.some(({ hasFailedSelfTest }) => hasFailedSelfTest))
+        return { subject: name, state: 'note', detail: `${detail}, since ${unusable.join('; ')}` };
+      if (found.isSelfTested && found.inRange)
+        return {
+          subject: name,
+          state: 'ok',
+          detail: `${detail}: passes the self-test; the tested version is ${pinned}`,
+        };
+      if (found.inRange) return { subject: name, state: 'ok', detail };
+      return { subject: name, state: 'note', detail: `${detail}: not in the range ${accepts}` };
+    },
+  );
 }
 
-function runtime(): Finding {
+function runtime(): MachineFinding {
   return { subject: 'gameday', state: 'ok', detail: `runs on Node ${process.version}, ${process.execPath}` };
 }
 
-async function disk(folder: string): Promise<Finding> {
+async function disk(folder: string): Promise<MachineFinding> {
   const free = await freeBytes(folder);
   return { subject: 'disk', state: free < DISK_BYTES_MIN ? 'note' : 'ok', detail: `${gigabytes(free)} GB free` };
 }
 
-function ports(manifests: readonly SystemManifest[]): Promise<Finding[]> {
+function ports(manifests: readonly SystemManifest[]): Promise<MachineFinding[]> {
   return Promise.all(
-    manifests.map(async ({ name, ports: plans, nodes }): Promise<Finding> => {
+    manifests.map(async ({ name, ports: plans, nodes }): Promise<MachineFinding> => {
       const all = plans.flatMap(({ first }) => Array.from({ length: nodes.default }, (_, node) => first + node));
       const free = await Promise.all(all.map(isPortFree));
       const taken = all.filter((_, index) => !free[index]).map((port) => `${port} by ${holder(port)}`);
@@ -78,10 +82,10 @@ function holder(port: number): string {
   return found ? `process ${found.pid} (${found.command.slice(0, 60)})` : 'another process';
 }
 
-function kernel(): Finding[] {
+function kernel(): MachineFinding[] {
   const cores = availableParallelism();
   const memory = `${gigabytes(freemem())} of ${gigabytes(totalmem())} GB memory free`;
-  const facts: Finding[] = [
+  const facts: MachineFinding[] = [
     {
       subject: 'machine',
       state: cores < 2 ? 'note' : 'ok',
@@ -97,7 +101,7 @@ function kernel(): Finding[] {
 }
 
 /** Lists only the faults that depend on the machine. The others depend on the system and on how its cluster was started. */
-function faults(): Finding[] {
+function faults(): MachineFinding[] {
   const pause = process.platform === 'win32' ? 'Windows has no SIGSTOP' : true;
   const disks = whyNoOwnDisks() ?? true;
   const loss = loopbackLossAvailable();
@@ -110,13 +114,13 @@ function faults(): Finding[] {
     disk_full: disks,
   };
   const kinds = Object.entries(rows).map(
-    ([kind, available]): Finding => ({
+    ([kind, available]): MachineFinding => ({
       subject: `fault ${kind}`,
       state: available === true ? 'ok' : 'note',
       detail: available === true ? 'available' : String(available),
     }),
   );
-  const namespaces: Finding = {
+  const namespaces: MachineFinding = {
     subject: 'network namespaces',
     state: network === true ? 'ok' : 'note',
     detail:

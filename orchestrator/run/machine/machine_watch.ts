@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import type { Metrics } from '../../../basics/metrics.ts';
-import { processStat } from '../../programs/process/process_stat.ts';
+import { processStat } from '../../programs/index.ts';
 import { watchBusyShare } from './processors.ts';
 
 export interface MachineWatchOptions {

@@ -1,8 +1,7 @@
 /** The child: the process that runs a scenario in namespaces. See `parent.ts`. */
 import type { Socket } from 'node:net';
-import { isInNamespaces, isInOwn } from '../../programs/namespaces/own.ts';
-import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
-import { type Entrance, openEntrance, relayTo } from '../../programs/relay.ts';
+import type { Endpoint } from '../../programs/index.ts';
+import { type Entrance, isInNamespaces, isInOwn, openEntrance, relayTo } from '../../programs/index.ts';
 import type { RunEvent } from '../events.ts';
 import { SCENARIO_VARIABLE, type ToChild, type ToParent } from './messages.ts';
 

@@ -1,7 +1,7 @@
 /**
  * The messages between parent and child. They can carry a socket, which stays in the namespace in which it was made.
  */
-import type { ReadingAnswer, ReadingRequest } from '../../programs/k6/reading.ts';
+import type { ReadingAnswer, ReadingRequest } from '../../programs/index.ts';
 import type { RunEvent } from '../events.ts';
 
 /** This variable names the file of the one scenario that the child is to run. */

@@ -1,13 +1,11 @@
 /**
  * A command that makes many trials starts itself again only once, in all namespaces that its system's faults may need.
  */
-import { supportedFaults } from '../../inputs/scenario/fault_support.ts';
-import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import type { ExitCode } from '../../model/exit_code.ts';
-import { FAULTS, type FaultKind } from '../../model/fault_kinds.ts';
-import { processesOf } from '../../model/hosting.ts';
-import { hasLinks } from '../../model/links.ts';
-import { TRIAL_FAULTS } from '../../model/trial_faults.ts';
+
+import type { LoadedScenario } from '../../inputs/index.ts';
+import { supportedFaults } from '../../inputs/index.ts';
+import type { ExitCode } from '../../model/index.ts';
+import { FAULTS, type FaultKind, hasLinks, processesOf, TRIAL_FAULTS } from '../../model/index.ts';
 import type { Backend } from '../backend.ts';
 import type { PlannedRun } from '../conductor.ts';
 import { loopbackLossAvailable } from '../faults/loopback_loss.ts';

@@ -1,18 +1,16 @@
 /** Serves a finished run until Ctrl-C: its report, its stored series, and Grafana. */
 import { once } from 'node:events';
 import { messageOf } from '../../../basics/message_of.ts';
-import { ownFilesOf } from '../../inputs/system_files.ts';
-import { SCRAPE_MS } from '../../model/scrape_times.ts';
-import { dashboardLink } from '../../programs/grafana/server.ts';
-import { reportWindow } from '../../report/input.ts';
+import { ownFilesOf } from '../../inputs/index.ts';
+import { SCRAPE_MS } from '../../model/index.ts';
+import { dashboardLink } from '../../programs/index.ts';
+import { reportWindow, serveReport } from '../../report/index.ts';
 import type { StageInput } from '../options.ts';
 import type { Viewer, ViewerHost } from './viewer.ts';
 
 /** Rejects if the port is taken. The report is served even if Prometheus or Grafana cannot be started. */
 export async function serveRun(host: ViewerHost, input: StageInput, viewer: Viewer, port?: number): Promise<void> {
   const { signal } = input;
-  // The web server is imported late, because it takes a tenth of a second to load.
-  const { serveReport } = await import('../../report/open.ts');
   const report = await serveReport(input.directory.path, port);
   try {
     host.print(`Report      ${report.url}/`);

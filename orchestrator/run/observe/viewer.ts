@@ -4,12 +4,16 @@
  */
 
 import type { ObtainedTool } from '../../../tools/obtain.ts';
-import type { DataDirectory } from '../../files/data_directory.ts';
-import { type GrafanaSetup, startGrafana } from '../../programs/grafana/start.ts';
-import { Child } from '../../programs/process/child.ts';
-import { reservePorts } from '../../programs/process/ports.ts';
-import { PrometheusGateway } from '../../programs/prometheus/gateway.ts';
-import { openStoredSeries, type StoredSeries } from '../../programs/prometheus/stored.ts';
+import type { DataDirectory } from '../../files/index.ts';
+import {
+  Child,
+  type GrafanaSetup,
+  openStoredSeries,
+  PrometheusGateway,
+  reservePorts,
+  type StoredSeries,
+  startGrafana,
+} from '../../programs/index.ts';
 import type { StageInput } from '../options.ts';
 import { ServerFolder } from './server_folder.ts';
 

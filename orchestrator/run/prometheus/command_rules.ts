@@ -1,9 +1,9 @@
 /** Evaluates the alert rules of a command, such as `gate`, in a Prometheus that is given the command's measurements. */
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { readRules } from '../../inputs/rules/catalogue.ts';
-import { RUN_FILES } from '../../model/record.ts';
-import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
+import { readRules } from '../../inputs/index.ts';
+import { RUN_FILES } from '../../model/index.ts';
+import type { WrittenSeries } from '../../programs/index.ts';
 import type { StageInput } from '../options.ts';
 import { backfill } from './backfill.ts';
 

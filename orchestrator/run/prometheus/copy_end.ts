@@ -1,7 +1,7 @@
 /** The last two steps of `--remote-write`. A failure in them is a warning, and does not affect the verdict. */
 import { messageOf } from '../../../basics/message_of.ts';
-import type { Prometheus } from '../../programs/prometheus/server.ts';
-import { type StoredOptions, withStoredSeries } from '../../programs/prometheus/stored.ts';
+import type { Prometheus } from '../../programs/index.ts';
+import { type StoredOptions, withStoredSeries } from '../../programs/index.ts';
 import type { Journal } from '../journal.ts';
 import type { RunOptions } from '../options.ts';
 import { missingSamples, type RemoteCopy } from './remote_copy.ts';

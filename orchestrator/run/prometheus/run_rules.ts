@@ -4,6 +4,7 @@
  * a run.
  */
 import type { SyntaxNode } from '@lezer/common';
+import type { FileRule } from '../../inputs/index.ts';
 import {
   children,
   type Edit,
@@ -15,8 +16,7 @@ import {
   readExpression,
   selectorsOf,
   textOf,
-} from '../../inputs/rules/expression.ts';
-import type { FileRule } from '../../inputs/rules/file.ts';
+} from '../../inputs/index.ts';
 import { droppedLabels, groupingLabels } from './label_use.ts';
 
 /** The parts of a rule that determine its meaning. */

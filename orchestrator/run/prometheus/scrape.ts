@@ -3,11 +3,16 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Document } from 'yaml';
 import type { NodePlace, SystemManifest, SystemMetrics } from '../../../api/system.ts';
-import { parsePrometheusDuration } from '../../model/duration.ts';
-import { GamedayError } from '../../model/error.ts';
-import { baseUrl, instanceOf } from '../../model/node_address.ts';
-import { SCRAPE_MS, type ScrapeTimes, scrapeTimes } from '../../model/scrape_times.ts';
-import type { PromApi, ScrapeTarget } from '../../programs/prometheus/api.ts';
+import {
+  baseUrl,
+  GamedayError,
+  instanceOf,
+  parsePrometheusDuration,
+  SCRAPE_MS,
+  type ScrapeTimes,
+  scrapeTimes,
+} from '../../model/index.ts';
+import type { PromApi, ScrapeTarget } from '../../programs/index.ts';
 import type { Cluster } from '../cluster/types.ts';
 import type { TargetGroup } from './files.ts';
 

@@ -1,7 +1,7 @@
 /** Computes the record of a resumed run. */
-import { FAULTS } from '../../model/fault_kinds.ts';
-import { type FaultRecord, plannedInjections, type RunRecord } from '../../model/record.ts';
-import type { Scenario } from '../../model/scenario.ts';
+
+import type { Scenario } from '../../model/index.ts';
+import { FAULTS, type FaultRecord, plannedInjections, type RunRecord } from '../../model/index.ts';
 
 /** How long the load must run again before judging resumes, so that the rules' ranges are filled. */
 export const WARM_UP_MS = 20_000;

@@ -5,9 +5,9 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
-import { tidyAway } from '../../files/housekeeping.ts';
-import type { Segment } from '../../model/segment.ts';
-import { isInNamespaces } from '../../programs/namespaces/own.ts';
+import { tidyAway } from '../../files/index.ts';
+import type { Segment } from '../../model/index.ts';
+import { isInNamespaces } from '../../programs/index.ts';
 
 const FILE = 'resume.json';
 

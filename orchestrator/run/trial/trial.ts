@@ -5,14 +5,11 @@
 
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
-import { tidyAway } from '../../files/housekeeping.ts';
-import { CHECKER_NAMES } from '../../inputs/checkers/list.ts';
-import { projectVersion } from '../../inputs/project.ts';
-import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
-import { errorRecord, GamedayError } from '../../model/error.ts';
-import { RUN_FILES } from '../../model/record.ts';
-import type { TrialResult } from '../../model/trial.ts';
-import { askBridge } from '../../programs/bridge_api.ts';
+import { tidyAway } from '../../files/index.ts';
+import { CHECKER_NAMES, projectVersion } from '../../inputs/index.ts';
+import type { TrialResult } from '../../model/index.ts';
+import { type ConnectionMethods, errorRecord, GamedayError, LEADER, RUN_FILES } from '../../model/index.ts';
+import { askBridge } from '../../programs/index.ts';
 import type { RunContext } from '../backend.ts';
 import { expectedCheckers } from '../checkers/stage.ts';
 import type { Cluster } from '../cluster/types.ts';

@@ -2,9 +2,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseDocument } from 'yaml';
-import { parsePrometheusDuration } from '../../model/duration.ts';
-import { GamedayError } from '../../model/error.ts';
-import { PromApi } from '../../programs/prometheus/api.ts';
+import { GamedayError, parsePrometheusDuration } from '../../model/index.ts';
+import { PromApi } from '../../programs/index.ts';
 
 export interface Scraped {
   readonly configFile: string;

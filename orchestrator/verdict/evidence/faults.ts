@@ -3,10 +3,8 @@
  * it in the fault's record.
  */
 import { listText } from '../../../basics/list_text.ts';
-import type { Finding } from '../../model/evidence.ts';
-import { processesOf } from '../../model/hosting.ts';
-import { type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
-import type { FaultPlan } from '../../model/scenario.ts';
+import type { FaultPlan, Finding } from '../../model/index.ts';
+import { type FaultRecord, injectionName, processesOf, type RunRecord } from '../../model/index.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
 import { safetyFaultFindings } from './safety.ts';
 

@@ -5,12 +5,9 @@
 
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { formatDuration } from '../../model/duration.ts';
-import type { Finding } from '../../model/evidence.ts';
-import type { RunRecord } from '../../model/record.ts';
-import type { LoadPlan } from '../../model/scenario.ts';
-import { intersect, lengthOf } from '../../model/spans.ts';
-import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
+import type { Finding, LoadPlan, RunRecord } from '../../model/index.ts';
+import { formatDuration, intersect, lengthOf } from '../../model/index.ts';
+import { operationsOf, totalOf, usesLibrary } from '../../programs/index.ts';
 import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { thresholdsWithoutSamples } from '../thresholds.ts';
 import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';

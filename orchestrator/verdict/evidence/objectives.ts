@@ -4,12 +4,16 @@
  */
 import { counted, grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
-import { formatDuration } from '../../model/duration.ts';
-import type { Finding } from '../../model/evidence.ts';
-import { recoveryStart } from '../../model/permanent_faults.ts';
-import { injectionName } from '../../model/record.ts';
-import { LATENCY_OBJECTIVE, type Objective, percent } from '../../model/scenario.ts';
-import { operationsOf, totalOf, usesLibrary } from '../../programs/k6/totals.ts';
+import type { Finding } from '../../model/index.ts';
+import {
+  formatDuration,
+  injectionName,
+  LATENCY_OBJECTIVE,
+  type Objective,
+  percent,
+  recoveryStart,
+} from '../../model/index.ts';
+import { operationsOf, totalOf, usesLibrary } from '../../programs/index.ts';
 import { faultWindows } from '../facts.ts';
 import { machineCause, starvation } from '../machine.ts';
 import type { Period } from '../traffic.ts';

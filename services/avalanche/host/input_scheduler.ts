@@ -1,4 +1,4 @@
-import { Queue } from '../../../basics/queue.ts';
+import { Queue } from '../../kit/queue.ts';
 import type { Input } from '../core/types.ts';
 import { Accepting } from './accepting.ts';
 

@@ -1,4 +1,4 @@
-import { Queue } from '../../../basics/queue.ts';
+import { Queue } from '../../kit/queue.ts';
 
 /** Messages in a tick. With 500 processes a statement takes a third of a second, and a third of a main thread meanwhile. */
 export const PACE = 16;

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../basics/group_by.ts';
-import { Queue } from '../../../basics/queue.ts';
+import { Queue } from '../../kit/queue.ts';
 import type { Id, Message, Vertex } from '../core/types.ts';
 import type { SealedVotes } from '../wire/envelope.ts';
 import { type Route, relayTimeoutTicks } from './groups.ts';

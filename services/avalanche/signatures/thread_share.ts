@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import { Queue } from '../../../basics/queue.ts';
+import { Queue } from '../../kit/queue.ts';
 
 /**
  * The next job starts only when the event loop comes round, which takes a busy process several milliseconds. So the pool needs work for that long, and

@@ -1,4 +1,4 @@
-import { Queue } from '../../../basics/queue.ts';
+import { Queue } from '../../kit/queue.ts';
 import { QUEUE_BYTES_MAX } from './transport.ts';
 
 /** The memory that a queued frame takes in addition to its bytes. */

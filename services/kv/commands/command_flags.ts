@@ -7,7 +7,7 @@ import {
   intervalOption,
   section,
   variablesHelp,
-} from '../../../orchestrator/index.ts';
+} from '../../../orchestrator/flags.ts';
 import { runBombarder } from './context.ts';
 import { NODES, nodeAddress, nodeUrl, withJson, withNodes } from './flags.ts';
 

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
-import type { Cli, Context, ExitCode } from '../../../orchestrator/index.ts';
+import type { Cli } from '../../../orchestrator/flags.ts';
+import type { Context, ExitCode } from '../../../orchestrator/index.ts';
 
 /** The context of a command of `bombarder`. */
 export interface BombarderContext extends Context {

@@ -1,7 +1,7 @@
 /** Flags that the commands of `bombarder` share, and parsers for addresses of nodes. */
 
 import { type Command, InvalidArgumentError } from 'commander';
-import { JSON_ONLY } from '../../../orchestrator/index.ts';
+import { JSON_ONLY } from '../../../orchestrator/flags.ts';
 
 export function withJson(command: Command): Command {
   return command.option('--json', JSON_ONLY, false);

@@ -1,6 +1,7 @@
 /** The program `bombarder` and the list of its commands. */
 
 import { Command } from 'commander';
+import { loadBundle } from '../../../basics/bundle.ts';
 import {
   type Cli,
   COMPLETION_SUMMARY,
@@ -8,8 +9,7 @@ import {
   examples,
   pointToOwnHelp,
   withHelp,
-} from '../../../orchestrator/index.ts';
-import { commands } from '../../index.ts';
+} from '../../../orchestrator/flags.ts';
 import {
   addClusterCommands,
   addSyncCommands,
@@ -18,6 +18,8 @@ import {
   ENVIRONMENT,
 } from './command_flags.ts';
 import { addLoadCommands, EXIT_CODES } from './load/flags.ts';
+
+const { commands } = await loadBundle();
 
 /** `bombarder` as a program of its own, as in a clone. */
 export function createBombarder(cli: Cli): Command {

@@ -1,11 +1,10 @@
 /** The faults of a scenario as a Workflow of Chaos Mesh. Its times count from when it is created. */
 
 import { Prng } from '../../../../basics/prng.ts';
-import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
-import { GamedayError } from '../../../model/error.ts';
-import { injectionName, plannedInjections } from '../../../model/record.ts';
-import type { FaultPlan } from '../../../model/scenario.ts';
-import { divide, sidesOf, targetsOf } from '../../../run/faults/target.ts';
+import type { LoadedScenario } from '../../../inputs/index.ts';
+import type { FaultPlan } from '../../../model/index.ts';
+import { GamedayError, injectionName, plannedInjections } from '../../../model/index.ts';
+import { divide, sidesOf, targetsOf } from '../../../run/index.ts';
 import { podsOf, sizeOf } from '../layout.ts';
 import { CHAOS_MESH, isNetworkChaos, networkChaos, selection } from '../network_chaos.ts';
 import { ROLE_LABEL } from '../types.ts';

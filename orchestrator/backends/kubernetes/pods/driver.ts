@@ -3,10 +3,8 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../../basics/message_of.ts';
-import type { ClusterDriver } from '../../../run/backend.ts';
-import { waitUntilReady } from '../../../run/cluster/readiness.ts';
-import type { Cluster, ClusterOptions } from '../../../run/cluster/types.ts';
-import type { RunEvent } from '../../../run/events.ts';
+import type { Cluster, ClusterDriver, ClusterOptions, RunEvent } from '../../../run/index.ts';
+import { waitUntilReady } from '../../../run/index.ts';
 import { manifestOfServers } from '../../processes/node.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { podsOf } from '../layout.ts';

@@ -2,12 +2,13 @@
 import { writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import { loadBundle } from '../../../../basics/bundle.ts';
 import { plannedOperations } from '../../../../loadtests/profiles.ts';
-import { systems } from '../../../../services/index.ts';
-import type { LoadInput } from '../../../programs/k6/environment.ts';
+import type { LoadInput } from '../../../programs/index.ts';
 
 const [system, script, directory] = process.argv.slice(2) as [string, string, string];
 const input = JSON.parse(process.env.GAMEDAY_LOAD!) as LoadInput;
+const { systems } = await loadBundle();
 const { default: manifest } = await systems[system]!();
 // All pods prepare the same operations, and k6 gives each of them its share.
 const prepared = await manifest.prepareLoad?.({

@@ -2,9 +2,9 @@
 import { mkdirSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { ClusterPlan } from '../../../../api/system.ts';
+import { loadBundle } from '../../../../basics/bundle.ts';
 import { messageOf } from '../../../../basics/message_of.ts';
-import { systems } from '../../../../services/index.ts';
-import { secretFrom } from '../../../model/secret.ts';
+import { secretFrom } from '../../../model/index.ts';
 import { podsOf } from '../layout.ts';
 import { serviceDomain } from './domain.ts';
 
@@ -18,6 +18,7 @@ try {
 }
 
 async function main(system: string, { GAMEDAY_SECRET: secret = '', ...environment }: NodeJS.ProcessEnv): Promise<void> {
+  const { systems } = await loadBundle();
   const { default: manifest } = await systems[system]!();
   const [processes, hostNodes, backing] = ['PROCESSES', 'HOST_NODES', 'BACKING'].map((name) =>
     Number(environment[`GAMEDAY_${name}`] ?? 1),

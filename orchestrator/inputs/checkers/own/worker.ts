@@ -5,7 +5,7 @@ import type { ParameterValues, System } from '../../../../api/system.ts';
 import { printable } from '../../../../basics/printable.ts';
 import type { NodeEntries } from '../../../../checkers/index.ts';
 import { eachOperation, FINAL_READER, type History } from '../../../../checkers/index.ts';
-import type { OwnCheck } from '../../../model/checkers.ts';
+import type { OwnCheck } from '../../../model/index.ts';
 import { importUserModule } from '../../manifest/user_module.ts';
 
 export interface OwnTask {

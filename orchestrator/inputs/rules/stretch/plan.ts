@@ -1,9 +1,7 @@
 /** Chooses the factor of `stretch: auto` for a rule. `check` does so with the planned times, the judge with the real ones. */
 import type { SyntaxNode } from '@lezer/common';
-import { formatDuration } from '../../../model/duration.ts';
-import { type Criterion, isExcused } from '../../../model/scenario.ts';
-import { noticeMs } from '../../../model/scrape_times.ts';
-import type { Span } from '../../../model/verdict.ts';
+import type { Span } from '../../../model/index.ts';
+import { type Criterion, formatDuration, isExcused, noticeMs } from '../../../model/index.ts';
 import { operands, selectorsOf } from '../expression.ts';
 import { type AlertingRule, dependencies, judgedSpan, type RuleSet, ruleSpan } from '../rule_set.ts';
 import { SAMPLES_IN_RANGE_MIN } from '../short_range.ts';

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '../../../../api/system.ts';
 import { within } from '../../../../basics/within.ts';
-import { type ConnectionMethods, LEADER, PROBE_PREFIX } from '../../../model/bridge.ts';
+import { type ConnectionMethods, LEADER, PROBE_PREFIX } from '../../../model/index.ts';
 import { MethodCall, methodsOf, Unsupported } from './methods.ts';
 import { checkedEntries, checkedMessages, checkedRole, checkedState, type Entry, mistakeIn } from './mistakes.ts';
 import { type OpeningBudget, paced } from './pacing.ts';

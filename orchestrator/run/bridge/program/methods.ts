@@ -1,7 +1,7 @@
 /** The methods of a connection that a load can call. For each: its arguments, the check of its answer, and a harmless call. */
 import { inspect } from 'node:util';
 import type { Connection, TransactionStep } from '../../../../api/connection.ts';
-import { type ConnectionMethods, PROBE_LOG } from '../../../model/bridge.ts';
+import { type ConnectionMethods, PROBE_LOG } from '../../../model/index.ts';
 import { checkedFlag, checkedLists, checkedMessages, checkedValue, checkedWrite } from './mistakes.ts';
 import { padded, unpadded } from './padding.ts';
 

@@ -2,8 +2,13 @@
 import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { messageOf } from '../../../../basics/message_of.ts';
-import { type BridgeState, LEADS_HEADER, TIMEOUT_HEADER, VALUE_SIZE_HEADER } from '../../../model/bridge.ts';
-import { withoutSecrets } from '../../../model/secret.ts';
+import {
+  type BridgeState,
+  LEADS_HEADER,
+  TIMEOUT_HEADER,
+  VALUE_SIZE_HEADER,
+  withoutSecrets,
+} from '../../../model/index.ts';
 import type { DrivenNode } from './driven_node.ts';
 import { BadCall, MethodCall, Unsupported } from './methods.ts';
 import { CallError, type Outcome } from './pool.ts';

@@ -1,6 +1,5 @@
 /** Notes when the bridge itself holds calls up, so that the system is not blamed for it. */
-import type { Strain } from '../../../model/bridge.ts';
-import type { Span } from '../../../model/verdict.ts';
+import type { Span, Strain } from '../../../model/index.ts';
 
 const TICK_MS = 10;
 /** A timer that is later than this shows a stall. */

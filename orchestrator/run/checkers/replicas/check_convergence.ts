@@ -2,8 +2,8 @@
 
 import { counted } from '../../../../basics/counted.ts';
 import type { NoResult } from '../../../../checkers/index.ts';
-import { states } from '../../../inputs/checkers/replicas.ts';
-import type { ConvergenceResult, NodeState } from '../../../model/checkers.ts';
+import { states } from '../../../inputs/index.ts';
+import type { ConvergenceResult, NodeState } from '../../../model/index.ts';
 import { compareStates } from './compare.ts';
 import { describeStuck, nodesText } from './describe.ts';
 import { NOTHING_SUCCEEDED, type NodesInput, ONE_NODE } from './input.ts';

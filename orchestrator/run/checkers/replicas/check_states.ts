@@ -1,6 +1,6 @@
 /** Checks that nodes which have applied the same entries of the log hold the same data. */
 import type { NoResult } from '../../../../checkers/index.ts';
-import type { StateComparison } from '../../../model/checkers.ts';
+import type { StateComparison } from '../../../model/index.ts';
 import { compareStates } from './compare.ts';
 import { NOTHING_SUCCEEDED, type NodesInput, ONE_NODE } from './input.ts';
 

@@ -1,7 +1,7 @@
 /** Compares the hashes of nodes that have applied the same entries of the log. */
 import { groupBy } from '../../../../basics/group_by.ts';
 import { listText } from '../../../../basics/list_text.ts';
-import type { NodeState, StateComparison } from '../../../model/checkers.ts';
+import type { NodeState, StateComparison } from '../../../model/index.ts';
 
 /** Compares the nodes' hashes. If their applied indices differ, the result is `not comparable`, and the caller has to ask again. */
 export function compareStates(states: readonly NodeState[]): StateComparison {

@@ -2,7 +2,7 @@
 import { counted } from '../../../../basics/counted.ts';
 import { listText } from '../../../../basics/list_text.ts';
 import type { NodeEntries } from '../../../../checkers/index.ts';
-import type { ConvergenceResult, NodeState } from '../../../model/checkers.ts';
+import type { ConvergenceResult, NodeState } from '../../../model/index.ts';
 import { haveMet, type Replica } from './watch.ts';
 
 const DIFFERENCES_SHOWN = 10;

@@ -1,7 +1,7 @@
 /** What the checkers of states and of convergence know about the running nodes. */
 import type { SystemCheckers } from '../../../../api/checkers.ts';
 import type { NodeEntries, NoResult } from '../../../../checkers/index.ts';
-import type { NodeState } from '../../../model/checkers.ts';
+import type { NodeState } from '../../../model/index.ts';
 import type { Settled } from './watch.ts';
 
 export interface NodesInput {

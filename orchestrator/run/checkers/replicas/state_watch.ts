@@ -1,10 +1,10 @@
 /** Watches the index and hash of each node: by the manifest's `checkers.state`, or else by `state()` of its connection. */
 import type { ReportedState, SystemCheckers } from '../../../../api/system.ts';
 import { within } from '../../../../basics/within.ts';
-import { wrongAnswer } from '../../../inputs/manifest/answer.ts';
-import type { NodeState } from '../../../model/checkers.ts';
-import { hasCode } from '../../../model/error.ts';
-import { askBridge, methodsAtBridge } from '../../../programs/bridge_api.ts';
+import { wrongAnswer } from '../../../inputs/index.ts';
+import type { NodeState } from '../../../model/index.ts';
+import { hasCode } from '../../../model/index.ts';
+import { askBridge, methodsAtBridge } from '../../../programs/index.ts';
 import { isRunning, type ReadNode } from '../final_reads.ts';
 import type { RunTerms } from './terms.ts';
 import { ReplicaWatch, type Settled } from './watch.ts';

@@ -2,10 +2,8 @@
  * Decides whether the replicas of a run must converge, and how long they may take. They need not while a fault lasts.
  */
 import type { Claims } from '../../../../api/system.ts';
-import { LEADER } from '../../../model/bridge.ts';
-import { FAULTS } from '../../../model/fault_kinds.ts';
-import { lostNodes } from '../../../model/permanent_faults.ts';
-import type { FaultRecord } from '../../../model/record.ts';
+import type { FaultRecord } from '../../../model/index.ts';
+import { FAULTS, LEADER, lostNodes } from '../../../model/index.ts';
 import type { ReadNode } from '../final_reads.ts';
 import type { Terms } from './watch.ts';
 

@@ -5,7 +5,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeEntries } from '../../../../checkers/index.ts';
-import type { NodeState } from '../../../model/checkers.ts';
+import type { NodeState } from '../../../model/index.ts';
 
 /** What one poll showed of one node: its index and hash, or its entries. */
 export type Replica = NodeState | NodeEntries;

@@ -7,11 +7,11 @@ import {
   type ExitCode,
   GamedayError,
   hostingMistake,
-  loadInputReaders,
   pathWord,
   print,
   printJson,
   type Scenario,
+  scenarioReader,
 } from '../../../../orchestrator/index.ts';
 import type { CloudName } from './clouds.ts';
 import { HOST_NODES } from './figures.ts';
@@ -20,8 +20,6 @@ import { makePlan } from './plan.ts';
 import { type Cloud, PRICE_FILE, readPrices } from './prices.ts';
 import { type Run, sizePod } from './sizing.ts';
 import { planText } from './text.ts';
-
-const { scenarioReader } = await loadInputReaders();
 
 /** The only system with figures of resource use. */
 const SYSTEM = 'avalanche';

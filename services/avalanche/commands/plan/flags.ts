@@ -1,6 +1,6 @@
 /** The command `plan`, with its help. */
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type Cli, duration, examples, integerFrom, parseRate } from '../../../../orchestrator/index.ts';
+import { type Cli, duration, examples, integerFrom, parseRate } from '../../../../orchestrator/flags.ts';
 import { CLOUDS } from './clouds.ts';
 import type { PlanFlags } from './command.ts';
 

@@ -2,11 +2,10 @@
 
 import { join } from 'node:path';
 import * as z from 'zod';
-import { GamedayError, loadInputReaders } from '../../../../orchestrator/index.ts';
+import { object, schemaMistakes, text, whole } from '../../../../basics/zod_messages.ts';
+import { GamedayError, readYamlFile } from '../../../../orchestrator/index.ts';
 import type { CloudName } from './clouds.ts';
 import { CLOUDS } from './clouds.ts';
-
-const { object, readYamlFile, schemaMistakes, text, whole } = await loadInputReaders();
 
 /** The prices that come with Gameday. */
 export const PRICE_FILE = join(import.meta.dirname, 'prices.yaml');

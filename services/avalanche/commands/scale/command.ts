@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { counted } from '../../../../basics/counted.ts';
+import { suggestion } from '../../../../basics/suggestion.ts';
 import { wrap } from '../../../../basics/wrap.ts';
 import {
   type Context,
@@ -21,7 +22,6 @@ import {
   RUN_FILES,
   resultPaints,
   startJob,
-  suggestion,
   widthOf,
   writeSummaryReport,
 } from '../../../../orchestrator/index.ts';

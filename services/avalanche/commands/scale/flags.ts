@@ -1,6 +1,6 @@
 /** The command `scale`, with its flags and help. */
 import type { Command } from 'commander';
-import { type Cli, EXIT_CODES, examples, integerFrom } from '../../../../orchestrator/index.ts';
+import { type Cli, EXIT_CODES, examples, integerFrom } from '../../../../orchestrator/flags.ts';
 import type { ScaleFlags } from './command.ts';
 
 export function declare(command: Command, cli: Cli): void {

@@ -1,5 +1,5 @@
-import { Queue } from '../../../../basics/queue.ts';
 import type { Machines } from '../../../../simulator/cluster/machines.ts';
+import { Queue } from '../../../kit/queue.ts';
 import { TICK_MS } from '../../host/parameters.ts';
 import { Groups, type Route, relayTimeoutTicks } from '../../relay/groups.ts';
 import { BYTES, type Costs } from '../costs.ts';

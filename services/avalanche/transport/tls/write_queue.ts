@@ -1,4 +1,4 @@
-import { Queue } from '../../../../basics/queue.ts';
+import { Queue } from '../../../kit/queue.ts';
 
 /** So much is written at once: what is more would only be copied earlier. */
 const WRITE_BYTES = 256 * 1024;

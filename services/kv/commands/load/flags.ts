@@ -10,7 +10,7 @@ import {
   millisecondsFrom,
   secondsFrom,
   section,
-} from '../../../../orchestrator/index.ts';
+} from '../../../../orchestrator/flags.ts';
 import { runBombarder } from '../context.ts';
 import { withJson, withNodes } from '../flags.ts';
 import type { LoadName } from './load.ts';

@@ -2,7 +2,7 @@
  * Escapes text from users and nodes for Markdown. It then appears as it was written, and on GitHub it mentions no
  * person or issue.
  */
-import { printable, withoutColors } from '../../basics/printable.ts';
+import { printable, withoutColors } from './printable.ts';
 
 /**
  * Patterns that GitHub turns into links or markup: people (`@name`), issues (`#12`, `GH-12`, `org/repo#1`), commits, URLs (that of an issue

@@ -1,6 +1,6 @@
 /** Zod's schemas with messages for people: each mistake is one sentence with the field's path. A schema's `error` says what it expects. */
 import * as z from 'zod';
-import { suggestion } from '../../model/problems.ts';
+import { suggestion } from './suggestion.ts';
 
 /** One sentence for each mistake in a manifest's fields. */
 export function schemaMistakes(schema: z.ZodType, it: unknown): string[] {

@@ -1,5 +1,5 @@
 import { Document, isScalar, visit } from 'yaml';
-import { isEscapedInOutput } from '../../../basics/printable.ts';
+import { isEscapedInOutput } from '../../basics/printable.ts';
 
 /** Objects as a file for kubectl, which reads YAML 1.1. A list of words, such as that of 500 pods, is one line. */
 export function yamlOf(objects: readonly object[]): string {

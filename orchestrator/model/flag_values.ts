@@ -1,7 +1,7 @@
 /** Parsers for the values of flags. Backends and commands share them. */
 
 import { InvalidArgumentError } from 'commander';
-import { parseDuration } from '../model/duration.ts';
+import { parseDuration } from './duration.ts';
 
 export function integerFrom(min: number, max = Number.MAX_SAFE_INTEGER): (text: string) => number {
   const range = max === Number.MAX_SAFE_INTEGER ? `of at least ${min}` : `from ${min} to ${max}`;

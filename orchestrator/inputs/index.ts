@@ -1,0 +1,137 @@
+/** Reads and checks what a user writes: manifests, scenarios, rules and Compose files. */
+export { type Alerts, readAlerts, rulesNamed } from './alerts.ts';
+export {
+  CHECKER_NAMES,
+  CHECKERS,
+  CHECKERS_IN_RUN_ORDER,
+  type Checker,
+  type CheckerOfHistory,
+  missingHook,
+  recordedResult,
+} from './checkers/list.ts';
+export type { OwnInput } from './checkers/own/checker.ts';
+export { states } from './checkers/replicas.ts';
+export { type Layout, layoutOf, namedEndpoint, type ReplicaPort, readLayout, replicaPorts } from './compose/layout.ts';
+export type { ComposeProject, Mount, Service } from './compose/project.ts';
+export { DEFAULT_FILES, readProject } from './compose/reading.ts';
+export { readRulePatterns, readScrapeJobs, type ScrapeJob } from './compose/scrape_jobs.ts';
+export {
+  type Endpoint,
+  endpointAt,
+  HOST_NAMES,
+  healthRequest,
+  hostNamesOf,
+  mainPort,
+  programOf,
+  publishedAs,
+  replicaNames,
+  replicasOf,
+  runsK6,
+  tcpPorts,
+  whyLeftOut,
+} from './compose/services.ts';
+export { type ExportRequest, exportSystemRules } from './export/export_system.ts';
+export { readRunHistory } from './history/files.ts';
+export {
+  type Coverage,
+  type FailedAttempt,
+  isTimedLine,
+  readTimings,
+  type Timing,
+  timedLine,
+} from './history/timings.ts';
+export { wrongAnswer } from './manifest/answer.ts';
+export { checkPromises, claimsOf, searchSpaceOf } from './manifest/claims.ts';
+export { fileOfConnect, forWorkloads, isProbed } from './manifest/connected.ts';
+export { loadManifestFile, manifestError } from './manifest/file.ts';
+export { ownCheckersOf } from './manifest/own_checkers.ts';
+export { programsOf } from './manifest/programs.ts';
+export { knownRuleFiles, ruleFilesOfRun, Systems, systemTools, toolPaths, unknownSystem } from './manifest/systems.ts';
+export { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from './manifest/targets.ts';
+export { importUserModule, userProgram } from './manifest/user_module.ts';
+export { findPage, isPage } from './pages.ts';
+export { limitsOfSystem, PROJECT_ROOT, projectVersion, RUNBOOKS, rulesOf, scenarioLoader } from './project.ts';
+export { EVALUATION_INTERVAL_MS, readRules, whyUnjudged } from './rules/catalogue.ts';
+export { type Condition, conditionsOf, type Operator } from './rules/conditions.ts';
+export { type RunConfiguration, readConfiguration, readConfiguredRules } from './rules/configuration.ts';
+export {
+  calledFunction,
+  children,
+  type Edit,
+  type Expression,
+  edited,
+  forRangeQuery,
+  isAbsent,
+  type LabelMatcher,
+  labelMatchers,
+  operands,
+  parseExpression,
+  readExpression,
+  type Selector,
+  selectorsOf,
+  textOf,
+} from './rules/expression.ts';
+export { type FileRule, type RuleSource, readRuleFile, rulesYaml, warningsOf } from './rules/file.ts';
+export { HEARTBEAT, withHeartbeats } from './rules/heartbeat.ts';
+export { HomeRules } from './rules/home_rules.ts';
+export { comparisonOf, limitExpression } from './rules/limit.ts';
+export { LINKS, type LinkBases, withLinkBases } from './rules/link_bases.ts';
+export { type ScenarioCheck, scenarioFinder } from './rules/links.ts';
+export { nodeRules } from './rules/node_rules.ts';
+export { lowIsBad } from './rules/required_series.ts';
+export {
+  type AlertingRule,
+  checkJudgeable,
+  definition,
+  dependencies,
+  judgedSpan,
+  needs,
+  parseRules,
+  type RecordingRule,
+  type Rule,
+  type RuleSet,
+  reactionTime,
+  readRuleSources,
+  recordingLag,
+} from './rules/rule_set.ts';
+export { SERIES_FILE, seriesRules } from './rules/series_rules.ts';
+export { shortRange, shortRangeOfNodes } from './rules/short_range.ts';
+export { partsIn, partsOf } from './rules/stretch/parts.ts';
+export { planStretch, type StretchPlan } from './rules/stretch/plan.ts';
+export { type Pace, paceOf, type Reading, rewritten, shortened, variantOf } from './rules/stretch/shorten.ts';
+export type { Traits } from './rules/stretch/traits.ts';
+export {
+  expandTemplate,
+  formatApart,
+  formatRuleValue,
+  isDuration,
+  isMeasure,
+  labelsText,
+  objectiveIn,
+  objectiveText,
+  ruleUnit,
+} from './rules/text.ts';
+export { type Unit, unitOf } from './rules/unit.ts';
+export { decoded, isRelative, type RelativeLink, withLinkTargets } from './runbook_links.ts';
+export { type CatalogueEntry, folderOf, isDrill, type LoadLength, ScenarioCatalogue } from './scenario/catalogue.ts';
+export { plannedSchedule } from './scenario/check_criteria_stretch.ts';
+export type { LoadSource } from './scenario/document.ts';
+export { missingFor, supportedFaults } from './scenario/fault_support.ts';
+export { type LoadedScenario, ScenarioLoader } from './scenario/load.ts';
+export { loadTimeMaxMs } from './scenario/load_plan.ts';
+export { parseLoneFault } from './scenario/lone_fault.ts';
+export { lastHealMs, plannedWindows } from './scenario/planned_faults.ts';
+export type { ScenarioOptions } from './scenario/resolve.ts';
+export { scriptFile } from './scenario/script_file.ts';
+export { needsRate } from './scenario/script_load.ts';
+export type { SimulatorOptions } from './scenario/virtual_time.ts';
+export { ALL_ALIASES, parseYamlText, readYamlText } from './scenario/yaml_text.ts';
+export {
+  homeHere,
+  isBelow,
+  isDownloaded,
+  keepOwnFiles,
+  OWN_FILES_FOLDER,
+  ownFilesOf,
+  type RunLocation,
+} from './system_files.ts';

@@ -1,0 +1,187 @@
+/** The types, names and units that all rooms share. */
+export type { Bench, BenchContext, BenchRegistry, BenchResult, BenchSettings, Metric } from './benchmark.ts';
+export {
+  BRIDGE,
+  type BridgeOrder,
+  type BridgeState,
+  bridgeUrlOf,
+  type Calls,
+  CONNECTIONS_VARIABLE,
+  type ConnectionMethods,
+  LEADER,
+  LEADER_METRIC,
+  LEADS_HEADER,
+  PROBE_LOG,
+  PROBE_PREFIX,
+  rivalsText,
+  type Strain,
+  TIMEOUT_HEADER,
+  VALUE_SIZE_HEADER,
+} from './bridge.ts';
+export type {
+  CheckerName,
+  CheckersRecord,
+  ConvergenceResult,
+  NodeState,
+  OwnCheck,
+  OwnCheckersResult,
+  OwnCheckersSource,
+  StateComparison,
+} from './checkers.ts';
+export { lackOfCores } from './cores.ts';
+export { isTestDrill, LINES_HOME } from './drill.ts';
+export { formatDuration, parseDuration, parsePrometheusDuration } from './duration.ts';
+export { variablesHelp } from './environment.ts';
+export {
+  type ErrorCode,
+  type ErrorRecord,
+  errorRecord,
+  errorText,
+  GamedayError,
+  hasCode,
+  problemsError,
+  recordedError,
+} from './error.ts';
+export { EVIDENCE_TITLES, type Evidence, type EvidenceKind, type Finding } from './evidence.ts';
+export { existingText } from './existing_text.ts';
+export { EXIT, type ExitCode } from './exit_code.ts';
+export { expectedRunMs } from './expected_time.ts';
+export {
+  FAULT_KINDS,
+  FAULTS,
+  type FaultKind,
+  type FileDamage,
+  familyOf,
+  faultOfOwnDisks,
+  type Hook,
+  hasFamily,
+  PARAMETER_NAMES,
+  type ParameterName,
+} from './fault_kinds.ts';
+export { objectiveSpans, objectivesAt } from './fault_objectives.ts';
+export { commaSeparated, duration, integerFrom, share } from './flag_values.ts';
+export { formatClock, formatInstant, formatOffset, formatSeconds, formatValue } from './format.ts';
+export { describeNodes, hostingMistake, processesOf } from './hosting.ts';
+export { INTERRUPTIONS, type InterruptionSignal, interruptedBy, interruption } from './interruption.ts';
+export {
+  assertFitsLoopback,
+  canBeIsolated,
+  FILTER_FAULTS,
+  type FilterFaultKind,
+  isAlwaysIsolated,
+  isFilterFault,
+  isolationOf,
+  losesPacketsOnlyIfIsolated,
+} from './isolation.ts';
+export { jobMatcher } from './jobs.ts';
+export { parseLabels } from './kubernetes_labels.ts';
+export { type DialledLink, dialledLinks, hasLinks, type Link } from './links.ts';
+export { baseUrl, instanceOf, urlOf, withCredentials, withoutPassword } from './node_address.ts';
+export { nodeFinder } from './node_finder.ts';
+export { cadenceMs, SCRAPES, slowestCadenceMs } from './observed.ts';
+export { type Asked, isAutomatic, isOwnRule, NODE_ALERT, OTHERS, withOthers } from './other_alerts.ts';
+export { changesNode, type DiskFault, whyNotDuring, whyUnstrikable } from './overlap.ts';
+export type { Notification, PagingRecord, RoutedAlert, Routing } from './paging.ts';
+export { changedParameters, describeValues, parameterValues, setWords, unknownParameter } from './parameters.ts';
+export { fastestPeak, type PeakRecord, type PeakStep, speedRatio } from './peak.ts';
+export {
+  losesNodes,
+  lostBy,
+  lostNodes,
+  mayStayUnhealed,
+  recoveryStart,
+  remainingNodes,
+  stopsNodes,
+} from './permanent_faults.ts';
+export { formatProblem, type Problem } from './problems.ts';
+export { processesIn, roundingOf, shareOf } from './process_share.ts';
+export { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric, withCausesOnce } from './reasons.ts';
+export {
+  type Change,
+  describeFaultRecord,
+  type ExistingRecord,
+  type FaultRecord,
+  injectionName,
+  type KubernetesRecord,
+  loadedMs,
+  type NodeRecord,
+  type Pause,
+  type PhaseName,
+  plannedInjections,
+  type RemoteWriteRecord,
+  RUN_FILES,
+  type RunRecord,
+  sampledText,
+} from './record.ts';
+export { backendFactsOf, backendOf, flagWords, kubernetesFacts, repeatCommand, runCommandText } from './repetition.ts';
+export { runbookFor } from './runbook_text.ts';
+export {
+  assignments,
+  expanded,
+  type KnownCluster,
+  runbookVariables,
+  usedIn,
+  type Variables,
+} from './runbook_variables.ts';
+export { hasFailedToHeal, lastingDamage, NOT_HEALED, tookEffect } from './safety.ts';
+export {
+  type AlertNotJudged,
+  type ClosedLoad,
+  type Criterion,
+  describeParameters,
+  type FaultGroup,
+  type FaultParameters,
+  type FaultPlan,
+  isExcused,
+  LATENCY_OBJECTIVE,
+  type LoadPlan,
+  type Objective,
+  type OtherAlerts,
+  objectiveMetricName,
+  percent,
+  type Scenario,
+  type SimulatorPlan,
+} from './scenario.ts';
+export {
+  lastingMs,
+  noticeMs,
+  QUERY_OFFSET_MS,
+  RESULTS_SEEN_MS,
+  SCRAPE_MS,
+  type ScrapeTimes,
+  scrapeTimes,
+} from './scrape_times.ts';
+export { COMPOSE_SECRET, hasSecret, newSecret, secretFrom, withoutSecrets } from './secret.ts';
+export { historyFile, loadFiles, type Segment, segmentFiles } from './segment.ts';
+export { pathFrom, shellWord } from './shell_word.ts';
+export { sidecarName } from './sidecar_name.ts';
+export type { Resource, Second, SimulationFigures } from './simulation.ts';
+export { firstWhere, Overlaps } from './span_overlaps.ts';
+export { cutTo, intersect, lengthOf, longest, spansOfSamples, subtract, union } from './spans.ts';
+export { mean } from './statistics.ts';
+export { REMAINS_GRACE_MS, stopTimeoutMs } from './stop_timeout.ts';
+export { meansSame, ownTargets, QUORUM_TARGETS, quorumOf, quorumSize, type Targeted } from './targets.ts';
+export type { SlowTraces, TraceSpan, Waterfall } from './traces.ts';
+export { ADDRESS_TAG, OUTSIDE_LOAD } from './traffic.ts';
+export type { Objection, TrialResult } from './trial.ts';
+export { TRIAL_FAULTS } from './trial_faults.ts';
+export {
+  durationLiteral,
+  parseDataRate,
+  parseObjective,
+  parseOffset,
+  parsePercent,
+  parseRate,
+  parseSize,
+} from './units.ts';
+export {
+  type AlertLeftOut,
+  blindSpotsOf,
+  type CriterionResult,
+  type Grid,
+  type Interval,
+  type Result,
+  type Span,
+  type StretchedRule,
+  type Verdict,
+} from './verdict.ts';

@@ -1,0 +1,35 @@
+/** Writes and serves the pages of a run. */
+export { describeExample } from './anomaly.ts';
+export { withShortValues } from './checkers.ts';
+export type { ComparedFigure, Comparison } from './comparison.ts';
+export { type Figures, readFigures } from './figures.ts';
+export {
+  explainOutcome,
+  loadStart,
+  OUTCOMES,
+  type Outcome,
+  outcomeOf,
+  pausesText,
+  progressText,
+  reportWindow,
+  spanText,
+} from './input.ts';
+export { noteFault } from './live/faults_by_hand.ts';
+export { LiveView, type LiveViewEvent } from './live/run_view.ts';
+export { standingPage } from './live/standing_page.ts';
+export { firingName } from './live/state.ts';
+export {
+  findTraffic,
+  LATE_MS,
+  presentRates,
+  QUANTILES,
+  type Traffic,
+  trafficOfLoad,
+  trafficOfNodes,
+} from './live/traffic.ts';
+export { serveReport } from './open.ts';
+export { loadAssets } from './page/assets.ts';
+export { renderFrame } from './page/frame.ts';
+export { renderTable } from './page/table.ts';
+export { compareStoredRuns, reportRun } from './stored_run.ts';
+export { describeSlowTraces } from './waterfall.ts';
