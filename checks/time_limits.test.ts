@@ -11,5 +11,5 @@ test('only `withTimeLimit` combines a timeout with another signal: Node 20 can c
     return /AbortSignal\.any\(/.test(source) && /AbortSignal\.timeout\(/.test(source);
   });
   // An example imports only what the package exports, so it keeps its timeout alive by itself.
-  expect(combining.toSorted()).toEqual(['examples/etcd/checked.ts', 'basics/time_limit.ts']);
+  expect(combining.toSorted()).toEqual(['basics/time_limit.ts', 'examples/etcd/checked.ts']);
 });

@@ -10,7 +10,7 @@ jest.unstable_mockModule('./user.ts', () => ({ StoreUser: class {} }));
 const { RegisterStore } = await import('./register.ts');
 
 // The template names its types by their place in a user's folder, so the compiler must not follow this import.
-const TEMPLATE = '../../orchestrator/home/init/templates/loadtests/client.ts';
+const TEMPLATE = '../../orchestrator/init/templates/loadtests/client.ts';
 const { client: ofInit } = (await import(TEMPLATE)) as { client: RegisterClient };
 
 /** Gives only the fields that a reply must have. */

@@ -96,7 +96,8 @@ export class StandingNodes {
   }
 
   /** Starts one stopped node, or an empty one in its place, and waits until it is ready. It keeps running even if the wait fails. */
-  async startNode(index: number, { signal = new AbortController().signal, isReplaced = false } = {}): Promise<void> {
+  async startNode(index: number, options: { signal?: AbortSignal; isReplaced?: boolean } = {}): Promise<void> {
+    const { signal = new AbortController().signal, isReplaced = false } = options;
     const node = this.nodes[index]!;
     await this.#launch(node, isReplaced);
     node.release();

@@ -9,7 +9,7 @@ const { exports } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
   readonly exports: Readonly<Record<string, string | { readonly default: string }>>;
 };
 
-/** The file of each export of package.json: `{ 'gameday/script': '/…/kit/script.ts' }`. In a clone these are the sources. */
+/** The file of each export of package.json: `{ 'gameday/script': '/…/api/script.ts' }`. In a clone these are the sources. */
 export const OWN_MODULES: Readonly<Record<string, string>> = Object.fromEntries(
   Object.entries(exports).flatMap(([path, target]) => {
     if (typeof target === 'string' || path.includes('*')) return [];
