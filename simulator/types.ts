@@ -202,6 +202,11 @@ export class InvariantError extends Error {
   }
 }
 
+/** Throws the failure of an invariant of safety. */
+export function violated(invariant: string, message: string): never {
+  throw new InvariantError('safety', invariant, message);
+}
+
 /**
  * A system under simulation: it owns the nodes, runs their cores, and turns what they put out into calls of `World`. The engine calls it
  * once for each event. Nothing it does may depend on anything but these calls.

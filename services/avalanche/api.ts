@@ -70,7 +70,9 @@ export interface LedgerPage {
 
 export interface PeerView {
   readonly process: number;
+  /** HOST:PORT */
   readonly address: string;
+  /** Whether the peer takes frames. */
   readonly connected: boolean;
   /** The group that TLS has negotiated for the key exchange; null while there is no connection. */
   readonly group: string | null;

@@ -1,25 +1,15 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { deferred } from '../../basics/deferred.ts';
-import { addFaultRoutes } from '../kit/admin_routes.ts';
 import { errorBody, ServiceError } from '../kit/errors.ts';
-import { type AppOptions, createApp } from '../kit/http.ts';
 import { sendError } from '../kit/http_errors.ts';
+import { createNodeApp, type NodeAppOptions } from '../kit/node_app.ts';
 import { requestOptions } from '../kit/request_options.ts';
 import { BodyError } from '../kit/request_text.ts';
 import type { AvalancheNodeApi, BatchItem, TransactionBody, TransactionView, WaitFor } from './api.ts';
-import type { AvalancheConfig } from './config.ts';
-import type { AvalancheFaults } from './faults/avalanche_faults.ts';
-import { faultSetSchema } from './faults/fault_set.ts';
+import { faultSetSchema, type Misbehaviour } from './faults/fault_set.ts';
 import { misbehaving } from './faults/misbehaving_node.ts';
 import { ageMsOf } from './request_start.ts';
 import * as schemas from './schemas.ts';
-
-export interface AvalancheAppOptions extends Pick<AppOptions, 'logger' | 'metrics' | 'tracing'> {
-  readonly config: Pick<AvalancheConfig, 'nodeId' | 'adminToken' | 'requestsMax'>;
-  readonly node: AvalancheNodeApi;
-  /** Only with `--faults`. */
-  readonly faults?: Pick<AvalancheFaults, 'set' | 'apply' | 'misbehaves'> | null;
-}
 
 type SubmissionBody = TransactionBody | { readonly transactions: readonly TransactionBody[] };
 
@@ -30,18 +20,11 @@ interface Waiting {
 const ACCEPTED = 202;
 
 /** The HTTP interface of a process. */
-export async function createAvalancheApp({
-  config,
-  node: honest,
-  logger,
-  metrics,
-  tracing = null,
-  faults = null,
-}: AvalancheAppOptions): Promise<FastifyInstance> {
-  const { requestsMax, nodeId, adminToken } = config;
-  const node = faults === null ? honest : misbehaving(honest, faults.misbehaves);
-  const { formats } = schemas;
-  const app = await createApp({ logger, metrics, ready: () => node.ready(), requestsMax, nodeId, tracing, formats });
+export async function createAvalancheApp(
+  options: NodeAppOptions<AvalancheNodeApi, Misbehaviour>,
+): Promise<FastifyInstance> {
+  const node = options.faults ? misbehaving(options.node, options.faults.misbehaves) : options.node;
+  const app = await createNodeApp(options, faultSetSchema, { formats: schemas.formats });
   const waiter = waiters(app, node);
   app.post<Waiting & { Body: SubmissionBody }>(
     '/transactions',
@@ -100,7 +83,6 @@ export async function createAvalancheApp({
   );
   app.get('/status', async () => node.status());
   app.get('/peers', async () => ({ peers: node.peers() }));
-  if (adminToken !== null && faults !== null) addFaultRoutes(app, faults, adminToken, faultSetSchema);
   return app;
 }
 

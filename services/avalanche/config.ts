@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { type Parsed, parseConfiguration, type Values } from '../kit/configuration.ts';
+import { type Environment, invalid, type ParsedConfig, parseConfiguration, type Values } from '../kit/configuration.ts';
 import { NODE_SCHEMA } from './flags.ts';
 import { defaultMeshMax } from './transport/tls/grid.ts';
 
@@ -32,15 +32,8 @@ export interface AvalancheConfig
   readonly adminToken: string | null;
 }
 
-type ParsedConfig =
-  | { readonly kind: 'config'; readonly config: AvalancheConfig }
-  | Exclude<Parsed<typeof NODE_SCHEMA>, { kind: 'values' }>;
-
 /** Flags over environment over defaults, checked and completed. */
-export function parseAvalancheConfig(
-  argv: readonly string[],
-  environment: Readonly<Record<string, string | undefined>>,
-): ParsedConfig {
+export function parseAvalancheConfig(argv: readonly string[], environment: Environment): ParsedConfig<AvalancheConfig> {
   const parsed = parseConfiguration(NODE_SCHEMA, argv, environment);
   if (parsed.kind !== 'values') return parsed;
   const { peers, peerPort, meshMax, dataDir, sharedDir, adminToken, faults, ...others } = parsed.values;
@@ -68,10 +61,6 @@ export function parseAvalancheConfig(
     adminToken: faults ? adminToken! : null,
   };
   return { kind: 'config', config };
-}
-
-function invalid(message: string): { readonly kind: 'invalid'; readonly message: string } {
-  return { kind: 'invalid', message };
 }
 
 /** Null when the text is no address. */

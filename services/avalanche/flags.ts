@@ -1,5 +1,5 @@
 import type { ConfigurationSchema } from '../kit/configuration.ts';
-import { FAULT_SETTINGS, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
+import { FAULT_SETTINGS, PORT, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
 import { UNFINISHED_MAX } from './host/parameters.ts';
 import { TRANSPORTS } from './transport/choice.ts';
 import { MESH_MAX_PER_NODE } from './transport/tls/grid.ts';
@@ -33,14 +33,8 @@ export const NODE_SCHEMA = {
       placeholder: 'V',
       description: 'Number of nodes in each process, the same for all: process P has nodes P·V to P·V + V − 1',
     },
-    port: { type: 'integer', minimum: 1, maximum: 65_535, placeholder: 'PORT', description: 'Port for clients' },
-    peerPort: {
-      type: 'integer',
-      minimum: 1,
-      maximum: 65_535,
-      placeholder: 'PORT',
-      description: 'Port for other processes (default: from --peers)',
-    },
+    port: PORT,
+    peerPort: { ...PORT, description: 'Port for other processes (default: from --peers)' },
     peers: {
       type: 'string',
       minLength: 1,

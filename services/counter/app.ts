@@ -1,33 +1,17 @@
 import type { FastifyInstance } from 'fastify';
-import { addFaultRoutes } from '../kit/admin_routes.ts';
-import { type AppOptions, createApp } from '../kit/http.ts';
+import { createNodeApp, type NodeAppOptions } from '../kit/node_app.ts';
 import { requestOptions } from '../kit/request_options.ts';
 import type { CounterNodeApi } from './api.ts';
-import type { CounterConfig } from './config.ts';
-import type { CounterFaults } from './faults/counter_faults.ts';
-import { faultSetSchema } from './faults/fault_set.ts';
+import { faultSetSchema, type Misbehaviour } from './faults/fault_set.ts';
 import { misbehaving } from './faults/misbehaving_node.ts';
 import * as schemas from './schemas.ts';
 
-export interface CounterAppOptions extends Pick<AppOptions, 'logger' | 'metrics' | 'tracing'> {
-  readonly config: Pick<CounterConfig, 'nodeId' | 'adminToken' | 'requestsMax'>;
-  readonly node: CounterNodeApi;
-  /** Only with `--faults`. */
-  readonly faults?: Pick<CounterFaults, 'set' | 'apply' | 'misbehaves'> | null;
-}
-
 /** The HTTP interface of a node. */
-export async function createCounterApp({
-  config,
-  node: honest,
-  logger,
-  metrics,
-  tracing = null,
-  faults = null,
-}: CounterAppOptions): Promise<FastifyInstance> {
-  const node = faults === null ? honest : misbehaving(honest, faults.misbehaves);
-  const { requestsMax, nodeId, adminToken } = config;
-  const app = await createApp({ logger, metrics, ready: () => node.ready(), requestsMax, nodeId, tracing });
+export async function createCounterApp(
+  options: NodeAppOptions<CounterNodeApi, Misbehaviour>,
+): Promise<FastifyInstance> {
+  const node = options.faults ? misbehaving(options.node, options.faults.misbehaves) : options.node;
+  const app = await createNodeApp(options, faultSetSchema);
   for (const [verb, sign] of [
     ['increment', 1],
     ['decrement', -1],
@@ -60,6 +44,5 @@ export async function createCounterApp({
     },
   );
   app.get('/status', async () => node.status());
-  if (adminToken !== null && faults !== null) addFaultRoutes(app, faults, adminToken, faultSetSchema);
   return app;
 }

@@ -5,6 +5,7 @@ import { jetstreamManager } from '@nats-io/jetstream';
 import { Objm } from '@nats-io/obj';
 import { connect } from '@nats-io/transport-node';
 import { until } from '../../basics/until.ts';
+import type { Flags } from '../kit/testing/node_process.ts';
 import { backUp, restore } from './testing/backup.ts';
 import { CounterCluster } from './testing/counter_cluster.ts';
 import type { CounterProcess } from './testing/counter_process.ts';
@@ -14,16 +15,12 @@ const at = { client: cluster.client, manager: await jetstreamManager(cluster.cli
 
 afterAll(() => cluster.close());
 
-function node(id: number, stream: string, flags: Readonly<Record<string, string | number>> = {}): CounterProcess {
+function node(id: number, stream: string, flags: Flags = {}): CounterProcess {
   return cluster.node(id, stream, { 'snapshot-messages': 10, ...flags });
 }
 
 /** A stream of which snapshots hold the first part alone. */
-async function count(
-  stream: string,
-  place = at,
-  flags: Readonly<Record<string, string | number>> = {},
-): Promise<CounterProcess> {
+async function count(stream: string, place = at, flags: Flags = {}): Promise<CounterProcess> {
   const { client, manager } = place;
   const first = await node(0, stream, flags).ready();
   for (let i = 0; i < 35; i++) await first.add('c', 1);

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { type Parsed, parseConfiguration, type Values } from '../kit/configuration.ts';
+import { type Environment, invalid, type ParsedConfig, parseConfiguration, type Values } from '../kit/configuration.ts';
 import { COUNTER_SCHEMA } from './flags.ts';
 
 type CounterValues = Values<typeof COUNTER_SCHEMA>;
@@ -14,19 +14,12 @@ export interface CounterConfig extends Omit<CounterValues, 'nats' | 'dataDir' | 
   readonly adminToken: string | null;
 }
 
-export type ParsedCounterConfig =
-  | { readonly kind: 'config'; readonly config: CounterConfig }
-  | Exclude<Parsed<typeof COUNTER_SCHEMA>, { kind: 'values' }>;
-
 /** Flags over environment over defaults, checked and completed. */
-export function parseCounterConfig(
-  argv: readonly string[],
-  environment: Readonly<Record<string, string | undefined>>,
-): ParsedCounterConfig {
+export function parseCounterConfig(argv: readonly string[], environment: Environment): ParsedConfig<CounterConfig> {
   const parsed = parseConfiguration(COUNTER_SCHEMA, argv, environment);
   if (parsed.kind !== 'values') return parsed;
   const message = mistake(parsed.values);
-  if (message !== null) return { kind: 'invalid', message };
+  if (message !== null) return invalid(message);
   const { nats, dataDir, faults, adminToken, ...others } = parsed.values;
   const config: CounterConfig = {
     ...others,

@@ -1,5 +1,5 @@
 import type { ConfigurationSchema } from '../kit/configuration.ts';
-import { FAULT_SETTINGS, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
+import { FAULT_SETTINGS, PORT, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
 
 /** The flags of `counter_node`, their variables and defaults. */
 export const COUNTER_SCHEMA = {
@@ -20,7 +20,7 @@ export const COUNTER_SCHEMA = {
       placeholder: 'N',
       description: 'Number of this node; each node of a stream needs its own',
     },
-    port: { type: 'integer', minimum: 1, maximum: 65_535, placeholder: 'PORT', description: 'Port for clients' },
+    port: PORT,
     nats: {
       type: 'string',
       minLength: 1,

@@ -1,9 +1,6 @@
 /** The program `counter_node`: the only file of this system that reads the environment, handles signals and listens. */
-import { randomInt } from 'node:crypto';
-import type { Metrics } from '../../basics/metrics.ts';
-import { Prng } from '../../basics/prng.ts';
 import { VERSION } from '../../basics/version.ts';
-import type { Logger } from '../kit/logger.ts';
+import { seededFaultParts } from '../kit/fault_switches.ts';
 import { startMonitoring } from '../kit/monitoring.ts';
 import { type Running, runProgram } from '../kit/program.ts';
 import { createCounterApp } from './app.ts';
@@ -22,7 +19,7 @@ await runProgram({
 async function open(config: CounterConfig, running: Running): Promise<void> {
   const { version, logger, lifecycle, onFailure } = running;
   const { metrics, tracing } = await startMonitoring(config, running);
-  const faults = config.adminToken === null ? null : createFaults(logger, metrics);
+  const faults = config.adminToken === null ? null : new CounterFaults(seededFaultParts(logger, metrics));
   const node = await CounterNode.open(config, {
     logger,
     metrics,
@@ -36,10 +33,4 @@ async function open(config: CounterConfig, running: Running): Promise<void> {
   lifecycle.opened('app', () => app.close());
   const url = await app.listen({ host: config.host, port: config.port });
   logger.info({ url, nats: config.servers, data: config.dataDirectory }, 'listening');
-}
-
-function createFaults(logger: Logger, metrics: Metrics): CounterFaults {
-  const seed = randomInt(2 ** 32);
-  logger.warn({ seed }, 'faults can be injected at this node: PUT /_gameday/faults');
-  return new CounterFaults({ logger, metrics, random: new Prng(seed) });
 }

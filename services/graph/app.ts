@@ -1,46 +1,20 @@
 import type { FastifyInstance } from 'fastify';
-import { addFaultRoutes } from '../kit/admin_routes.ts';
-import { type AppOptions, createApp } from '../kit/http.ts';
+import { createNodeApp, type NodeAppOptions } from '../kit/node_app.ts';
 import type { GraphNodeApi } from './api.ts';
 import { changeRoutes, TIME } from './change_routes.ts';
-import type { GraphConfig } from './config.ts';
 import type { ElementKind } from './core/operation.ts';
 import type { ListQuery } from './core/replica.ts';
-import { faultSetSchema } from './faults/fault_set.ts';
-import type { GraphFaults } from './faults/graph_faults.ts';
+import { faultSetSchema, type Misbehaviour } from './faults/fault_set.ts';
 import { misbehaving } from './faults/misbehaving_node.ts';
 import * as schemas from './schemas.ts';
 
-export interface GraphAppOptions extends Pick<AppOptions, 'logger' | 'metrics' | 'tracing'> {
-  readonly config: Pick<GraphConfig, 'nodeId' | 'adminToken' | 'requestsMax'>;
-  readonly node: GraphNodeApi;
-  /** Only with `--faults`. */
-  readonly faults?: Pick<GraphFaults, 'set' | 'apply' | 'misbehaves'> | null;
-}
-
 /** The HTTP interface of a node. */
-export async function createGraphApp({
-  config,
-  node: honest,
-  logger,
-  metrics,
-  tracing = null,
-  faults = null,
-}: GraphAppOptions): Promise<FastifyInstance> {
-  const node = faults === null ? honest : misbehaving(honest, faults.misbehaves);
-  const { requestsMax, nodeId, adminToken } = config;
+export async function createGraphApp(options: NodeAppOptions<GraphNodeApi, Misbehaviour>): Promise<FastifyInstance> {
+  const node = options.faults ? misbehaving(options.node, options.faults.misbehaves) : options.node;
+  const { nodeId } = options.config;
   const health = () => ({ nodeId, healthy: true, sync: node.sync(), stats: node.stats() });
   const fastRoutes = [...changeRoutes(node, 'node', schemas.nodeBody), ...changeRoutes(node, 'edge', schemas.edgeBody)];
-  const app = await createApp({
-    logger,
-    metrics,
-    ready: () => node.ready(),
-    requestsMax,
-    nodeId,
-    tracing,
-    health,
-    fastRoutes,
-  });
+  const app = await createNodeApp(options, faultSetSchema, { health, fastRoutes });
   addReadRoutes(app, node, 'node', schemas.nodeQuery);
   addReadRoutes(app, node, 'edge', schemas.edgeQuery);
   app.get<{ Querystring: { limit: number } }>(
@@ -68,7 +42,6 @@ export async function createGraphApp({
   });
   app.get('/stats', async () => ({ nodeId, stats: node.stats(), syncStatus: node.sync() }));
   app.get('/status', async () => node.status());
-  if (adminToken !== null && faults !== null) addFaultRoutes(app, faults, adminToken, faultSetSchema);
   return app;
 }
 

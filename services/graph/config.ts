@@ -1,10 +1,9 @@
 import { resolve } from 'node:path';
-import { type Parsed, parseConfiguration, type Values } from '../kit/configuration.ts';
+import { type Environment, invalid, type ParsedConfig, parseConfiguration, type Values } from '../kit/configuration.ts';
 import { NODE_SCHEMA, RELAY_SCHEMA } from './flags.ts';
 
 type NodeValues = Values<typeof NODE_SCHEMA>;
 type RelayValues = Values<typeof RELAY_SCHEMA>;
-type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Everything a node needs to know, checked. */
 export interface GraphConfig extends Omit<NodeValues, 'peers' | 'relayToken' | 'dataDir' | 'adminToken' | 'faults'> {
@@ -23,15 +22,8 @@ export interface RelayConfig extends Omit<RelayValues, 'token'> {
   readonly token: string | null;
 }
 
-type ParsedConfig<Config, Schema extends typeof NODE_SCHEMA | typeof RELAY_SCHEMA> =
-  | { readonly kind: 'config'; readonly config: Config }
-  | Exclude<Parsed<Schema>, { kind: 'values' }>;
-
 /** Flags over environment over defaults, checked and completed. */
-export function parseGraphConfig(
-  argv: readonly string[],
-  environment: Environment,
-): ParsedConfig<GraphConfig, typeof NODE_SCHEMA> {
+export function parseGraphConfig(argv: readonly string[], environment: Environment): ParsedConfig<GraphConfig> {
   const parsed = parseConfiguration(NODE_SCHEMA, argv, environment);
   if (parsed.kind !== 'values') return parsed;
   const { peers, relayToken, dataDir, adminToken, faults, ...others } = parsed.values;
@@ -57,10 +49,7 @@ export function parseGraphConfig(
   return { kind: 'config', config };
 }
 
-export function parseRelayConfig(
-  argv: readonly string[],
-  environment: Environment,
-): ParsedConfig<RelayConfig, typeof RELAY_SCHEMA> {
+export function parseRelayConfig(argv: readonly string[], environment: Environment): ParsedConfig<RelayConfig> {
   const parsed = parseConfiguration(RELAY_SCHEMA, argv, environment);
   if (parsed.kind !== 'values') return parsed;
   const { token, ...others } = parsed.values;
@@ -69,10 +58,6 @@ export function parseRelayConfig(
       `--host ${others.host} accepts connections from other machines: requires --token or $GUN_TOKEN, the same at every node`,
     );
   return { kind: 'config', config: { ...others, token: token ?? null } };
-}
-
-function invalid(message: string): { readonly kind: 'invalid'; readonly message: string } {
-  return { kind: 'invalid', message };
 }
 
 function isLoopback(host: string): boolean {

@@ -1,5 +1,5 @@
 import type { ConfigurationSchema } from '../kit/configuration.ts';
-import { FAULT_SETTINGS, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
+import { FAULT_SETTINGS, PORT, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
 
 /** The flags of `graph_node`, their variables and defaults. */
 export const NODE_SCHEMA = {
@@ -21,14 +21,7 @@ export const NODE_SCHEMA = {
       placeholder: 'NAME',
       description: 'Name of this node: letters, digits, - and _; each node of a graph needs its own',
     },
-    port: {
-      type: 'integer',
-      minimum: 1,
-      maximum: 65_535,
-      environment: ['PORT'],
-      placeholder: 'PORT',
-      description: 'Port for clients',
-    },
+    port: { ...PORT, environment: ['PORT'] },
     peers: {
       type: 'string',
       default: 'http://127.0.0.1:8765/gun',
@@ -89,15 +82,7 @@ export const RELAY_SCHEMA = {
   required: [],
   examples: ['graph_relay', 'GUN_TOKEN=$(openssl rand -hex 16) graph_relay --host 0.0.0.0'],
   settings: {
-    port: {
-      type: 'integer',
-      minimum: 1,
-      maximum: 65_535,
-      default: 8765,
-      environment: ['PORT'],
-      placeholder: 'PORT',
-      description: 'Port for nodes',
-    },
+    port: { ...PORT, default: 8765, environment: ['PORT'], description: 'Port for nodes' },
     token: {
       type: 'string',
       minLength: 16,

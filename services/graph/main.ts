@@ -1,9 +1,6 @@
 /** The program `graph_node`: reads the environment, handles signals and listens. */
-import { randomInt } from 'node:crypto';
-import type { Metrics } from '../../basics/metrics.ts';
-import { Prng } from '../../basics/prng.ts';
 import { VERSION } from '../../basics/version.ts';
-import type { Logger } from '../kit/logger.ts';
+import { seededFaultParts } from '../kit/fault_switches.ts';
 import { startMonitoring } from '../kit/monitoring.ts';
 import { type Running, runProgram } from '../kit/program.ts';
 import { createGraphApp } from './app.ts';
@@ -22,7 +19,7 @@ await runProgram({
 async function open(config: GraphConfig, running: Running): Promise<void> {
   const { version, logger, lifecycle, onFailure } = running;
   const { metrics, tracing } = await startMonitoring(config, running, { hasOwnExemplars: true });
-  const faults = config.adminToken === null ? null : createFaults(logger, metrics);
+  const faults = config.adminToken === null ? null : new GraphFaults(seededFaultParts(logger, metrics));
   const { GraphNode } = await greeted(logger, () => import('./node.ts'));
   const node = await GraphNode.open(config, {
     logger,
@@ -36,10 +33,4 @@ async function open(config: GraphConfig, running: Running): Promise<void> {
   lifecycle.opened('app', () => app.close());
   const url = await app.listen({ host: config.host, port: config.port });
   logger.info({ url, relays: config.relays, data: config.dataDirectory }, 'listening');
-}
-
-function createFaults(logger: Logger, metrics: Metrics): GraphFaults {
-  const seed = randomInt(2 ** 32);
-  logger.warn({ seed }, 'faults can be injected at this node: PUT /_gameday/faults');
-  return new GraphFaults({ logger, metrics, random: new Prng(seed) });
 }

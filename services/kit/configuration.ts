@@ -56,12 +56,23 @@ export type Values<S extends ConfigurationSchema> = {
     | (S['settings'][K] extends { default: unknown } ? never : K extends S['required'][number] ? never : undefined);
 };
 
-export type Parsed<S extends ConfigurationSchema> =
-  | { readonly kind: 'values'; readonly values: Values<S> }
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** A command line that ends the program instead of starting it. */
+type Ending =
   | { readonly kind: 'help'; readonly text: string }
   | { readonly kind: 'version' }
   /** The program exits with 2. */
   | { readonly kind: 'invalid'; readonly message: string };
+
+type Parsed<S extends ConfigurationSchema> = { readonly kind: 'values'; readonly values: Values<S> } | Ending;
+
+/** The result after a program has checked the values against each other, and completed them. */
+export type ParsedConfig<Config> = { readonly kind: 'config'; readonly config: Config } | Ending;
+
+export function invalid(message: string): Ending {
+  return { kind: 'invalid', message };
+}
 
 /**
  * Takes each value from its flag, else its variable, else its default, and validates it. It does not read `process`.
@@ -70,15 +81,15 @@ export type Parsed<S extends ConfigurationSchema> =
 export function parseConfiguration<S extends ConfigurationSchema>(
   schema: S,
   argv: readonly string[],
-  environment: Readonly<Record<string, string | undefined>>,
+  environment: Environment,
 ): Parsed<S> {
   const flags = readFlags(schema, argv);
-  if (typeof flags === 'string') return { kind: 'invalid', message: flags };
+  if (typeof flags === 'string') return invalid(flags);
   if (flags.has('help')) return { kind: 'help', text: helpText(schema) };
   if (flags.has('version')) return { kind: 'version' };
   const { values, origins } = collectValues(schema, flags, environment);
   const message = firstViolation(schema, values, origins);
-  return message === null ? { kind: 'values', values: values as Values<S> } : { kind: 'invalid', message };
+  return message === null ? { kind: 'values', values: values as Values<S> } : invalid(message);
 }
 
 export function helpText(schema: ConfigurationSchema): string {
@@ -174,7 +185,7 @@ interface Collected {
 function collectValues(
   schema: ConfigurationSchema,
   flags: ReadonlyMap<string, string>,
-  environment: Readonly<Record<string, string | undefined>>,
+  environment: Environment,
 ): Collected {
   const values: Record<string, unknown> = {};
   const origins: Record<string, string> = {};

@@ -1,6 +1,7 @@
+import { randomInt } from 'node:crypto';
 import type { NodeFaultSet } from '../../api/system.ts';
 import type { Metrics } from '../../basics/metrics.ts';
-import type { Prng } from '../../basics/prng.ts';
+import { Prng } from '../../basics/prng.ts';
 import type { Logger } from './logger.ts';
 
 export interface FaultSwitchesParts {
@@ -8,6 +9,13 @@ export interface FaultSwitchesParts {
   readonly metrics: Metrics;
   /** Decides which messages are lost, duplicated or reordered. */
   readonly random: Prng;
+}
+
+/** Draws the seed of a node's faults, and warns in the log that the node takes faults. */
+export function seededFaultParts(logger: Logger, metrics: Metrics): FaultSwitchesParts {
+  const seed = randomInt(2 ** 32);
+  logger.warn({ seed }, 'faults can be injected at this node: PUT /_gameday/faults');
+  return { logger, metrics, random: new Prng(seed) };
 }
 
 /** A reordered message is delayed by this long. */
@@ -59,15 +67,19 @@ export class FaultSwitches<Misbehaviour extends string> {
     if (random.float() < duplicate) next(message);
   }
 
-  #show(): void {
+  /** Returns whether each kind of fault is active. The constructor calls it, so an override may read only `set`. */
+  protected activeKinds(): Readonly<Record<string, boolean>> {
     const { messages = {}, clock = {} } = this.#set;
-    const strengths = {
-      message_loss: messages.loss ?? 0,
-      message_duplication: messages.duplicate ?? 0,
-      message_reordering: messages.reorder ?? 0,
-      clock_skew: Math.abs(clock.skew_ms ?? 0),
+    return {
+      message_loss: (messages.loss ?? 0) > 0,
+      message_duplication: (messages.duplicate ?? 0) > 0,
+      message_reordering: (messages.reorder ?? 0) > 0,
+      clock_skew: (clock.skew_ms ?? 0) !== 0 || (clock.rate ?? 1) !== 1,
     };
-    for (const [kind, strength] of Object.entries(strengths)) this.#active.set({ kind }, strength > 0 ? 1 : 0);
+  }
+
+  #show(): void {
+    for (const [kind, isActive] of Object.entries(this.activeKinds())) this.#active.set({ kind }, isActive ? 1 : 0);
     for (const kind of this.#misbehaviours) this.#active.set({ kind }, this.misbehaves(kind) ? 1 : 0);
   }
 }

@@ -10,6 +10,14 @@ export const REQUESTS_MAX = {
   description: 'Maximum number of concurrent requests; further ones are refused with OVERLOADED',
 } as const satisfies Setting;
 
+export const PORT = {
+  type: 'integer',
+  minimum: 1,
+  maximum: 65_535,
+  placeholder: 'PORT',
+  description: 'Port for clients',
+} as const satisfies Setting;
+
 export const TRACE_SETTINGS = {
   otlpEndpoint: {
     type: 'string',

@@ -1,5 +1,7 @@
 /** The code that all node programs share: help, version, usage errors, logging, signals and clean shutdown. */
+
 import module from 'node:module';
+import type { ParsedConfig } from './configuration.ts';
 import { Lifecycle } from './lifecycle.ts';
 import { createLogger, type Logger, type LogLevel } from './logger.ts';
 import { startFailure } from './start_failure.ts';
@@ -32,11 +34,7 @@ export interface NodeProgram<Config> {
   /** Every line of the log names the system. */
   readonly system: string;
   readonly version: string;
-  readonly parsed:
-    | { readonly kind: 'help'; readonly text: string }
-    | { readonly kind: 'version' }
-    | { readonly kind: 'invalid'; readonly message: string }
-    | { readonly kind: 'config'; readonly config: Config };
+  readonly parsed: ParsedConfig<Config>;
   /** Resolves once the node listens; rejects if it cannot start. */
   readonly open: (config: Config, running: Running) => Promise<void>;
   /** Advice for a port that is in use: the flag that sets it (`--port` by default), and anything else to change. */

@@ -1,6 +1,12 @@
 import { join, resolve } from 'node:path';
-import { flagOf, type Parsed, parseConfiguration, type Values } from '../kit/configuration.ts';
-import type { LogLevel } from '../kit/logger.ts';
+import {
+  type Environment,
+  flagOf,
+  invalid,
+  type ParsedConfig,
+  parseConfiguration,
+  type Values,
+} from '../kit/configuration.ts';
 import {
   AddressError,
   type InitialMember,
@@ -13,12 +19,12 @@ import {
 } from './addresses.ts';
 import { KV_SCHEMA } from './flags.ts';
 
-/** Everything a node needs to know, checked. */
-export interface KvConfig {
-  readonly nodeId: number;
-  /** The interface of both listeners. */
-  readonly host: string;
-  readonly port: number;
+type KvValues = Values<typeof KV_SCHEMA>;
+type AddressSetting = 'peers' | 'join' | 'dial' | 'advertiseHost' | 'peerPort';
+
+/** The checked configuration of a node. */
+export interface KvConfig
+  extends Omit<KvValues, AddressSetting | 'baseDir' | 'dataDir' | 'faults' | 'adminToken' | 'otlpEndpoint'> {
   readonly peerPort: number;
   /** The address that other nodes and clients use; the same as in `members`. */
   readonly address: MemberAddress;
@@ -31,53 +37,33 @@ export interface KvConfig {
   /** Absolute paths. */
   readonly dataDirectory: string;
   readonly certificateDirectory: string;
-  readonly logLevel: LogLevel;
   /** Null: there are no admin endpoints. */
   readonly adminToken: string | null;
-  readonly tickMs: number;
-  readonly heartbeatTicks: number;
-  readonly electionTicks: number;
-  readonly snapshotEntries: number;
-  readonly keptEntries: number;
-  readonly segmentBytes: number;
-  readonly bodyBytesMax: number;
-  readonly requestsMax: number;
-  readonly shutdownSeconds: number;
   readonly otlpEndpoint: string | null;
-  readonly traceRatio: number;
 }
 
-export type ParsedKvConfig =
-  | { readonly kind: 'config'; readonly config: KvConfig }
-  | Exclude<Parsed<typeof KV_SCHEMA>, { kind: 'values' }>;
-
 /** Flags over environment over defaults, checked and completed. */
-export function parseKvConfig(
-  argv: readonly string[],
-  environment: Readonly<Record<string, string | undefined>>,
-): ParsedKvConfig {
+export function parseKvConfig(argv: readonly string[], environment: Environment): ParsedConfig<KvConfig> {
   const parsed = parseConfiguration(KV_SCHEMA, argv, levelOfRustLog(environment));
   if (parsed.kind !== 'values') return parsed;
   const broken = validate(parsed.values);
-  if (broken !== null) return { kind: 'invalid', message: broken };
+  if (broken !== null) return invalid(broken);
   try {
     return { kind: 'config', config: withDefaults(parsed.values) };
   } catch (error) {
-    if (error instanceof AddressError) return { kind: 'invalid', message: error.message };
+    if (error instanceof AddressError) return invalid(error.message);
     throw error;
   }
 }
 
-type KvValues = Values<typeof KV_SCHEMA>;
-
 /** `RUST_LOG` may hold more than a level (`info,hyper=warn`); only its bare level means something here. */
-function levelOfRustLog(environment: Readonly<Record<string, string | undefined>>) {
+function levelOfRustLog(environment: Environment) {
   const bare = environment.RUST_LOG?.split(',').find((directive) => !directive.includes('='));
   return { ...environment, RUST_LOG: bare === 'off' ? 'silent' : bare?.toLowerCase() };
 }
 
 /** The first rule between settings that is broken, with its values; null when all hold. */
-export function validate(values: KvValues): string | null {
+function validate(values: KvValues): string | null {
   const { host, advertiseHost, port, peers, join: joined, heartbeatTicks, electionTicks } = values;
   if (peers !== undefined && joined !== undefined) {
     return `--peers ${peers} and --join ${joined}: a node founds a cluster or joins one, give only one of them`;

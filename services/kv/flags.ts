@@ -1,6 +1,5 @@
 import type { ConfigurationSchema } from '../kit/configuration.ts';
-import { LOG_LEVELS } from '../kit/logger.ts';
-import { FAULT_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
+import { FAULT_SETTINGS, PORT, PROGRAM_SETTINGS, REQUESTS_MAX, TRACE_SETTINGS } from '../kit/node_settings.ts';
 import { PEER_PORT_OFFSET } from './addresses.ts';
 
 /** The flags of `stress_node`, their variables and defaults. */
@@ -21,7 +20,7 @@ export const KV_SCHEMA = {
       placeholder: 'N',
       description: 'Number of this node; never reuse one in a cluster',
     },
-    port: { type: 'integer', minimum: 1, maximum: 65_535, placeholder: 'PORT', description: 'Port for clients' },
+    port: PORT,
     peers: {
       type: 'string',
       minLength: 1,
@@ -41,26 +40,14 @@ export const KV_SCHEMA = {
       placeholder: 'LIST',
       description: 'Connect to these members at other addresses, such as a proxy: ID=HOST:PORT, comma-separated',
     },
-    host: {
-      type: 'string',
-      minLength: 1,
-      default: '127.0.0.1',
-      placeholder: 'HOST',
-      description: 'Address to listen on',
-    },
+    host: PROGRAM_SETTINGS.host,
     advertiseHost: {
       type: 'string',
       minLength: 1,
       placeholder: 'HOST',
       description: 'Host under which other members reach this node (default: --host)',
     },
-    peerPort: {
-      type: 'integer',
-      minimum: 1,
-      maximum: 65_535,
-      placeholder: 'PORT',
-      description: `Port for other members (default: --port + ${PEER_PORT_OFFSET})`,
-    },
+    peerPort: { ...PORT, description: `Port for other members (default: --port + ${PEER_PORT_OFFSET})` },
     dataDir: {
       type: 'string',
       minLength: 1,
@@ -75,14 +62,7 @@ export const KV_SCHEMA = {
       placeholder: 'PATH',
       description: 'Directory for the data of all nodes and their shared certificates',
     },
-    logLevel: {
-      type: 'string',
-      enum: LOG_LEVELS,
-      default: 'info',
-      environment: ['LOG_LEVEL', 'RUST_LOG'],
-      placeholder: 'LEVEL',
-      description: 'Log level',
-    },
+    logLevel: { ...PROGRAM_SETTINGS.logLevel, environment: ['LOG_LEVEL', 'RUST_LOG'] },
     faults: {
       type: 'boolean',
       default: false,
@@ -141,14 +121,7 @@ export const KV_SCHEMA = {
       description: 'Maximum size of a request body',
     },
     requestsMax: REQUESTS_MAX,
-    shutdownSeconds: {
-      type: 'number',
-      minimum: 0.1,
-      maximum: 300,
-      default: 10,
-      placeholder: 'S',
-      description: 'Maximum time for a clean shutdown',
-    },
+    shutdownSeconds: { ...PROGRAM_SETTINGS.shutdownSeconds, default: 10 },
     ...TRACE_SETTINGS,
   },
 } as const satisfies ConfigurationSchema;

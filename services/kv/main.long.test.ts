@@ -26,18 +26,18 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  for (const node of [...nodes, ...others]) node.child.kill('SIGKILL');
+  await Promise.all([...nodes, ...others].map((node) => node.kill()));
   await rm(base, { recursive: true, force: true });
 });
 
 /** `stress_node --node-id 0 --port 8080 --peers 8081,8082`. */
 function startMember(id: number): StressNode {
   const peers = ports.filter((_, other) => other !== id).join(',');
-  return new StressNode({ 'node-id': id, port: ports[id]!, peers }, base);
+  return new StressNode({ 'node-id': id, port: ports[id]!, peers }, base).start();
 }
 
-function startOther(flags: Record<string, string | number>, directory = base): StressNode {
-  const node = new StressNode(flags, directory);
+function startOther(flags: Record<string, string | number>): StressNode {
+  const node = new StressNode(flags, base).start();
   others.push(node);
   return node;
 }
@@ -103,7 +103,7 @@ describe('three nodes started by hand', () => {
   test('a pattern with the port finds one process, and a node that was killed catches up', async () => {
     const pattern = `stress_node.*--port ${ports[2]}`;
     const { stdout } = await run('pgrep', ['-f', pattern]);
-    expect(stdout.trim().split('\n').map(Number)).toEqual([nodes[2]!.child.pid]);
+    expect(stdout.trim().split('\n').map(Number)).toEqual([nodes[2]!.pid]);
     expect(await nodes[2]!.kill('SIGKILL')).toBe('SIGKILL');
     for (let i = 0; i < 20; i++) await create(nodes[i % 2]!, `missed ${i}`, 'v');
     nodes[2] = startMember(2);
@@ -148,7 +148,7 @@ describe('a node that cannot start says why', () => {
     const [port] = await freePorts(1);
     const node = startOther({ 'node-id': 0, port: port!, 'data-dir': join(base, 'node_0') });
     expect(await node.exit()).toBe(4);
-    expect(node.stderr).toContain(`is in use by process ${nodes[0]!.child.pid}`);
+    expect(node.stderr).toContain(`is in use by process ${nodes[0]!.pid}`);
   });
 });
 
@@ -198,7 +198,7 @@ describe('the admin token', () => {
       fetch(`${node.url}/_raft/transfer-leadership`, { method: 'POST', headers: { authorization } });
     expect((await transfer('Bearer wrong')).status).toBe(401);
     expect((await transfer(`Bearer ${token}`)).status).not.toBe(401);
-    const { stdout } = await run('ps', ['-o', 'args=', '-p', String(node.child.pid)]);
+    const { stdout } = await run('ps', ['-o', 'args=', '-p', String(node.pid)]);
     expect(stdout.trim()).toBe(`stress_node --node-id 0 --port ${port}`);
     expect(await node.kill('SIGTERM')).toBe(0);
     expect(node.stdout + node.stderr).not.toContain(token);

@@ -1,16 +1,13 @@
 /** The program `stress_node`: the only file of this system that reads the environment, handles signals and listens. */
 
-import { randomInt } from 'node:crypto';
 import { setFlagsFromString } from 'node:v8';
-import type { Metrics } from '../../basics/metrics.ts';
-import { Prng } from '../../basics/prng.ts';
 import { VERSION } from '../../basics/version.ts';
-import type { Logger } from '../kit/logger.ts';
+import { seededFaultParts } from '../kit/fault_switches.ts';
 import { startMonitoring } from '../kit/monitoring.ts';
 import { type Running, runProgram } from '../kit/program.ts';
 import { createKvApp } from './app.ts';
 import { type KvConfig, parseKvConfig } from './config.ts';
-import { FaultSwitches } from './faults/fault_switches.ts';
+import { KvFaults } from './faults/kv_faults.ts';
 import { KvNode } from './node.ts';
 import { withoutReplacementAdvice } from './replacement.ts';
 
@@ -44,7 +41,10 @@ function advised(error: Error): Error {
 async function open(config: KvConfig, running: Running): Promise<void> {
   const { version, logger, lifecycle, onFailure } = running;
   const { metrics, tracing } = await startMonitoring(config, running);
-  const faults = config.adminToken === null ? null : createFaults(config, logger, metrics);
+  const { dataDirectory } = config;
+  const die = () => process.kill(process.pid, 'SIGKILL');
+  const faults =
+    config.adminToken === null ? null : new KvFaults({ ...seededFaultParts(logger, metrics), dataDirectory, die });
   const node = await KvNode.open(config, {
     logger,
     metrics,
@@ -56,17 +56,5 @@ async function open(config: KvConfig, running: Running): Promise<void> {
   const app = await createKvApp({ config, node, logger, metrics, tracing, faults });
   lifecycle.opened('app', () => app.close());
   const url = await app.listen({ host: config.host, port: config.port });
-  logger.info({ url, peer_port: config.peerPort, data: config.dataDirectory }, 'listening');
-}
-
-function createFaults({ dataDirectory }: KvConfig, logger: Logger, metrics: Metrics): FaultSwitches {
-  const seed = randomInt(2 ** 32);
-  logger.warn({ seed }, 'faults can be injected at this node: PUT /_gameday/faults');
-  return new FaultSwitches({
-    logger,
-    metrics,
-    dataDirectory,
-    random: new Prng(seed),
-    die: () => process.kill(process.pid, 'SIGKILL'),
-  });
+  logger.info({ url, peer_port: config.peerPort, data: dataDirectory }, 'listening');
 }

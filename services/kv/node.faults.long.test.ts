@@ -5,20 +5,20 @@ import { Prng } from '../../basics/prng.ts';
 import { createLogger } from '../kit/logger.ts';
 import { LocalCluster, type LocalNode, metric } from './driver/testing/nodes.ts';
 import { until } from './driver/testing/processes.ts';
-import { FaultSwitches } from './faults/fault_switches.ts';
+import { KvFaults } from './faults/kv_faults.ts';
 import { misbehaving } from './faults/misbehaving_node.ts';
 
 const within = (ms: number) => ({ deadlineMs: performance.now() + ms });
 
 let cluster: LocalCluster;
 let nodes: LocalNode[];
-let faults: FaultSwitches[];
+let faults: KvFaults[];
 
 beforeAll(async () => {
   cluster = await LocalCluster.create(3);
   faults = [0, 1, 2].map(
     (id) =>
-      new FaultSwitches({
+      new KvFaults({
         logger: createLogger({ level: 'silent', bindings: {} }),
         metrics: createMetrics({ info: { system: 'kv', node: String(id), version: 'test' }, runtime: false }),
         dataDirectory: cluster.config(id).dataDirectory,

@@ -19,6 +19,12 @@ const plan: ClusterPlan = {
   tools: {},
 };
 
+function configOf({ arguments: argv, environment }: NodeCommand) {
+  const parsed = parseKvConfig(flagsOf(argv), environment);
+  if (parsed.kind !== 'config') throw new Error(JSON.stringify(parsed));
+  return parsed.config;
+}
+
 /** The program's own arguments, which follow `main.ts`. Earlier arguments belong to Node. */
 function flagsOf(argv: readonly string[]): string[] {
   return argv.slice(argv.findIndex((word) => word.endsWith('main.ts')) + 1);
@@ -26,12 +32,7 @@ function flagsOf(argv: readonly string[]): string[] {
 
 describe('the manifest', () => {
   test('every node it starts accepts its flags, and all agree on the members', () => {
-    const configs = plan.nodes.map((node) => {
-      const { arguments: argv, environment } = manifest.start(node, plan);
-      const parsed = parseKvConfig(flagsOf(argv), environment);
-      if (parsed.kind !== 'config') throw new Error(JSON.stringify(parsed));
-      return parsed.config;
-    });
+    const configs = plan.nodes.map((node) => configOf(manifest.start(node, plan)));
     expect(configs.map((config) => [config.nodeId, config.port, config.peerPort, config.dataDirectory])).toEqual([
       [0, 40_000, 50_000, '/runs/1/data/0'],
       [1, 40_001, 49_999, '/runs/1/data/1'],
@@ -84,11 +85,6 @@ describe('the manifest', () => {
       { from: 1, to: 0, host: '127.0.0.1', port: 45_003 },
     ];
     const disturbed: ClusterPlan = { ...plan, links, faultToken: TOKEN };
-    const configOf = ({ arguments: argv, environment }: NodeCommand) => {
-      const parsed = parseKvConfig(flagsOf(argv), environment);
-      if (parsed.kind !== 'config') throw new Error(JSON.stringify(parsed));
-      return parsed.config;
-    };
 
     test('each node dials through its own links; its address stays what it is, and the token is no argument', () => {
       const command = manifest.start(place(0), disturbed);

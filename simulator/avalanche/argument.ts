@@ -1,7 +1,7 @@
 import { inputsOf } from '../../services/avalanche/core/conflicts.ts';
 import { signersOf } from '../../services/avalanche/core/statements.ts';
 import type { Id, Input, NodeIndex, Output, Transaction } from '../../services/avalanche/core/types.ts';
-import { InvariantError } from '../types.ts';
+import { violated } from '../types.ts';
 import { Duties, type Vote } from './duties.ts';
 import type { SimulatedNode } from './node.ts';
 import type { AvalancheSetup } from './types.ts';
@@ -112,8 +112,4 @@ export class Argument {
     if (strong !== undefined && final !== undefined && strong !== final)
       violated('strong', `${strong} is strong, and its rival ${final} is final`);
   }
-}
-
-function violated(invariant: string, message: string): never {
-  throw new InvariantError('safety', invariant, message);
 }

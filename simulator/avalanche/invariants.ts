@@ -14,16 +14,12 @@ import type {
   Transaction,
   TransactionEvent,
 } from '../../services/avalanche/core/types.ts';
-import { InvariantError } from '../types.ts';
+import { violated } from '../types.ts';
 import { Argument } from './argument.ts';
 import type { SimulatedNode } from './node.ts';
 import { Promises } from './promises.ts';
 import { isProof } from './proof.ts';
 import type { AvalancheSetup, AvalancheVariation } from './types.ts';
-
-function violated(invariant: string, message: string): never {
-  throw new InvariantError('safety', invariant, message);
-}
 
 /** A final transaction, and the honest node that finalized it first. */
 interface Final {

@@ -3,7 +3,7 @@ import type { Outcome } from '../../services/counter/core/author.ts';
 import type { KeyWords } from '../../services/counter/core/key_table.ts';
 import { happens } from '../distribution.ts';
 import { StarClients, type StarRequest } from '../star/clients.ts';
-import { InvariantError, type NodeNumber, type Target } from '../types.ts';
+import { type NodeNumber, type Target, violated } from '../types.ts';
 import type { World } from '../world.ts';
 import type { SimulatedNode, SimulatedOperation } from './node.ts';
 import type { Reference, Tracked } from './reference.ts';
@@ -90,7 +90,7 @@ export class Clients extends StarClients<Request, SimulatedNode, SimulatedOperat
     if (happens(this.#random, this.#setup.answerLoss)) return;
     const { operation, key, tracked } = request;
     if ((outcome === 'reused') !== (operation.type === 'reuse'))
-      throw new InvariantError('safety', 'exactly-once', `node ${node.number} answers ${outcome} to ${operation.type}`);
+      violated('exactly-once', `node ${node.number} answers ${outcome} to ${operation.type}`);
     if (operation.type === 'add') {
       this.#reference.acknowledged(tracked, node.number);
       if (this.#setup.durability === 'stream') this.#counted = key ?? this.#counted;

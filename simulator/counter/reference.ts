@@ -1,4 +1,4 @@
-import { InvariantError, type NodeNumber } from '../types.ts';
+import { type NodeNumber, violated } from '../types.ts';
 
 const BASE = 4n;
 /** The highest base-4 digit of an amount that a double holds exactly. Many operations of a counter may have it. */
@@ -61,12 +61,7 @@ export class Reference {
   applied(node: NodeNumber, sequence: number, hash: string): void {
     const known = this.#hashes.get(sequence);
     if (known === undefined) this.#hashes.set(sequence, hash);
-    else if (known !== hash)
-      throw new InvariantError(
-        'safety',
-        'equal-states',
-        `at ${sequence} node ${node} has ${hash}, others had ${known}`,
-      );
+    else if (known !== hash) violated('equal-states', `at ${sequence} node ${node} has ${hash}, others had ${known}`);
   }
 
   #of(counter: number): Tracked[] {
@@ -80,7 +75,7 @@ export class Reference {
   #check(counter: number, value: bigint, what: string, isSeen: (operation: Tracked) => boolean): void {
     const amount = counter % 2 === 0 ? value : -value;
     const fail = (invariant: string, why: string) => {
-      throw new InvariantError('safety', invariant, `${what} of c${counter} is ${value}: ${why}`);
+      violated(invariant, `${what} of c${counter} is ${value}: ${why}`);
     };
     if (amount < 0n) fail('exactly-once', 'on the wrong side of 0');
     let rest = amount;

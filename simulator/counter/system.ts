@@ -1,30 +1,22 @@
 import { describeTarget } from '../describe.ts';
 import { simulate } from '../run.ts';
 import type { SimulatedSystem } from '../simulated_system.ts';
-import type { Outcome, RunOptions, Scheduled } from '../types.ts';
+import type { Scheduled } from '../types.ts';
 import { CounterDriver } from './driver.ts';
 import { counterMessages } from './messages.ts';
 import { generateCounterPlan } from './plan.ts';
 import { plantedCounterBugs } from './planted.ts';
-import type { CounterAction, CounterMessage, CounterOperation, CounterPlan, CounterVariation } from './types.ts';
-
-/** Runs the counter by a plan. */
-function runCounter(plan: CounterPlan, options: RunOptions = {}, variation: CounterVariation = {}): Outcome {
-  return simulate<CounterMessage, CounterOperation, CounterAction>(
-    plan,
-    counterMessages,
-    (world) => new CounterDriver(world, plan, variation),
-    options,
-  );
-}
+import type { CounterAction, CounterOperation, CounterPlan } from './types.ts';
 
 /** The counter over its stream, as the command and the fleet know it. */
 export const counterSystem: SimulatedSystem = {
   name: 'counter',
   bugs: plantedCounterBugs,
   plan: generateCounterPlan,
-  run: (plan, { bug, ...options }) =>
-    runCounter(plan as CounterPlan, options, plantedCounterBugs.find(({ name }) => name === bug)?.variation),
+  run: (plan: CounterPlan, { bug, ...options }) => {
+    const variation = plantedCounterBugs.find(({ name }) => name === bug)?.variation ?? {};
+    return simulate(plan, counterMessages, (world) => new CounterDriver(world, plan, variation), options);
+  },
   describer: {
     operation: (operation: Scheduled) => {
       const { type, counter, digit, node, idempotent } = operation as CounterOperation;

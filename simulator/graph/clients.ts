@@ -1,6 +1,6 @@
 import { happens } from '../distribution.ts';
 import { StarClients, type StarRequest } from '../star/clients.ts';
-import { InvariantError, type NodeNumber, type Target } from '../types.ts';
+import { type NodeNumber, type Target, violated } from '../types.ts';
 import type { World } from '../world.ts';
 import type { Answer, AskedChange, SimulatedNode } from './node.ts';
 import { EPOCH_US } from './past.ts';
@@ -101,7 +101,7 @@ export class Clients extends StarClients<Request, SimulatedNode, AskedChange> {
       after: session?.time ?? 0,
       answer: (answer, time, entries) => {
         if (answer === 'changed' && isTooLarge(operation))
-          throw new InvariantError('safety', 'resolution', `node ${node.number} has taken a change beyond the limits`);
+          violated('resolution', `node ${node.number} has taken a change beyond the limits`);
         for (const entry of entries) this.#reference.acknowledged(node.number, entry);
         if (!request.isOpen || request.attempts !== attempt || happens(this.#random, this.#setup.answerLoss)) return;
         if (session !== undefined) session.time = Math.max(session.time, time);

@@ -1,7 +1,7 @@
 import type { Prng } from '../../basics/prng.ts';
 import { happens } from '../distribution.ts';
 import { SERVER, StarDriver } from '../star/driver.ts';
-import { InvariantError, type NodeNumber } from '../types.ts';
+import { type NodeNumber, violated } from '../types.ts';
 import type { World } from '../world.ts';
 import { Clients } from './clients.ts';
 import { SimulatedNode } from './node.ts';
@@ -56,8 +56,7 @@ export class GraphDriver extends StarDriver<GraphMessage, GraphOperation, never,
 
   protected checkFinal(): void {
     for (const { number, replica, unstored } of this.nodes) {
-      if (unstored !== undefined)
-        throw new InvariantError('safety', 'durability', `node ${number} will never store ${unstored.text}`);
+      if (unstored !== undefined) violated('durability', `node ${number} will never store ${unstored.text}`);
       this.#reference.has(number, replica);
       this.#reference.final(number, replica);
     }

@@ -1,7 +1,7 @@
 import type { Filter } from '../../services/graph/core/element_index.ts';
 import { compare, type ElementKind, type Entry, type PropertyValue } from '../../services/graph/core/operation.ts';
 import type { Replica } from '../../services/graph/core/replica.ts';
-import { InvariantError, type NodeNumber } from '../types.ts';
+import { type NodeNumber, violated } from '../types.ts';
 import { STRANGER } from './noise.ts';
 import { PAST } from './past.ts';
 
@@ -52,7 +52,7 @@ export class Reference {
 
   readonly knows = (entry: Entry): void => {
     const { element, id, by } = entry.operation;
-    if (by === STRANGER) throw new InvariantError('safety', 'resolution', `a node has taken ${entry.text}`);
+    if (by === STRANGER) violated('resolution', `a node has taken ${entry.text}`);
     // In the end it must be as if the old removals had never been there.
     if (by === PAST) return;
     const name = `${element} ${id}`;
@@ -83,8 +83,7 @@ export class Reference {
     for (const entry of this.#acknowledged.get(node) ?? []) {
       if (id !== undefined && entry.operation.id !== id) continue;
       const { outcome } = replica.apply(entry);
-      if (outcome === 'applied')
-        throw new InvariantError('safety', 'durability', `node ${node} acknowledged ${entry.text}, and has lost it`);
+      if (outcome === 'applied') violated('durability', `node ${node} acknowledged ${entry.text}, and has lost it`);
     }
   }
 
@@ -95,8 +94,7 @@ export class Reference {
       const state = replica.get(element, id);
       const shown = state === null ? 'nothing' : textOf(state, Object.entries(state.properties));
       const expected = resolved([...entries.values()]);
-      if (shown !== expected)
-        throw new InvariantError('safety', 'resolution', `node ${node} shows ${shown} for ${name}, not ${expected}`);
+      if (shown !== expected) violated('resolution', `node ${node} shows ${shown} for ${name}, not ${expected}`);
     }
     for (const kind of ['node', 'edge'] as const) this.#checkLists(node, replica, kind);
     this.#checkSummary(node, replica);
@@ -104,7 +102,7 @@ export class Reference {
       const [element, id] = name.split(' ') as ['node' | 'edge', string];
       const shown = replica.get(element, id)?.properties.value;
       if (value !== null && shown !== value)
-        throw new InvariantError('safety', 'session-order', `${name} is ${shown}, and its client wrote ${value} last`);
+        violated('session-order', `${name} is ${shown}, and its client wrote ${value} last`);
     }
   }
 
@@ -112,13 +110,12 @@ export class Reference {
   #checkSummary(node: NodeNumber, replica: Replica): void {
     const summary = `${replica.hash()} with ${replica.operations.size} operations`;
     this.#summary ??= summary;
-    if (summary !== this.#summary)
-      throw new InvariantError('safety', 'resolution', `node ${node} has ${summary}, another ${this.#summary}`);
+    if (summary !== this.#summary) violated('resolution', `node ${node} has ${summary}, another ${this.#summary}`);
     const edges = listAll(replica, 'edge', {}).map((id) => replica.get('edge', id)!);
     const missing = edges.flatMap(({ from, to }) => [from!, to!]).filter((end) => replica.get('node', end) === null);
     if (replica.endsMissing === missing.length) return;
     const message = `node ${node} counts ${replica.endsMissing} missing ends of edges, not ${missing.length}`;
-    throw new InvariantError('safety', 'resolution', message);
+    violated('resolution', message);
   }
 
   /** Pages and counts show exactly the elements that are there, with every filter that one of them matches. */
@@ -135,7 +132,7 @@ export class Reference {
       const listed = listAll(replica, kind, filter);
       if (listed.join() === expected.join() && replica.count(kind, filter) === expected.length) continue;
       const message = `node ${node} lists [${listed}] for ${JSON.stringify(filter)}, not [${expected}]`;
-      throw new InvariantError('safety', 'resolution', message);
+      violated('resolution', message);
     }
   }
 }

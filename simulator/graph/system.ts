@@ -2,11 +2,11 @@ import { hash64 } from '../../basics/hash.ts';
 import { describeTarget } from '../describe.ts';
 import { type MessageFormat, simulate } from '../run.ts';
 import type { SimulatedSystem } from '../simulated_system.ts';
-import type { Outcome, RunOptions, Scheduled } from '../types.ts';
+import type { Scheduled } from '../types.ts';
 import { GraphDriver } from './driver.ts';
 import { generateGraphPlan } from './plan.ts';
 import { plantedGraphBugs } from './planted.ts';
-import type { GraphMessage, GraphOperation, GraphPlan, GraphVariation } from './types.ts';
+import type { GraphMessage, GraphOperation, GraphPlan } from './types.ts';
 
 const format: MessageFormat<GraphMessage> = {
   bytesOf: ({ text }) => text.length,
@@ -26,23 +26,15 @@ const format: MessageFormat<GraphMessage> = {
   },
 };
 
-/** Runs the graph by a plan. */
-function runGraph(plan: GraphPlan, options: RunOptions = {}, variation: GraphVariation = {}): Outcome {
-  return simulate<GraphMessage, GraphOperation, never>(
-    plan,
-    format,
-    (world) => new GraphDriver(world, plan, variation),
-    options,
-  );
-}
-
 /** The graph over its relay, as the command and the fleet know it. */
 export const graphSystem: SimulatedSystem = {
   name: 'graph',
   bugs: plantedGraphBugs,
   plan: generateGraphPlan,
-  run: (plan, { bug, ...options }) =>
-    runGraph(plan as GraphPlan, options, plantedGraphBugs.find(({ name }) => name === bug)?.variation),
+  run: (plan: GraphPlan, { bug, ...options }) => {
+    const variation = plantedGraphBugs.find(({ name }) => name === bug)?.variation ?? {};
+    return simulate(plan, format, (world) => new GraphDriver(world, plan, variation), options);
+  },
   describer: {
     operation: (operation: Scheduled) => {
       const { type, element, id, value, extra, session, node } = operation as GraphOperation;

@@ -9,7 +9,7 @@ import type {
   SnapshotMeta,
   Term,
 } from '../../services/kv/core/raft/types.ts';
-import { InvariantError, type Micros } from '../types.ts';
+import { type Micros, violated } from '../types.ts';
 import type { Found, SimulatedNode } from './node.ts';
 import { Stability } from './stability.ts';
 
@@ -18,11 +18,6 @@ interface Logged {
   readonly entry: Entry;
   readonly termBefore: Term;
   readonly other: Logged | null;
-}
-
-/** Throws the failure of an invariant of safety. */
-export function violated(invariant: string, message: string): never {
-  throw new InvariantError('safety', invariant, message);
 }
 
 /**

@@ -19,7 +19,7 @@ import { type Core, Engine, type EngineOutputs } from '../../services/kv/driver/
 import { GroupCommit } from '../../services/kv/driver/group_commit.ts';
 import { Reads } from '../../services/kv/driver/reads.ts';
 import { Writes } from '../../services/kv/driver/writes.ts';
-import { InvariantError } from '../types.ts';
+import { violated } from '../types.ts';
 import type { Machine, World } from '../world.ts';
 import { LOG_FILE, LogFile, SNAPSHOT_FILE } from './log_file.ts';
 import { StoredLog, type StoredSnapshot } from './stored_log.ts';
@@ -198,9 +198,7 @@ export class SimulatedNode {
   }
 
   read(id: string, deadlineMs: number, resolve: (entry: KVEntry | undefined) => void, reject: () => void): void {
-    const answer = () => resolve(this.store.get(id));
-    if (this.#parts.variation.reads === 'local') answer();
-    else this.#reads.begin(deadlineMs, answer, reject);
+    this.#reads.begin(deadlineMs, () => resolve(this.store.get(id)), reject);
   }
 
   // Events from the world
@@ -278,11 +276,7 @@ export class SimulatedNode {
     const isAsleep = inputs.every(({ type }) => type === 'tick') && inputs.length < core.ticksUntilDue();
     const output = step();
     if (isAsleep && output.messages.length + output.events.length > 0)
-      throw new InvariantError(
-        'safety',
-        'assertion',
-        `node ${this.id} acts at a tick that it would have slept through`,
-      );
+      violated('assertion', `node ${this.id} acts at a tick that it would have slept through`);
     for (const { type } of inputs) if (type === 'tick') this.ticks += 1;
     this.#watcher.stepped(this, inputs, output);
     for (const event of output.events) {
@@ -350,11 +344,7 @@ export class SimulatedNode {
     if (entry === undefined) return;
     const term = this.engine!.termAt(entry.index);
     if (term === null ? entry.index <= this.engine!.status().lastIndex : term === entry.term) return;
-    throw new InvariantError(
-      'safety',
-      'log-matching',
-      `node ${this.id} applies entry ${entry.index}, which is not in its log`,
-    );
+    violated('log-matching', `node ${this.id} applies entry ${entry.index}, which is not in its log`);
   }
 
   #applyCommand({ index, data }: Entry): ApplyResult | null {

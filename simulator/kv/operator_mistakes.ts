@@ -2,7 +2,7 @@
 
 import type { Membership, MembershipChange, NodeId, Output } from '../../services/kv/core/raft/types.ts';
 import type { Engine } from '../../services/kv/driver/engine.ts';
-import { violated } from './invariants.ts';
+import { violated } from '../types.ts';
 
 type Order = Parameters<Engine['input']>[0];
 

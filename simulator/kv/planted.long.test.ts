@@ -2,9 +2,8 @@ import { expect, test } from '@jest/globals';
 import { isSoonNoticed } from '../planted.ts';
 import { testPlantedBugs } from '../testing/seeds.ts';
 import { generateKvPlan } from './plan.ts';
-import { plantedBugs } from './planted/catalogue.ts';
-import { leaseRead } from './planted/lease_read.ts';
-import { runKv } from './run.ts';
+import { plantedBugs } from './planted.ts';
+import { kvSystem } from './system.ts';
 
 testPlantedBugs('kv', plantedBugs.filter(isSoonNoticed));
 
@@ -18,7 +17,7 @@ test('a lease is no bug while clocks are true and no process stands still', () =
     const whole = generateKvPlan(seed);
     const faults = whole.faults.filter(({ kind }) => kind !== 'skewClock' && kind !== 'pause');
     const plan = { ...whole, faults, weather: { ...whole.weather, clocks: [] } };
-    const { failure, stats } = runKv(plan, { variation: leaseRead.variation() });
+    const { failure, stats } = kvSystem.run(plan, { bug: 'lease-read' });
     expect({ seed, failure }).toEqual({ seed, failure: null });
     reads += stats['checked.reads'] ?? 0;
   }

@@ -5,8 +5,7 @@ import { isSoonNoticed } from '../planted.ts';
 import { shrink } from '../shrink.ts';
 import { firstCatch, testPlantedBugs } from '../testing/seeds.ts';
 import { generateKvPlan } from './plan.ts';
-import { plantedBugs } from './planted/catalogue.ts';
-import { staleRead } from './planted/stale_read.ts';
+import { plantedBugs } from './planted.ts';
 import { runKv } from './run.ts';
 import type { KvPlan } from './types.ts';
 
@@ -16,8 +15,9 @@ testPlantedBugs(
 );
 
 test('a planted bug shrinks to a few faults and operations, and what is left fails in the same way each time', async () => {
+  const staleRead = plantedBugs.find(({ name }) => name === 'stale-read')!;
   const { seed } = await firstCatch('kv', staleRead);
-  const run = (smaller: KvPlan) => runKv(smaller, { variation: staleRead.variation() });
+  const run = (smaller: KvPlan) => runKv(smaller, { variation: staleRead.variation });
   const steps = shrink(generateKvPlan(seed), run, { runsMax: 400 });
   let step = steps.next();
   while (step.done !== true) step = steps.next();

@@ -1,7 +1,7 @@
 import type { Entry, LogIndex } from '../../services/kv/core/raft/types.ts';
 import { type Command, decodeCommand } from '../../services/kv/core/store/command.ts';
 import type { ApplyResult, KVEntry, Outcome } from '../../services/kv/core/store/types.ts';
-import { violated } from './invariants.ts';
+import { violated } from '../types.ts';
 
 /** A client's request as the reference tracks it. */
 export interface Tracked {

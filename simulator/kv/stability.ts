@@ -1,5 +1,5 @@
 import type { Message, NodeId, Term } from '../../services/kv/core/raft/types.ts';
-import { InvariantError, type Micros } from '../types.ts';
+import { type Micros, violated } from '../types.ts';
 import type { SimulatedNode } from './node.ts';
 
 /** The leader that a node has been hearing from, with no gap as long as the shortest election time-out. */
@@ -89,8 +89,7 @@ export class Stability {
     const loyal = voters.filter((id) => id === leader.id || this.#hearsSince(id, leader.id, term, askedUs));
     if (loyal.length * 2 <= voters.length) return;
     const who = candidacies.map(({ node }) => node).join(', ');
-    throw new InvariantError(
-      'safety',
+    violated(
       'leader-stability',
       `node ${who} has ended the term ${term} of leader ${leader.id}, from whom ${loyal} of the voters ${voters} had been hearing since before the election`,
     );

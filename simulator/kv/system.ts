@@ -2,7 +2,7 @@ import { describeTarget } from '../describe.ts';
 import type { SimulatedSystem } from '../simulated_system.ts';
 import type { Scheduled } from '../types.ts';
 import { generateKvPlan } from './plan.ts';
-import { plantedBugs } from './planted/catalogue.ts';
+import { plantedBugs } from './planted.ts';
 import { runKv } from './run.ts';
 import type { KvAction, KvOperation, KvPlan } from './types.ts';
 
@@ -11,10 +11,8 @@ export const kvSystem: SimulatedSystem = {
   name: 'kv',
   bugs: plantedBugs,
   plan: (seed) => generateKvPlan(seed),
-  run: (plan, { bug, ...options }) => {
-    const planted = plantedBugs.find(({ name }) => name === bug);
-    return runKv(plan as KvPlan, planted === undefined ? options : { ...options, variation: planted.variation() });
-  },
+  run: (plan, { bug, ...options }) =>
+    runKv(plan as KvPlan, { ...options, variation: plantedBugs.find(({ name }) => name === bug)?.variation }),
   describer: {
     operation: (operation: Scheduled) => describeOperation(operation as KvOperation),
     action: (action: unknown) => describeAction(action as KvAction),

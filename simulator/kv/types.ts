@@ -82,10 +82,7 @@ export interface CoreParts {
   readonly rules: Rules;
 }
 
-/**
- * The changes that plant a bug in a run. An omitted member means the production behaviour. A variation lives as long as
- * one run, so its closures may keep state; make a new one for each run.
- */
+/** The changes that plant a bug in a run. An omitted member means the production behaviour. */
 export interface KvVariation {
   /** Rules of Raft that are replaced. */
   readonly rules?: Partial<Rules>;
@@ -99,6 +96,4 @@ export interface KvVariation {
   readonly restored?: (restored: Restored | null, node: NodeId) => Restored | null;
   /** A node that lost its data: `replaced` under a new id by a change of membership; `sameId` starts empty under the old one. */
   readonly afterLoss?: 'replaced' | 'sameId';
-  /** How reads are answered: `confirmed` by ReadIndex; `local` from the node's own state at once. */
-  readonly reads?: 'confirmed' | 'local';
 }

@@ -3,12 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NodeFaultSet } from '../../../api/system.ts';
 import { freePorts } from '../../../basics/testing/ports.ts';
-import { NodeProcess } from '../../kit/testing/node_process.ts';
+import { type Flags, NodeProcess } from '../../kit/testing/node_process.ts';
 import { AvalancheClient } from '../client/client.ts';
 
 const TOKEN = 'a token of the tests';
-
-type Flags = Readonly<Record<string, string | number>>;
 
 /** A real `avalanche_node` with a client of its own. */
 export class AvalancheProcess extends NodeProcess {

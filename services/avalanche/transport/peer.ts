@@ -1,5 +1,6 @@
+import type { PeerView } from '../api.ts';
 import { FrameQueue } from './frame_queue.ts';
-import { type PeerStatus, SILENT_CHECKS_MAX, type TransportOptions } from './transport.ts';
+import { SILENT_CHECKS_MAX, type TransportOptions } from './transport.ts';
 
 /** Another process, for transports that cannot slow a sender down: whether it is there, and a bounded queue of its frames. */
 export class Peer {
@@ -21,7 +22,7 @@ export class Peer {
     return this.#isConnected;
   }
 
-  status(protocol: string, group: string | null = null): PeerStatus {
+  status(protocol: string, group: string | null = null): PeerView {
     const { process, address, isConnected: connected } = this;
     return { process, address, connected, group: connected ? group : null, protocol: connected ? protocol : null };
   }

@@ -1,5 +1,7 @@
 /** The interface of every transport. `contract.long.test.ts` tests all transports against it. */
+
 import type { Logger } from '../../kit/logger.ts';
+import type { PeerView } from '../api.ts';
 
 /** Processes of another version get no connection. */
 export const PROTOCOL = 'gameday-avalanche/4';
@@ -18,7 +20,7 @@ export const CHECK_MS = 1000;
 export interface Transport {
   /** @param frame is not to be changed afterwards. @returns false when it was dropped: the peer is away, or its queue is full */
   send(process: number, frame: Uint8Array): boolean;
-  peers(): readonly PeerStatus[];
+  peers(): readonly PeerView[];
   /** For each process whose frames the operating system does not take yet: since how many milliseconds. Only `tls` knows. */
   delays?(): (readonly [process: number, ms: number])[];
   /** Frames for others are to take another way than through this process. Only `tls` has forwarders. */
@@ -27,19 +29,6 @@ export interface Transport {
 }
 
 export type OpenTransport = (options: TransportOptions) => Promise<Transport>;
-
-export interface PeerStatus {
-  readonly process: number;
-  /** HOST:PORT */
-  readonly address: string;
-  /** It takes frames. */
-  readonly connected: boolean;
-  /** The key exchange that was negotiated; null without one. */
-  readonly group: string | null;
-  readonly protocol: string | null;
-  /** The process that passes frames on to it, if there is no direct connection. */
-  readonly forwarder?: number;
-}
 
 export interface TransportOptions {
   readonly process: number;

@@ -22,10 +22,10 @@ test.each(allCases())('$name: is read as it was written, ids included; hostile b
 });
 
 describe('bounds', () => {
-  const decodeTransactionWith = (changes: Partial<Transaction>) => () =>
-    codec.decodeTransaction(codec.encodeTransaction({ ...transaction, ...changes }));
   const decodeVertexWith = (changes: Partial<Vertex>) => () =>
     codec.decodeVertex(codec.encodeVertex({ ...samples.vertex(), ...changes }));
+  const decodeTransactionWith = (changes: Partial<Transaction>) =>
+    decodeVertexWith({ transactions: [{ ...transaction, ...changes }] });
 
   test('of a transaction', () => {
     expect(decodeTransactionWith({ payload: new Uint8Array(PAYLOAD_BYTES_MAX) })).not.toThrow();
@@ -52,12 +52,13 @@ describe('bounds', () => {
     expect(() => codec.decodeReport(codec.encodeReport(samples.report({ loose })))).toThrow('no transaction 32');
     const first = samples.checkpoint(1);
     const decodeCheckpoint = (changes: object) => () =>
-      codec.decodeCheckpoint(codec.encodeCheckpoint({ ...first, ...changes }));
+      codec.decodeCertificate(codec.encodeCertificate({ checkpoint: { ...first, ...changes }, ballots: [] }));
     expect(decodeCheckpoint({ height: 0 })).toThrow('there is no checkpoint 0');
     expect(decodeCheckpoint({ height: 2 })).toThrow('checkpoint 2 names none before it');
     expect(decodeCheckpoint({ previous: first.id })).toThrow('checkpoint 1 names one before it');
     const ballot = { ...samples.ballot('skip'), checkpoint: first.id };
-    expect(() => codec.decodeBallot(codec.encodeBallot(ballot))).toThrow('a ballot to skip names a checkpoint');
+    const bytes = codec.encodeStatement({ type: 'ballot', ballot });
+    expect(() => codec.decodeStatement(bytes)).toThrow('a ballot to skip names a checkpoint');
   });
 
   test('a count that cannot be true is refused before memory is taken', () => {

@@ -39,18 +39,10 @@ import { accountOf, digest, transactionIdOf } from './digest.ts';
  * Signatures are not verified here.
  */
 
-export const encodeTransaction = encoder(writeTransaction, 6 * 1024);
-export const decodeTransaction = decoder(readTransaction);
 export const encodeVertex = encoder(writeVertex, 0);
 export const decodeVertex = decoder(readVertex);
 export const encodeReport = encoder(writeReport, 4 * 1024);
 export const decodeReport = decoder(readReport);
-export const encodeCheckpoint = encoder(writeCheckpointContent, 4 * 1024);
-export const decodeCheckpoint = decoder(readCheckpoint);
-export const encodeProposal = encoder(writeProposal, 8 * 1024);
-export const decodeProposal = decoder(readProposal);
-export const encodeBallot = encoder(writeBallot, 4 * 1024);
-export const decodeBallot = decoder(readBallot);
 export const encodeCertificate = encoder(writeCertificate, 64 * 1024);
 export const decodeCertificate = decoder(readCertificate);
 export const encodeEvidence = encoder(writeEvidence, 8 * 1024);

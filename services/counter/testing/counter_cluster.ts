@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { freePorts } from '../../../basics/testing/ports.ts';
 import { NatsServer } from '../../../tools/testing/nats_server.ts';
+import type { Flags, Variables } from '../../kit/testing/node_process.ts';
 import { CounterProcess } from './counter_process.ts';
 
 /** Real servers and nodes in a directory of their own. */
@@ -48,12 +49,7 @@ export class CounterCluster {
   }
 
   /** A node with a data directory of its own. */
-  node(
-    id: number,
-    stream: string,
-    flags: Readonly<Record<string, string | number>> = {},
-    environment: Readonly<Record<string, string>> = {},
-  ): CounterProcess {
+  node(id: number, stream: string, flags: Flags = {}, environment: Variables = {}): CounterProcess {
     const port = this.port();
     const own = {
       'node-id': id,

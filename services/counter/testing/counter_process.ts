@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { until } from '../../../basics/until.ts';
-import { NodeProcess } from '../../kit/testing/node_process.ts';
+import { type Flags, NodeProcess, type Variables } from '../../kit/testing/node_process.ts';
 import type { CounterNodeStatus } from '../api.ts';
 
 /** A real `counter_node`. */
 export class CounterProcess extends NodeProcess {
-  constructor(flags: Readonly<Record<string, string | number>>, environment: Readonly<Record<string, string>> = {}) {
+  constructor(flags: Flags, environment: Variables = {}) {
     super(join(import.meta.dirname, '../main.ts'), flags, environment);
   }
 

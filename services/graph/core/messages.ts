@@ -1,4 +1,5 @@
 import type { Memory } from './memory.ts';
+import { isRecord } from './operation.ts';
 
 /** The messages between nodes. Lost ones are sent again, and duplicates do no harm. */
 export type Message =
@@ -65,8 +66,4 @@ function isLetter(it: unknown): it is Letter {
 
 function isTexts(it: unknown): it is readonly string[] {
   return Array.isArray(it) && it.every((each) => typeof each === 'string');
-}
-
-function isRecord(it: unknown): it is Readonly<Record<string, unknown>> {
-  return typeof it === 'object' && it !== null && !Array.isArray(it);
 }

@@ -143,6 +143,6 @@ function isName(it: unknown, charactersMax: number): it is string {
   return it.length <= charactersMax || (it.length <= 2 * charactersMax && [...it].length <= charactersMax);
 }
 
-function isRecord(it: unknown): it is Readonly<Record<string, unknown>> {
+export function isRecord(it: unknown): it is Readonly<Record<string, unknown>> {
   return typeof it === 'object' && it !== null && !Array.isArray(it);
 }

@@ -2,7 +2,9 @@
  * Filters what passes between GUN and the network. GUN merges whatever is written under a key. Here the key of a text is its hash, and everything else is
  * left out, so no node can change what another one has written, and nothing is ever merged.
  */
+
 import { hash } from 'node:crypto';
+import { isRecord } from '../core/operation.ts';
 
 /** A message of GUN: https://gun.eco/docs/DAM. */
 export type Frame = Readonly<Record<string, unknown>>;
@@ -64,8 +66,4 @@ function admit(it: unknown): Frame | null {
 /** Peers of GUN introduce themselves; nothing depends on it here. */
 function isGreeting(it: unknown): boolean {
   return isRecord(it) && (it.dam === '?' || it.dam === 'hi');
-}
-
-function isRecord(it: unknown): it is Readonly<Record<string, unknown>> {
-  return typeof it === 'object' && it !== null && !Array.isArray(it);
 }

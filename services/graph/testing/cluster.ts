@@ -3,19 +3,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '../../../basics/testing/ports.ts';
 import { until } from '../../../basics/until.ts';
-import { NodeProcess } from '../../kit/testing/node_process.ts';
+import { type Flags, NodeProcess, type Variables } from '../../kit/testing/node_process.ts';
 import { GraphClient } from '../client.ts';
 
 const MAIN = join(import.meta.dirname, '../main.ts');
 const RELAY = join(import.meta.dirname, '../relay/main.ts');
 
-type Flags = Readonly<Record<string, string | number>>;
-
 /** A real `graph_node` with a client of its own. */
 export class GraphProcess extends NodeProcess {
   readonly client: GraphClient;
 
-  constructor(flags: Flags, environment: Readonly<Record<string, string>> = {}) {
+  constructor(flags: Flags, environment: Variables = {}) {
     super(MAIN, flags, environment);
     this.client = new GraphClient(this.url);
   }
@@ -29,18 +27,13 @@ export class TestCluster {
   readonly #processes: NodeProcess[] = [];
 
   /** Not started yet: see `start`. */
-  relay(flags: Flags = {}, environment: Readonly<Record<string, string>> = {}): NodeProcess {
+  relay(flags: Flags = {}, environment: Variables = {}): NodeProcess {
     const relay = new NodeProcess(RELAY, { port: ports.pop()!, ...flags }, environment);
     this.#processes.push(relay);
     return relay;
   }
 
-  node(
-    name: string,
-    relay: NodeProcess,
-    flags: Flags = {},
-    environment: Readonly<Record<string, string>> = {},
-  ): GraphProcess {
+  node(name: string, relay: NodeProcess, flags: Flags = {}, environment: Variables = {}): GraphProcess {
     const port = ports.pop()!;
     const own = {
       'node-id': name,

@@ -2,28 +2,24 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { COMPILE_CACHE } from '../../../basics/program_command.ts';
 import { until } from '../../../basics/until.ts';
+import type { Readiness } from '../http.ts';
 
-export interface Readiness {
-  readonly ready: boolean;
-  readonly reason?: string;
-}
+export type Flags = Readonly<Record<string, string | number>>;
+export type Variables = Readonly<Record<string, string>>;
 
 /** A real process of a node, on a port that stays the same when it is started again. */
 export class NodeProcess {
   readonly url: string;
   readonly #main: string;
   readonly #flags: readonly string[];
-  readonly #environment: Readonly<Record<string, string>>;
+  readonly #environment: Variables;
   #child: ChildProcess | undefined;
+  #closed: Promise<unknown[]> | undefined;
   stdout = '';
   stderr = '';
 
   /** Prepares to run the file `main`. The flags must include `port`. */
-  constructor(
-    main: string,
-    flags: Readonly<Record<string, string | number>>,
-    environment: Readonly<Record<string, string>> = {},
-  ) {
+  constructor(main: string, flags: Flags, environment: Variables = {}) {
     this.url = `http://127.0.0.1:${flags.port}`;
     this.#main = main;
     this.#flags = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
@@ -43,14 +39,18 @@ export class NodeProcess {
       this.stderr += piece;
     });
     this.#child = child;
+    this.#closed = once(child, 'close');
     return this;
   }
 
-  /** Waits for the process to end, and returns its exit code or signal. */
+  get pid(): number | undefined {
+    return this.#child?.pid;
+  }
+
+  /** Waits for the end of the process and of its output, and returns its exit code or signal. */
   async exit(): Promise<number | string | null> {
-    const child = this.#child!;
-    if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
-    return child.exitCode ?? child.signalCode;
+    await this.#closed;
+    return this.#child!.exitCode ?? this.#child!.signalCode;
   }
 
   async kill(signal: NodeJS.Signals = 'SIGKILL'): Promise<number | string | null> {

@@ -5,7 +5,7 @@ import { createMetrics, type Metrics } from '../../../basics/metrics.ts';
 import { Prng } from '../../../basics/prng.ts';
 import { createLogger } from '../../kit/logger.ts';
 import { ADMIN_TOKEN, appOverFake } from '../testing/app.ts';
-import { FaultSwitches } from './fault_switches.ts';
+import { KvFaults } from './kv_faults.ts';
 
 let app: FastifyInstance;
 let metrics: Metrics;
@@ -14,7 +14,7 @@ let lines: string[];
 beforeEach(async () => {
   metrics = createMetrics({ info: { system: 'kv', node: '1', version: '0' }, runtime: false });
   lines = [];
-  const faults = new FaultSwitches({
+  const faults = new KvFaults({
     logger: createLogger({ level: 'info', bindings: {}, stream: { write: (line: string) => void lines.push(line) } }),
     metrics,
     dataDirectory: '/nowhere',
@@ -62,7 +62,7 @@ describe('/_gameday/faults', () => {
     };
     await request('PUT', second);
     expect((await request('GET')).json()).toEqual(second);
-    expect(await active()).toEqual(['message_loss', 'lying_fsync', 'clock_skew']);
+    expect(await active()).toEqual(['message_loss', 'clock_skew', 'lying_fsync']);
     expect(lines.join('')).toContain('"lie_about_fsync":true');
     expect(lines.join('')).not.toContain(ADMIN_TOKEN);
     await request('PUT', {});

@@ -1,4 +1,4 @@
-import type { NodeFaultKind, NodeFaultSet } from '../../../api/system.ts';
+import type { NodeFaultSet } from '../../../api/system.ts';
 import { clockSkew, messages, misbehaviour, object, share } from '../../kit/fault_schema.ts';
 import type { DiskFaults } from '../storage/faulty_disk.ts';
 import { FSYNC_LIES } from '../storage/faulty_disk.ts';
@@ -60,22 +60,5 @@ export function diskFaults({ disk = {} }: NodeFaultSet): DiskFaults {
     slowFsyncProbability: slow_fsync_probability,
     lie: lie === true ? 'skip' : lie === false ? null : lie,
     tornWrite: torn_write,
-  };
-}
-
-/** Whether each kind of fault is in force. */
-export function activeKinds(set: NodeFaultSet): Record<Exclude<NodeFaultKind, 'misbehave'>, boolean> {
-  const disk = diskFaults(set);
-  const { messages = {}, clock = {} } = set;
-  return {
-    message_loss: (messages.loss ?? 0) > 0,
-    message_duplication: (messages.duplicate ?? 0) > 0,
-    message_reordering: (messages.reorder ?? 0) > 0,
-    disk_full: disk.full,
-    slow_fsync: disk.slowFsyncMs > 0 && disk.slowFsyncProbability > 0,
-    lying_fsync: disk.lie !== null,
-    torn_write: disk.tornWrite,
-    flipped_bit: set.disk?.flip_bit === true,
-    clock_skew: (clock.skew_ms ?? 0) !== 0 || (clock.rate ?? 1) !== 1,
   };
 }

@@ -3,6 +3,7 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
 import { freePorts } from '../../../basics/testing/ports.ts';
+import { until } from '../../../basics/until.ts';
 import { type NodeCertificates, obtainCertificates } from '../../kit/certificates.ts';
 import { ServiceError } from '../../kit/errors.ts';
 import { withUncheckedTls } from '../../kit/testing/unchecked_tls.ts';
@@ -76,14 +77,6 @@ async function start(
   return { transport, frames, refused, states };
 }
 
-async function until(condition: () => boolean, what: string): Promise<void> {
-  const deadline = performance.now() + 60_000;
-  while (!condition()) {
-    if (performance.now() > deadline) throw new Error(`not within a minute: ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 5));
-  }
-}
-
 async function pair(changes: Partial<TransportEvents> = {}) {
   const [a, b] = (await freePorts(2)) as [number, number];
   const from = await start(0, a, certificates[0]!);
@@ -103,9 +96,9 @@ test('three nodes that start at once agree on one authority; its key is private'
 
 test('messages arrive, with what the sender says of itself', async () => {
   const { from, to } = await pair();
-  await until(() => from.transport.connected(1), 'a connection');
+  await until(() => from.transport.connected(1), { what: 'a connection' });
   expect(from.transport.send(1, [heartbeat(0, 1), heartbeat(0, 1)])).toEqual([]);
-  await until(() => to.frames.length === 1, 'a frame');
+  await until(() => to.frames.length === 1, { what: 'a frame' });
   expect(to.frames[0]).toEqual({
     from: 0,
     sender: { durableIndex: 5, quorumDurableIndex: 4, storageFull: false, checkpoint: null },
@@ -115,14 +108,14 @@ test('messages arrive, with what the sender says of itself', async () => {
 
 test('a peer that comes back is connected to again', async () => {
   const { from, to, port } = await pair();
-  await until(() => from.transport.connected(1), 'a connection');
+  await until(() => from.transport.connected(1), { what: 'a connection' });
   await to.transport.close();
-  await until(() => !from.transport.connected(1), 'the loss');
+  await until(() => !from.transport.connected(1), { what: 'the loss' });
   expect(from.transport.send(1, [heartbeat(0, 1)])).toEqual([heartbeat(0, 1)]);
   const again = await start(1, port, certificates[1]!);
-  await until(() => from.transport.connected(1), 'a new connection');
+  await until(() => from.transport.connected(1), { what: 'a new connection' });
   from.transport.send(1, [heartbeat(0, 1)]);
-  await until(() => again.frames.length === 1, 'a frame');
+  await until(() => again.frames.length === 1, { what: 'a frame' });
 });
 
 test('strangers that only open connections do not keep a member out', async () => {
@@ -143,12 +136,12 @@ test('strangers that only open connections do not keep a member out', async () =
 
 test('nobody speaks for another node', async () => {
   const { from, to } = await pair();
-  await until(() => from.transport.connected(1), 'a connection');
+  await until(() => from.transport.connected(1), { what: 'a connection' });
   from.transport.send(1, [heartbeat(2, 1)]);
-  await until(() => to.refused.length > 0, 'a refusal');
+  await until(() => to.refused.length > 0, { what: 'a refusal' });
   expect(to.refused[0]).toBe('node 0, by its certificate, sent node 1 a message from 2 to 1');
   expect(to.frames).toEqual([]);
-  await until(() => from.states.some((it) => it.includes('403')), 'the reason at the sender');
+  await until(() => from.states.some((it) => it.includes('403')), { what: 'the reason at the sender' });
 });
 
 test('a node of another cluster is refused by either side, whatever NODE_TLS_REJECT_UNAUTHORIZED says', async () => {
@@ -162,7 +155,7 @@ test('a node of another cluster is refused by either side, whatever NODE_TLS_REJ
   const place = { node: 1, host: '127.0.0.1', peerPort: port };
   await withUncheckedTls(async () => {
     stranger.transport.setPeers([place]);
-    await until(() => stranger.states.length > 0 && to.refused.length > 0, 'both refusals');
+    await until(() => stranger.states.length > 0 && to.refused.length > 0, { what: 'both refusals' });
     expect(stranger.states[0]).toMatch(/down: .*(self.signed|unable to)/);
     expect(stranger.transport.connected(1)).toBe(false);
     await expect(stranger.transport.call(place, 'hello', {}, 2000)).rejects.toThrow(/self.signed|unable to/);
@@ -172,7 +165,7 @@ test('a node of another cluster is refused by either side, whatever NODE_TLS_REJ
 test('a node that is not the expected one is refused', async () => {
   const { from, port } = await pair();
   from.transport.setPeers([{ node: 2, host: '127.0.0.1', peerPort: port }]);
-  await until(() => from.states.includes('2 down: it is node 1, not node 2'), 'the reason');
+  await until(() => from.states.includes('2 down: it is node 1, not node 2'), { what: 'the reason' });
 });
 
 test('a refused stream tells its reason', async () => {
@@ -181,7 +174,7 @@ test('a refused stream tells its reason', async () => {
       throw new ServiceError('CONFLICT', 'node 0 lost its data');
     },
   });
-  await until(() => from.states.some((it) => it.includes('node 0 lost its data')), 'the reason');
+  await until(() => from.states.some((it) => it.includes('node 0 lost its data')), { what: 'the reason' });
 });
 
 test('calls are answered; errors keep their code', async () => {
@@ -210,16 +203,16 @@ test('a member is dialled where --dial says, streams and calls alike; cutting th
   const to = await start(1, b, certificates[1]!);
   from.transport.setPeers([{ node: 1, host: '127.0.0.1', peerPort: b }]);
   to.transport.setPeers([{ node: 0, host: '127.0.0.1', peerPort: a }]);
-  await until(() => from.transport.connected(1) && to.transport.connected(0), 'both ways');
+  await until(() => from.transport.connected(1) && to.transport.connected(0), { what: 'both ways' });
   relay.cut();
-  await until(() => !from.transport.connected(1), 'one way down');
+  await until(() => !from.transport.connected(1), { what: 'one way down' });
   const target = { node: 1, host: '127.0.0.1', peerPort: b };
   await expect(from.transport.call(target, 'hello', {}, 1000)).rejects.toThrow(`127.0.0.1:${relay.port}`);
   expect(to.transport.connected(0)).toBe(true);
   to.transport.send(0, [heartbeat(1, 0)]);
-  await until(() => from.frames.length === 1, 'a message the other way');
+  await until(() => from.frames.length === 1, { what: 'a message the other way' });
   relay.mend();
-  await until(() => from.transport.connected(1), 'up again');
+  await until(() => from.transport.connected(1), { what: 'up again' });
   expect(await from.transport.call(target, 'hello', {}, 1000)).toMatchObject({ name: 'hello', from: 0 });
 });
 

@@ -4,7 +4,7 @@ import { resolve } from '../../../services/avalanche/core/resolve.ts';
 import { consensusRules } from '../../../services/avalanche/core/rules.ts';
 import type { ChainSnapshot, Limits, Report, Transaction, Vertex } from '../../../services/avalanche/core/types.ts';
 import type { Space } from '../../space.ts';
-import { InvariantError } from '../../types.ts';
+import { violated } from '../../types.ts';
 import { LEAST_LIMITS } from '../limits.ts';
 import { SIGNATURE } from '../node.ts';
 import { CHAINED } from './scopes.ts';
@@ -97,9 +97,9 @@ export class CountSpace implements Space<State, Move> {
     const isRejected = chain.stateOf(strong) === 'spent';
     // Nobody votes for what is rejected.
     if (move.isBeforeVotes) return !isRejected;
-    if (isRejected) throw new InvariantError('safety', 'strong', 'R has enough votes, and its rival T is final');
+    if (isRejected) violated('strong', 'R has enough votes, and its rival T is final');
     if (height > LIMITS.votingHeights)
-      throw new InvariantError('safety', 'strong', `R has enough votes, and is not final at checkpoint ${height}`);
+      violated('strong', `R has enough votes, and is not final at checkpoint ${height}`);
     return true;
   }
 

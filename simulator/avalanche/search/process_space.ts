@@ -10,7 +10,7 @@ import type {
   Vertex,
 } from '../../../services/avalanche/core/types.ts';
 import type { Space } from '../../space.ts';
-import { InvariantError } from '../../types.ts';
+import { violated } from '../../types.ts';
 import { areRivals } from '../duties.ts';
 import { SIGNATURE } from '../node.ts';
 import type { AvalancheVariation } from '../types.ts';
@@ -52,7 +52,7 @@ export class ProcessSpace implements Space<State, Move> {
       config: Object.freeze(configFor(scope)),
       variation,
       onBreach: (duty: string, message: string) => {
-        if (scope.others === 'anything') throw new InvariantError('safety', duty, `the process ${message}`);
+        if (scope.others === 'anything') violated(duty, `the process ${message}`);
       },
       intern: <Value extends object>(key: string, value: Value) => this.#intern(key, value),
     });
@@ -191,8 +191,7 @@ export class ProcessSpace implements Space<State, Move> {
     for (const { type, transaction: id } of events) {
       const final = type === 'final' && this.#scope.transactions.find((each) => each.id === id);
       const lost = final && state.accepted.find((each) => areRivals(each, final));
-      if (lost)
-        throw new InvariantError('safety', 'acceptance', `${lost.id} was accepted, and its rival ${id} is final`);
+      if (lost) violated('acceptance', `${lost.id} was accepted, and its rival ${id} is final`);
     }
     return honest.core.height === height;
   }

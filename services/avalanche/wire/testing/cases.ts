@@ -62,17 +62,11 @@ export function allCases(): Case[] {
     { type: 'certificates', certificates: [samples.certificate(1), samples.certificate(2)] },
   ];
   return [
-    caseOf('transaction', codec.encodeTransaction, codec.decodeTransaction, samples.transaction()),
     caseOf('vertex', codec.encodeVertex, codec.decodeVertex, samples.vertex()),
     caseOf('vertex without parents', codec.encodeVertex, codec.decodeVertex, samples.vertex({ parents: [] })),
     caseOf('report', codec.encodeReport, codec.decodeReport, samples.report()),
     caseOf('joint report', codec.encodeReport, codec.decodeReport, samples.report({ signers: [5, 6, 300] })),
     caseOf('empty report', codec.encodeReport, codec.decodeReport, samples.report({ tips: [], loose: [] })),
-    caseOf('checkpoint', codec.encodeCheckpoint, codec.decodeCheckpoint, samples.checkpoint()),
-    caseOf('first checkpoint', codec.encodeCheckpoint, codec.decodeCheckpoint, samples.checkpoint(1)),
-    caseOf('proposal', codec.encodeProposal, codec.decodeProposal, samples.proposal()),
-    caseOf('ballot to notarize', codec.encodeBallot, codec.decodeBallot, samples.ballot('notarize')),
-    caseOf('ballot to skip', codec.encodeBallot, codec.decodeBallot, samples.ballot('skip')),
     caseOf('certificate', codec.encodeCertificate, codec.decodeCertificate, samples.certificate()),
     ...evidence.map((it) => caseOf(`evidence: ${it.type}`, codec.encodeEvidence, codec.decodeEvidence, it)),
     ...statements.map((it) => caseOf(`statement: ${it.type}`, codec.encodeStatement, codec.decodeStatement, it)),

@@ -1,23 +1,8 @@
-import { isQuorum } from '../../../services/kv/core/raft/membership.ts';
-import { Raft } from '../../../services/kv/core/raft/raft.ts';
-import type { Input, Message, NodeId, Output } from '../../../services/kv/core/raft/types.ts';
-import type { Core } from '../../../services/kv/driver/engine.ts';
-import type { CoreParts } from '../types.ts';
-import type { PlantedBug } from './types.ts';
-
-/**
- * A leader answers reads by a lease: as long as no other leader can have been elected since a majority answered its heartbeats, going by
- * its own clock. With equal clocks that is right. A leader whose clock runs slow, or stands still, believes in its lease for too long.
- * Forbidden by §6.4.1: the lease assumes a bound on clock drift, and none is promised here.
- */
-export const leaseRead: PlantedBug = {
-  name: 'lease-read',
-  mistake: 'a leader answers reads by a lease that it measures with its own clock',
-  forbiddenBy: '§6.4.1',
-  caughtBy: ['linearizability'],
-  seedsMax: 500,
-  variation: () => ({ makeCore: (parts) => new LeaseReader(parts) }),
-};
+import { isQuorum } from '../../services/kv/core/raft/membership.ts';
+import { Raft } from '../../services/kv/core/raft/raft.ts';
+import type { Input, Message, NodeId, Output } from '../../services/kv/core/raft/types.ts';
+import type { Core } from '../../services/kv/driver/engine.ts';
+import type { CoreParts } from './types.ts';
 
 /** Heartbeats carry, beside the round of ReadIndex, the tick at which they were sent: it comes back in the answer. */
 const TICKS_MAX = 2 ** 24;
@@ -33,7 +18,8 @@ const ANSWERED: Omit<Output, 'reads'> = {
   events: [],
 };
 
-class LeaseReader implements Core {
+/** The planted bug `lease-read`: a core whose leader answers reads by a lease. */
+export class LeaseReader implements Core {
   readonly #core: Raft;
   readonly #parts: CoreParts;
   /** By this node's clock, since its start. */
@@ -56,7 +42,7 @@ class LeaseReader implements Core {
       const index = this.#core.status().commitIndex;
       return { ...ANSWERED, reads: input.ids.map((id) => ({ id, index })) };
     }
-    // Who has just started does not remember to whom it granted a lease: it votes only when that one must be over.
+    // A restarted node has forgotten the lease that it granted, so it votes only when that lease must have expired.
     const forgetful = this.#parts.restored !== null && this.#ticks < this.#parts.config.electionTicks;
     if (forgetful && input.type === 'message' && input.message.type === 'requestVote')
       return { ...ANSWERED, reads: [] };
@@ -92,7 +78,7 @@ class LeaseReader implements Core {
     return persist && { ...persist, thenSend: persist.thenSend.map((message) => this.#marked(message)) };
   }
 
-  /** The input as the core knows it; what the mark in an answer says is taken down. */
+  /** Removes the tick from a heartbeat's answer, which the core does not expect, and records it. */
   #unmarked(input: Input): Input {
     if (input.type !== 'message' || input.message.type !== 'heartbeatAck') return input;
     const { message } = input;
