@@ -9,7 +9,7 @@ import { loadDashboards } from './dashboards.ts';
 import { renderHtml } from './html.ts';
 import type { ReportInput } from './input.ts';
 import { loadAssets, type PageAssets } from './page/assets.ts';
-import { committedScript, generatedScript } from './page/generate.ts';
+import { outdatedScripts } from './page/generate.ts';
 import { collectPanels, type Panels, windowOf } from './panels.ts';
 import {
   interruptedRecord,
@@ -40,12 +40,13 @@ function page(input: Partial<ReportInput> = {}): string {
 
 describe("the page's script", () => {
   test('is what browser/*.ts generates (else: npm run node -- orchestrator/report/page/generate.ts)', () => {
-    expect(committedScript()).toBe(generatedScript());
+    expect(outdatedScripts()).toEqual([]);
   });
 
-  test('is one script without imports', () => {
-    expect(() => new Script(committedScript())).not.toThrow();
-    expect(committedScript()).not.toMatch(/^\s*(import|export)\s/m);
+  test.each(['page.js', 'live.js'])('%s is one script without imports', async (name) => {
+    const { script } = await loadAssets(name);
+    expect(() => new Script(script)).not.toThrow();
+    expect(script).not.toMatch(/^\s*(import|export)\s/m);
   });
 
   test('has no type errors', () => {

@@ -1,11 +1,9 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Script } from 'node:vm';
 import { afterEach, expect, test } from '@jest/globals';
 import { request } from 'undici';
 import { PROJECT_ROOT, RUNBOOKS } from '../../inputs/project.ts';
-import { committedScript, generatedScript } from '../page/generate.ts';
 import type { LiveCharts } from './data.ts';
 import { LivePage } from './server.ts';
 import type { Subject } from './subject.ts';
@@ -22,11 +20,6 @@ async function serve(more: Partial<Subject> = {}) {
   page.monitor(monitoring);
   return { from, monitoring, url: await page.start() };
 }
-
-test('the script is what browser/live/ generates (else: npm run node -- orchestrator/report/page/generate.ts)', () => {
-  expect(committedScript('live.js')).toBe(generatedScript('live.js'));
-  expect(() => new Script(committedScript('live.js'))).not.toThrow();
-});
 
 test('answers only its own host name, and asks Prometheus nothing until somebody looks', async () => {
   const { url, monitoring } = await serve();

@@ -1,4 +1,4 @@
-/** Loads the page's style and script: uPlot from node_modules, `style.css`, and the script generated from `browser/`. */
+/** Loads the page's style and script: uPlot from node_modules, `style.css`, and the scripts generated from `browser/`. */
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -14,11 +14,12 @@ export async function loadAssets(script = 'page.js'): Promise<PageAssets> {
   const files = [
     path.join(uplot, 'dist/uPlot.iife.min.js'),
     path.join(uplot, 'dist/uPlot.min.css'),
+    fileURLToPath(new URL('../generated/shared.js', import.meta.url)),
     fileURLToPath(new URL(`../generated/${script}`, import.meta.url)),
     fileURLToPath(new URL('./style.css', import.meta.url)),
   ];
-  const [library = '', libraryStyle = '', page = '', style = ''] = await Promise.all(
+  const [library = '', libraryStyle = '', shared = '', page = '', style = ''] = await Promise.all(
     files.map((file) => readFile(file, 'utf8')),
   );
-  return { style: `${libraryStyle}\n${style}`, script: `${library}\n${page}` };
+  return { style: `${libraryStyle}\n${style}`, script: `${library}\n(() => {\n'use strict';\n${shared}\n${page}\n})();\n` };
 }

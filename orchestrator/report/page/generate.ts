@@ -7,10 +7,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** The scripts in `generated/`, each with its entry point. */
-const SCRIPTS = { 'page.js': '../browser/main.ts', 'live.js': '../browser/live/main.ts' } as const;
-type ScriptName = keyof typeof SCRIPTS;
-
 /** Returns the sources of a module and of all that it imports at run time, dependencies first. */
 function collectSources(module: URL, seen = new Set<string>()): string[] {
   if (seen.has(module.href)) return [];
@@ -21,8 +17,8 @@ function collectSources(module: URL, seen = new Set<string>()): string[] {
 }
 
 /**
- * Joins modules into one script: it strips types and imports, and turns exports into plain declarations. This works
- * because the modules share no top-level name and import no package at run time. A test parses the result.
+ * Joins modules: it strips types and imports, and turns exports into plain declarations. This works because the
+ * modules share no top-level name and import no package at run time. A test parses the result.
  */
 function joinModules(sources: readonly string[]): string {
   // Jest has a `node:module` of its own, which cannot strip types.
@@ -32,31 +28,39 @@ function joinModules(sources: readonly string[]): string {
       .replace(/^import\s[^;]*?from '[^']*';$/gm, '')
       .replace(/^export (?=const|function|class|async|let)/gm, ''),
   );
-  return `(() => {\n'use strict';\n${bodies.join('\n')}\n})();\n`.replace(/[ \t]+$/gm, '').replace(/\n{3,}/g, '\n\n');
+  return bodies.join('\n').replace(/[ \t]+$/gm, '').replace(/\n{3,}/g, '\n\n');
 }
 
-export function generatedScript(name: ScriptName = 'page.js'): string {
-  return joinModules(collectSources(new URL(SCRIPTS[name], import.meta.url)));
+/** Returns the files of `generated/` by name. `shared.js` has the modules that both pages use. */
+function generatedScripts(): Record<string, string> {
+  const page = collectSources(new URL('../browser/main.ts', import.meta.url));
+  const live = collectSources(new URL('../browser/live/main.ts', import.meta.url));
+  return {
+    'shared.js': joinModules(page.filter((source) => live.includes(source))),
+    'page.js': joinModules(page.filter((source) => !live.includes(source))),
+    'live.js': joinModules(live.filter((source) => !page.includes(source))),
+  };
 }
 
-function scriptPath(name: ScriptName): string {
+function scriptPath(name: string): string {
   return fileURLToPath(new URL(`../generated/${name}`, import.meta.url));
 }
 
-export function committedScript(name: ScriptName = 'page.js'): string {
-  return readFileSync(scriptPath(name), 'utf8');
+/** Returns the paths of the files in `generated/` that differ from what `browser/` gives. */
+export function outdatedScripts(): string[] {
+  return Object.entries(generatedScripts())
+    .filter(([name, script]) => readFileSync(scriptPath(name), 'utf8') !== script)
+    .map(([name]) => scriptPath(name));
 }
 
 function main(): void {
-  for (const name of Object.keys(SCRIPTS) as ScriptName[]) {
-    if (!process.argv.includes('--check')) {
-      writeFileSync(scriptPath(name), generatedScript(name));
-    } else if (committedScript(name) !== generatedScript(name)) {
-      console.error(
-        `${scriptPath(name)} is not what browser/ generates: run npm run node -- orchestrator/report/page/generate.ts`,
-      );
-      process.exitCode = 1;
-    }
+  if (!process.argv.includes('--check')) {
+    for (const [name, script] of Object.entries(generatedScripts())) writeFileSync(scriptPath(name), script);
+    return;
+  }
+  for (const path of outdatedScripts()) {
+    console.error(`${path} is not what browser/ generates: run npm run node -- orchestrator/report/page/generate.ts`);
+    process.exitCode = 1;
   }
 }
 
