@@ -61,12 +61,10 @@ export async function checkCommand(called: Context, named: readonly string[], gi
     }
   }
   const checkScenarioName = scenarioFinder(context.systems.home, catalogue);
-  const checkOnLines = scenarioFinder(context.root, new ScenarioCatalogue(join(context.root, LINES_HOME)));
-  const isOnLines = (name: string) => context.systems.manifestFile === undefined && checkOnLines(name) === undefined;
-  const checkDrillName = (name: string) => {
-    const mistake = checkScenarioName(name);
-    return mistake === undefined || isOnLines(name) ? undefined : mistake;
-  };
+  const onLines = new ScenarioCatalogue(join(context.root, LINES_HOME));
+  // Look on `lines` first: to suggest a name for an unknown scenario, the catalogue reads all of its files.
+  const checkDrillName = (name: string) =>
+    context.systems.manifestFile === undefined && onLines.has(name) ? undefined : checkScenarioName(name);
   const ruleProblems = (
     await Promise.all(manifests.map((manifest) => rules.problems(manifest, checkDrillName)))
   ).flat();

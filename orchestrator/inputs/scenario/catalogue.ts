@@ -71,6 +71,11 @@ export class ScenarioCatalogue {
     return [...files].map((file) => this.#entry(file));
   }
 
+  /** Returns whether the word is the name or id of a scenario. */
+  has(word: string): boolean {
+    return this.#listed().some((each) => this.#isNamed(each, word));
+  }
+
   /** Returns the name that selects this file on the command line. Returns undefined if only its path does. */
   nameOf(file: string): string | undefined {
     const name = this.#nameOf(file);
