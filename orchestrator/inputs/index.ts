@@ -104,7 +104,6 @@ export {
   expandTemplate,
   formatApart,
   formatRuleValue,
-  isDuration,
   isMeasure,
   labelsText,
   objectiveIn,

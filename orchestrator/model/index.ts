@@ -84,15 +84,7 @@ export { changesNode, type DiskFault, whyNotDuring, whyUnstrikable } from './ove
 export type { Notification, PagingRecord, RoutedAlert, Routing } from './paging.ts';
 export { changedParameters, describeValues, parameterValues, setWords, unknownParameter } from './parameters.ts';
 export { fastestPeak, type PeakRecord, type PeakStep, speedRatio } from './peak.ts';
-export {
-  losesNodes,
-  lostBy,
-  lostNodes,
-  mayStayUnhealed,
-  recoveryStart,
-  remainingNodes,
-  stopsNodes,
-} from './permanent_faults.ts';
+export { losesNodes, lostBy, lostNodes, recoveryStart, remainingNodes, stopsNodes } from './permanent_faults.ts';
 export { formatProblem, type Problem } from './problems.ts';
 export { processesIn, roundingOf, shareOf } from './process_share.ts';
 export { compareReasons, type Reason, reasonsOf, sentenceOf, thresholdMetric, withCausesOnce } from './reasons.ts';
@@ -113,7 +105,7 @@ export {
   type RunRecord,
   sampledText,
 } from './record.ts';
-export { backendFactsOf, backendOf, flagWords, kubernetesFacts, repeatCommand, runCommandText } from './repetition.ts';
+export { backendOf, flagWords, kubernetesFacts, repeatCommand, runCommandText } from './repetition.ts';
 export { runbookFor } from './runbook_text.ts';
 export {
   assignments,
@@ -143,7 +135,6 @@ export {
   type SimulatorPlan,
 } from './scenario.ts';
 export {
-  lastingMs,
   noticeMs,
   QUERY_OFFSET_MS,
   RESULTS_SEEN_MS,
@@ -157,7 +148,7 @@ export { pathFrom, shellWord } from './shell_word.ts';
 export { sidecarName } from './sidecar_name.ts';
 export type { Resource, Second, SimulationFigures } from './simulation.ts';
 export { firstWhere, Overlaps } from './span_overlaps.ts';
-export { cutTo, intersect, lengthOf, longest, spansOfSamples, subtract, union } from './spans.ts';
+export { intersect, lengthOf, longest, spansOfSamples, subtract, union } from './spans.ts';
 export { mean } from './statistics.ts';
 export { REMAINS_GRACE_MS, stopTimeoutMs } from './stop_timeout.ts';
 export { meansSame, ownTargets, QUORUM_TARGETS, quorumOf, quorumSize, type Targeted } from './targets.ts';
@@ -165,15 +156,7 @@ export type { SlowTraces, TraceSpan, Waterfall } from './traces.ts';
 export { ADDRESS_TAG, OUTSIDE_LOAD } from './traffic.ts';
 export type { Objection, TrialResult } from './trial.ts';
 export { TRIAL_FAULTS } from './trial_faults.ts';
-export {
-  durationLiteral,
-  parseDataRate,
-  parseObjective,
-  parseOffset,
-  parsePercent,
-  parseRate,
-  parseSize,
-} from './units.ts';
+export { durationLiteral, parseDataRate, parseObjective, parseOffset, parsePercent, parseRate } from './units.ts';
 export {
   type AlertLeftOut,
   blindSpotsOf,

@@ -5,10 +5,6 @@
 import { FAULTS, type FaultKind } from './fault_kinds.ts';
 import type { FaultRecord } from './record.ts';
 
-export function mayStayUnhealed(kind: FaultKind): boolean {
-  return FAULTS[kind].unhealed !== undefined;
-}
-
 /** Whether the targets' processes do not run while the fault lasts. */
 export function stopsNodes(kind: FaultKind): boolean {
   return FAULTS[kind].unhealed === 'stopped';

@@ -68,10 +68,6 @@ export function flagWords(values: Readonly<Record<string, string | number | unde
   return Object.entries(values).flatMap(([flag, value]) => (value === undefined ? [] : [`--${flag}`, String(value)]));
 }
 
-export function backendFactsOf({ backendFacts, kubernetes }: RunRecord): RunRecord['backendFacts'] {
-  return backendFacts ?? (kubernetes && kubernetesFacts(kubernetes));
-}
-
 export function kubernetesFacts({
   version,
   context,

@@ -26,11 +26,6 @@ export function noticeMs(evaluationIntervalMs: number, scrapeIntervalMs: number)
   return evaluationIntervalMs + Math.max(evaluationIntervalMs, scrapeIntervalMs);
 }
 
-/** How long a fault must last to be visible for `shownMs`. Each scrape shows it until the next one. */
-export function lastingMs(shownMs: number, scrapeIntervalMs: number): number {
-  return scrapeIntervalMs <= SCRAPE_MS ? shownMs : Math.ceil(shownMs / scrapeIntervalMs) * scrapeIntervalMs;
-}
-
 /** `rule_query_offset` of a run's Prometheus: rules never look at its last seconds. */
 export const QUERY_OFFSET_MS = 3000;
 /**

@@ -45,13 +45,3 @@ export function longest(spans: readonly Span[]): Span {
 export function spansOfSamples(times: readonly number[], stepMs: number): Span[] {
   return union(times.map((time) => ({ from: time, to: time + stepMs })));
 }
-
-/**
- * Clips the pieces to the window and keeps their other fields. A piece that includes the last evaluation ends one step
- * beyond the window.
- */
-export function cutTo<Piece extends Span>(pieces: readonly Piece[], { from, to }: Span): Piece[] {
-  return pieces
-    .filter((piece) => piece.to > from && piece.from < to)
-    .map((piece) => ({ ...piece, from: Math.max(piece.from, from), to: Math.min(piece.to, to) }));
-}

@@ -28,11 +28,6 @@ export function parseDataRate(text: string): number | undefined {
   return match ? Number(match[1]) * BYTES[match[2]!]! : undefined;
 }
 
-/** Parses a size into bytes: `4KB` is 4000. */
-export function parseSize(text: string): number | undefined {
-  return parseDataRate(`${text}/s`);
-}
-
 /** Parses a signed duration into milliseconds: `-1.5s` is -1500. */
 export function parseOffset(text: string): number | undefined {
   const size = parseDuration(text.replace(/^[+-]/, ''));

@@ -4,7 +4,7 @@
  */
 
 import type { Criterion, CriterionResult, Interval, Result, Span } from '../model/index.ts';
-import { cutTo, formatDuration, intersect, lengthOf, longest, subtract, union } from '../model/index.ts';
+import { formatDuration, intersect, lengthOf, longest, subtract, union } from '../model/index.ts';
 import { describeFirings, type Firing } from './firing_text.ts';
 import { Firings } from './firings.ts';
 import type { NoRuleData, RuleData, RuleFacts, RunFacts } from './inputs.ts';
@@ -430,4 +430,14 @@ class Judgement {
 
 function sum(spans: readonly Span[]): number {
   return spans.reduce((total, span) => total + lengthOf(span), 0);
+}
+
+/**
+ * Clips the pieces to the window and keeps their other fields. A piece that includes the last evaluation ends one step
+ * beyond the window.
+ */
+function cutTo<Piece extends Span>(pieces: readonly Piece[], { from, to }: Span): Piece[] {
+  return pieces
+    .filter((piece) => piece.to > from && piece.from < to)
+    .map((piece) => ({ ...piece, from: Math.max(piece.from, from), to: Math.min(piece.to, to) }));
 }

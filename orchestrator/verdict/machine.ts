@@ -3,7 +3,6 @@
  * recorded.
  */
 
-import { isDuration } from '../inputs/index.ts';
 import type { Interval, Span } from '../model/index.ts';
 import { firstWhere, formatDuration } from '../model/index.ts';
 import type { PromApi } from '../programs/index.ts';
@@ -150,4 +149,10 @@ function valuesIn(points: readonly Point[], { from, to }: Span): number[] {
   const first = firstWhere(points, ([at]) => at >= from);
   const end = firstWhere(points, ([at]) => at > to);
   return points.slice(first, end).map(([, value]) => value);
+}
+
+/** Returns whether the rule's description calls its value a duration, such as a latency. */
+function isDuration({ description = '' }: Readonly<Record<string, string>>): boolean {
+  const stated = /\{\{\s*\$value\s*\|\s*(humanizeDuration|humanizePercentage|printf "%\.\df")\s*\}\}/;
+  return stated.exec(description)?.[1] === 'humanizeDuration';
 }

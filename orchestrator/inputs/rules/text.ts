@@ -63,12 +63,6 @@ export function isMeasure(expr: string, { description = '' }: Texts): boolean {
   return new Set(comparisons.map(({ operator }) => operator[0])).size === 1;
 }
 
-/** Returns whether the rule's description calls its value a duration, such as a latency. */
-export function isDuration({ description = '' }: Texts): boolean {
-  const stated = /\{\{\s*\$value\s*\|\s*(humanizeDuration|humanizePercentage|printf "%\.\df")\s*\}\}/;
-  return stated.exec(description)?.[1] === 'humanizeDuration';
-}
-
 /** Returns the objective that the expression names, if the scenario has it. Its name has spaces: `write p99`. */
 export function objectiveIn(
   expr: string,

@@ -6,7 +6,6 @@ import {
   durationLiteral,
   isAutomatic,
   isExcused,
-  lastingMs,
   noticeMs,
   type Objective,
   OTHERS,
@@ -14,6 +13,7 @@ import {
   type Problem,
   QUERY_OFFSET_MS,
   RESULTS_SEEN_MS,
+  SCRAPE_MS,
   type Scenario,
   scrapeTimes,
   withOthers,
@@ -321,4 +321,9 @@ function longestWindow(scenario: Scenario, criterion: Criterion, spanMs: number,
 
 function scaleNote(scenario: Scenario): string {
   return scenario.timeScale === 1 ? '' : ` at --time-scale ${scenario.timeScale}`;
+}
+
+/** How long a fault must last to be visible for `shownMs`. Each scrape shows it until the next one. */
+function lastingMs(shownMs: number, scrapeIntervalMs: number): number {
+  return scrapeIntervalMs <= SCRAPE_MS ? shownMs : Math.ceil(shownMs / scrapeIntervalMs) * scrapeIntervalMs;
 }

@@ -3,8 +3,9 @@
 import { suggestion } from '../../../basics/suggestion.ts';
 import type { FaultPlan } from '../../model/index.ts';
 import {
+  FAULTS,
+  type FaultKind,
   losesNodes,
-  mayStayUnhealed,
   meansSame,
   type Problem,
   processesIn,
@@ -136,4 +137,8 @@ function targetsAll(fault: FaultPlan, processes: number): boolean {
   if (quorum !== undefined) return quorumSize(quorum, processes) === processes;
   if (/^(any|leader|node:0)$/.test(target)) return processes === 1;
   return target === 'all' || processesIn(target, processes)?.length === processes;
+}
+
+function mayStayUnhealed(kind: FaultKind): boolean {
+  return FAULTS[kind].unhealed !== undefined;
 }

@@ -1,7 +1,7 @@
 /** Turns a scenario's `load` into a plan, and computes how long the load may take. */
 
 import type { ClosedLoad, LoadPlan } from '../../model/index.ts';
-import { parseDuration, parsePercent, parseRate, parseSize } from '../../model/index.ts';
+import { parseDataRate, parseDuration, parsePercent, parseRate } from '../../model/index.ts';
 import type { LoadSource, OverlaySource } from './document.ts';
 import { parsed } from './parsed.ts';
 import { WORKLOAD_SCRIPT } from './workload.ts';
@@ -91,4 +91,9 @@ export function loadTimeMaxMs(load: LoadPlan): number {
   const rounds = Math.ceil(closed.count / closed.concurrency);
   const pauses = closed.burst === undefined ? 0 : Math.ceil(closed.count / closed.burst.size) * closed.burst.pauseMs;
   return durationMs + pauses + rounds * deadlineMs * OPERATIONS_PER_ITERATION_MAX;
+}
+
+/** Parses a size into bytes: `4KB` is 4000. */
+function parseSize(text: string): number | undefined {
+  return parseDataRate(`${text}/s`);
 }

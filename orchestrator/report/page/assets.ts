@@ -21,5 +21,8 @@ export async function loadAssets(script = 'page.js'): Promise<PageAssets> {
   const [library = '', libraryStyle = '', shared = '', page = '', style = ''] = await Promise.all(
     files.map((file) => readFile(file, 'utf8')),
   );
-  return { style: `${libraryStyle}\n${style}`, script: `${library}\n(() => {\n'use strict';\n${shared}\n${page}\n})();\n` };
+  return {
+    style: `${libraryStyle}\n${style}`,
+    script: `${library}\n(() => {\n'use strict';\n${shared}\n${page}\n})();\n`,
+  };
 }

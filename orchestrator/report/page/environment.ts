@@ -2,7 +2,7 @@
 
 import { html, type Markup } from '../../../basics/markup.ts';
 import type { NodeRecord, RemoteWriteRecord } from '../../model/index.ts';
-import { backendFactsOf, backendOf, formatInstant, repeatCommand } from '../../model/index.ts';
+import { backendOf, formatInstant, kubernetesFacts, type RunRecord, repeatCommand } from '../../model/index.ts';
 import { type ReportInput, startedFromText } from '../input.ts';
 import { environmentFacts, setupFacts } from '../setup_facts.ts';
 import { renderSentence } from './sentence.ts';
@@ -37,4 +37,8 @@ export function renderEnvironment({ record, program = 'gameday' }: ReportInput):
   ] as const;
   return html`<section id="environment"><h2>Environment</h2><dl class="environment">${facts.map(([name, value]) => html`<dt>${name}</dt><dd>${renderSentence(value)}</dd>`)}</dl>
 <h3>What next</h3><dl class="commands">${next.map(([what, command]) => html`<dt>${what}</dt><dd><code>${command}</code></dd>`)}</dl></section>`;
+}
+
+function backendFactsOf({ backendFacts, kubernetes }: RunRecord): RunRecord['backendFacts'] {
+  return backendFacts ?? (kubernetes && kubernetesFacts(kubernetes));
 }

@@ -28,7 +28,10 @@ function joinModules(sources: readonly string[]): string {
       .replace(/^import\s[^;]*?from '[^']*';$/gm, '')
       .replace(/^export (?=const|function|class|async|let)/gm, ''),
   );
-  return bodies.join('\n').replace(/[ \t]+$/gm, '').replace(/\n{3,}/g, '\n\n');
+  return bodies
+    .join('\n')
+    .replace(/[ \t]+$/gm, '')
+    .replace(/\n{3,}/g, '\n\n');
 }
 
 /** Returns the files of `generated/` by name. `shared.js` has the modules that both pages use. */
