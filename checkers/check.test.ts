@@ -1,15 +1,14 @@
 /** The public functions, through the entry. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../basics/testing/folders.ts';
 import { type CheckOptions, check, checkJepsen, FINAL_READER, type Operation, readHistory } from './index.ts';
 import { done, edn } from './jepsen/testing/judged.ts';
 import { transaction } from './transactions/testing/notation.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'checkers-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryFolder();
 
 type Brief = readonly [Operation['operation'], string | null, Partial<Operation>?];
 

@@ -1,7 +1,7 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { operation as op } from '../algorithms/testing/operation.ts';
 import type { Operation } from '../types/findings.ts';
 import { type History, operationAt } from './history.ts';
@@ -14,12 +14,8 @@ const transaction = (steps: unknown, outcome = 'ok') =>
 const all = (history: History) => Array.from({ length: history.length }, (_, row) => operationAt(history, row));
 
 describe('readHistory', () => {
-  let directory: string;
+  const directory = temporaryFolder();
   let files = 0;
-  beforeAll(async () => {
-    directory = await mkdtemp(join(tmpdir(), 'gameday-history-'));
-  });
-  afterAll(() => rm(directory, { recursive: true }));
 
   async function written(text: string): Promise<string> {
     const file = join(directory, `${files++}.ndjson`);

@@ -1,7 +1,7 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { errorDocument } from '../../orchestrator/commands/cli/error_document.ts';
 import { commandLine } from '../../orchestrator/commands/testing/command_line.ts';
 import { GamedayError, problemsError } from '../../orchestrator/model/error.ts';
@@ -11,9 +11,8 @@ import { PUBLISHED_SCHEMA, schemaProblems } from './testing/schema.ts';
 /** Written by `gameday run kv/leader-kill --ci`. */
 const stored = join(import.meta.dirname, 'testdata/run.json');
 const record = JSON.parse(readFileSync(stored, 'utf8'));
-const base = mkdtempSync(join(tmpdir(), 'gameday-schema-'));
+const base = temporaryFolder();
 cpSync(stored, join(base, 'runs', record.id, 'run.json'));
-afterAll(() => rmSync(base, { recursive: true }));
 
 test('the schema is what the types give: `npm run node -- docs/generate.ts` writes it', () => {
   expect(PUBLISHED_SCHEMA).toEqual(JSON.parse(jsonSchemaFile()));

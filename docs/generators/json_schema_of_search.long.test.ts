@@ -1,12 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { type Behaviour, fakeSearch, LOST } from '../../orchestrator/search/testing/fake_search.ts';
 import { schemaProblems } from './testing/schema.ts';
 
-const parent = mkdtempSync(join(tmpdir(), 'gameday-schema-'));
-afterAll(() => rmSync(parent, { recursive: true }));
+const parent = temporaryFolder();
 
 test.each<[string, Behaviour]>([
   ['with a finding', () => ({ objections: [LOST] })],

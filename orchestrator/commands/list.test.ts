@@ -1,13 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { createColors } from '../../basics/text_stream.ts';
 import { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import { scenarioTables } from './list.ts';
 
-const home = mkdtempSync(join(tmpdir(), 'list-'));
-afterAll(() => rmSync(home, { recursive: true }));
+const home = temporaryFolder();
 
 function listed(folder: string, files: Readonly<Record<string, string>>, width = Infinity): string[] {
   for (const [name, text] of Object.entries(files)) {

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { writeRecord } from '../verdict/testing/game.ts';
@@ -11,11 +11,7 @@ import { drillOutcome } from './outcome.ts';
 const START = 1_000_000;
 const at = (seconds: number) => START + seconds * 1000;
 
-let directory: string;
-beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'drill-'));
-});
-afterEach(() => rmSync(directory, { recursive: true }));
+const directory = folderForEachTest();
 
 const NO_LEADER: CriterionResult = {
   alert: 'NoLeader',

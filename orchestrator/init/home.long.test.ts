@@ -2,15 +2,14 @@
 
 /** A home that `gameday init` wrote, for a system that survives partitions: it is moved, as a colleague has it, and then run. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import type { RunRecord } from '../model/record.ts';
 
 const GAMEDAY = resolve(import.meta.dirname, '../../bin/gameday.mjs');
-const top = realpathSync(mkdtempSync(join(tmpdir(), 'gameday homes ü-')));
-afterAll(() => rmSync(top, { recursive: true }));
+const top = temporaryFolder('gameday homes ü-');
 
 const SCENARIO = `version: 1
 id: store-cut-off

@@ -1,14 +1,10 @@
-import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
 import { alertPrefix, existingFiles, homeFiles, nearestName, writeHome } from './home.ts';
 
-let directory: string;
-beforeEach(() => {
-  directory = realpathSync(mkdtempSync(join(tmpdir(), 'home-')));
-});
-afterEach(() => rmSync(directory, { recursive: true }));
+const directory = folderForEachTest();
 
 const fileOf = (options: Parameters<typeof homeFiles>[0], path: string) =>
   homeFiles(options).find((file) => file.path === path)!.text;

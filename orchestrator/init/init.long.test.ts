@@ -1,18 +1,14 @@
 /** What `gameday init` writes is valid as it is. */
 import { execFile, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
 import { obtain } from '../../tools/obtain.ts';
 
 const root = resolve(import.meta.dirname, '../..');
-let directory: string;
-beforeEach(() => {
-  directory = realpathSync(mkdtempSync(join(tmpdir(), 'init-')));
-});
-afterEach(() => rmSync(directory, { recursive: true }));
+const directory = folderForEachTest();
 
 function gameday(...words: string[]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, 'bin/gameday.mjs'), ...words], {

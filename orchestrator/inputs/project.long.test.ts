@@ -1,13 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../api/system.ts';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { Systems } from './manifest/systems.ts';
 import { PROJECT_ROOT, rulesOf, scenarioLoader } from './project.ts';
 
-const home = mkdtempSync(join(tmpdir(), 'gameday-project-'));
-afterAll(() => rmSync(home, { recursive: true }));
+const home = temporaryFolder();
 
 /** How a run judges ClusterNodeDown in a system whose only alert has this name. */
 async function nodeAlertWith(alert: string, criteria = '[{ alert: TargetMissing, expect: silent }]') {

@@ -1,12 +1,11 @@
-import { mkdtempSync, readdirSync, realpathSync, renameSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { writeHome } from '../init/home.ts';
 import { keepOwnFiles, ownFilesOf, type RunLocation } from './system_files.ts';
 
-const top = realpathSync(mkdtempSync(join(tmpdir(), 'own-files-')));
-afterAll(() => rmSync(top, { recursive: true }));
+const top = temporaryFolder();
 
 test('files from outside the home are copied into the run, which finds them on another machine', () => {
   const paths = ['ops/board.json', 'ops/figures.json', 'ops/books/Down.md', 'shop/gameday/system.ts'];

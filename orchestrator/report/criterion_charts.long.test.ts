@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { obtain } from '../../tools/obtain.ts';
-import { judgeConfiguration, type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
+import type { Prometheus } from '../programs/prometheus/server.ts';
 import { store } from '../programs/prometheus/write_series.ts';
+import { startJudge } from '../testing/prometheus.ts';
 import { collectCriterionCharts } from './criterion_charts.ts';
 import { syntheticRecord } from './testdata/synthetic.ts';
 
@@ -28,14 +28,7 @@ test('the chart of a rule that reads a recording rule has its values, also in st
   mkdirSync(join(directory, 'prometheus'));
   writeFileSync(join(directory, 'prometheus/rules.yml'), JSON.stringify({ groups: [{ name: 'mine', rules }] }));
   writeFileSync(join(directory, 'prometheus/prometheus.yml'), JSON.stringify(configuration));
-  writeFileSync(join(directory, 'judge.yml'), judgeConfiguration());
-  prometheus = await startPrometheus({
-    binary: (await obtain(['prometheus'])).get('prometheus')!.path,
-    directory: join(directory, 'tsdb'),
-    configFile: join(directory, 'judge.yml'),
-    logFile: join(directory, 'judge.log'),
-    mode: 'judge',
-  });
+  prometheus = await startJudge(directory);
   const from = Math.floor(Date.now() / 1000) * 1000 - 60_000;
   const samples = [1, 2, 3, 4, 5, 6].map((value, second) => ({ timeMs: from + second * 1000, value }));
   await store(

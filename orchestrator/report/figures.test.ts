@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { beforeEach, describe, expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
 import { timedLine } from '../inputs/history/timings.ts';
 import type { RunRecord } from '../model/record.ts';
 import { readFigures } from './figures.ts';
@@ -15,12 +15,10 @@ const record = syntheticRecord('pass');
 const begin = record.load!.from;
 const { injectedAt: killedAt = 0, healedAt = 0 } = record.faults[0]!;
 
-let directory: string;
+const directory = folderForEachTest();
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'gameday-figures-'));
   mkdirSync(join(directory, 'history'));
 });
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 function writeHistory(name: string, lines: readonly string[], end = '\n'): void {
   writeFileSync(join(directory, 'history', name), ['{"header":{"version":1}}', ...lines].join('\n') + end);

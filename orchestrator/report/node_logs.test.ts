@@ -1,18 +1,16 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { beforeEach, expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { readNodeLogs } from './node_logs.ts';
 import { START, syntheticRecord } from './testdata/synthetic.ts';
 
-let directory: string;
+const directory = folderForEachTest();
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'node-logs-'));
   mkdirSync(join(directory, 'logs'));
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 const at = (seconds: number) => new Date(START + seconds * 1000).toISOString();
 

@@ -1,17 +1,13 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
 import { SyntheticQueries, syntheticRecord } from './testdata/synthetic.ts';
 import { writeReports } from './write.ts';
 
 const ROOT = path.resolve(import.meta.dirname, '../..');
 
-let directory: string;
-beforeEach(async () => {
-  directory = await mkdtemp(path.join(tmpdir(), 'gameday-reference-'));
-});
-afterEach(() => rm(directory, { recursive: true, force: true }));
+const directory = folderForEachTest();
 
 /** The HTML and the Markdown report of a run that recorded this reference file and judged this alert. */
 async function reportsWith(reference: string, alert: string) {

@@ -1,13 +1,13 @@
 /** The links of runbooks, in the report and on the page of a standing cluster. */
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { findPage } from '../inputs/pages.ts';
 import { PROJECT_ROOT } from '../inputs/project.ts';
 import { loadRunbooks, renderRunbook } from './runbooks.ts';
 
-const outside = mkdtempSync(join(tmpdir(), 'gameday-pages-'));
+const outside = temporaryFolder();
 const home = join(outside, 'repository/shop');
 const FILES = {
   'private.md': 'secret',
@@ -23,7 +23,6 @@ for (const [path, text] of Object.entries(FILES)) {
   writeFileSync(join(outside, path), text);
 }
 symlinkSync(join(outside, 'private.md'), join(home, 'runbooks/Link.md'));
-afterAll(() => rmSync(outside, { recursive: true }));
 
 test('the report has the page or section behind each link, and the path of what it cannot have', async () => {
   const runbooks = await loadRunbooks(join(home, 'runbooks'), { system: 'shop', home });

@@ -1,20 +1,17 @@
 // @needs prometheus
 
 /** Totals, shares and quantiles at the top of the report, asked of a real Prometheus that has what k6 sends: counters that begin above 0. */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { obtain } from '../../tools/obtain.ts';
-import { judgeConfiguration, type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
+import type { Prometheus } from '../programs/prometheus/server.ts';
 import { store } from '../programs/prometheus/write_series.ts';
+import { startJudge } from '../testing/prometheus.ts';
 import { collectFailedAttempts } from './attempts.ts';
 import { loadDashboards } from './dashboards.ts';
 import { tileValue } from './page/tiles.ts';
 import { collectPanels, windowOf } from './panels.ts';
 
-let directory: string;
 let prometheus: Prometheus;
 const to = Math.floor(Date.now() / 1000) * 1000;
 const from = to - 30_000;
@@ -24,21 +21,11 @@ function counter(labels: Readonly<Record<string, string>>, delayMs: number, valu
   return { labels, samples: values.map((value, second) => ({ timeMs: from + delayMs + second * 1000, value })) };
 }
 
+// Hooks run in this order, so Prometheus stops before its folder is removed.
+afterAll(() => prometheus?.stop());
+const directory = temporaryFolder();
 beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'report-totals-'));
-  const configFile = join(directory, 'judge.yml');
-  await writeFile(configFile, judgeConfiguration());
-  prometheus = await startPrometheus({
-    binary: (await obtain(['prometheus'])).get('prometheus')!.path,
-    directory: join(directory, 'tsdb'),
-    configFile,
-    logFile: join(directory, 'judge.log'),
-    mode: 'judge',
-  });
-});
-afterAll(async () => {
-  await prometheus?.stop();
-  await rm(directory, { recursive: true, force: true });
+  prometheus = await startJudge(directory);
 });
 
 test('what succeeded and failed before the first sample counts, and so does the k6 process before', async () => {

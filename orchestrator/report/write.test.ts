@@ -1,8 +1,8 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
 import type { RunRecord } from '../model/record.ts';
 import { interruptedRecord, K6_SUMMARY, SyntheticQueries, syntheticRecord } from './testdata/synthetic.ts';
 import { writeReports } from './write.ts';
@@ -11,11 +11,7 @@ const DASHBOARDS = ['overview', 'kv', 'faults'].map((name) =>
   fileURLToPath(new URL(`../../grafana/dashboards/${name}.json`, import.meta.url)),
 );
 
-let directory: string;
-beforeEach(async () => {
-  directory = await mkdtemp(path.join(tmpdir(), 'gameday-report-'));
-});
-afterEach(() => rm(directory, { recursive: true, force: true }));
+const directory = folderForEachTest();
 
 test('writes the three reports and nothing else', async () => {
   await writeFile(path.join(directory, 'k6-summary.json'), K6_SUMMARY);

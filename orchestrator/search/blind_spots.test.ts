@@ -1,14 +1,12 @@
 /** Searches that must not end with exit code 0, or lose their finding, although most of their trials go well. */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { existsSync } from 'node:fs';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { Capabilities } from './capabilities.ts';
 import { allFaults, type Design } from './design.ts';
 import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST } from './testing/fake_search.ts';
 
-const parent = mkdtempSync(join(tmpdir(), 'gameday-search-'));
-afterAll(() => rmSync(parent, { recursive: true, force: true }));
+const parent = temporaryFolder();
 
 const DIED = { casualties: ['node 0 stopped by itself'], problem: 'node 0 stopped by itself' };
 const UNREAD = { judged: ['linearizability'], undecided: { durability: 'no node is ready' } };

@@ -1,15 +1,14 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { interruption } from '../model/interruption.ts';
 import { allFaults, countRounds, type Design } from './design.ts';
 import type { SearchResult } from './search.ts';
 import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST, METHODS } from './testing/fake_search.ts';
 
-const parent = mkdtempSync(join(tmpdir(), 'gameday-search-'));
-afterAll(() => rmSync(parent, { recursive: true, force: true }));
+const parent = temporaryFolder();
 
 const run = (behaviour: Behaviour, options?: FakeOptions) => fakeSearch(parent, behaviour, options);
 const has = (design: Design, kind: string) => allFaults(design).some((fault) => fault.kind === kind);

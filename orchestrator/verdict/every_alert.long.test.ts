@@ -1,12 +1,12 @@
 /** The reason of every alert in `alerts/`: it has a unit and the real limit. promtool evaluates the limits on the alerts' own test data. */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { globSync } from 'tinyglobby';
 import { parse } from 'yaml';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { obtain } from '../../tools/obtain.ts';
 import { parseExpression } from '../inputs/rules/expression.ts';
 import { comparisonsOf, limitExpression } from '../inputs/rules/limit.ts';
@@ -49,8 +49,7 @@ const measures = alerts.filter(({ expr, annotations }) => isMeasure(expr, annota
 /** Its branches have different units, and it is no criterion of a run: `gameday scale` words it. */
 const WITHOUT_UNIT = ['ScaleLimitExceeded'];
 
-const directory = mkdtempSync(join(tmpdir(), 'gameday-limits-'));
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
+const directory = temporaryFolder();
 
 /** A copy of the file without its alerts, which promtool would evaluate at every step. @returns its path */
 function recordingRulesOf(file: string): string {

@@ -3,8 +3,9 @@ import { createHash } from 'node:crypto';
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { beforeAll, expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { until } from '../../basics/until.ts';
 import { obtain } from '../../tools/obtain.ts';
 import { parseRules } from '../inputs/rules/rule_set.ts';
@@ -101,7 +102,7 @@ const FIRING = [
   'IsHistogram',
 ];
 
-let directory: string;
+const directory = temporaryFolder();
 let binary: string;
 let record: RunRecord;
 const tools = (): ReadonlyMap<'prometheus', { readonly path: string }> => new Map([['prometheus', { path: binary }]]);
@@ -149,7 +150,6 @@ function pushHistogram(random: Prng): (prometheus: Prometheus) => Promise<void> 
 }
 
 beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'verdict-'));
   binary = (await obtain(['prometheus'])).get('prometheus')!.path;
   const random = new Prng(7);
   const push = pushHistogram(random.fork('histogram'));
@@ -184,7 +184,6 @@ beforeAll(async () => {
     nodeUrls: [game.nodeUrl],
   });
 });
-afterAll(() => rm(directory, { recursive: true, force: true }));
 
 function find(criteria: readonly CriterionResult[], alert: string): CriterionResult {
   return criteria.find((criterion) => criterion.alert === alert)!;

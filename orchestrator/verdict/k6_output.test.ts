@@ -1,12 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { readK6Output } from './k6_output.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'load-seen-'));
+const directory = temporaryFolder();
 mkdirSync(join(directory, 'logs'));
-afterAll(() => rmSync(directory, { recursive: true }));
 
 function seen(summary: string, log = '') {
   writeFileSync(join(directory, 'k6-summary.json'), summary);

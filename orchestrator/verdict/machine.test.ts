@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals';
-import { judgeCriterion } from './evaluate.ts';
 import type { MachineSeries } from './inputs.ts';
 import { machineReason } from './machine.ts';
 import { type Case, conclude, gap, SILENT } from './testing/judgement.ts';
@@ -56,31 +55,8 @@ test('deadlines are missed by a run that gets no processor, and not by one that 
 
 /** An alert that fired while other programs had the processors, and as given. */
 function judged(annotations: Record<string, string>, ...more: (typeof fired)[]) {
-  const facts = {
-    expr: 'x > 1',
-    forMs: 0,
-    keepFiringForMs: 0,
-    spanMs: 0,
-    intervalMs: 1000,
-    lowIsBad: false,
-    labels: {},
-  };
-  const run = { window: { from: 0, to: 70_000 }, loading: { from: 0, to: 60_000 }, faults: [], objectives: {} };
-  const life = { pending: [], firing: [fired, ...more] };
-  return judgeCriterion(
-    { alert: 'A', expect: 'silent' },
-    { ...facts, annotations },
-    {
-      life,
-      recorded: [],
-      disagreement: null,
-      missing: [],
-      evidence: [],
-      missedEvaluations: [],
-      grid: { fromMs: 0, toMs: 70_000, stepMs: 1000 },
-    },
-    { ...run, scrapeGaps: [], scrapeIntervalMs: 1000, interrupted: false, machine: BUSY },
-  );
+  const run = { faults: [], machine: BUSY };
+  return conclude(SILENT, { firing: [fired, ...more], rule: { ...rule, annotations }, run });
 }
 
 test('a criterion on a time is inconclusive then, and no other one', () => {

@@ -1,38 +1,32 @@
 // @needs prometheus
 
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { beforeEach, expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
 import { until } from '../../basics/until.ts';
 import { obtain } from '../../tools/obtain.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
-import type { Prometheus } from '../programs/prometheus/server.ts';
-import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';
+import { startPrometheus } from '../programs/prometheus/server.ts';
 import { store } from '../programs/prometheus/write_series.ts';
+import { startJudge } from '../testing/prometheus.ts';
 import { startGame } from './testing/game.ts';
 
-let directory: string;
+const directory = folderForEachTest();
+const logFile = join(directory, 'p.log');
 let binary: string;
 beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'verdict-'));
   binary = (await obtain(['prometheus'])).get('prometheus')!.path;
 });
-afterEach(() => rm(directory, { recursive: true, force: true }));
 
-async function startJudge(tsdb: string): Promise<Prometheus> {
-  const configFile = join(directory, 'judge.yml');
-  await writeFile(configFile, judgeConfiguration());
-  return startPrometheus({
-    binary,
-    directory: tsdb,
-    configFile,
-    logFile: join(directory, 'logs/judge.log'),
-    mode: 'judge',
-  });
+/** Starts a Prometheus as a run does, with the text as its configuration. */
+async function startWith(configuration: string, options: Partial<Parameters<typeof startPrometheus>[0]> = {}) {
+  const configFile = join(directory, 'p.yml');
+  await writeFile(configFile, configuration);
+  return startPrometheus({ binary, directory: join(directory, 'tsdb'), configFile, logFile, mode: 'run', ...options });
 }
 
 test('a clean stop keeps every sample, and a judge that opens the store adds none', async () => {
@@ -46,7 +40,7 @@ test('a clean stop keeps every sample, and a judge that opens the store adds non
   await game.stop();
   const stopped = Date.now();
 
-  const judge = await startJudge(join(directory, 'tsdb'));
+  const judge = await startJudge(directory);
   const times = await timesIn(judge.api, stopped);
   expect(before.length).toBeGreaterThanOrEqual(20);
   expect(times.slice(0, before.length)).toEqual(before);
@@ -56,7 +50,7 @@ test('a clean stop keeps every sample, and a judge that opens the store adds non
 });
 
 test('series of days stay as they were written: nothing makes blocks of them while a query reads them', async () => {
-  const judge = await startJudge(join(directory, 'tsdb'));
+  const judge = await startJudge(directory);
   const end = Date.now();
   const samples = Array.from({ length: 3 * 24 * 60 }, (_, minute) => ({ timeMs: end - minute * 60_000, value: 1 }));
   await store([{ labels: { __name__: 'x' }, samples: samples.reverse() }], judge.api);
@@ -70,16 +64,9 @@ test('a port in use is a typed error that names the port, and nothing is left ru
   const occupant = createServer().listen(0, '127.0.0.1');
   await until(async () => occupant.listening);
   const { port } = occupant.address() as AddressInfo;
-  const configFile = join(directory, 'p.yml');
-  await writeFile(configFile, 'global: {}\n');
   let pid = 0;
-  const start = startPrometheus({
-    binary,
-    directory: join(directory, 'tsdb'),
-    configFile,
+  const start = startWith('global: {}\n', {
     port,
-    logFile: join(directory, 'p.log'),
-    mode: 'run',
     onProcess: (id) => {
       pid = id;
     },
@@ -90,37 +77,18 @@ test('a port in use is a typed error that names the port, and nothing is left ru
 });
 
 test('a binary that is not there and a configuration that is wrong are said so', async () => {
-  const configFile = join(directory, 'p.yml');
-  await writeFile(configFile, 'gobal: {}\n');
-  const options = {
-    directory: join(directory, 'tsdb'),
-    configFile,
-    logFile: join(directory, 'p.log'),
-    mode: 'run' as const,
-  };
-  await expect(startPrometheus({ ...options, binary: '/nowhere/prometheus' })).rejects.toMatchObject({
+  await expect(startWith('gobal: {}\n', { binary: '/nowhere/prometheus' })).rejects.toMatchObject({
     code: 'PROMETHEUS_NOT_STARTED',
   });
-  const wrong = startPrometheus({ ...options, binary });
-  await expect(wrong).rejects.toMatchObject({
+  await expect(startWith('gobal: {}\n')).rejects.toMatchObject({
     code: 'PROMETHEUS_NOT_STARTED',
     message: expect.stringContaining('gobal'),
   });
 });
 
 test('aborting stops the process, and a query that is wrong or that nobody answers is a typed error', async () => {
-  const configFile = join(directory, 'p.yml');
-  await writeFile(configFile, 'global: {}\n');
   const aborter = new AbortController();
-  const logFile = join(directory, 'p.log');
-  const running = await startPrometheus({
-    binary,
-    directory: join(directory, 'tsdb'),
-    configFile,
-    logFile,
-    mode: 'run',
-    signal: aborter.signal,
-  });
+  const running = await startWith('global: {}\n', { signal: aborter.signal });
   await expect(running.api.query('sum(')).rejects.toMatchObject({ code: 'QUERY_FAILED' });
   expect(await running.api.query('scalar(vector(3))')).toMatchObject([{ value: 3 }]);
   aborter.abort();
@@ -130,15 +98,7 @@ test('aborting stops the process, and a query that is wrong or that nobody answe
 });
 
 test('a range longer than one request may have comes back whole', async () => {
-  const configFile = join(directory, 'p.yml');
-  await writeFile(configFile, 'global: {}\n');
-  const running = await startPrometheus({
-    binary,
-    directory: join(directory, 'tsdb'),
-    configFile,
-    logFile: join(directory, 'p.log'),
-    mode: 'run',
-  });
+  const running = await startWith('global: {}\n');
   const [series] = await running.api.queryRange('vector(time())', {
     fromMs: 1_000_250,
     toMs: 1_000_250 + 24_999_000,

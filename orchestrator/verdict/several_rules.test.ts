@@ -2,38 +2,8 @@ import { describe, expect, test } from '@jest/globals';
 import type { Criterion } from '../model/scenario.ts';
 import type { Interval } from '../model/verdict.ts';
 import { judgeAlert } from './evaluate.ts';
-import type { RuleData, RuleFacts, RunFacts } from './inputs.ts';
-
-const s = (seconds: number): number => seconds * 1000;
-const RUN: RunFacts = {
-  window: { from: 0, to: s(70) },
-  loading: { from: 0, to: s(60) },
-  faults: [{ name: 'kill', from: s(20), to: s(30) }],
-  objectives: {},
-  scrapeGaps: [],
-  interrupted: false,
-  scrapeIntervalMs: 1000,
-};
-const RULE: RuleFacts = {
-  expr: 'x > 1',
-  forMs: s(3),
-  keepFiringForMs: 0,
-  spanMs: s(5),
-  intervalMs: s(1),
-  lowIsBad: false,
-  labels: {},
-  annotations: {},
-};
-const QUIET: RuleData = {
-  grid: { fromMs: s(-5), toMs: s(70), stepMs: s(1) },
-  life: { pending: [], firing: [] },
-  evidence: [[{ from: s(-5), to: s(71) }]],
-  recorded: [],
-  disagreement: null,
-  missing: [],
-  missedEvaluations: [],
-};
-const fired = (from: number, to: number): Interval => ({ from: s(from), to: s(to), labels: { i: 'a' }, peak: 7 });
+import type { RuleData } from './inputs.ts';
+import { during, QUIET, RULE, RUN, s } from './testing/judgement.ts';
 
 describe('several rules of one name are one alert', () => {
   const one = (severity: string, firing: Interval[], data: Partial<RuleData> = {}) => ({
@@ -55,7 +25,7 @@ describe('several rules of one name are one alert', () => {
     [
       'one fires',
       { expect: 'silent' },
-      [one('warning', []), one('critical', [fired(50, 55)])],
+      [one('warning', []), one('critical', [during(50, 55)])],
       'fail',
       'severity="critical": fired',
     ],
@@ -70,14 +40,14 @@ describe('several rules of one name are one alert', () => {
     [
       'one fires, whatever the other does',
       { expect: 'silent' },
-      [unseen, one('warning', [fired(50, 55)])],
+      [unseen, one('warning', [during(50, 55)])],
       'fail',
       'fired',
     ],
     [
       'one has to fire',
       { expect: 'firing', during: 'kill' },
-      [one('warning', []), one('critical', [fired(22, 30)])],
+      [one('warning', []), one('critical', [during(22, 30)])],
       'pass',
       'fired 2 s',
     ],
@@ -98,7 +68,7 @@ describe('several rules of one name are one alert', () => {
     [
       'the other fires at another time',
       { expect: 'firing', during: 'kill' },
-      [one('warning', [fired(50, 55)]), one('critical', [fired(22, 30)])],
+      [one('warning', [during(50, 55)]), one('critical', [during(22, 30)])],
       'fail',
       'severity="warning": must fire only during',
     ],
@@ -110,7 +80,7 @@ describe('several rules of one name are one alert', () => {
   });
 
   test('what they did is told in order', () => {
-    const rules = [one('warning', [fired(50, 55)]), one('critical', [fired(22, 30)])];
+    const rules = [one('warning', [during(50, 55)]), one('critical', [during(22, 30)])];
     const { firing, labels } = judgeAlert({ alert: 'A', expect: 'silent' }, rules);
     expect(firing.map(({ from }) => from)).toEqual([s(22), s(50)]);
     expect(labels).toEqual({ severity: 'warning' });
@@ -118,7 +88,7 @@ describe('several rules of one name are one alert', () => {
 });
 
 test('an alert has fired for as long as the reason says: what is beyond the window does not count', () => {
-  const life = { pending: [], firing: [fired(-4, 2), fired(68, 71)] };
+  const life = { pending: [], firing: [during(-4, 2), during(68, 71)] };
   const rules = [{ rule: RULE, data: { ...QUIET, life }, run: RUN }];
   const { firing, reason } = judgeAlert({ alert: 'A', expect: 'silent' }, rules);
   expect(firing.map(({ from, to }) => [from, to])).toEqual([

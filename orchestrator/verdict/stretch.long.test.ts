@@ -1,14 +1,14 @@
 /** Stretched time under a real Prometheus and the burn-rate rules as they are in alerts/. */
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { beforeAll, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { obtain } from '../../tools/obtain.ts';
 import type { Criterion } from '../model/scenario.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
-import { judgeConfiguration, startPrometheus } from '../programs/prometheus/server.ts';
 import { store } from '../programs/prometheus/write_series.ts';
+import { startJudge } from '../testing/prometheus.ts';
 import { judge } from './judge.ts';
 import { Stretch, withStretchedSeries } from './stretch.ts';
 import { writeRecord, writeRunFiles } from './testing/game.ts';
@@ -21,10 +21,9 @@ const at = (second: number): number => startedAt + second * 1000;
 const failedUntil = (second: number): number =>
   100 * Math.min(Math.max(second - OUTAGE.from, 0), OUTAGE.to - OUTAGE.from);
 
-let directory: string;
+const directory = temporaryFolder();
 let binary: string;
 beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'stretch-'));
   binary = (await obtain(['prometheus'])).get('prometheus')!.path;
   await writeRunFiles(
     directory,
@@ -32,21 +31,11 @@ beforeAll(async () => {
     "global: { scrape_interval: 1s, evaluation_interval: 1s }\nrule_files: ['alerts/test.rules.yml']\n",
   );
 });
-afterAll(() => rm(directory, { recursive: true, force: true }));
 
 /** Stores the run with as many failures as `failed` says for each second. */
 async function storeRun<T>(failed: (second: number) => number, work: (api: PromApi) => Promise<T>): Promise<T> {
   await rm(join(directory, 'tsdb'), { recursive: true, force: true });
-  await mkdir(join(directory, 'logs'), { recursive: true });
-  const configFile = join(directory, 'store.yml');
-  await writeFile(configFile, judgeConfiguration());
-  const prometheus = await startPrometheus({
-    binary,
-    configFile,
-    directory: join(directory, 'tsdb'),
-    mode: 'judge' as const,
-    logFile: join(directory, 'logs/store.log'),
-  });
+  const prometheus = await startJudge(directory);
   const series = (name: string, labels: object, value: (second: number) => number) => ({
     labels: { __name__: name, ...labels },
     samples: Array.from({ length: SECONDS + 1 }, (_, second) => ({ timeMs: at(second), value: value(second) })),

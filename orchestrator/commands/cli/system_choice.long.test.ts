@@ -1,13 +1,13 @@
 /** Which systems a command means: in the folder of a manifest, and elsewhere. One process of Node answers all: Jest has a loader of its own. */
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { beforeAll, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { homeFiles, writeHome } from '../../init/home.ts';
 
-const top = realpathSync(mkdtempSync(join(tmpdir(), 'choice-')));
+const top = temporaryFolder();
 const store = join(top, 'project/store');
 const broken = join(top, 'project/broken');
 const named = join(top, 'project/named');
@@ -49,7 +49,6 @@ beforeAll(async () => {
     answers.set(`${folder} ${command}`, answer);
   }
 });
-afterAll(() => rmSync(top, { recursive: true }));
 
 const answer = (folder: string, command: string) => answers.get(`${folder} ${command}`)!;
 

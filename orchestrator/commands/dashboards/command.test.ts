@@ -1,16 +1,12 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { parse, parseAllDocuments } from 'yaml';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { configMaps } from '../../programs/grafana/config_maps.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
-let folder: string;
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'gameday-dashboards-'));
-});
-afterEach(() => rmSync(folder, { recursive: true }));
+const folder = folderForEachTest();
 
 const exported = (...words: string[]) => commandLine(['dashboards', 'export', ...words], { workingDirectory: folder });
 const objectsIn = (yaml: string) => parseAllDocuments(yaml).map((document) => document.toJS());

@@ -1,15 +1,14 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterAll, describe, expect, it } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { done, edn } from '../../../checkers/jepsen/testing/judged.ts';
 import { createTerminal } from '../cli/terminal.ts';
 import { checkCommand } from './check.ts';
 import type { CheckFlags } from './check_flags.ts';
 
-const workingDirectory = mkdtempSync(join(tmpdir(), 'gameday-history-'));
-afterAll(() => rmSync(workingDirectory, { recursive: true }));
+const workingDirectory = temporaryFolder();
 
 const VALID = edn(done('write', '1'), done('read', 'nil', '1'));
 const INVALID = edn(done('write', '1'), done('read', 'nil', '2'));

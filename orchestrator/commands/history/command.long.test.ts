@@ -1,13 +1,12 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from '@jest/globals';
+import { describe, expect, it } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { done, edn } from '../../../checkers/jepsen/testing/judged.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
-const workingDirectory = mkdtempSync(join(tmpdir(), 'gameday-history-'));
-afterAll(() => rmSync(workingDirectory, { recursive: true }));
+const workingDirectory = temporaryFolder();
 
 /** `history check -` in a process of its own. */
 function check(input: string, ...flags: string[]) {

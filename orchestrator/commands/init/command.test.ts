@@ -1,24 +1,10 @@
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { commandLine } from '../testing/command_line.ts';
 
-let directory: string;
-beforeEach(() => {
-  directory = realpathSync(mkdtempSync(join(tmpdir(), 'init-')));
-});
-afterEach(() => rmSync(directory, { recursive: true }));
+const directory = folderForEachTest();
 
 const gameday = (...words: string[]) =>
   commandLine(words, { workingDirectory: directory, base: join(directory, '.gameday') });

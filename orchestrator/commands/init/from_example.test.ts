@@ -1,25 +1,12 @@
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { satisfies } from 'semver';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { exampleNames } from '../../init/examples.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
-let folder: string;
-beforeEach(() => {
-  folder = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-from-')));
-});
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+const folder = folderForEachTest();
 
 const init = (...words: string[]) => commandLine(['init', ...words], { workingDirectory: folder });
 const read = (path: string) => readFileSync(join(folder, path), 'utf8');

@@ -1,17 +1,16 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { commandToRepeat } from './repeat.ts';
 
-const project = mkdtempSync(join(tmpdir(), 'gameday-repeat-'));
+const project = temporaryFolder();
 const home = join(project, 'my home');
 mkdirSync(join(home, 'scenarios'), { recursive: true });
 writeFileSync(join(home, 'system.ts'), 'export default {}');
 writeFileSync(join(home, 'scenarios/smoke.yaml'), 'id: smoke');
-afterAll(() => rmSync(project, { recursive: true }));
 
 function repeat(workingDirectory: string, file: string, flags: readonly string[] = []): string {
   const systems = { home, manifestFile: join(home, 'system.ts') };

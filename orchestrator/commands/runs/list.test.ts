@@ -1,14 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { commandLine } from '../testing/command_line.ts';
 
-let base: string;
-beforeEach(() => {
-  base = mkdtempSync(join(tmpdir(), 'list-runs-'));
-});
-afterEach(() => rmSync(base, { recursive: true }));
+const base = folderForEachTest();
 
 function addRun(id: string, record: object | string): void {
   const directory = join(base, 'runs', id);

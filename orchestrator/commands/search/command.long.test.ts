@@ -1,7 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { Systems } from '../../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
@@ -13,8 +13,7 @@ import { scriptLoads } from '../../search/script_loads.ts';
 import { learntCapabilities, METHODS } from '../../search/testing/fake_search.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'gameday-search-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = temporaryFolder();
 
 /** @param fields of a manifest, in TypeScript */
 function manifestWith(name: string, fields: string): string {

@@ -1,14 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { createColors } from '../../../basics/text_stream.ts';
 import { interruption } from '../../model/interruption.ts';
 import { type Behaviour, type FakeOptions, fakeSearch, LOST } from '../../search/testing/fake_search.ts';
 import { summaryText } from './summary.ts';
 
-const parent = mkdtempSync(join(tmpdir(), 'gameday-search-'));
-afterAll(() => rmSync(parent, { recursive: true, force: true }));
+const parent = temporaryFolder();
 
 async function summaryAfter(behaviour: Behaviour, options?: FakeOptions): Promise<string> {
   const { result } = await fakeSearch(parent, behaviour, options);

@@ -1,21 +1,20 @@
 import { getEventListeners } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { runbookVariables } from '../../model/runbook_variables.ts';
 import { readProcess } from '../../programs/process/process_table.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { type CommandsOptions, runCommands } from './commands.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'gameday-commands-'));
+const directory = temporaryFolder();
 const transcript = join(directory, 'transcript');
 const registry = new ProcessRegistry({ file: join(directory, 'processes.json'), runId: 'a', runDirectory: directory });
 const nodes = [0, 1].map((index) => ({ index, url: `http://127.0.0.1:1${index}`, ports: { metrics: 20 + index } }));
 const labelled = (labels: Record<string, string>) => ({
   variables: runbookVariables({ home: directory, nodes }, labels),
 });
-afterAll(() => rmSync(directory, { recursive: true }));
 
 async function run(text: string, shows: string[] = [], options: Partial<CommandsOptions> = {}) {
   const defaults = { transcript, registry, signal: new AbortController().signal, whyTooLate: () => undefined };

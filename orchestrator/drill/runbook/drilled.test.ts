@@ -1,16 +1,15 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { kubernetes } from '../../backends/kubernetes/backend.ts';
 import { processes } from '../../backends/processes/backend.ts';
 import type { StoredRun } from '../../run/backend.ts';
 import type { PlannedRun } from '../../run/conductor.ts';
 import { DrilledRunbooks } from './drilled.ts';
 
-const home = mkdtempSync(join(tmpdir(), 'drilled-'));
+const home = temporaryFolder();
 writeFileSync(join(home, 'Down.md'), '```console drill\n$ true\n```\n');
-afterAll(() => rmSync(home, { recursive: true }));
 
 test.each([
   ['inconclusive', processes],

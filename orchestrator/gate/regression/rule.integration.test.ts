@@ -1,17 +1,14 @@
 // @needs prometheus
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { runRegistry } from '../../run/conductor.ts';
 import { root } from '../../testing/cli.ts';
 import { firingFigures } from './rule.ts';
 import { suspects } from './sequence.ts';
 
-const scratch = mkdtempSync(join(tmpdir(), 'gameday-rule-'));
-afterAll(() => rmSync(scratch, { recursive: true }));
+const scratch = temporaryFolder();
 
 test('the rule fires for exactly what the sequence finds worse in both rounds', async () => {
   const base = [0, 1].map(() => ({ throughput: 1, cpu: 1, p50: 1, p95: 1 }));

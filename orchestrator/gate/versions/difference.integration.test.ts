@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { beforeEach, expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { testOnLinux } from '../../../basics/testing/needs.ts';
 import { type Checkouts, whySameProgram } from './difference.ts';
 import { identifyProgram } from './program.ts';
@@ -12,16 +12,14 @@ import { servingChain } from './serving.ts';
 const SERVER = `const server = require('node:net').createServer().listen(0, '127.0.0.1', () => console.log(String(server.address().port)));`;
 const SIDES = ['checkouts/base', 'checkouts/head'];
 
-let root: string;
+const root = folderForEachTest();
 beforeEach(() => {
-  root = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-difference-')));
   for (const folder of [...SIDES, 'worktree', 'outside']) {
     write(`${folder}/server.cjs`, SERVER);
     write(`${folder}/settings.json`, '{}');
     write(`${folder}/lib/engine.cjs`, '');
   }
 });
-afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 function write(path: string, text: string): void {
   mkdirSync(dirname(join(root, path)), { recursive: true });

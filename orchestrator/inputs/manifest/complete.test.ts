@@ -1,15 +1,14 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
 import type { ClusterPlan, Command, NodePlace, System } from '../../../api/system.ts';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import bare from '../../testing/bare/system.ts';
 import { limitsOf } from '../scenario/limits.ts';
 import { completeManifest } from './complete.ts';
 import { manifestProblems } from './schema.ts';
 
-const top = mkdtempSync(join(tmpdir(), 'gameday-complete-'));
-afterAll(() => rmSync(top, { recursive: true }));
+const top = temporaryFolder();
 
 const NODE: NodePlace = { index: 0, host: '127.0.0.1', ports: { client: 20_001 }, dataDirectory: '/data' };
 const PLAN: ClusterPlan = { nodes: [NODE], sharedDirectory: '/', tools: {} };

@@ -1,16 +1,15 @@
 /** Manifests as Node itself loads them, in packages of every type; Jest has a loader of its own. */
 import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 
 const GAMEDAY = join(import.meta.dirname, '../../../bin/gameday.mjs');
 const LOADER = join(import.meta.dirname, 'user_module.ts');
 const MANIFESTS = join(import.meta.dirname, 'file.ts');
-const top = realpathSync(mkdtempSync(join(tmpdir(), 'gameday manifests ü-')));
-afterAll(() => rmSync(top, { recursive: true }));
+const top = temporaryFolder('gameday manifests ü-');
 
 const FILES = {
   'near.ts': `export const folder: string = import.meta.dirname;\nexport const later = await Promise.resolve('later');\n`,

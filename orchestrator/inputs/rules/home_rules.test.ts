@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { beforeEach, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { formatProblem } from '../../model/problems.ts';
 import { PROJECT_ROOT } from '../project.ts';
 import { ScenarioCatalogue } from '../scenario/catalogue.ts';
@@ -10,14 +10,12 @@ import { readRules } from './catalogue.ts';
 import { HomeRules } from './home_rules.ts';
 import { scenarioFinder } from './links.ts';
 
-let home: string;
+const home = folderForEachTest();
 beforeEach(() => {
-  home = mkdtempSync(join(tmpdir(), 'gameday-rules-'));
   for (const folder of ['rules', 'runbooks', 'scenarios/drills']) mkdirSync(join(home, folder), { recursive: true });
   writeFileSync(join(home, 'runbooks/Down.md'), '# Down\n');
   writeFileSync(join(home, 'scenarios/drills/down.yaml'), 'version: 1\n');
 });
-afterEach(() => rmSync(home, { recursive: true }));
 
 const manifest = { name: 'x', files: { rules: ['rules/x.yml'] } } as unknown as SystemManifest;
 

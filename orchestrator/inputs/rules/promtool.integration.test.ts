@@ -1,20 +1,18 @@
 // @needs promtool
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { beforeAll, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { formatProblem } from '../../model/problems.ts';
 import { readRuleFile } from './file.ts';
 import { promtool, refusedByPrometheus } from './promtool.ts';
 
-let directory: string;
+const directory = temporaryFolder();
 beforeAll(async () => {
   await obtain(['promtool']);
-  directory = mkdtempSync(join(tmpdir(), 'gameday-promtool-'));
 });
-afterAll(() => rmSync(directory, { recursive: true }));
 
 test('mistakes that only Prometheus knows have their place, in whatever file they are', async () => {
   const good = 'groups: [{ name: g, rules: [{ alert: A, expr: up @ end() > 5., labels: { at: "{{ $value }}" } }] }]';

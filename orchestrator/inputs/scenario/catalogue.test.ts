@@ -1,15 +1,14 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { beforeEach, describe, expect, test } from '@jest/globals';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { ScenarioCatalogue } from './catalogue.ts';
 
 describe('a word on the command line', () => {
-  let root: string;
+  const root = folderForEachTest();
   let catalogue: ScenarioCatalogue;
   beforeEach(() => {
-    root = mkdtempSync(join(tmpdir(), 'gameday-catalogue-'));
     for (const name of ['kv/leader-kill', 'kv/smoke', 'counter/steady', 'kv/drills/disk']) {
       mkdirSync(join(root, 'scenarios', name, '..'), { recursive: true });
       const [system, ...words] = name.split('/');
@@ -18,7 +17,6 @@ describe('a word on the command line', () => {
     }
     catalogue = new ScenarioCatalogue(root);
   });
-  afterEach(() => rmSync(root, { recursive: true }));
 
   const names = (...words: string[]) => catalogue.find(words, root).map((entry) => entry.name);
 

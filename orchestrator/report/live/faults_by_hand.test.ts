@@ -1,11 +1,10 @@
-import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { FAULTS_FILE, faultsByHand, noteFault } from './faults_by_hand.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'gameday-by-hand-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryFolder();
 
 test('a command heals its own fault, `fault heal` all that are in force, and a damaged line is skipped', () => {
   const inject = (injectedAt: number) =>

@@ -1,14 +1,12 @@
 // @needs prometheus
 
 /** The rates of the live page, asked of a real Prometheus that has what k6 pushes for a script of the user's own. */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { obtain } from '../../../tools/obtain.ts';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
-import { judgeConfiguration, type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
+import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
+import { startJudge } from '../../testing/prometheus.ts';
 import { findTraffic, latencyQuery, type Traffic, trafficOfLoad } from './traffic.ts';
 
 const NOW = Math.floor(Date.now() / 1000) * 1000;
@@ -17,7 +15,6 @@ const CANDIDATES = trafficOfLoad(3_600_000);
 const [, HTTP, GRPC] = CANDIDATES as [Traffic, Traffic, Traffic];
 const SECONDS = Array.from({ length: 31 }, (_, place) => place - 30);
 
-let directory: string;
 let prometheus: Prometheus;
 
 function requests(labels: Record<string, string>, counts: readonly (readonly [second: number, count: number])[]) {
@@ -40,21 +37,11 @@ async function valueAt(expr: string, second: number): Promise<number | undefined
   return (await prometheus.api.query(expr, at(second)))[0]?.value;
 }
 
+// Hooks run in this order, so Prometheus stops before its folder is removed.
+afterAll(() => prometheus?.stop());
+const directory = temporaryFolder();
 beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'gameday-traffic-'));
-  const configFile = join(directory, 'judge.yml');
-  await writeFile(configFile, judgeConfiguration());
-  prometheus = await startPrometheus({
-    binary: (await obtain(['prometheus'])).get('prometheus')!.path,
-    directory: join(directory, 'tsdb'),
-    configFile,
-    logFile: join(directory, 'judge.log'),
-    mode: 'judge',
-  });
-});
-afterAll(async () => {
-  await prometheus?.stop();
-  await rm(directory, { recursive: true, force: true });
+  prometheus = await startJudge(directory);
 });
 
 test('gRPC calls count by their status, and a request of setup() does not make the load one of HTTP', async () => {

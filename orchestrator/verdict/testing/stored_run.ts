@@ -1,12 +1,12 @@
 /** Judges a run that never took place: its series are computed, and stored in a real Prometheus. */
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Criterion } from '../../model/scenario.ts';
 import type { Verdict } from '../../model/verdict.ts';
 import type { WrittenSample } from '../../programs/prometheus/remote_write.ts';
-import { judgeConfiguration, startPrometheus } from '../../programs/prometheus/server.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
+import { startJudge } from '../../testing/prometheus.ts';
 import { judge } from '../judge.ts';
 import { writeRecord, writeRunFiles } from './game.ts';
 
@@ -67,15 +67,7 @@ export async function judgeStored(run: StoredRun): Promise<Verdict> {
 }
 
 async function storeSeries(run: StoredRun, directory: string): Promise<void> {
-  const configFile = join(directory, 'store.yml');
-  await writeFile(configFile, judgeConfiguration());
-  const prometheus = await startPrometheus({
-    binary: run.binary,
-    configFile,
-    directory: join(directory, 'tsdb'),
-    mode: 'judge',
-    logFile: join(directory, 'logs/store.log'),
-  });
+  const prometheus = await startJudge(directory);
   try {
     const series = run.series.map(({ labels, value }) => ({ labels, samples: samplesOf(value, run) }));
     await store(series, prometheus.api);

@@ -1,14 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../../basics/testing/folders.ts';
 import { historyOf } from '../../../../checkers/history/history.ts';
 import { FINAL_READER } from '../../../../checkers/index.ts';
 import { own } from './checker.ts';
 import { runOwnCheckers } from './threads.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'own-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryFolder();
 
 const file = join(directory, 'system.mjs');
 writeFileSync(
