@@ -4,6 +4,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { textOrEmpty } from '../files/index.ts';
 import { hasSecret, newSecret } from '../model/index.ts';
 
 export const SECRET_FILE = '.gameday-secret';
@@ -13,12 +14,8 @@ export const SECRET_FILE = '.gameday-secret';
  * @param directory the folder of all nodes' data
  */
 export function storedSecret(directory: string): string | undefined {
-  try {
-    const text = readFileSync(join(directory, SECRET_FILE), 'utf8');
-    return hasSecret(text) ? text : undefined;
-  } catch {
-    return undefined;
-  }
+  const text = textOrEmpty(join(directory, SECRET_FILE));
+  return hasSecret(text) ? text : undefined;
 }
 
 /** Returns the stored secret, or else creates one. Only the owner can read its file. */

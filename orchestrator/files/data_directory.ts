@@ -15,8 +15,10 @@ import { createHash } from 'node:crypto';
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { GamedayError } from '../model/index.ts';
+import { globSync } from 'tinyglobby';
+import { GamedayError, RUN_FILES } from '../model/index.ts';
 import { AFTER_SUDO, noteWritten, tidy } from './housekeeping.ts';
+import { orUndefined } from './or_undefined.ts';
 import { replaceFile } from './replace_file.ts';
 
 export const DATA_FOLDER = '.gameday';
@@ -25,9 +27,11 @@ const SERVICES = join(import.meta.dirname, '../../services');
 const PROJECT_MARKERS = [DATA_FOLDER, 'package.json', '.git'];
 /** Lists the manifests that were used from this folder and keep their data elsewhere. */
 const HOMES_FILE = 'homes.json';
-/** The entries that commands create in the folder. */
+/** A glob for the folders in which the commands of a system work: `<command>/<id>`, where the id begins with the time. */
+export const JOB_FOLDERS = '*/????????T??????Z-*';
+/** The entries that the orchestrator's own commands create in the folder. */
 const ENTRIES = [
-  ...['runs', 'up', 'homes', 'searches', 'gates', 'scale', 'bench', 'bombarder', 'watch', 'versions', 'scripts'],
+  ...['runs', 'up', 'homes', 'searches', 'gates', 'bench', 'watch', 'versions', 'scripts'],
   ...['drills.json', HOMES_FILE],
 ];
 
@@ -76,9 +80,9 @@ export class DataDirectory {
   /**
    * Returns the data directory of the project around the working directory.
    * @param root Gameday's own folder
-   * @param end the home directory, at which the search stops
+   * @param end the home directory, at which the search stops; some containers have none
    */
-  static near(workingDirectory: string, root: string, end = homeDirectory()): DataDirectory {
+  static near(workingDirectory: string, root: string, end = orUndefined(homedir)): DataDirectory {
     const base = join(findProject(workingDirectory, end), DATA_FOLDER);
     return new DataDirectory({ base, earlier: join(root, DATA_FOLDER), isNamed: false });
   }
@@ -128,7 +132,8 @@ export class DataDirectory {
    * have other files.
    */
   noteUse(): void {
-    for (const name of this.#isNamed ? ENTRIES : ['']) noteWritten(join(this.base, name));
+    const jobs = () => globSync(`${JOB_FOLDERS}/${RUN_FILES.processes}`, { cwd: this.base }).map(dirname);
+    for (const name of this.#isNamed ? [...ENTRIES, ...jobs()] : ['']) noteWritten(join(this.base, name));
   }
 
   #manifests(): string[] {
@@ -180,15 +185,6 @@ function isOwnedByOtherUser(path: string): boolean {
 /** Resolves symbolic links, so that a file has only one name. */
 function realPath(file: string): string {
   return existsSync(file) ? realpathSync(file) : file;
-}
-
-/** Returns the user's home directory, or undefined if there is none, as in some containers. */
-function homeDirectory(): string | undefined {
-  try {
-    return homedir();
-  } catch {
-    return undefined;
-  }
 }
 
 /**

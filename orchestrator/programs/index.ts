@@ -42,7 +42,6 @@ export { readJsonLog } from './k6/log.ts';
 export { blockingOptions, hostOf, namedHosts } from './k6/named_hosts.ts';
 export { pidsExceptK6, splitCores } from './k6/own_core.ts';
 export { fittedLoad, inspect, STAND_IN } from './k6/own_load.ts';
-export { findPeak } from './k6/peak.ts';
 export { answerReading, type ReadingAnswer, type ReadingRequest } from './k6/reading.ts';
 export { type K6Result, type K6RunOptions, runK6 } from './k6/run.ts';
 export { namedStatuses } from './k6/statuses.ts';
@@ -68,11 +67,11 @@ export { GATEWAY, NodeNetwork } from './namespaces/node_network.ts';
 export { inOwn, isInNamespaces, isInOwn, type Namespace, unshareWords } from './namespaces/own.ts';
 export { runProgram, startProgram, systemProgram } from './namespaces/system_programs.ts';
 export { receiveSpans, type SpanReceiver } from './otlp/receiver.ts';
-export { type Account, accountOf, asAccount, variablesOf, withoutCapabilities } from './process/account.ts';
 export { AdoptedProcess, type NodeProcess } from './process/adopted.ts';
 export { Child, type ChildOptions } from './process/child.ts';
 export type { ExitStatus } from './process/exit_status.ts';
 export { identify, isRunning, type ProcessIdentity } from './process/identity.ts';
+export { Incarnation } from './process/incarnation.ts';
 export {
   endLeftovers,
   findLeftovers,
@@ -80,23 +79,14 @@ export {
   type LeftoverSearch,
   removeJudgeCopies,
 } from './process/leftovers.ts';
-export { listeningPorts } from './process/listening.ts';
 export { causeIn, tailOf } from './process/log_cause.ts';
 export { findProgram, markOf, newMark } from './process/mark.ts';
-export { untilPidFilesAreStale } from './process/pid_files.ts';
-export { isPortFree, PortReservation, reservePorts } from './process/ports.ts';
+export { freePort, isPortFree, type PortReservation, reservePorts } from './process/ports.ts';
 export { processStat } from './process/process_stat.ts';
-export {
-  isStopped,
-  type ProcessRow,
-  type ProcessTable,
-  readProcess,
-  readProcessTable,
-} from './process/process_table.ts';
-export { anyAwake, type Ending, isAlive, ProcessTree, send, type TreeRoot } from './process/process_tree.ts';
+export { type ProcessTable, readProcessTable } from './process/process_table.ts';
+export { type Ending, isAlive, ProcessTree, send, type TreeRoot } from './process/process_tree.ts';
 export { ProcessRegistry, type RegisteredProcess, readRegistry } from './process/registry.ts';
 export { isReady, type ServerPlace, type ServerProgram, startServer } from './process/server.ts';
-export { behindCovers, type Cover, coversFor, foldersAbove, isClosed, mayCover, statsOf } from './process/view.ts';
 export {
   type ActiveAlert,
   type MatrixSeries,
@@ -107,7 +97,6 @@ export {
   type VectorElement,
 } from './prometheus/api.ts';
 export { authorization, type Endpoint, parseEndpoint, urlBelow } from './prometheus/endpoint.ts';
-export { PrometheusGateway } from './prometheus/gateway.ts';
 export { type ExponentialHistogram, exponentialHistogram } from './prometheus/histogram.ts';
 export { joined, keyOf, piecesOf, samplesInPieces } from './prometheus/pieces.ts';
 export type { WrittenSample, WrittenSeries } from './prometheus/remote_write.ts';
@@ -121,7 +110,6 @@ export {
 } from './prometheus/server.ts';
 export {
   openRunSeries,
-  openStoredSeries,
   type SeriesAccess,
   type StoredOptions,
   type StoredSeries,

@@ -5,6 +5,7 @@ import type { LinkPlan } from '../../api/system.ts';
 import type { DialledLink, Link } from '../model/index.ts';
 import { GamedayError } from '../model/index.ts';
 import type { Child, ChildOptions } from './process/child.ts';
+import { freePort } from './process/ports.ts';
 import { labelsOf, samplesOf } from './prometheus/text_format.ts';
 
 /** A fault on one stream of a proxy: `upstream` goes from the client to the server, `downstream` back. */
@@ -42,15 +43,15 @@ const POLL_MS = 25;
 
 export interface ToxiproxyOptions {
   readonly binary: string;
-  readonly apiPort: number;
   readonly spawn: (child: ChildOptions) => Promise<Child>;
   readonly workingDirectory: string;
   readonly logFile: string;
 }
 
-/** Starts Toxiproxy. When the process ends, all links and their toxics end with it. */
+/** Starts Toxiproxy on a free port. When the process ends, all links and their toxics end with it. */
 export async function startToxiproxy(options: ToxiproxyOptions): Promise<{ child: Child; api: ToxiproxyApi }> {
-  const { binary, apiPort, workingDirectory, logFile } = options;
+  const { binary, workingDirectory, logFile } = options;
+  const apiPort = await freePort();
   const child = await options.spawn({
     name: 'toxiproxy',
     command: binary,

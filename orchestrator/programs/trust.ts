@@ -2,9 +2,10 @@
  * Makes Go programs trust a user's own certificate authority. Node trusts the file `NODE_EXTRA_CA_CERTS` by itself, which covers
  * readiness checks, manifest hooks and the checkers' reads, but Go needs another variable.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { textOrEmpty } from '../files/index.ts';
 
 const CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
 
@@ -40,11 +41,7 @@ export function temporaryTrust(shell: NodeJS.ProcessEnv): { readonly variables: 
  * do.
  */
 function certificatesIn(file: string): string[] {
-  try {
-    return readFileSync(file, 'utf8').match(CERTIFICATE) ?? [];
-  } catch {
-    return [];
-  }
+  return textOrEmpty(file).match(CERTIFICATE) ?? [];
 }
 
 /** Codes that Node and OpenSSL give to a certificate that is not trusted, and to a port that does not speak TLS. */

@@ -1,7 +1,8 @@
 /** Finds the runs in a folder that `ci/gameday.sh` made, or into which several such folders were downloaded. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { jsonOrUndefined } from '../files/index.ts';
 import { RUN_FILES, type RunRecord } from '../model/index.ts';
 
 /** `ci/summary.mjs` writes this file beside the runs. */
@@ -26,9 +27,5 @@ export function runsBelow(folder: string): string[] {
 
 /** Returns the run's result, or undefined if it has no verdict or its record is damaged. */
 function readResult(path: string): string | undefined {
-  try {
-    return (JSON.parse(readFileSync(join(path, RUN_FILES.record), 'utf8')) as RunRecord).verdict?.result;
-  } catch {
-    return undefined;
-  }
+  return jsonOrUndefined<RunRecord>(join(path, RUN_FILES.record))?.verdict?.result;
 }

@@ -30,7 +30,7 @@ export const LIVE_FEATURES: readonly Feature[] = ['load', 'realNodes', 'live', '
 
 /**
  * A place for a run's nodes and a way to gather its series. `Flags` is the type of the backend's own flag values.
- * `check` and the help load every backend, so what only a run needs is imported in `prepare`.
+ * `check` and the help load every backend, so a large package that only a run needs is imported in `prepare`.
  */
 export interface Backend<Flags = object> {
   /** The value of `--backend`, and of `backend` in `run.json`. */

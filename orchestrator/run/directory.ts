@@ -4,7 +4,15 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { nearest } from '../../basics/suggestion.ts';
-import { DataDirectory, makeFolder, noteWritten, replaceFile, tidy, tidyAway } from '../files/index.ts';
+import {
+  DataDirectory,
+  jsonOrUndefined,
+  makeFolder,
+  noteWritten,
+  replaceFile,
+  tidy,
+  tidyAway,
+} from '../files/index.ts';
 import { GamedayError, RUN_FILES, type RunRecord, withoutSecrets } from '../model/index.ts';
 import { identify, isRunning, type ProcessIdentity } from '../programs/index.ts';
 import { holdsRuns, runsBelow } from './artifact.ts';
@@ -160,11 +168,7 @@ export function runsIn(base: string): RunDirectory[] {
 
 /** Returns the run's manifest file, or undefined for Gameday's own systems and for an unreadable record. */
 function readManifestPath({ path }: RunDirectory): string | undefined {
-  try {
-    return (JSON.parse(readFileSync(join(path, RUN_FILES.record), 'utf8')) as RunRecord).manifestFile;
-  } catch {
-    return undefined;
-  }
+  return jsonOrUndefined<RunRecord>(join(path, RUN_FILES.record))?.manifestFile;
 }
 
 /**
@@ -270,12 +274,8 @@ export function lockDirectory(path: string): () => void {
 }
 
 function lockHolder(path: string): ProcessIdentity | undefined {
-  try {
-    const holder = JSON.parse(readFileSync(join(path, RUN_FILES.lock), 'utf8')) as ProcessIdentity;
-    return isRunning(holder) ? holder : undefined;
-  } catch {
-    return undefined;
-  }
+  const holder = jsonOrUndefined<ProcessIdentity>(join(path, RUN_FILES.lock));
+  return holder !== undefined && isRunning(holder) ? holder : undefined;
 }
 
 function tryMakeDirectory(path: string): boolean {

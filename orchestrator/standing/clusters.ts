@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import type { ClusterPlan, LinkPlan, SystemManifest } from '../../api/system.ts';
 import { ProcessCluster } from '../backends/index.ts';
-import { makeFolder, replaceFile } from '../files/index.ts';
+import { jsonOrUndefined, makeFolder, replaceFile } from '../files/index.ts';
 import type { DialledLink } from '../model/index.ts';
 import { BRIDGE, GamedayError, REMAINS_GRACE_MS, setWords, shellWord } from '../model/index.ts';
 import {
@@ -329,11 +329,7 @@ export class StandingClusters {
 
 /** Returns undefined if the file is missing or damaged, as after a full disk, so that running processes can still be ended. */
 function readCluster(base: string, system: string): StandingCluster | undefined {
-  try {
-    return JSON.parse(readFileSync(join(base, 'up', system, 'cluster.json'), 'utf8')) as StandingCluster;
-  } catch {
-    return undefined;
-  }
+  return jsonOrUndefined<StandingCluster>(join(base, 'up', system, 'cluster.json'));
 }
 
 function collectorUrl(observers: readonly StandingObserver[] = []): string | undefined {

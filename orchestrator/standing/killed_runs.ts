@@ -2,10 +2,11 @@
 
 import { join } from 'node:path';
 import { backendOfRun } from '../backends/index.ts';
-import { errorRecord, errorText, RUN_FILES, type RunRecord } from '../model/index.ts';
+import { orUndefined } from '../files/index.ts';
+import { errorRecord, errorText, RUN_FILES } from '../model/index.ts';
 import { thawLeftDisks } from '../programs/index.ts';
 import type { Host } from '../run/index.ts';
-import { isLocked, type RunDirectory, readRecord, runsIn } from '../run/index.ts';
+import { isLocked, readRecord, runsIn } from '../run/index.ts';
 
 export interface CleanUp {
   /** A sentence for each run that had left something. */
@@ -29,7 +30,7 @@ export async function cleanUpKilledRuns(bases: readonly string[], host: Host): P
   const done: string[] = [];
   const failed: string[] = [];
   for (const directory of bases.flatMap(runsIn)) {
-    const record = isLocked(directory.path) ? undefined : recordIfReadable(directory);
+    const record = isLocked(directory.path) ? undefined : orUndefined(() => readRecord(directory));
     if (record === undefined) continue;
     try {
       const sentence = await backendOfRun(record)?.cleanUp?.({ directory, record }, host);
@@ -41,12 +42,4 @@ export async function cleanUpKilledRuns(bases: readonly string[], host: Host): P
     }
   }
   return { done, failed };
-}
-
-function recordIfReadable(directory: RunDirectory): RunRecord | undefined {
-  try {
-    return readRecord(directory);
-  } catch {
-    return undefined;
-  }
 }

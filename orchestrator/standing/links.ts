@@ -1,7 +1,7 @@
 /** The proxies between the nodes of a standing cluster. */
 
 import { join } from 'node:path';
-import { reservePorts, startToxiproxy, type ToxiproxyApi } from '../programs/index.ts';
+import { startToxiproxy, type ToxiproxyApi } from '../programs/index.ts';
 import type { UpOptions } from './clusters.ts';
 
 /** @param binary the path of `toxiproxy-server` */
@@ -10,11 +10,8 @@ export function linkOpener(binary: string, workingDirectory: string): UpOptions[
   let api: ToxiproxyApi | undefined;
   return async (ways, logDirectory, spawn) => {
     if (api === undefined) {
-      const reserved = await reservePorts(1);
-      await reserved.release();
       ({ api } = await startToxiproxy({
         binary,
-        apiPort: reserved.ports[0]!,
         spawn,
         workingDirectory,
         logFile: join(logDirectory, 'toxiproxy.log'),

@@ -47,12 +47,12 @@ export async function readStatus(clusters: StandingClusters, manifest: SystemMan
   const running = clusters.running(system);
   const { bridgeUrl } = standing ?? {};
   const nodes = (standing?.nodes ?? []).map(async ({ index, url }): Promise<NodeStatus> => {
-    const pid = running.find(({ name }) => name === `node ${index}`)?.pid ?? null;
+    const pid = pidOf(`node ${index}`, running);
     const sidecars =
       manifest.sidecars &&
       Object.keys(manifest.sidecars).map((name) => ({
         name,
-        pid: running.find((process) => process.name === sidecarName(name, `node ${index}`))?.pid ?? null,
+        pid: pidOf(sidecarName(name, `node ${index}`), running),
       }));
     if (pid === null) {
       const cause = running.length === 0 ? undefined : clusters.exitCause(system, index);
@@ -67,19 +67,14 @@ export async function readStatus(clusters: StandingClusters, manifest: SystemMan
   });
   const backing = (standing?.backing ?? []).map(async ({ index, url }): Promise<ServerStatus> => {
     const name = `${manifest.backing!.name} ${index}`;
-    const pid = running.find((process) => process.name === name)?.pid ?? null;
+    const pid = pidOf(name, running);
     const client = new NodeClient(manifestOfServers(manifest, manifest.backing!), url);
     return { name, url, pid, ready: pid !== null && (await client.isReady()) };
   });
   const observers = standing?.observers?.map(async (observer): Promise<ServerStatus> => {
-    const pid = running.find(({ name }) => name === observer.name)?.pid ?? null;
-    return {
-      name: observer.name,
-      url: observer.url,
-      link: observer.link,
-      pid,
-      ready: pid !== null && (await observerAnswers(observer)),
-    };
+    const { name, url, link } = observer;
+    const pid = pidOf(name, running);
+    return { name, url, link, pid, ready: pid !== null && (await observerAnswers(observer)) };
   });
   return {
     system,
@@ -90,7 +85,11 @@ export async function readStatus(clusters: StandingClusters, manifest: SystemMan
   };
 }
 
+function pidOf(name: string, running: readonly RegisteredProcess[]): number | null {
+  return running.find((process) => process.name === name)?.pid ?? null;
+}
+
 async function bridgeStatus(url: string, running: readonly RegisteredProcess[]): Promise<ServerStatus> {
-  const pid = running.find(({ name }) => name === BRIDGE)?.pid ?? null;
+  const pid = pidOf(BRIDGE, running);
   return { name: BRIDGE, url, pid, ready: pid !== null && (await isReady(`${url}/state`)) };
 }

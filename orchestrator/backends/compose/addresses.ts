@@ -22,7 +22,7 @@ import type { Publication } from './own_copy.ts';
 /** The host names that k6 accepts in its option `hosts`. */
 const K6_HOST = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i;
 
-/** Each port that the run or the script may use, once. */
+/** Lists each port that the run or the script may use, without duplicates. */
 export function portsToPublish(layout: Layout): ReplicaPort[] {
   const { project, started, nodes, entry, scrapes } = layout;
   const entries = replicaPorts(project, entry);
@@ -46,8 +46,8 @@ export function portsToPublish(layout: Layout): ReplicaPort[] {
 }
 
 /**
- * The variables that the project's own k6 service gives its script. Addresses stay only if they lead to a service
- * other than the entry: the run says where the load goes.
+ * The variables that the project's own k6 service gives its script. An address is kept only if it leads to a service
+ * other than the entry, because the run decides where the load goes.
  */
 export function scriptVariables({ project, started, entry }: Layout): Record<string, string> {
   const loaders = Object.entries(project.services).filter(([name, service]) => runsK6(name, service));
@@ -72,7 +72,7 @@ export class Addresses {
     this.#publications = publications;
   }
 
-  /** `127.0.0.1:20480` */
+  /** Returns an address such as `127.0.0.1:20480`. */
   of({ service, replica, port }: ReplicaPort): string {
     const found = this.#publications.find(
       (each) => each.service === service && each.replica === replica && each.port === port,
@@ -91,7 +91,7 @@ export class Addresses {
   front(): Front {
     const { project, entry, started } = this.#layout;
     const urls = replicaPorts(project, entry).map((place) => `http://${this.of(place)}${entry.path}`);
-    // The ports of a proxy that is left out must not lead to the user's own.
+    // If the run leaves a proxy out, the script must not reach the user's own proxy at those ports.
     const leftOut = Object.entries(project.services)
       .flatMap(([service, described]) => tcpPorts(described).map(({ target }) => ({ service, port: target })))
       .filter(({ service }) => !started.includes(service))
@@ -112,7 +112,7 @@ export class Addresses {
           __metrics_path__: decodeURIComponent(pathname),
           ...Object.fromEntries([...searchParams].map(([name, value]) => [`__param_${name}`, value])),
           ...scrape.labels,
-          // An empty label is none: only nodes have a number.
+          // Only nodes have a number. Prometheus treats an empty label as absent.
           node: String(scrape.node ?? ''),
           __scrape_interval__: `${intervalMs}ms`,
           __scrape_timeout__: `${timeoutMs}ms`,

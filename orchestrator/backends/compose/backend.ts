@@ -4,6 +4,9 @@ import type { Backend } from '../../run/index.ts';
 import { LIVE_FEATURES, liveSource } from '../../run/index.ts';
 import { elsewhere } from '../elsewhere/backend.ts';
 import { COMPOSE_FILE, inContainers } from './containers.ts';
+import { cleanUpLabelled, labelledSource } from './labelled_services.ts';
+import { namedServicesDriver, withNamedServices } from './named_services.ts';
+import { copyLeftBy, removeCopy } from './removal.ts';
 
 export const compose: Backend = {
   name: 'compose',
@@ -13,20 +16,18 @@ export const compose: Backend = {
   isAskedForBy: (manifest) => manifest.compose !== undefined && manifest.start === undefined,
   async manifest(manifest, _flags, home) {
     if (manifest.compose === undefined) return inContainers(manifest, home);
-    return (await import('./named_services.ts')).withNamedServices(manifest, manifest.compose, home);
+    return withNamedServices(manifest, manifest.compose, home);
   },
 
   async prepare(loaded) {
     const { manifest, home } = loaded;
-    if (manifest.compose === undefined) return (await import('./labelled_services.ts')).labelledSource(loaded);
-    const { namedServicesDriver } = await import('./named_services.ts');
+    if (manifest.compose === undefined) return labelledSource(loaded);
     return liveSource(await namedServicesDriver(manifest, manifest.compose, home));
   },
 
   async cleanUp(run, { root }) {
-    const { copyLeftBy, removeCopy } = await import('./removal.ts');
     const left = copyLeftBy(run.directory.path);
-    if (left === undefined) return (await import('./labelled_services.ts')).cleanUpLabelled(run, root);
+    if (left === undefined) return cleanUpLabelled(run, root);
     await removeCopy(left);
     return `removed the Compose project ${left.name}`;
   },

@@ -94,7 +94,7 @@ export async function inContainers(manifest: SystemManifest, home: string): Prom
 
 type Compose = (words: readonly string[], signal?: AbortSignal) => Promise<string>;
 
-/** `docker compose` for the containers of one system. */
+/** Runs `docker compose` for the containers of one system. */
 export function composeOf(system: string, home: string): Compose {
   const project = ['compose', '--file', join(home, COMPOSE_FILE), '--project-name', PROJECT, '--profile', system];
   return (words, signal) => inHome([...project, ...words], home, signal);
@@ -127,7 +127,7 @@ function lifecycleHooks(services: readonly string[], compose: Compose): Pick<Els
       if (!isOwn) return;
       isOwn = false;
       await writeFile(join(logDirectory, 'containers.log'), await compose(['logs', '--no-color']).catch(String));
-      // No grace period: the data are deleted anyway, and an interrupted run has only seconds.
+      // There is no grace period: the data are deleted anyway, and an interrupted run has only seconds.
       await compose(['down', '--volumes', '--timeout', '0']);
     },
   };

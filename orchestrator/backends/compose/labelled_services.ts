@@ -1,4 +1,4 @@
-/** Runs on the services that labels mark. All such runs share one Compose project. */
+/** Runs a scenario on the Compose services that have Gameday's labels. All such runs share one Compose project. */
 
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -21,18 +21,18 @@ interface Replacement {
   readonly kind: 'file' | 'folder' | 'empty';
   /** The path of the copy of a file, or the key of a volume. */
   readonly source: string;
-  /** The first service that may write to it, and where. */
+  /** The first service that may write to the mount, and the path in its container. */
   readonly service: string;
   readonly target: string;
 }
 
 export class OwnMounts {
   readonly #layout: Layout;
-  /** By the `source` of the original. */
+  /** The replacements, by the `source` of the original mount. */
   readonly #replacements = new Map<string, Replacement>();
 
   /**
-   * @param folder for the copies of files
+   * @param folder where the copies of files are kept
    * @throws COMPOSE for a mount that cannot be copied, such as a socket
    */
   constructor(layout: Layout, folder: string) {
@@ -53,7 +53,7 @@ export class OwnMounts {
     }
   }
 
-  /** The mount as the copy has it. Services that only read a replaced source see the replacement, too. */
+  /** Returns the mount for the run's copy of the project. Services that only read a replaced source see the replacement, too. */
   replace(mount: Mount): Mount & { readonly volume?: object } {
     const found = mount.type === 'bind' ? this.#replacements.get(mount.source!) : undefined;
     if (found === undefined) return mount;
@@ -80,7 +80,7 @@ export class OwnMounts {
     for (const [source, { kind, service, target }] of this.#replacements) {
       if (kind !== 'folder') continue;
       const mounts = this.#layout.project.services[service]!.volumes!;
-      // What another mount hides must not be written through it.
+      // Paths below another mount are skipped, since copying them would write into that mount.
       const hidden = mounts
         .map((other) => posix.relative(target, other.target))
         .filter((path) => !/^(\.\.|$)/.test(path));

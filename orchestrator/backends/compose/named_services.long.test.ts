@@ -12,7 +12,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
 import { describeWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { writeRepository } from '../../init/testing/repository.ts';
-import { reservePorts } from '../../programs/process/ports.ts';
+import { freePort } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';
 
 const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
@@ -86,9 +86,7 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
     }
 
     beforeAll(async () => {
-      const reserved = await reservePorts(1);
-      await reserved.release();
-      port = reserved.ports[0]!;
+      port = await freePort();
       // Two blocks of zeros are an empty archive.
       docker(['import', '-', `${NAME}-base`], Buffer.alloc(1024));
       const files = { 'api/Dockerfile': `FROM ${NAME}-base\nENV A=1\n`, 'api/server.cjs': SERVER, '.env': 'ERRORS=0' };

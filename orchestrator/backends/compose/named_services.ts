@@ -142,7 +142,7 @@ async function readyCluster(
   return { ...cluster, front: addresses.front(), scrapeTargets: addresses.scrapeTargets(manifest.metrics) };
 }
 
-/** Asks for the manifest's path, else as the health check does, else for the metrics: other requests may count as errors. */
+/** Probes the manifest's path, or else the health check's URL, or else the metrics. The node may count other requests as errors. */
 function neededAt(place: ReplicaPort, { project, scrapes }: Layout, addresses: Addresses, path?: string): Needed {
   const isSame = (each: ReplicaPort) => each.service === place.service && each.replica === place.replica;
   const scrape = scrapes.find((each) => isSame(each) && each.labels.__scheme__ === undefined);

@@ -13,7 +13,7 @@ export interface Publication extends ReplicaPort {
 }
 
 export interface CopyOptions {
-  /** The name of the copy. It begins the names of all that Docker makes for it. */
+  /** The name of the copy. It is the prefix of the names of its containers, networks and volumes. */
   readonly name: string;
   readonly layout: Layout;
   readonly publications: readonly Publication[];
@@ -33,7 +33,7 @@ const DROPPED = ['container_name', 'profiles', 'scale', 'external_links', 'loggi
 /** Labels by which a proxy or an updater among the user's containers would take the copy for one of its own. */
 const FOREIGN_LABEL = /^(traefik|caddy|com\.centurylinklabs\.watchtower|autoheal|prometheus)\b/;
 
-/** The service of the copy for one replica. Each is a service, so that it keeps its port when it is started again. */
+/** Names the service for one replica. Each replica is a service of its own, so that it keeps its port when it restarts. */
 export function serviceOfReplica({ service, replica }: Pick<ReplicaPort, 'service' | 'replica'>): string {
   return replica === 0 ? service : `${service}-replica-${replica + 1}`;
 }
@@ -55,7 +55,7 @@ export function ownCopy(options: CopyOptions): OwnCopy {
     ...project,
     name: options.name,
     services,
-    // Without a name, a driver or a subnet, each is a new one of the copy.
+    // Names, drivers and subnets are dropped, so that Docker creates new objects for the copy.
     networks: Object.fromEntries(networks.map((key) => [key, { internal: project.networks?.[key]?.internal }])),
     volumes: Object.fromEntries(volumes.map(({ source }) => [source, {}])),
   };
@@ -80,7 +80,7 @@ function copyOfService(name: string, replica: number, options: CopyOptions): Ser
   };
 }
 
-/** The service that has the ports of this one, which differs with `network_mode: service:…`. */
+/** Returns the service that publishes this one's ports. With `network_mode: service:…` that is another service. */
 export function networkOwner({ services }: ComposeProject, name: string): string {
   return /^service:(.+)/.exec(services[name]!.network_mode ?? '')?.[1] ?? name;
 }

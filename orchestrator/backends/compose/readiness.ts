@@ -1,4 +1,4 @@
-/** When containers are ready. A published port accepts connections before anything listens behind it, so only an answer counts. */
+/** Waits until containers are ready. A published port accepts connections before anything listens behind it, so only an answer counts. */
 
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -15,7 +15,7 @@ const POLL_MS = 250;
 /** Returns true, or the reason why a container is not ready. */
 export type Probe = () => Promise<true | string>;
 
-/** Ready when a GET succeeds. */
+/** Counts a container as ready when a GET succeeds. */
 export function succeeds(url: string): Probe {
   return async () => {
     const answer = await httpAnswer(url, ANSWER_MS);
@@ -23,7 +23,7 @@ export function succeeds(url: string): Probe {
   };
 }
 
-/** Ready when anything comes back for a request, in whatever protocol. */
+/** Counts a container as ready when it answers a request at all, in whatever protocol. */
 export function answers(address: string): Probe {
   const { hostname, port } = new URL(`http://${address}`);
   return () =>
@@ -50,7 +50,7 @@ export class ProbedClient extends NodeClient {
   }
 }
 
-/** A container without which there is no run: a node, or the one that takes the load. */
+/** A container that the run needs: a node, or the one that takes the load. */
 export interface Needed {
   readonly service: string;
   readonly probe: Probe;

@@ -9,7 +9,7 @@ import { text } from 'node:stream/consumers';
 import { GamedayError, shellWord } from '../../model/index.ts';
 import { docker } from '../../programs/index.ts';
 
-/** A folder in the run directory, for as long as anything of the copy may exist. */
+/** This folder stays in the run directory for as long as any object of the copy may exist. */
 const FOLDER = 'compose';
 const NAME_FILE = 'project.txt';
 /** Only a name of this form is ever removed, whatever a run directory says. */
@@ -19,7 +19,7 @@ const ROUNDS_MAX = 5;
 
 export interface CopyPlace {
   readonly name: string;
-  /** For the files of the copy. They may hold secrets, and are removed with it. */
+  /** The folder for the copy's files. They may hold secrets, and are removed with the copy. */
   readonly folder: string;
 }
 
@@ -31,7 +31,7 @@ export function claimCopy(runDirectory: string): CopyPlace {
   return place;
 }
 
-/** The copy that a run has not removed. */
+/** Returns the copy that a run has left behind, if any. */
 export function copyLeftBy(runDirectory: string): CopyPlace | undefined {
   const folder = join(runDirectory, FOLDER);
   const file = join(folder, NAME_FILE);
@@ -70,7 +70,7 @@ export async function removeCopy({ name, folder }: CopyPlace): Promise<void> {
 }
 
 /**
- * Removes everything from a shell of its own. That goes on if Docker is slower than the seconds which an interrupted run has.
+ * Removes everything from a shell of its own. The shell outlives an interrupted run if Docker needs more than a few seconds.
  * @returns what Docker wrote to stderr
  */
 async function removeDetached(name: string): Promise<string> {

@@ -109,7 +109,7 @@ export class RunningCopy {
     await Promise.all(saved);
   }
 
-  /** @param services of the nodes, by their positions */
+  /** @param services the service of each node, by the node's position */
   hooks(services: readonly string[], stopTimeoutMs: number): Omit<Elsewhere, 'targets'> {
     const containerAt = (index: number) => this.containerOf(services[index]!);
     const onContainer = (verb: string) => async (index: number) => void (await docker([verb, containerAt(index)]));

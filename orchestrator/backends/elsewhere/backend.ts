@@ -3,7 +3,9 @@
 import { Option } from 'commander';
 import { baseUrl, commaSeparated, FAULT_KINDS, FAULTS, GamedayError } from '../../model/index.ts';
 import type { Backend } from '../../run/index.ts';
-import { LIVE_FEATURES } from '../../run/index.ts';
+import { LIVE_FEATURES, liveSource } from '../../run/index.ts';
+import { hookDriver } from './source.ts';
+import { atTargets } from './targets.ts';
 
 export interface ElsewhereFlags {
   /** The base URLs of the nodes. */
@@ -23,8 +25,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
   },
   alsoChosenBy: 'processes',
   isDefaultFor: ({ manifest, scenario }) => manifest.start === undefined && scenario.simulator === undefined,
-  manifest: (manifest, { targets }) =>
-    targets === undefined ? manifest : import('./targets.ts').then(({ atTargets }) => atTargets(manifest, targets)),
+  manifest: (manifest, { targets }) => (targets === undefined ? manifest : atTargets(manifest, targets)),
   prepare({ manifest }) {
     if (manifest.elsewhere === undefined) {
       const lack = manifest.start === undefined ? '`start`' : '`elsewhere`';
@@ -33,11 +34,11 @@ export const elsewhere: Backend<ElsewhereFlags> = {
         `the manifest of ${manifest.name} has no ${lack}: give the addresses of running nodes, such as --targets http://10.0.0.1:2379, or set \`elsewhere\` in the manifest`,
       );
     }
-    return import('./source.ts').then(({ hookSource }) => hookSource(manifest));
+    return liveSource(hookDriver(manifest));
   },
 };
 
-/** The target must stay usable for a repeat, so it is parsed: `withoutPassword` would also cut at an `@` in its path. */
+/** Hides the credentials in a URL. `withoutPassword` would also cut at an `@` in the path, and the run could not be repeated. */
 function withoutCredentials(target: string): string {
   const { username, password } = new URL(target);
   return username === '' && password === '' ? target : baseUrl(target).replace('//', '//…@');

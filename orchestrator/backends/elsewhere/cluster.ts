@@ -71,7 +71,7 @@ interface ElsewhereNodeOptions {
   /** The name of the backing service, if this is one of its servers. */
   readonly service?: string;
   readonly bridgeUrl?: string | undefined;
-  /** Asks the node, if not as the manifest says. */
+  /** Replaces the client that queries the node as the manifest says. */
   readonly client?: NodeClient | undefined;
 }
 
@@ -176,20 +176,8 @@ class ElsewhereNode implements ClusterNode {
     return this.#client.operate(name, urls);
   }
 
-  upgrade(): never {
-    throw this.#unsupported('upgraded');
-  }
-
-  async endsWithin(): Promise<never> {
-    throw this.#unsupported('watched until it ends');
-  }
-
-  async rejoin(): Promise<never> {
-    throw this.#unsupported('replaced');
-  }
-
   async applyFaults(): Promise<NodeFaultSet> {
-    throw this.#unsupported('told to misbehave');
+    throw new Error(`node ${this.index} (${this.url}) was not started by Gameday and cannot be told to misbehave`);
   }
 
   /** @param state the node's state afterwards, if the hook changes it */
@@ -220,9 +208,5 @@ class ElsewhereNode implements ClusterNode {
       clearTimeout(timer);
       this.#signal.removeEventListener('abort', shortenTimeout);
     }
-  }
-
-  #unsupported(what: string): Error {
-    return new Error(`node ${this.index} (${this.url}) was not started by Gameday and cannot be ${what}`);
   }
 }

@@ -1,15 +1,11 @@
-/** The source of a run whose nodes are already running. */
+/** The driver of nodes that are already running. */
 import type { SystemManifest } from '../../../api/system.ts';
 import { systemTools } from '../../inputs/index.ts';
-import type { ClusterDriver, NodeClient, Source } from '../../run/index.ts';
-import { Bridge, liveSource } from '../../run/index.ts';
+import type { ClusterDriver, NodeClient } from '../../run/index.ts';
+import { Bridge } from '../../run/index.ts';
 import { storedSecret } from '../stored_secret.ts';
 import { connectElsewhere } from './cluster.ts';
 import { disconnection } from './disconnection.ts';
-
-export function hookSource(manifest: SystemManifest): Source {
-  return liveSource(hookDriver(manifest));
-}
 
 /** Drives the nodes through the hooks in the manifest's `elsewhere`. */
 export function hookDriver(manifest: SystemManifest, clients?: readonly NodeClient[]): ClusterDriver {

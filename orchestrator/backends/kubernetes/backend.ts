@@ -5,6 +5,7 @@ import { duration, durationLiteral } from '../../model/index.ts';
 import type { Backend } from '../../run/index.ts';
 import type { KubernetesFlags } from './flags.ts';
 import { imageOf, imageOption, namespaceOption, overlayName } from './flags.ts';
+import { conflictOfFaults, needOfOwnDisks, unreadParameters, unsentFile } from './limits.ts';
 import { inPods } from './manifest.ts';
 import { NETWORK_CHAOS_KINDS } from './network_chaos.ts';
 
@@ -57,14 +58,14 @@ export const kubernetes: Backend<KubernetesFlags> = {
   manifest: inPods,
   // A cluster is large enough for the scenarios that are written for the simulator.
   scenarioOptions: () => ({ simulator: false, processesMax: PODS_MAX }),
-  async refusal(loaded) {
+  refusal(loaded) {
     if (loaded.manifest.connect !== undefined)
       return "its pods have no bridge for the manifest's `connect`: run it with processes";
-    const { conflictOfFaults, needOfOwnDisks, unreadParameters, unsentFile } = await import('./limits.ts');
     return (
       needOfOwnDisks(loaded) ?? unreadParameters(loaded) ?? unsentFile(loaded) ?? conflictOfFaults(loaded.scenario)
     );
   },
+  // These are imported late, because they need the package `tar`.
   prepare: async (loaded, flags, host) => (await import('./connection.ts')).prepareRun(loaded, flags, host),
   cleanUp: async (run, host) => (await import('./connection.ts')).removeLeft(run, host),
 };

@@ -9,8 +9,9 @@ import { removeOwned } from './claim.ts';
 import { imageOf, type KubernetesFlags } from './flags.ts';
 import { Kubectl } from './kubectl.ts';
 import { buildOverlay, chooseOverlay } from './overlay.ts';
+import { kubernetesSource } from './run.ts';
 
-/** An autoscaler needs minutes for a hundred machines. */
+/** The default is long, because an autoscaler needs minutes to add a hundred machines. */
 const START_TIMEOUT_MS = 900_000;
 const REMOVAL_MS = 120_000;
 
@@ -27,7 +28,6 @@ export async function prepareRun(loaded: LoadedScenario, flags: KubernetesFlags,
   };
   const folder = chooseOverlay(loaded, flags.overlay, host.workingDirectory);
   const objects = await buildOverlay(kubectl, host.root, folder, signal);
-  const { kubernetesSource } = await import('./run.ts');
   return kubernetesSource(loaded, destination, { folder, objects });
 }
 

@@ -32,10 +32,10 @@ export const RESOURCES: Readonly<Record<string, string>> = {
   StatefulSet: 'statefulsets.apps',
 };
 
-/** A run has its own namespace and its own Prometheus, and its faults must page nobody. */
+/** These kinds are dropped: a run has its own namespace and its own Prometheus, and its faults must page nobody. */
 const LEFT_OUT = ['Namespace', 'ServiceMonitor', 'PodMonitor', 'PrometheusRule'];
 
-/** An annotation of a StatefulSet: a long load gets volumes that hold it. */
+/** With this annotation, the volumes of a StatefulSet are enlarged to hold all operations of the load. */
 const BYTES_PER_OPERATION = 'gameday/bytes-per-operation';
 
 export interface RunSettings {
@@ -94,9 +94,9 @@ function resize(objects: readonly KubernetesObject[], { manifest, size, operatio
       );
     const { spec } = set as StatefulSet;
     spec.replicas = replicas;
-    // The runner changes the template to keep deleted pods away, which must not restart the others.
+    // The runner adds a scheduling gate to the template, and that change must not restart the running pods.
     spec.updateStrategy = { type: 'OnDelete' };
-    // Process 1 ignores signals from its own container.
+    // The node must not be process 1, which ignores signals from its own container.
     spec.template.spec.shareProcessNamespace = true;
     label(spec.template, ROLE_LABEL, 'node');
     const bytes = operations * Number(set.metadata.annotations?.[BYTES_PER_OPERATION] ?? 0);

@@ -20,7 +20,7 @@ export interface RolloutOptions {
 const POLL_MS = { min: 1000, max: 5000 };
 /** An obstacle is reported only after this time. Shorter ones are part of a normal start. */
 const REPORT_AFTER_MS = 15_000;
-/** The interval of progress lines that stay. A log does not show the passing ones. */
+/** A permanent progress line is printed this often, because a log does not show the lines that are overwritten. */
 const LINE_MS = 30_000;
 
 /** Resolves when all pods are ready. Throws KUBERNETES at a permanent obstacle, or at the timeout. */

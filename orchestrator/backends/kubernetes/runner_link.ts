@@ -8,7 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { create, extract } from 'tar';
 import { globSync } from 'tinyglobby';
 import { messageOf } from '../../../basics/message_of.ts';
-import { K6_LIBRARY } from '../../files/index.ts';
+import { K6_LIBRARY, orUndefined } from '../../files/index.ts';
 import type { LoadedScenario } from '../../inputs/index.ts';
 import { GamedayError, RUN_FILES, type RunRecord } from '../../model/index.ts';
 import type { RunEvent } from '../../run/index.ts';
@@ -102,11 +102,7 @@ async function* messagesOf(kubectl: Kubectl, signal: AbortSignal): AsyncIterable
 
 /** Parses a log line. Undefined for other output, such as a manifest's, and for a line that a broken connection cut off. */
 function messageIn(line: string): Message | undefined {
-  try {
-    return line.startsWith('{"number":') ? (JSON.parse(line) as Message) : undefined;
-  } catch {
-    return undefined;
-  }
+  return line.startsWith('{"number":') ? orUndefined(() => JSON.parse(line) as Message) : undefined;
 }
 
 function endingOf(pod: Pod | undefined): string | undefined {

@@ -4,6 +4,9 @@ import { FAULT_KINDS } from '../../model/index.ts';
 import type { Backend } from '../../run/index.ts';
 import { LIVE_FEATURES } from '../../run/index.ts';
 import { diskObstacle, isolationObstacle } from './obstacles.ts';
+import { Orphan } from './orphan.ts';
+import { removeDisksOf } from './own_disks.ts';
+import { processSource } from './source.ts';
 
 export const processes: Backend = {
   name: 'processes',
@@ -13,7 +16,7 @@ export const processes: Backend = {
   faults: FAULT_KINDS,
   isDefaultFor: ({ manifest, scenario }) => manifest.start !== undefined && scenario.simulator === undefined,
   obstacle: (loaded) => isolationObstacle(loaded) ?? diskObstacle(loaded),
-  prepare: async (loaded) => (await import('./source.ts')).processSource(loaded),
-  cleanUp: async (run) => (await import('./own_disks.ts')).removeDisksOf(run),
-  findKilledRun: async ({ directory, record }) => (await import('./orphan.ts')).Orphan.find(directory.path, record),
+  prepare: processSource,
+  cleanUp: removeDisksOf,
+  findKilledRun: async ({ directory, record }) => Orphan.find(directory.path, record),
 };

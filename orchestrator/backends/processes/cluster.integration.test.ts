@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
 import { portOwner } from '../../../basics/port_owner.ts';
 import { isRunning } from '../../programs/process/identity.ts';
-import { isPortFree, reservePorts } from '../../programs/process/ports.ts';
+import { freePort, isPortFree, reservePorts } from '../../programs/process/ports.ts';
 import { ProcessRegistry, readRegistry } from '../../programs/process/registry.ts';
 import type { ClusterOptions } from '../../run/cluster/types.ts';
 import { StandingClusters } from '../../standing/clusters.ts';
@@ -238,9 +238,7 @@ describe('a standing cluster', () => {
   });
 
   test('stays, is found again, and is not started twice', async () => {
-    const reservation = await reservePorts(1);
-    const [first] = reservation.ports;
-    await reservation.release();
+    const first = await freePort();
     const clusters = new StandingClusters(directory);
     const { nodes } = await clusters.up(options(first!, 1));
     expect(nodes.map((node) => node.url)).toEqual([`http://127.0.0.1:${first}`]);
@@ -256,9 +254,7 @@ describe('a standing cluster', () => {
 
   test('says who holds a port, and which ones are free', async () => {
     const server = createServer();
-    const reservation = await reservePorts(1);
-    const [port] = reservation.ports;
-    await reservation.release();
+    const port = await freePort();
     await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
     const failure = await new StandingClusters(directory).up(options(port!)).catch((error: Error) => error.message);
     expect(failure).toContain(`port ${port} (http of node 0) is held by process ${process.pid} (`);

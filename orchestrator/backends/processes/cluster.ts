@@ -128,7 +128,7 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
     await untilWritable(bridge, cluster.nodes, options);
     // The backing servers are now replicating what the nodes created on them.
     await waitUntilReady(cluster.backing, silent);
-    // A power failure then takes only what was written under load, however long this kernel keeps unsynced data.
+    // After this sync, a power failure loses only what was written under load, however long the kernel keeps unsynced data.
     await forEachDisk(cluster.all, (disk) => disk.sync());
     // A sidecar may fail just after its node has become ready.
     if (options.manifest.sidecars !== undefined) await staysInForeground(cluster.nodes);

@@ -1,14 +1,16 @@
 /** Refuses a command that names the data folder of a server that already runs on this machine. Only Linux shows such folders. */
 
-import { constants, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync, statSync } from 'node:fs';
+import { constants, lstatSync, readdirSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { NodeCommand } from '../../../api/system.ts';
+import { orUndefined, textOrEmpty } from '../../files/index.ts';
 import { GamedayError } from '../../model/index.ts';
-import { listeningPorts, markOf } from '../../programs/index.ts';
+import { markOf } from '../../programs/index.ts';
+import { listeningPorts } from './listening.ts';
 
 const ABSOLUTE_PATH = /(?<![\w./:])\/[^\s"',;:]+/g;
-/** Two processes of such a program are not the same server. */
+/** Interpreters run many different servers, so their name does not identify one. */
 const INTERPRETER = /^(node|bun|deno|npm|npx|java|dotnet|python|ruby|perl|php|sh|bash|env)[\d.]*$/;
 /** Linux cuts the name of a process to this length. */
 const NAME_LENGTH_MAX = 15;
@@ -29,7 +31,7 @@ export function refuseForeignData(name: string, command: NodeCommand, { home, da
   const folders = pathsIn(command, dataDirectory).filter((path) => isFolder(path) && !isWithin(realPath(home), path));
   const pidsByFolder = new Map(folders.map((folder) => [folder, pidsInFiles(folder)]));
   for (const pid of readdirSync('/proc').map(Number).filter(Number.isInteger)) {
-    const program = orEmpty(() => readFileSync(`/proc/${pid}/comm`, 'utf8').trim());
+    const program = textOrEmpty(`/proc/${pid}/comm`).trim();
     const isSame = isSameProgram(program, command);
     const isNamedIn = (folder: string) => pidsByFolder.get(folder)!.includes(pid);
     const folder = folders.find((each) => (isSame || isNamedIn(each)) && worksIn(pid, each));
@@ -45,13 +47,13 @@ export function refuseForeignData(name: string, command: NodeCommand, { home, da
 
 /** Whether the folder is the process' working directory, or holds a file other than a log that it has open for writing. */
 function worksIn(pid: number, folder: string): boolean {
-  if (orEmpty(() => readlinkSync(`/proc/${pid}/cwd`)) === folder) return true;
+  if (orUndefined(() => readlinkSync(`/proc/${pid}/cwd`)) === folder) return true;
   // A folder such as /tmp holds the files of many programs.
   if (statSync(folder).mode & STICKY) return false;
-  const descriptors = orEmpty(() => readdirSync(`/proc/${pid}/fd`).join(' ')).split(' ');
+  const descriptors = orUndefined(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
   return descriptors.some((descriptor) => {
     const link = `/proc/${pid}/fd/${descriptor}`;
-    const file = orEmpty(() => (lstatSync(link).mode & constants.S_IWUSR ? readlinkSync(link) : ''));
+    const file = orUndefined(() => (lstatSync(link).mode & constants.S_IWUSR ? readlinkSync(link) : '')) ?? '';
     return Number(descriptor) > 2 && isWithin(file, folder) && !file.endsWith('.log');
   });
 }
@@ -76,7 +78,7 @@ function pathsIn({ arguments: words, environment = {}, files = {} }: NodeCommand
 
 function pidsInFiles(folder: string): number[] {
   const files = globSync('*.pid', { cwd: folder, absolute: true, deep: 1 });
-  return files.map((file) => orEmpty(() => readFileSync(file, 'utf8'))).map((text) => Number.parseInt(text, 10));
+  return files.map((file) => Number.parseInt(textOrEmpty(file), 10));
 }
 
 function isSameProgram(program: string, { command }: NodeCommand): boolean {
@@ -84,14 +86,5 @@ function isSameProgram(program: string, { command }: NodeCommand): boolean {
 }
 
 function realPath(path: string): string {
-  return orEmpty(() => realpathSync(path));
-}
-
-/** Empty if the file does not exist or belongs to another user. */
-function orEmpty(read: () => string): string {
-  try {
-    return read();
-  } catch {
-    return '';
-  }
+  return orUndefined(() => realpathSync(path)) ?? '';
 }

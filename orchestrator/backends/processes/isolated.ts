@@ -28,7 +28,7 @@ export function isIsolated(subject: Subject, machine = THIS_MACHINE): boolean {
   return isolation === 'needed' || (isolation === 'preferred' && networkAvailable(machine) === true);
 }
 
-/** Lends a driver that starts the nodes of `driver` in namespaces, and whose faults of the network nftables injects. */
+/** Calls `use` with a driver that starts the nodes of `driver` in namespaces, and injects network faults with nftables. */
 export async function inNamespaces(
   run: RunContext,
   driver: ClusterDriver,
@@ -68,7 +68,7 @@ export async function inNamespaces(
   }
 }
 
-/** The nodes, then the backing servers. */
+/** Returns the name and ports of each node, and then of each backing server. */
 function membersOf({ manifest, count, backing = manifest.backing?.count.default ?? 0 }: ClusterOptions) {
   let next = FIRST_PORT;
   const some = (kind: string, plans: readonly PortPlan[], length: number) =>

@@ -5,17 +5,9 @@ import { delimiter } from 'node:path';
 import type { ClusterPlan, NodeCommand, NodePlace } from '../../../api/system.ts';
 import { giveTree } from '../../files/index.ts';
 import type { ProcessRegistry } from '../../programs/index.ts';
-import {
-  type Account,
-  accountOf,
-  asAccount,
-  behindCovers,
-  Child,
-  findProgram,
-  newMark,
-  variablesOf,
-  withoutCapabilities,
-} from '../../programs/index.ts';
+import { Child, findProgram, newMark } from '../../programs/index.ts';
+import { type Account, accountOf, asAccount, variablesOf, withoutCapabilities } from './account.ts';
+import { behindCovers } from './covers.ts';
 import { refuseForeignData } from './foreign_data.ts';
 import { coversOf } from './reach.ts';
 import { holdsSecret, refuseSecretInWords } from './secret_use.ts';
@@ -29,7 +21,7 @@ export interface LauncherOptions {
   readonly wrap?: ((words: readonly string[]) => readonly string[]) | undefined;
 }
 
-/** @param name in messages and in the registry. Rejects with PROCESS_START. */
+/** Starts a command, which is called `name` in messages and in the registry. Rejects with PROCESS_START. */
 export type Launch = (name: string, command: NodeCommand, logFile: string) => Promise<Child>;
 
 export function launcher({
@@ -39,7 +31,7 @@ export function launcher({
   workingDirectory,
   wrap = (words) => words,
 }: LauncherOptions): Launch {
-  // Looking an account up blocks, which a start after a fault should not.
+  // Accounts are cached, because a look-up blocks and would delay the restart after a fault.
   const accounts = new Map<string | undefined, Account | undefined>();
   return async (name, command, logFile) => {
     refuseForeignData(name, command, { home: workingDirectory, dataDirectory: place.dataDirectory });
@@ -62,9 +54,9 @@ export function launcher({
       return behindCovers(covers, workingDirectory, asAccount(account, own));
     };
     const [program, ...words] = file === undefined ? own : wrap(restricted(file));
-    // A server may log its settings.
+    // A server may log its settings, and the secret with them.
     if (holdsSecret(command)) makePrivate(logFile);
-    // A program that logs to /dev/stdout opens the file again.
+    // A program that logs to /dev/stdout opens the file again, so its account must own the file.
     if (account) handOver(logFile, account);
     return Child.start(
       { name, command: program!, arguments: words, environment, workingDirectory, logFile, mark: newMark() },
@@ -78,7 +70,7 @@ function pathWith(folders: readonly string[], { environment }: NodeCommand): { r
   return { PATH: [...folders, environment.PATH ?? process.env.PATH].filter(Boolean).join(delimiter) };
 }
 
-/** The log of a standing cluster may exist already. */
+/** Lets only the owner read the log. The log of a standing cluster may already exist with another mode. */
 function makePrivate(logFile: string): void {
   const descriptor = openSync(logFile, constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW, 0o600);
   try {

@@ -1,5 +1,6 @@
 /** Finds nodes that listen only on loopback. In a namespace of their own, nobody can reach them there. */
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
+import { orUndefined, textOrEmpty } from '../../files/index.ts';
 import { hasCode } from '../../model/index.ts';
 import type { NodeNetwork, ProcessRegistry } from '../../programs/index.ts';
 
@@ -18,7 +19,7 @@ export class LoopbackWatch {
   readonly #members: readonly Member[];
   readonly #registry: Pick<ProcessRegistry, 'processes'>;
   readonly #warn: (message: string) => void;
-  /** The result of the last look. */
+  /** The message from the last poll. */
   #seen: string | undefined;
   #hasWarned = false;
 
@@ -68,7 +69,7 @@ export class LoopbackWatch {
     for (const [position, { name, ports }] of this.#members.entries()) {
       const pid = pids.get(inodeOf(this.#network.file(position)));
       if (pid === undefined) continue;
-      const hidden = loopbackPorts(['tcp', 'tcp6'].map((table) => readText(`/proc/${pid}/net/${table}`)).join('\n'));
+      const hidden = loopbackPorts(['tcp', 'tcp6'].map((table) => textOrEmpty(`/proc/${pid}/net/${table}`)).join('\n'));
       const port = Object.keys(ports).find((each) => hidden.includes(ports[each]!));
       if (port !== undefined)
         return `${name} listens only on 127.0.0.1 with its port "${port}". It has a network of its own, so nobody reaches it there: let it listen on \`node.host\` (${this.#network.host(position)})`;
@@ -88,20 +89,7 @@ export function loopbackPorts(table: string): number[] {
   return [...new Set(listeners.filter(([, port]) => !open.has(port)).map(([, port]) => Number.parseInt(port!, 16)))];
 }
 
-/** Undefined if the process has ended. */
+/** Returns the inode of a namespace's file, or undefined if its process has ended. */
 function inodeOf(file: string): number | undefined {
-  try {
-    return statSync(file).ino;
-  } catch {
-    return undefined;
-  }
-}
-
-/** Empty if the process has ended, or the kernel has no IPv6. */
-function readText(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return '';
-  }
+  return orUndefined(() => statSync(file).ino);
 }

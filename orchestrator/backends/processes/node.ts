@@ -13,20 +13,14 @@ import { portOwner } from '../../../basics/port_owner.ts';
 import type { GamedayError } from '../../model/index.ts';
 import { hasSecret, REMAINS_GRACE_MS } from '../../model/index.ts';
 import type { Child, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
-import {
-  AdoptedProcess,
-  Disk,
-  isRunning,
-  listeningPorts,
-  type NodeProcess,
-  untilPidFilesAreStale,
-} from '../../programs/index.ts';
+import { AdoptedProcess, Disk, Incarnation, isRunning, type NodeProcess } from '../../programs/index.ts';
 import type { ClusterNode, ClusterOptions, NodeNetwork, NodeState } from '../../run/index.ts';
 import { NodeClient, untilOutOfService } from '../../run/index.ts';
-import { Incarnation } from './incarnation.ts';
 import { type Launch, launcher } from './launcher.ts';
+import { listeningPorts } from './listening.ts';
 import { NodeData } from './node_data.ts';
 import { type StrayPort, whyPortIsNotHeld } from './own_port.ts';
+import { untilPidFilesAreStale } from './pid_files.ts';
 import { moveDataAside } from './replacement.ts';
 import { holdsSecret } from './secret_use.ts';
 import { runSetUp } from './set_up.ts';
@@ -150,7 +144,7 @@ export class ProcessNode implements ClusterNode {
     return this.#incarnations.flatMap((incarnation) => incarnation.processes(table).map(({ pid }) => pid));
   }
 
-  /** Those of the command and of the sidecars. */
+  /** The incarnations of the command and of the sidecars. */
   get #incarnations(): Incarnation[] {
     return [...(this.#incarnation ? [this.#incarnation] : []), ...this.#sidecars.incarnations];
   }
@@ -175,7 +169,7 @@ export class ProcessNode implements ClusterNode {
     this.#isSetUp = true;
   }
 
-  /** After a failed first start: makes the next start prepare the directory again, if this one did. The manifest may be mended by then. */
+  /** Call after a failed first start. The next start then repeats the set-up, since the user may have corrected the manifest. */
   discardSetUp(): void {
     if (this.#hasPreparedData) this.#data.markUnfinished();
   }
@@ -294,7 +288,7 @@ export class ProcessNode implements ClusterNode {
     this.#sidecars.adopt();
   }
 
-  /** SIGKILL; resolves when all processes are gone. A stall of the disk ends after the signal, so no waiting write is made. */
+  /** Sends SIGKILL, and resolves when all processes are gone. A disk stall ends only after the signal, so blocked writes never happen. */
   async kill(): Promise<void> {
     const incarnation = this.#requireIncarnation('be killed');
     this.#ending = incarnation;
@@ -347,12 +341,7 @@ export class ProcessNode implements ClusterNode {
     const incarnation = this.#incarnation;
     if (incarnation === undefined) throw new Error(`${this.name} is stopped and cannot end`);
     this.#endExpected = incarnation;
-    const aborter = new AbortController();
-    const late = delay(timeoutMs, undefined, { signal: AbortSignal.any([aborter.signal, signal]) }).catch(
-      () => undefined,
-    );
-    const status = await Promise.race([incarnation.command.exited, late]);
-    aborter.abort();
+    const status = await incarnation.exitWithin(timeoutMs, signal);
     if (status === undefined) this.#endExpected = undefined;
     return status && (status.signal ? `ended by ${status.signal}` : `exit code ${status.code}`);
   }
@@ -415,8 +404,8 @@ export class ProcessNode implements ClusterNode {
   }
 
   /**
-   * Whether the paused processes hold the node's port. That is known sooner than a missing answer, and a node without a path
-   * seems ready even so, because the kernel accepts its connections.
+   * Whether the paused processes hold the node's port. This is quicker than waiting for a request to time out. Also, a paused
+   * node without a readiness path would seem ready, because the kernel still accepts its connections.
    */
   #isPortPaused(): boolean {
     const { paths, ports } = this.#options.manifest;

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { accountOf } from '../../programs/process/account.ts';
+import { accountOf } from './account.ts';
 import { NodeData } from './node_data.ts';
 
 let top: string;

@@ -16,8 +16,8 @@ import { dirname, join, normalize } from 'node:path';
 import type { NodeCommand } from '../../../api/system.ts';
 import { giveTree } from '../../files/index.ts';
 import { GamedayError } from '../../model/index.ts';
-import { type Account, accountOf } from '../../programs/index.ts';
 import { SECRET_FILE } from '../stored_secret.ts';
+import { type Account, accountOf } from './account.ts';
 
 /** The group may write, and the sticky bit keeps it from renaming or removing the files of others. */
 const SHARED_BITS = 0o1070;
@@ -57,7 +57,7 @@ export class NodeData {
   }
 
   /**
-   * Gives kept data to `user`. While a cluster is down they belong to the user of sudo, and they are root's if the manifest
+   * Gives kept data to `user`. While a cluster is down they belong to the user of sudo, or to root if the manifest
    * had no `user` when they were written.
    */
   reclaim(user: string | undefined): void {
@@ -76,7 +76,7 @@ export class NodeData {
     writeFileSync(this.#secretMark, '', { flag: 'wx' });
   }
 
-  /** Kept data get no new set-up and no new files, so their server would go on without the password. */
+  /** Throws if kept data were set up without the secret. They get no new set-up, so their server would run without a password. */
   requireSecret(): void {
     if (existsSync(this.#secretMark)) return;
     throw new GamedayError('PROCESS_START', `${this.#directory} was set up before the manifest used \`plan.secret\``, {
@@ -85,8 +85,8 @@ export class NodeData {
   }
 
   /**
-   * `plan.sharedDirectory` is root's: it has the images of disks, which root mounts. What the nodes had shared in it goes back
-   * from the user of sudo to the account.
+   * Lets the account write to `plan.sharedDirectory`. The folder must belong to root, which mounts the disk images in it.
+   * Files of the nodes that were given to the user of sudo go back to the account.
    */
   #share(account: Account): void {
     const shared = dirname(this.#directory);
@@ -136,7 +136,7 @@ export class NodeData {
     return lstatSync(this.#unfinishedMark, { throwIfNoEntry: false }) !== undefined;
   }
 
-  /** Nothing is deleted or given away behind a link, which a command of a node may have made. */
+  /** Throws if the directory is a symbolic link. A node may have made it, so nothing behind it may be deleted or given away. */
   #refuseLink(): void {
     const link = [dirname(this.#directory), this.#directory].find((path) => lstatSync(path).isSymbolicLink());
     if (link !== undefined) throw new GamedayError('PROCESS_START', `${link} is a symbolic link: remove it`);
@@ -161,7 +161,7 @@ export class NodeData {
     return join(folder, parts.at(-1)!);
   }
 
-  /** A new file system has `lost+found`. */
+  /** Lists the directory without `lost+found`, which every new file system has. */
   #entries(): string[] {
     return existsSync(this.#directory) ? readdirSync(this.#directory).filter((name) => name !== 'lost+found') : [];
   }

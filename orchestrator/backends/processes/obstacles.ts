@@ -18,7 +18,7 @@ export function isolationObstacle({ manifest, scenario }: Subject, machine = THI
   return obstacle(`the fault "${name}" (${kind})`) + proxies;
 }
 
-/** A process gets a network of its own only after that was tried, and trying again would slow each trial down. */
+/** Inside its own network namespace, a process skips the check: it has passed before, and would slow down each trial. */
 export function networkAvailable(machine: Machine): true | string {
   return isInOwn('network') || namespaceAvailable('network', machine);
 }

@@ -30,7 +30,7 @@ import type { ClusterNode, ClusterOptions, KilledRun } from '../../run/index.ts'
 import { type ResumeState, readResumeState, waitUntilReady, whyNotResumable } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
 
-/** The credentials of `--remote-write`, the hold of Prometheus, and the judge's folder, which is made before the settling ends. */
+/** Matches the folders with the credentials of `--remote-write`, the judge's copies, and the `.hold-*` of earlier versions. */
 const TEMPORARY_FOLDER = /^\.(remote-write|hold|judge)-/;
 
 export class Orphan implements KilledRun {

@@ -1,7 +1,7 @@
 /** Finds a node whose command ignores the port that it was given. */
 
 import type { NodePlace } from '../../../api/system.ts';
-import { listeningPorts } from '../../programs/index.ts';
+import { listeningPorts } from './listening.ts';
 
 export interface StrayPort {
   readonly reason: string;
@@ -9,7 +9,7 @@ export interface StrayPort {
   readonly isElsewhere: boolean;
 }
 
-/** Undefined if one of the node's processes listens on the port of that name, or if their ports cannot be seen. */
+/** Says why the node does not hold the port of that name. Returns undefined if it does, or if its ports cannot be seen. */
 export function whyPortIsNotHeld(pids: readonly number[], { ports }: NodePlace, name: string): StrayPort | undefined {
   const held = listeningPorts(pids);
   if (held === undefined || held.includes(ports[name]!)) return undefined;

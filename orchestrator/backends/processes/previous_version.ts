@@ -27,7 +27,7 @@ interface Package {
 const run = promisify(execFile);
 
 /**
- * The newest tag `v…` before HEAD whose version is not the working tree's; without one, as in a clone without tags, the last commit
+ * Obtains the newest tag `v…` before HEAD whose version is not the working tree's. A clone without tags uses the last commit
  * before the version was raised. Its tree is kept under `base`/versions and made only once.
  * @throws PREVIOUS_VERSION
  */

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
 import { GamedayError, shellWord } from '../../model/index.ts';
-import type { Account } from '../../programs/index.ts';
-import { type Cover, coversFor, foldersAbove, isClosed, mayCover, statsOf } from '../../programs/index.ts';
+import type { Account } from './account.ts';
+import { type Cover, coversFor, foldersAbove, isClosed, mayCover, statsOf } from './covers.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
@@ -51,7 +51,7 @@ function pathsOf({ account, plan, home, program, texts, path }: Needs): string[]
   ];
 }
 
-/** The home, its repository, and the packages that it imports. Of a home that is closed itself, hidden entries are left out. */
+/** Lists the home, its repository and its packages. If the account may not enter the home, its hidden entries are left out. */
 function projectOf(home: string, account: Account): string[] {
   const repository = foldersAbove(home).findLast((folder) => statsOf(join(folder, '.git')));
   const names = isClosed(statSync(home), account) ? readdirSync(home).filter((name) => !name.startsWith('.')) : [];
@@ -62,7 +62,7 @@ function modulesAbove(folder: string): string[] {
   return [...foldersAbove(folder), folder].map((each) => join(each, 'node_modules'));
 }
 
-/** A program in `bin` has its libraries beside that folder. In a place such as `~/.local`, the rest is not the program's. */
+/** A program in `bin` has its libraries beside that folder. Of a prefix such as `~/.local`, only `lib` is included. */
 function installationOf(folder: string): string[] {
   if (!['bin', 'sbin'].includes(basename(folder))) return [folder];
   const prefix = dirname(folder);

@@ -10,7 +10,6 @@ import { until } from '../../../basics/until.ts';
 import { systems } from '../../../services/index.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { Child } from '../../programs/process/child.ts';
-import { reservePorts } from '../../programs/process/ports.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { startToxiproxy, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
 import { ProcessCluster } from './cluster.ts';
@@ -25,11 +24,8 @@ beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), 'gameday-regions-'));
   const file = join(directory, 'processes.json');
   const registry = new ProcessRegistry({ file, runId: 'regions', runDirectory: directory });
-  const reserved = await reservePorts(1);
-  await reserved.release();
   ({ child, api } = await startToxiproxy({
     binary: tools.get('toxiproxy-server')!.path,
-    apiPort: reserved.ports[0]!,
     spawn: (options) => Child.start(options, registry),
     workingDirectory: directory,
     logFile: join(directory, 'toxiproxy.log'),

@@ -6,8 +6,8 @@ import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import type { NodePlace, System } from '../../../api/system.ts';
 import { describeWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
-import { accountOf } from '../../programs/process/account.ts';
 import { identify } from '../../programs/process/identity.ts';
+import { accountOf } from './account.ts';
 import { coversOf } from './reach.ts';
 import { inData, ShortClusters, server } from './testing/short_cluster.ts';
 

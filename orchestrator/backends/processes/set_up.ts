@@ -1,13 +1,11 @@
 /** Runs the commands of the manifest's `setUp` for one node. */
 
 import { appendFileSync } from 'node:fs';
-import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeCommand } from '../../../api/system.ts';
 import { GamedayError, REMAINS_GRACE_MS, shellWord } from '../../model/index.ts';
 import type { Child, ExitStatus, ProcessRegistry } from '../../programs/index.ts';
-import { causeIn } from '../../programs/index.ts';
+import { causeIn, Incarnation } from '../../programs/index.ts';
 import { exitText, LOG_LINES } from '../../run/index.ts';
-import { Incarnation } from './incarnation.ts';
 import type { Launch } from './launcher.ts';
 import type { NodeData } from './node_data.ts';
 
@@ -31,7 +29,7 @@ export interface SetUpOptions {
  * @throws CLUSTER_START, PROCESS_START
  */
 export async function runSetUp(steps: readonly NodeCommand[], options: SetUpOptions): Promise<void> {
-  const { name, data, launch, registry, logFile, signal } = options;
+  const { name, data, launch, registry, logFile, signal, withinSeconds = WITHIN_SECONDS } = options;
   const started: Incarnation[] = [];
   try {
     for (const step of steps) {
@@ -41,26 +39,14 @@ export async function runSetUp(steps: readonly NodeCommand[], options: SetUpOpti
       const child = await launch(`the set-up of ${name}`, step, logFile);
       const incarnation = new Incarnation(child, registry);
       started.push(incarnation);
-      const status = await exitWithin(child, options);
+      const status = await incarnation.exitWithin(withinSeconds * 1000, signal);
+      signal.throwIfAborted();
       if (status !== undefined) incarnation.commandEnded();
       if (status?.code !== 0) throw stepError(step, child, status, options);
     }
   } finally {
     await Promise.all(started.map((incarnation) => incarnation.terminate(REMAINS_GRACE_MS, signal)));
   }
-}
-
-/** Undefined if the time is over. Rejects when the signal aborts. */
-async function exitWithin(
-  child: Child,
-  { signal, withinSeconds = WITHIN_SECONDS }: SetUpOptions,
-): Promise<ExitStatus | undefined> {
-  const ended = new AbortController();
-  const late = delay(withinSeconds * 1000, undefined, { signal: AbortSignal.any([signal, ended.signal]) });
-  const status = await Promise.race([child.exited, late.catch(() => undefined)]);
-  ended.abort();
-  signal.throwIfAborted();
-  return status;
 }
 
 function stepError(

@@ -5,7 +5,7 @@ import type { System } from '../../../api/system.ts';
 import { until } from '../../../basics/until.ts';
 import { identify } from '../../programs/process/identity.ts';
 import { endLeftovers, findLeftovers } from '../../programs/process/leftovers.ts';
-import { reservePorts } from '../../programs/process/ports.ts';
+import { freePort } from '../../programs/process/ports.ts';
 import { isStopped, readProcess } from '../../programs/process/process_table.ts';
 import type { RegisteredProcess } from '../../programs/process/registry.ts';
 import { StandingClusters } from '../../standing/clusters.ts';
@@ -72,13 +72,11 @@ test.each([
 });
 
 test('a later command finds the sidecars that `up` left running', async () => {
-  const reserved = await reservePorts(1);
-  await reserved.release();
   const standing = new StandingClusters(clusters.directory);
   const manifest = clusters.manifest(WATCHED);
   const home = clusters.directory;
   const { signal } = new AbortController();
-  await standing.up({ manifest, home, count: 1, firstPort: reserved.ports[0], signal, onReady: () => undefined });
+  await standing.up({ manifest, home, count: 1, firstPort: await freePort(), signal, onReady: () => undefined });
   const attached = () => standing.attach(manifest, home)!.cluster.nodes[0]!;
   const first = sidecarIn(standing.running('short'));
   await attached().pause();

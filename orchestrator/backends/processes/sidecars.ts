@@ -4,9 +4,8 @@ import type { NodeCommand } from '../../../api/system.ts';
 import type { GamedayError } from '../../model/index.ts';
 import { sidecarName } from '../../model/index.ts';
 import type { Child, ExitStatus, ProcessRegistry } from '../../programs/index.ts';
-import { AdoptedProcess } from '../../programs/index.ts';
+import { AdoptedProcess, Incarnation } from '../../programs/index.ts';
 import { exitText, failedStart } from '../../run/index.ts';
-import { Incarnation } from './incarnation.ts';
 import type { Launch } from './launcher.ts';
 
 export interface SidecarOptions {
@@ -29,7 +28,7 @@ interface Sidecar {
 
 export class Sidecars {
   readonly #options: SidecarOptions;
-  /** By the names in the manifest. */
+  /** The started sidecars, by their names in the manifest. */
   readonly #started = new Map<string, Sidecar>();
   #isEnding = false;
 

@@ -39,6 +39,7 @@ export function processSource(loaded: LoadedScenario): Source {
 async function earlierManifest({ options, journal }: RunContext): Promise<SystemManifest | undefined> {
   const { loaded, root, directories } = options;
   if (loaded.scenario.startFrom === undefined) return undefined;
+  // This is imported late, because it needs the package `tar`.
   const { manifestOf, obtainPreviousVersion } = await import('./previous_version.ts');
   const previous = await obtainPreviousVersion(root, directories.base);
   journal.update({ startedFrom: { version: previous.version, ref: previous.ref } });

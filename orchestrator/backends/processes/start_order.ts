@@ -15,7 +15,7 @@ type Options = Pick<ClusterOptions, 'manifest' | 'readyTimeoutMs' | 'signal'>;
 
 /** The pauses between the tries of a set-up. */
 const PAUSES_MS = [250, 500, 1000, 2000, 4000];
-/** The share of the time for readiness that each try waits for the earlier nodes. */
+/** Each try waits for the earlier nodes for this share of the readiness timeout. */
 const WAIT_SHARE = 0.1;
 const POLL_MS = 50;
 

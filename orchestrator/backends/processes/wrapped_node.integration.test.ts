@@ -9,7 +9,7 @@ import { describeOnLinux } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { identify } from '../../programs/process/identity.ts';
 import { endLeftovers, findLeftovers } from '../../programs/process/leftovers.ts';
-import { reservePorts } from '../../programs/process/ports.ts';
+import { freePort } from '../../programs/process/ports.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { assertInForeground } from '../../run/cluster/readiness.ts';
 import { NodeFaultState } from '../../run/faults/node_faults.ts';
@@ -128,11 +128,9 @@ describeOnLinux('a server behind a shell', () => {
   });
 
   test('of a standing cluster is started once by two commands, and found when its shell is gone', async () => {
-    const reservation = await reservePorts(1);
-    await reservation.release();
     const manifest = behind(WRAPPED);
     const clusters = new StandingClusters(directory);
-    await clusters.up({ ...common(), manifest, firstPort: reservation.ports[0]! });
+    await clusters.up({ ...common(), manifest, firstPort: await freePort() });
     const attach = () => clusters.attach(manifest, directory)!.cluster.nodes[0]!;
     const one = attach();
     const other = attach();
@@ -155,12 +153,10 @@ describeOnLinux('a server that puts itself into the background', () => {
   });
 
   test('is refused by `up` when its command ends once it is ready', async () => {
-    const reservation = await reservePorts(1);
-    await reservation.release();
     const clusters = new StandingClusters(directory);
     const onReady = (ready: number) => ready === 1 && process.kill(clusters.running('stub')[0]!.pid, 'SIGUSR1');
     const manifest = behind(`trap 'exit 0' USR1; ${WRAPPED}`);
-    const up = clusters.up({ ...common(), onReady, manifest, firstPort: reservation.ports[0]! });
+    const up = clusters.up({ ...common(), onReady, manifest, firstPort: await freePort() });
     await expect(up).rejects.toThrow('node 0 put itself into the background');
     expect(findLeftovers(directory).leftovers).toEqual([]);
   });

@@ -7,6 +7,7 @@ import { duration, durationLiteral, GamedayError } from '../../model/index.ts';
 import type { Endpoint } from '../../programs/index.ts';
 import { parseEndpoint } from '../../programs/index.ts';
 import type { Backend, Host } from '../../run/index.ts';
+import { existingSystem, withoutFaults } from './existing.ts';
 import { parseMatch } from './selectors.ts';
 
 export interface PrometheusFlags {
@@ -52,8 +53,7 @@ export const prometheus: Backend<PrometheusFlags> = {
   },
   alsoChosenBy: 'processes',
 
-  async refusal({ scenario }) {
-    const { withoutFaults } = await import('./existing.ts');
+  refusal({ scenario }) {
     const { scenario: rest, notJudged } = withoutFaults(scenario);
     if (rest.criteria.length > 0) return undefined;
     const why =
@@ -61,8 +61,8 @@ export const prometheus: Backend<PrometheusFlags> = {
     return `nothing to judge: no fault is injected, and ${why}`;
   },
 
-  prepare: async (_loaded, flags, host) =>
-    (await import('./existing.ts')).existingSystem({
+  prepare: (_loaded, flags, host) =>
+    existingSystem({
       prometheus: endpointOf(flags, host),
       match: flags.match ?? [],
       window: windowOf(flags, Date.now()),

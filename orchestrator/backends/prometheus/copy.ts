@@ -7,7 +7,7 @@ import type { LabelMatcher, Selector } from '../../inputs/index.ts';
 import type { Span } from '../../model/index.ts';
 import { cadenceMs, formatDuration, GamedayError, SCRAPES } from '../../model/index.ts';
 import type { MatrixSeries, NativeHistogram, PromApi, WrittenSample, WrittenSeries } from '../../programs/index.ts';
-import { type ExponentialHistogram, exponentialHistogram } from '../../programs/index.ts';
+import { type ExponentialHistogram, exponentialHistogram, keyOf } from '../../programs/index.ts';
 import { type ForeignSelector, foreignSelector } from './selectors.ts';
 
 /** The most samples to copy. Each takes about 100 bytes of memory. */
@@ -265,10 +265,6 @@ function timesOf(points: MatrixSeries['points'], histograms: MatrixSeries['histo
 function gapsOf({ points, histograms }: Copied, endMs: number, apartMs: number): Span[] {
   const times = [...timesOf(points, histograms), endMs + 1];
   return times.slice(1).flatMap((to, i) => (to - times[i]! > apartMs ? [{ from: times[i]!, to }] : []));
-}
-
-function keyOf(labels: Readonly<Record<string, string>>): string {
-  return JSON.stringify(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 function shownLabels({ __name__ = '', ...labels }: Readonly<Record<string, string>>): string {

@@ -143,12 +143,5 @@ class SimulatedNode implements ClusterNode {
   hasRole = async () => false;
   outOfService = async () => {};
   logTail = () => '';
-  endsWithin = refuse;
-  upgrade = refuse;
-  operate = refuse;
-  rejoin = refuse;
-}
-
-function refuse(): never {
-  throw new Error(NOT_SIMULATED);
+  operate = () => Promise.reject(new Error(NOT_SIMULATED));
 }

@@ -14,7 +14,7 @@ export class Figures {
   readonly #beganMs = performance.now();
   readonly #first: Counts;
   #last: Counts;
-  /** The heals after which some process still lags: the time of each, and the progress of the most advanced process then. */
+  /** The heals from which a process has yet to catch up. Each has its time, and the highest progress of any process at that time. */
   #heals: { readonly atUs: number; readonly progress: number }[] = [];
   #recoveryUs: number | null = null;
 

@@ -200,7 +200,7 @@ class SimulatedRun {
     const { checkers } = this.#cluster;
     const all = remainingNodes(this.#cluster.nodes, this.#journal.record.faults);
     const { id, path } = this.#journal.directory;
-    // The processes of the scaled mode share one ledger.
+    // In the scaled mode all processes share one ledger, so reading the first and the last is enough.
     const nodes = simulator!.mode === 'exact' ? all : [...new Set([all[0]!, all.at(-1)!])];
     this.#enter('settling', settleMs);
     await this.#pass(settleMs);

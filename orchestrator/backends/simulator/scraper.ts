@@ -23,7 +23,7 @@ export class Target {
   readonly #isSparse: boolean;
   #last: Page = new Map();
 
-  /** @param isSparse for targets that have only gauges */
+  /** @param isSparse skips unchanged values, which is safe for a target that has only gauges */
   constructor(labels: Labels, isSparse = false) {
     this.#labels = labels;
     this.#isSparse = isSparse;

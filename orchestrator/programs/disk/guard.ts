@@ -4,6 +4,7 @@
  */
 import { constants, readdirSync, readFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
+import { orUndefined } from '../../files/index.ts';
 import { GamedayError } from '../../model/index.ts';
 import { runProgram } from './system_programs.ts';
 
@@ -63,11 +64,7 @@ function backingFile(device: string): string | undefined {
 }
 
 function attribute(path: string): string | undefined {
-  try {
-    return readFileSync(path, 'utf8').replace(/\n$/, '');
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => readFileSync(path, 'utf8').replace(/\n$/, ''));
 }
 
 /** Splits `st_dev` as Linux' `major` and `minor` do. */

@@ -9,7 +9,7 @@ import { thisMachine } from '../../../tools/surroundings.ts';
 import { serveRelease } from '../../../tools/testing/release_server.ts';
 import { root } from '../../testing/cli.ts';
 import { Child } from '../process/child.ts';
-import { reservePorts } from '../process/ports.ts';
+import { freePort } from '../process/ports.ts';
 import { ProcessRegistry } from '../process/registry.ts';
 import { startServer } from '../process/server.ts';
 import { readDashboards, sharedDashboardFiles } from './dashboard_files.ts';
@@ -39,13 +39,11 @@ async function start(PATH: string, more: Partial<GrafanaOptions> = {}): Promise<
   const { tool, attempts } = await locate('grafana', { ...thisMachine(), environment });
   if (tool === undefined) throw new Error(JSON.stringify(attempts));
   const prometheus = open.use(await serveRelease(new Map([['labels', Buffer.from('{"status":"success"}')]])));
-  const reserved = await reservePorts(1);
-  await reserved.release();
   const program = grafanaProgram({
     root,
     installation: installationOf(tool, environment),
     directory: join(folder, 'grafana'),
-    port: reserved.ports[0]!,
+    port: await freePort(),
     prometheusUrl: prometheus.url,
     scrapeIntervalMs: 1000,
     dashboards: readDashboards(sharedDashboardFiles(root, ['overview', 'faults'])).dashboards,

@@ -13,11 +13,12 @@ import {
   runArguments,
   STATUS,
 } from '../../../tools/k6/interface.ts';
+import { orUndefined } from '../../files/index.ts';
 import { GamedayError } from '../../model/index.ts';
 import { Child, type ChildOptions } from '../process/child.ts';
 import type { ExitStatus } from '../process/exit_status.ts';
 import { tailOf } from '../process/log_cause.ts';
-import { reservePorts } from '../process/ports.ts';
+import { freePort } from '../process/ports.ts';
 import type { ProcessRegistry } from '../process/registry.ts';
 import { trustForGo } from '../trust.ts';
 import { k6Environment } from './k6_environment.ts';
@@ -105,9 +106,7 @@ export class K6 {
 
   static async start(options: K6Options): Promise<K6> {
     const { entry, script, environment, logFile, binary, registry, hasOwnCore = false } = options;
-    const reservation = await reservePorts(1);
-    await reservation.release();
-    const apiPort = reservation.ports[0]!;
+    const apiPort = await freePort();
     options.onApiPort?.(apiPort);
     const directory = dirname(options.summaryFile);
     const configFile = join(directory, 'k6-config.json');
@@ -263,20 +262,12 @@ export class K6 {
         response.on('data', (part: string) => {
           body += part;
         });
-        response.once('end', () => resolve(parsed(body)));
+        response.once('end', () => resolve(orUndefined(() => JSON.parse(body))));
         response.once('error', () => resolve(undefined));
       });
       asked.once('timeout', () => asked.destroy());
       asked.once('error', () => resolve(undefined));
       asked.end(sent);
     });
-  }
-}
-
-function parsed(body: string): unknown {
-  try {
-    return JSON.parse(body);
-  } catch {
-    return undefined;
   }
 }

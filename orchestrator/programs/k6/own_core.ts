@@ -4,8 +4,8 @@
  */
 
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
+import { textOrEmpty } from '../../files/index.ts';
 import { GamedayError } from '../../model/index.ts';
 import type { ChildOptions } from '../process/child.ts';
 import type { ProcessRegistry } from '../process/registry.ts';
@@ -17,7 +17,7 @@ export interface CoreSplit {
 }
 
 /** Splits the cores that this process may use; undefined if there is only one, or the kernel does not list them. */
-export function splitCores(status = ownStatus()): CoreSplit | undefined {
+export function splitCores(status = textOrEmpty('/proc/self/status')): CoreSplit | undefined {
   const list = /^Cpus_allowed_list:\s*(\S+)/m.exec(status)?.[1];
   const cores = (list?.split(',') ?? []).flatMap((range) => {
     const [first, last = first] = range.split('-').map(Number);
@@ -58,12 +58,4 @@ export async function onOwnCore(k6: ChildOptions, pids: readonly number[], statu
 /** Returns the processes of a run that `own_core` keeps off k6's core. */
 export function pidsExceptK6(registry: ProcessRegistry): number[] {
   return registry.processes.flatMap(({ name, pid }) => (name === 'k6' ? [] : [pid]));
-}
-
-function ownStatus(): string {
-  try {
-    return readFileSync('/proc/self/status', 'utf8');
-  } catch {
-    return '';
-  }
 }

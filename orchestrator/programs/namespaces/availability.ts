@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { orUndefined } from '../../files/index.ts';
 import { type Namespace, unshareWords } from './own.ts';
 import { findSystemProgram, PACKAGES, type SystemProgram, systemProgram } from './system_programs.ts';
 
@@ -21,13 +22,7 @@ export const THIS_MACHINE: Machine = {
   platform: process.platform,
   isRoot: process.getuid?.() === 0,
   has: (program) => findSystemProgram(program) !== undefined,
-  setting(path) {
-    try {
-      return readFileSync(`/proc/sys/${path}`, 'utf8').trim();
-    } catch {
-      return undefined;
-    }
-  },
+  setting: (path) => orUndefined(() => readFileSync(`/proc/sys/${path}`, 'utf8').trim()),
   attempt([command, ...words]) {
     const { error, status, stderr } = spawnSync(command!, words, { encoding: 'utf8', timeout: 30_000 });
     if (error !== undefined) return error.message;

@@ -30,8 +30,8 @@ function sleeper(environment: Record<string, string> = {}): number {
   return child.pid!;
 }
 
-function registryOf(runId: string): { registry: ProcessRegistry; file: string; runDirectory: string } {
-  const runDirectory = join(base, 'runs', runId);
+function registryOf(runId: string, folder = 'runs'): { registry: ProcessRegistry; file: string; runDirectory: string } {
+  const runDirectory = join(base, folder, runId);
   mkdirSync(runDirectory, { recursive: true });
   const file = join(runDirectory, 'processes.json');
   return { registry: new ProcessRegistry({ file, runId, runDirectory }), file, runDirectory };
@@ -78,6 +78,17 @@ describe('what a killed orchestrator left', () => {
     expect(alive).toEqual([]);
     expect(await endLeftovers(leftovers, 3000)).toEqual([]);
     expect(findLeftovers(base).leftovers).toEqual([]);
+  });
+
+  test.each([
+    ['a job', 'any-command', '20260101T000000Z-job-1f0c'],
+    ["a job's run", 'any-command/20260101T000000Z-job-1f0c/runs', 'killed'],
+  ])('is found in the folder of %s', (_, folder, runId) => {
+    const { registry, file } = registryOf(runId, folder);
+    const pid = sleeper();
+    registry.add('k6', pid);
+    killOrchestrator(file);
+    expect(findLeftovers(base).leftovers).toMatchObject([{ pid, runId }]);
   });
 
   test('never includes a process that only has the same number', () => {

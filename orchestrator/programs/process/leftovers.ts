@@ -2,10 +2,10 @@
  * Finds and ends the processes that a killed orchestrator left behind, by the registries of its runs and by the marker
  * in their environment.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { tidyAway } from '../../files/index.ts';
+import { JOB_FOLDERS, textOrEmpty, tidyAway } from '../../files/index.ts';
 import { identify, isRunning, type ProcessIdentity } from './identity.ts';
 import { ProcessTree } from './process_tree.ts';
 import {
@@ -15,6 +15,11 @@ import {
   RUN_ID_VARIABLE,
   readRegistry,
 } from './registry.ts';
+
+/** A job may make runs of its own, in its folder. */
+const REGISTRIES = ['{runs,up,bench,watch,gates}/*', JOB_FOLDERS, `${JOB_FOLDERS}/runs/*`].map(
+  (folders) => `${folders}/processes.json`,
+);
 
 export interface Leftover extends RegisteredProcess {
   readonly runId: string;
@@ -29,7 +34,7 @@ export interface LeftoverSearch {
 
 /** `base` is the `.gameday` directory. */
 export function findLeftovers(base: string): LeftoverSearch {
-  const registries = globSync('{runs,up,bench,watch,gates,scale,scale/*/runs}/*/processes.json', { cwd: base })
+  const registries = globSync(REGISTRIES, { cwd: base })
     .map((file) => ({ directory: dirname(join(base, file)), content: readRegistry(join(base, file)) }))
     .filter((entry): entry is { directory: string; content: RegistryContent } => entry.content !== undefined);
   const hasOrchestrator = ({ orchestrator }: RegistryContent) => orchestrator !== undefined && isRunning(orchestrator);
@@ -97,19 +102,12 @@ function markedProcesses(base: string): Leftover[] {
   });
 }
 
+/** Returns the variables of a process. It has none if it has ended, or belongs to another user. */
 function environmentOf(pid: string): Map<string, string> {
-  try {
-    const entries = readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0');
-    return new Map(entries.map((entry) => [entry.slice(0, entry.indexOf('=')), entry.slice(entry.indexOf('=') + 1)]));
-  } catch {
-    return new Map(); // It ended, or it belongs to another user.
-  }
+  const entries = textOrEmpty(`/proc/${pid}/environ`).split('\0');
+  return new Map(entries.map((entry) => [entry.slice(0, entry.indexOf('=')), entry.slice(entry.indexOf('=') + 1)]));
 }
 
 function commandOf(pid: string): string {
-  try {
-    return readFileSync(`/proc/${pid}/comm`, 'utf8').trim();
-  } catch {
-    return `process ${pid}`;
-  }
+  return textOrEmpty(`/proc/${pid}/comm`).trim() || `process ${pid}`;
 }

@@ -1,6 +1,7 @@
 /** Extracts the cause of a process's failure from the end of its log, as one readable line, for any log format. */
 import { readFileSync } from 'node:fs';
 import { withoutColors } from '../../../basics/printable.ts';
+import { orUndefined } from '../../files/index.ts';
 import { withoutSecrets } from '../../model/index.ts';
 
 const SERIOUS =
@@ -48,12 +49,7 @@ export function causeIn(log: string): string | undefined {
 type LogRecord = Readonly<Record<string, unknown>>;
 
 function parseRecord(line: string): LogRecord | undefined {
-  if (!line.startsWith('{')) return undefined;
-  try {
-    return JSON.parse(line) as LogRecord;
-  } catch {
-    return undefined;
-  }
+  return line.startsWith('{') ? orUndefined(() => JSON.parse(line) as LogRecord) : undefined;
 }
 
 function isError({ level }: LogRecord): boolean {

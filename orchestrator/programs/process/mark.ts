@@ -6,8 +6,9 @@
  * 2.4.25 (getrlimit(2)), children inherit it, and `/proc` shows it.
  */
 import { randomInt } from 'node:crypto';
-import { accessSync, constants, readFileSync, statSync } from 'node:fs';
+import { accessSync, constants, statSync } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
+import { textOrEmpty } from '../../files/index.ts';
 
 export const MARK_VARIABLE = 'GAMEDAY_NODE_MARK';
 
@@ -21,8 +22,8 @@ export function newMark(): string {
 
 /** Returns the mark of a process, on Linux only. Undefined if it has none or has ended. */
 export function markOf(pid: number): string | undefined {
-  const limit = /^Max file locks +(\d{15}) /m.exec(procFile(pid, 'limits'))?.[1];
-  return limit ?? markIn(procFile(pid, 'environ').split('\0'));
+  const limit = /^Max file locks +(\d{15}) /m.exec(textOrEmpty(`/proc/${pid}/limits`))?.[1];
+  return limit ?? markIn(textOrEmpty(`/proc/${pid}/environ`).split('\0'));
 }
 
 /** Finds the mark among environment entries of the form `NAME=value`. */
@@ -40,7 +41,7 @@ export function withMarkAsLimit(
   mark: string,
   { path = '', workingDirectory }: { readonly path: string | undefined; readonly workingDirectory: string },
 ): readonly string[] {
-  if (!/^Max file locks +\S+ +unlimited/m.test(procFile(process.pid, 'limits'))) return words;
+  if (!/^Max file locks +\S+ +unlimited/m.test(textOrEmpty('/proc/self/limits'))) return words;
   const prlimit = findProgram('prlimit', process.env.PATH ?? '', '/');
   if (prlimit === undefined || findProgram(words[0]!, path, workingDirectory) === undefined) return words;
   return [prlimit, `--locks=${mark}:`, '--', ...words];
@@ -58,14 +59,5 @@ function isProgram(file: string): boolean {
     return statSync(file).isFile();
   } catch {
     return false;
-  }
-}
-
-/** Reads a file of a process in `/proc`; empty if the process has ended or belongs to another user. */
-function procFile(pid: number, name: string): string {
-  try {
-    return readFileSync(`/proc/${pid}/${name}`, 'utf8');
-  } catch {
-    return '';
   }
 }

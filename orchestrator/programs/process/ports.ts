@@ -39,6 +39,13 @@ export async function reservePorts(count: number): Promise<PortReservation> {
   return new PortReservation(servers);
 }
 
+/** Finds a free port for a program that is about to start, without holding it. */
+export async function freePort(): Promise<number> {
+  const reservation = await reservePorts(1);
+  await reservation.release();
+  return reservation.ports[0]!;
+}
+
 export async function isPortFree(port: number): Promise<boolean> {
   const server = await tryListen(port);
   if (server === undefined) return false;

@@ -1,6 +1,7 @@
 /** Lists the live processes of this machine: from `/proc` on Linux, from `ps` elsewhere. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
+import { orUndefined } from '../../files/index.ts';
 import { markIn, markOf } from './mark.ts';
 
 export interface ProcessRow {
@@ -36,11 +37,7 @@ export function readProcessTable(): ProcessTable {
 /** Reads one process; undefined if it is not alive. */
 export function readProcess(pid: number): ProcessRow | undefined {
   if (process.platform === 'linux') return rowFromProc(pid, bootId());
-  try {
-    return rowsFromPs(ps('-o', PS_COLUMNS, '-p', String(pid)))[0];
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => rowsFromPs(ps('-o', PS_COLUMNS, '-p', String(pid)))[0]);
 }
 
 export function isStopped({ state }: ProcessRow): boolean {

@@ -2,8 +2,7 @@
  * `processes.json` lists the processes that a run has started. Each is added at once, so that `down --all` finds it
  * even after the orchestrator was killed.
  */
-import { readFileSync } from 'node:fs';
-import { replaceFile } from '../../files/index.ts';
+import { jsonOrUndefined, replaceFile } from '../../files/index.ts';
 import { ENDED_AT_ONCE, identify, type ProcessIdentity } from './identity.ts';
 import { isAlive, type TreeRoot } from './process_tree.ts';
 
@@ -105,10 +104,6 @@ export class ProcessRegistry {
 
 /** Reads a registry; undefined if the file is missing or is not a registry. */
 export function readRegistry(file: string): RegistryContent | undefined {
-  try {
-    const content = JSON.parse(readFileSync(file, 'utf8')) as RegistryContent;
-    return content.version === 1 && Array.isArray(content.processes) ? content : undefined;
-  } catch {
-    return undefined;
-  }
+  const content = jsonOrUndefined<RegistryContent>(file);
+  return content?.version === 1 && Array.isArray(content.processes) ? content : undefined;
 }

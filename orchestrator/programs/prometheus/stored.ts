@@ -88,11 +88,15 @@ export async function openStoredSeries(options: StoredOptions): Promise<StoredSe
 }
 
 /** Opens a run's series like `openStoredSeries`, and lists the Prometheus in the run's registry of processes. */
-export function openRunSeries({ directory, tools, signal, registry }: SeriesAccess): Promise<StoredSeries> {
+export function openRunSeries(
+  { directory, tools, signal, registry }: SeriesAccess,
+  isReadOnly = false,
+): Promise<StoredSeries> {
   return openStoredSeries({
     binary: tools.get('prometheus')!.path,
     runDirectory: directory.path,
     name: 'stored-series',
+    isReadOnly,
     signal,
     environment: registry.environment(),
     onProcess: (pid) => registry.add('prometheus (stored series)', pid),

@@ -8,7 +8,7 @@ import type { TargetGroup } from '../prometheus/files.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
 
-/** A node, or a server of the backing service. Methods that the backend does not support reject with the reason. */
+/** A node, or a server of the backing service. A method is absent if the backend refuses all faults that need it. */
 export interface ClusterNode {
   /** Position in the cluster: nodes first, then backing servers. */
   readonly index: number;
@@ -63,13 +63,13 @@ export interface ClusterNode {
   /** Verifies a stop or a pause: resolves when the node no longer answers, and rejects if it keeps answering. */
   outOfService(signal: AbortSignal): Promise<void>;
   /** Waits for the node to exit by itself. Resolves with a description of the exit, or undefined on timeout. */
-  endsWithin(timeoutMs: number, signal: AbortSignal): Promise<string | undefined>;
+  endsWithin?(timeoutMs: number, signal: AbortSignal): Promise<string | undefined>;
   /** Makes the next start use the version under test instead of the previous release. */
-  upgrade(): void;
+  upgrade?(): void;
   /** Runs the manifest's operation of that name. */
   operate(name: string): Promise<void>;
   /** Moves the node's data aside and starts it as a new member in its own place. */
-  rejoin(): Promise<void>;
+  rejoin?(): Promise<void>;
   /** Replaces the node's active faults, and returns the set that the node then reports. */
   applyFaults(set: NodeFaultSet): Promise<NodeFaultSet>;
 }

@@ -1,7 +1,8 @@
 /** Lists this machine's TCP connections, with their processes and byte counts. */
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readdirSync, readlinkSync } from 'node:fs';
 import { promisify } from 'node:util';
+import { orUndefined, textOrEmpty } from '../../files/index.ts';
 
 /** One end of a connection. If both ends are on this machine, the two ports identify it. */
 export interface Socket {
@@ -52,7 +53,7 @@ export function socketHolders(pids: readonly number[]): ReadonlyMap<string, numb
 
 function socketsFromProc(pids: readonly number[]): Socket[] {
   const holders = socketHolders(pids);
-  const tables = ['tcp', 'tcp6'].map((name) => tryRead(() => readFileSync(`/proc/net/${name}`, 'utf8')));
+  const tables = ['tcp', 'tcp6'].map((name) => textOrEmpty(`/proc/net/${name}`));
   // A row has its number, both addresses, the state, five other columns, and the inode.
   const rows = tables.join('').matchAll(/^ *\d+: \w+:(\w+) (\w+):(\w+) (\w+)(?: +\S+){5} +(\d+)/gm);
   return [...rows]
@@ -74,19 +75,11 @@ function parseHost(hex: string): string {
 
 function socketInodes(pid: number): string[] {
   const inodes: string[] = [];
-  for (const descriptor of tryRead(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
-    const inode = tryRead(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`))?.match(/^socket:\[(\d+)\]$/)?.[1];
+  for (const descriptor of orUndefined(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
+    const inode = orUndefined(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`))?.match(/^socket:\[(\d+)\]$/)?.[1];
     if (inode !== undefined) inodes.push(inode);
   }
   return inodes;
-}
-
-function tryRead<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
 }
 
 /** Reads the sockets from `lsof`. It is exported so that it is tested on Linux, too. */

@@ -1,8 +1,9 @@
 /** Faults of a node's own disk: `power_failure`, `disk_stall` and `disk_full`. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
+import { orUndefined, textOrEmpty } from '../../files/index.ts';
 import type { Disk, PowerLoss } from '../../programs/index.ts';
 import { forAll, readProcessTable, send } from '../../programs/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
@@ -170,20 +171,11 @@ async function stall(strike: Strike): Promise<Heal> {
 
 /** Whether a thread sleeps in the kernel at the lock of a frozen file system. A kernel that hides where threads sleep reports `0`. */
 function waitsForThaw(pid: number): boolean {
-  const threads = attempt(() => readdirSync(`/proc/${pid}/task`)) ?? [];
+  const threads = orUndefined(() => readdirSync(`/proc/${pid}/task`)) ?? [];
   return threads.some((thread) => {
-    const read = (file: string) => attempt(() => readFileSync(`/proc/${pid}/task/${thread}/${file}`, 'utf8')) ?? '';
+    const read = (file: string) => textOrEmpty(`/proc/${pid}/task/${thread}/${file}`);
     return /\) D [^)]*$/.test(read('stat')) && /^0$|rwsem|sb_start/.test(read('wchan'));
   });
-}
-
-/** Returns the result of `read`, or undefined if the process or thread has ended meanwhile. */
-function attempt<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
 }
 
 /** Fills the disks. Many programs exit on a full disk, so the heal starts them again, as their supervisor would. */

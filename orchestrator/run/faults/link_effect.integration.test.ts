@@ -10,7 +10,6 @@ import { testWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import { Child } from '../../programs/process/child.ts';
-import { reservePorts } from '../../programs/process/ports.ts';
 import { readProcessTable } from '../../programs/process/process_table.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
 import { startToxiproxy, type ToxiproxyApi } from '../../programs/toxiproxy.ts';
@@ -42,11 +41,8 @@ beforeAll(async () => {
     runId: 'r',
     runDirectory: directory,
   });
-  const reserved = await reservePorts(1);
-  await reserved.release();
   ({ child, api } = await startToxiproxy({
     binary: tools.get('toxiproxy-server')!.path,
-    apiPort: reserved.ports[0]!,
     spawn: (options) => Child.start(options, registry),
     workingDirectory: directory,
     logFile: join(directory, 'toxiproxy.log'),

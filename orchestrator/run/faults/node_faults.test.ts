@@ -47,7 +47,6 @@ class ObedientNode {
     this.state = 'running';
     this.set = {};
   }
-  upgrade(): void {}
   async operate(): Promise<void> {}
   async applyFaults(set: NodeFaultSet): Promise<NodeFaultSet> {
     if (this.state !== 'running') throw new Error('nobody answers');

@@ -76,7 +76,7 @@ export function processFaults(
       available: () => (process.platform === 'win32' ? 'Windows has no SIGSTOP' : true),
       inject: pause,
     },
-    upgrade: { kind: 'upgrade', available, inject: (strike) => restart(strike, (node) => node.upgrade()) },
+    upgrade: { kind: 'upgrade', available, inject: (strike) => restart(strike, (node) => node.upgrade!()) },
     restart: { kind: 'restart', available, inject: (strike) => restart(strike) },
   };
 }

@@ -9,7 +9,7 @@ import { isProbed } from '../../inputs/index.ts';
 import type { DialledLink, Scenario } from '../../model/index.ts';
 import { type FaultRecord, familyOf, GamedayError, hasFamily, RUN_FILES } from '../../model/index.ts';
 import type { NodeProcess, ProcessRegistry } from '../../programs/index.ts';
-import { Child, readProcessTable, reservePorts, startToxiproxy, type ToxiproxyApi } from '../../programs/index.ts';
+import { Child, readProcessTable, startToxiproxy, type ToxiproxyApi } from '../../programs/index.ts';
 import type { ClusterDriver } from '../backend.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Tools } from '../options.ts';
@@ -171,11 +171,8 @@ export class RunFaults {
   async #openLinks(dialled: readonly DialledLink[]): Promise<readonly LinkPlan[]> {
     const { root, runDirectory, tools } = this.#options;
     if (this.#toxiproxy === undefined) {
-      const api = await reservePorts(1);
-      await api.release();
       this.#toxiproxy = await startToxiproxy({
         binary: tools.get('toxiproxy-server')!.path,
-        apiPort: api.ports[0]!,
         spawn: this.#spawn,
         workingDirectory: root,
         logFile: join(runDirectory, RUN_FILES.logs, 'toxiproxy.log'),

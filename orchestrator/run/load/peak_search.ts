@@ -6,9 +6,10 @@ import { highestRate, plannedOperations } from '../../../loadtests/profiles.ts';
 import { loadTimeMaxMs, toolPaths } from '../../inputs/index.ts';
 import { fastestPeak, GamedayError, type PeakStep, RUN_FILES } from '../../model/index.ts';
 import type { LoadSummary } from '../../programs/index.ts';
-import { findPeak, type LoadInput, loadInput, operationsOf, runK6, totalOf } from '../../programs/index.ts';
+import { type LoadInput, loadInput, operationsOf, runK6, totalOf } from '../../programs/index.ts';
 import type { LoadContext } from './context.ts';
 import { k6Options } from './k6_options.ts';
+import { findPeak } from './peak.ts';
 import type { SpeedMeter } from './speed_meter.ts';
 
 /** The duration of a step. It is long enough that a system cannot absorb the step in its queues. */

@@ -1,6 +1,5 @@
 /** Checks this machine's tools, disk, ports and limits, for `gameday doctor`. */
 
-import { readFileSync } from 'node:fs';
 import { availableParallelism, freemem, release, totalmem, type } from 'node:os';
 import type { SystemManifest } from '../../../api/system.ts';
 import { freeBytes } from '../../../basics/free_bytes.ts';
@@ -9,6 +8,7 @@ import { portOwner } from '../../../basics/port_owner.ts';
 import { distributionOf, isOptional } from '../../../tools/catalogue.ts';
 import { isSwitchedOff } from '../../../tools/locate.ts';
 import { survey } from '../../../tools/survey.ts';
+import { textOrEmpty } from '../../files/index.ts';
 import { FILTER_FAULTS } from '../../model/index.ts';
 import { isPortFree, namespaceAvailable, whyNoOwnDisks } from '../../programs/index.ts';
 import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
@@ -93,7 +93,7 @@ function kernel(): MachineFinding[] {
     },
   ];
   if (process.platform !== 'linux') return facts;
-  const files = /Max open files\s+(\d+)/.exec(readText('/proc/self/limits'))?.[1] ?? 'unknown';
+  const files = /Max open files\s+(\d+)/.exec(textOrEmpty('/proc/self/limits'))?.[1] ?? 'unknown';
   return [
     ...facts,
     { subject: 'open files', state: Number(files) < 1024 ? 'note' : 'ok', detail: `at most ${files} per process` },
@@ -133,12 +133,4 @@ function faults(): MachineFinding[] {
 
 function gigabytes(bytes: number): string {
   return (bytes / 1e9).toFixed(1);
-}
-
-function readText(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return '';
-  }
 }

@@ -7,14 +7,14 @@ import type { ObtainedTool } from '../../../tools/obtain.ts';
 import type { DataDirectory } from '../../files/index.ts';
 import {
   Child,
+  freePort,
   type GrafanaSetup,
-  openStoredSeries,
-  PrometheusGateway,
-  reservePorts,
+  openRunSeries,
   type StoredSeries,
   startGrafana,
 } from '../../programs/index.ts';
 import type { StageInput } from '../options.ts';
+import { PrometheusGateway } from './gateway.ts';
 import { ServerFolder } from './server_folder.ts';
 
 const RUN_DASHBOARDS = ['overview', 'faults', 'soak'] as const;
@@ -59,18 +59,10 @@ export class Viewer implements AsyncDisposable {
     this.#gateway.upstream = url === undefined ? undefined : { url };
   }
 
-  /** Shows a copy of the series that a run has stored. Throws like `openStoredSeries`. */
+  /** Shows a copy of the series that a run has stored. Throws like `openRunSeries`. */
   async showStored({ directory, tools, signal }: StageInput): Promise<void> {
-    const { registry } = this.#folder;
-    this.#series = await openStoredSeries({
-      binary: tools.get('prometheus')!.path,
-      runDirectory: directory.path,
-      name: 'stored-series',
-      isReadOnly: true,
-      signal,
-      environment: registry.environment(),
-      onProcess: (pid) => registry.add('prometheus (stored series)', pid),
-    });
+    const isReadOnly = true;
+    this.#series = await openRunSeries({ directory, tools, signal, registry: this.#folder.registry }, isReadOnly);
     this.#gateway.upstream = this.#series;
   }
 
@@ -100,13 +92,12 @@ export class Viewer implements AsyncDisposable {
     const host = this.#host;
     const tool = await host.obtainGrafana();
     if (tool === undefined) return undefined;
-    const reserved = await reservePorts(1);
-    await reserved.release();
+    const port = await freePort();
     const { path, registry } = this.#folder;
     const grafana = await startGrafana(
       host,
       tool,
-      { ...shown, sharedDashboards: RUN_DASHBOARDS, port: reserved.ports[0]!, prometheusUrl: this.prometheusUrl },
+      { ...shown, sharedDashboards: RUN_DASHBOARDS, port, prometheusUrl: this.prometheusUrl },
       { directory: path, spawn: (child) => Child.start(child, registry), signal: host.signal },
     );
     return grafana?.url;

@@ -2,10 +2,10 @@
  * `resume.json`: the state that another orchestrator needs, besides `run.json`, to take over a run's processes. The
  * file exists only while they run.
  */
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
-import { tidyAway } from '../../files/index.ts';
+import { jsonOrUndefined, tidyAway } from '../../files/index.ts';
 import type { Segment } from '../../model/index.ts';
 import { isInNamespaces } from '../../programs/index.ts';
 
@@ -35,12 +35,8 @@ export function writeResumeState(runDirectory: string, state: ResumeState): void
 }
 
 export function readResumeState(runDirectory: string): ResumeState | undefined {
-  try {
-    const state = JSON.parse(readFileSync(join(runDirectory, FILE), 'utf8')) as ResumeState;
-    return state.version === 1 ? state : undefined;
-  } catch {
-    return undefined;
-  }
+  const state = jsonOrUndefined<ResumeState>(join(runDirectory, FILE));
+  return state?.version === 1 ? state : undefined;
 }
 
 export function removeResumeState(runDirectory: string): void {

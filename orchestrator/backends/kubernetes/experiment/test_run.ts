@@ -33,7 +33,7 @@ export function testRun(
   const targets = podsOf(manifest, sizeOf(scenario, manifest), `${namespace}.svc.cluster.local`).nodes.map(
     ({ url }) => url,
   );
-  // Histories of several machines have no common clock.
+  // No history is recorded, because the pods have no common clock.
   const unrecorded = { ...scenario, load: { ...scenario.load, history: false } };
   const { GAMEDAY_LOAD, ...settings } = loadEnvironment({
     runId: name,

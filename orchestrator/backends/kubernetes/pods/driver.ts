@@ -1,4 +1,4 @@
-/** The pods of a run as the cluster that the runner loads and breaks. They exist before it begins. */
+/** The pods of a run as the cluster that the runner loads and breaks. They exist before the runner starts. */
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';

@@ -43,7 +43,7 @@ async function main(system: string, { GAMEDAY_SECRET: secret = '', ...environmen
   mkdirSync(place.dataDirectory, { recursive: true });
   await manifest.share?.(place, plan, secret);
   const start = nodes.includes(place) ? manifest.start!(place, plan) : manifest.backing!.start(place, plan);
-  // The image is read-only.
+  // The compile cache goes to the volume, because the image is read-only.
   process.execve!(start.command, [start.command, ...start.arguments], {
     ...environment,
     ...start.environment,

@@ -167,18 +167,6 @@ export class PodNode implements ClusterNode {
     return manifest.nodeFaults!.read(this.url, faultToken!);
   }
 
-  upgrade(): never {
-    throw new Error(`${this.name} is a pod and cannot be upgraded`);
-  }
-
-  async endsWithin(): Promise<never> {
-    throw new Error(`${this.name} is a pod and cannot be watched until it ends`);
-  }
-
-  async rejoin(): Promise<never> {
-    throw new Error(`${this.name} is a pod and cannot be replaced`);
-  }
-
   /** Signals every process of the pod except process 1, which holds its namespaces. */
   async #signal(name: 'STOP' | 'CONT'): Promise<void> {
     await this.#kubectl.run(['exec', this.place.pod, '--', 'sh', '-c', `kill -${name} -1`]);

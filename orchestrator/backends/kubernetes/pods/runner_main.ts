@@ -62,13 +62,13 @@ async function runOnPods({ record, mark, faultToken, remoteWrite }: Order, journ
   const systems = await (manifestFile === undefined
     ? Systems.project(root)
     : Systems.file(basename(manifestFile), join(work, WORK.home)));
-  // The nodes' images have the tools.
+  // The runner need not obtain the manifest's tools, since the nodes' images have them.
   const manifest = { ...inPods(await systems.manifest(scenario.system)), tools: [] };
   const tools = await obtain(['k6', 'prometheus', 'kubectl']);
   journal.update({ tools: { k6: tools.get('k6')!.version, prometheus: tools.get('prometheus')!.version } });
   const kubectl = new Kubectl(tools.get('kubectl')!.path, undefined, record.kubernetes!.namespace);
   const emit = (event: RunEvent) => {
-    // Kubernetes restarts the node, perhaps before any alert fires.
+    // Kubernetes may restart the node before any alert fires, so its end makes the run inconclusive.
     if (event.type === 'nodeEnded')
       journal.update({ inconclusive: [...journal.record.inconclusive, `${event.name} ${event.how}`] });
     send({ event: event.type === 'fault' ? { ...event, at: Date.now() } : event });

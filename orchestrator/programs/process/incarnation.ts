@@ -1,14 +1,10 @@
 /** One incarnation of a node: the process of its command, and all descendants of that process. */
-import type { NodeProcess, ProcessRegistry } from '../../programs/index.ts';
-import {
-  anyAwake,
-  type Ending,
-  isStopped,
-  type ProcessRow,
-  type ProcessTable,
-  ProcessTree,
-  readProcess,
-} from '../../programs/index.ts';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { NodeProcess } from './adopted.ts';
+import type { ExitStatus } from './exit_status.ts';
+import { isStopped, type ProcessRow, type ProcessTable, readProcess } from './process_table.ts';
+import { anyAwake, type Ending, ProcessTree } from './process_tree.ts';
+import type { ProcessRegistry } from './registry.ts';
 
 /** How often a pause is checked. Outside Linux each check starts `ps`. */
 const PAUSE_CHECK_MS = process.platform === 'linux' ? 100 : 1000;
@@ -41,6 +37,15 @@ export class Incarnation {
 
   processes(table?: ProcessTable): readonly ProcessRow[] {
     return this.#tree.members(table);
+  }
+
+  /** Waits for the command to exit. Resolves with undefined after `timeoutMs`, or when the signal aborts. */
+  async exitWithin(timeoutMs: number, signal: AbortSignal): Promise<ExitStatus | undefined> {
+    const ended = new AbortController();
+    const late = delay(timeoutMs, undefined, { signal: AbortSignal.any([signal, ended.signal]) });
+    const status = await Promise.race([this.command.exited, late.catch(() => undefined)]);
+    ended.abort();
+    return status;
   }
 
   /** Call as soon as the command has exited. The node stays in the registry while any of its processes runs. */

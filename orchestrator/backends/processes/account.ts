@@ -1,8 +1,7 @@
 /** Runs a command under another account, or without the capabilities that Gameday has in namespaces of its own. */
 import { spawnSync } from 'node:child_process';
 import { GamedayError } from '../../model/index.ts';
-import { isInNamespaces } from '../namespaces/own.ts';
-import { findProgram } from './mark.ts';
+import { findProgram, isInNamespaces } from '../../programs/index.ts';
 
 export interface Account {
   readonly name: string;

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
-import { identify } from './identity.ts';
+import { identify } from '../../programs/process/identity.ts';
+import { isStopped, readProcess } from '../../programs/process/process_table.ts';
 import { untilPidFilesAreStale } from './pid_files.ts';
-import { isStopped, readProcess } from './process_table.ts';
 
 test('a start waits until the zombie that a pid file names is collected', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'gameday-pid-files-'));

@@ -5,9 +5,9 @@
 import { lstatSync, readFileSync, readlinkSync, type Stats, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import type { Owner } from '../../files/index.ts';
+import { orUndefined } from '../../files/index.ts';
 import { shellWord } from '../../model/index.ts';
-import { isInOwn } from '../namespaces/own.ts';
-import { findProgram } from './mark.ts';
+import { findProgram, isInOwn } from '../../programs/index.ts';
 
 /** A folder that the account may not enter, and the paths that stay visible in the empty folder that is mounted over it. */
 export interface Cover {
@@ -74,11 +74,7 @@ function resolveWithLinks(path: string, account: Owner): string[] {
 
 /** Like `lstatSync`, but returns undefined for any error, as for a text that is no path. */
 export function statsOf(path: string): Stats | undefined {
-  try {
-    return lstatSync(path);
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => lstatSync(path));
 }
 
 /** Whether this process may mount covers. Root in an unprivileged container may not. */
