@@ -2,7 +2,6 @@
 export { runGate } from './gate.ts';
 export type { GateOptions } from './options.ts';
 export {
-  FIGURES,
   type Figure,
   type GateRecord,
   type Side,
