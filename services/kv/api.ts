@@ -7,20 +7,9 @@
  */
 import type { RequestOptions } from '../kit/request_options.ts';
 import type { MembershipChange, NodeId, Role } from './core/raft/types.ts';
+import type { EntryPage, KVEntry } from './core/store/types.ts';
 
-/** One entry, exactly as it appears in JSON. */
-export interface KVEntry {
-  /** UUID v7, made by the node that received the create. */
-  readonly id: string;
-  readonly key: string;
-  readonly value: string;
-  /** Log index of the last change: later changes have greater numbers. */
-  readonly seq: number;
-  /** The node that received the create. */
-  readonly source_node: NodeId;
-  /** RFC 3339, UTC, milliseconds: `2026-01-31T12:00:00.000Z`. */
-  readonly created_at: string;
-}
+export type { EntryPage, KVEntry };
 
 /** `linearizable`: confirmed by a majority (ReadIndex). `stale`: what this node has applied, without asking others. */
 export type Consistency = 'linearizable' | 'stale';
@@ -32,12 +21,6 @@ export interface ListQuery {
   readonly after?: string;
   /** Only entries with exactly this key. */
   readonly key?: string;
-}
-
-/** Entries in ascending order of id. `next` is set when there are more: the value of `after` for the next page. */
-export interface EntryPage {
-  readonly entries: readonly KVEntry[];
-  readonly next?: string;
 }
 
 export interface Member {

@@ -1,6 +1,6 @@
 /** How the checkers look at the store once the load is over: all entries by linearizable reads, and the hash of a node's state. */
 
-import type { SystemCheckers } from '../../api/system.ts';
+import type { ReportedState, SystemCheckers } from '../../api/system.ts';
 import { ask, pages } from '../kit/pages.ts';
 import type { KVEntry, NodeStatus } from './api.ts';
 
@@ -15,7 +15,11 @@ export const checkers: SystemCheckers = {
   },
   async state(nodeUrl, signal) {
     const response = await ask(`${nodeUrl}/status`, signal);
-    const { applied_index, state_hash, checkpoint, node_id, role, entries } = (await response.json()) as NodeStatus;
-    return { appliedIndex: applied_index, hash: state_hash, checkpoint, nodeId: node_id, role, entries };
+    return toReportedState((await response.json()) as NodeStatus);
   },
 };
+
+export function toReportedState(status: NodeStatus): ReportedState {
+  const { applied_index, state_hash, checkpoint, node_id, role, entries } = status;
+  return { appliedIndex: applied_index, hash: state_hash, checkpoint, nodeId: node_id, role, entries };
+}

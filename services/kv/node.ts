@@ -29,7 +29,7 @@ import { NodeDriver, type NodeDriverParts } from './driver/node_driver.ts';
 import { raftHealthOf } from './driver/views.ts';
 import { createKvMetrics, type KvMetrics } from './metrics.ts';
 
-export interface KvNodeParts extends Pick<NodeDriverParts, 'disk' | 'diskReserveBytes' | 'decorators'> {
+export interface KvNodeParts extends Pick<NodeDriverParts, 'disk' | 'decorators'> {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly version: string;

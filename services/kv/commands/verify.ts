@@ -2,7 +2,7 @@
 
 import type { ReportedState } from '../../../api/system.ts';
 import { compareStates, type ExitCode, printVerification, type Verification } from '../../../orchestrator/index.ts';
-import type { NodeStatus } from '../api.ts';
+import { toReportedState } from '../checked.ts';
 import { chooseNodes } from './cluster_commands.ts';
 import type { BombarderContext } from './context.ts';
 import { NodeClient } from './node_client.ts';
@@ -23,15 +23,4 @@ async function readState(url: string): Promise<ReportedState | undefined> {
   const status = await new NodeClient(url).status();
   // `--nodes` may name another system, whose `/status` has other fields.
   return status?.checkpoint === undefined ? undefined : toReportedState(status);
-}
-
-export function toReportedState({
-  applied_index,
-  state_hash,
-  checkpoint,
-  node_id,
-  role,
-  entries,
-}: NodeStatus): ReportedState {
-  return { appliedIndex: applied_index, hash: state_hash, checkpoint, nodeId: node_id, role, entries };
 }

@@ -38,7 +38,6 @@ export interface NodeDriverParts {
   readonly onFailure: (error: Error) => void;
   /** The real disk unless a test says otherwise. */
   readonly disk?: Disk;
-  readonly diskReserveBytes?: number;
   /** Nothing, unless faults are to be made. */
   readonly decorators?: Decorators;
 }
@@ -169,7 +168,7 @@ export class NodeDriver {
       const transport = decorators.transport(
         await TlsTransport.listen(transportOptions, decorators.peerEvents(handler)),
       );
-      const space = new DiskSpace(disk, dataDirectory, parts.diskReserveBytes ?? DISK_RESERVE_BYTES);
+      const space = new DiskSpace(disk, dataDirectory, DISK_RESERVE_BYTES);
       const journal = new RaftJournal(parts.metrics, parts.logger);
       const node = new NodeDriver(config, parts, { lock, disk, storage, transport }, space, journal);
       late.node = node;

@@ -2,8 +2,8 @@
 
 import { recordState, StateAgreement } from '../../../../orchestrator/index.ts';
 import type { FollowerSync, NodeStatus, RaftHealth } from '../../api.ts';
+import { toReportedState } from '../../checked.ts';
 import { NodeClient } from '../node_client.ts';
-import { toReportedState } from '../verify.ts';
 
 /** A node at one poll. Unknown values are null. */
 export interface NodeView {

@@ -2,7 +2,7 @@
 
 /** One entry, as it appears in JSON. Never changed: an update replaces it. */
 export interface KVEntry {
-  /** UUID, lower case; made by the node that received the create, before it was proposed. */
+  /** UUID v7, lower case; made by the node that received the create, before it was proposed. */
   readonly id: string;
   readonly key: string;
   readonly value: string;
