@@ -1,7 +1,6 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import type { TransactionBody } from './api.ts';
 import { SEQUENCE_WINDOW } from './core/types.ts';
 import { prepareLoad } from './load.ts';
@@ -9,8 +8,7 @@ import { operationsMaxOf, prepareLoad as prepareElsewhere } from './load_command
 import { Verifier } from './signatures/verifier.ts';
 import { transactionId } from './wire/digest.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'avalanche-load-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryFolder();
 
 const bytes = (text: string) => new Uint8Array(Buffer.from(text, 'base64'));
 const bodiesOf = (file: string) =>

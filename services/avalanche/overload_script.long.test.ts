@@ -3,19 +3,18 @@
 /** `loadtests/avalanche/overload.ts` under the real k6, against a server that gives the answers of the test. */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { obtain } from '../../tools/obtain.ts';
 
 const SCRIPT = join(import.meta.dirname, '../../loadtests/avalanche/overload.ts');
-const directory = mkdtempSync(join(tmpdir(), 'avalanche-overload-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryFolder();
 
 /** @param statuses of the answers, over and over @returns the transactions that arrived, and k6's counts */
 async function load(statuses: readonly number[], shape: object) {

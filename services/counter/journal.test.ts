@@ -1,17 +1,12 @@
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
 import { Journal } from './journal.ts';
 
-let directory: string;
-let path: string;
-beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'counter-journal-'));
-  path = join(directory, 'journal');
-});
-afterEach(() => rmSync(directory, { recursive: true }));
+const directory = folderForEachTest();
+const path = join(directory, 'journal');
 
 const operation = (amount: number) => ({ name: 'c', amount });
 

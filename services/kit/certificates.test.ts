@@ -1,12 +1,10 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { deriveAuthority, obtainCertificates, peerIdentity } from './certificates.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'gameday-certificates-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = temporaryFolder();
 
 test.each(['P-256', 'ML-DSA-65'] as const)(
   'nodes with one secret trust each other, and no others: %s',

@@ -1,16 +1,12 @@
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
+import { afterEach, expect, jest, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
 import { makeSyncedDirectory } from './synced_directory.ts';
 
-let root: string;
-beforeEach(() => {
-  root = fs.mkdtempSync(join(tmpdir(), 'synced-directory-'));
-});
+const root = folderForEachTest();
 afterEach(() => {
   jest.restoreAllMocks();
-  fs.rmSync(root, { recursive: true });
 });
 
 test('the parent of each directory that is made is synced, and no other', () => {

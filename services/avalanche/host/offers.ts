@@ -1,6 +1,6 @@
 import { type Height, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 
-/** From one process between two checkpoints. An answer to a process that catches up has about half of it. */
+/** One process may offer this much between two checkpoints. An answer to a process that catches up has about half as much. */
 const BYTES_MAX = 16 * 1024 * 1024;
 /** An answer begins at the height of the core, and goes on while the core follows it. */
 const HEIGHTS_AHEAD_MAX = 2 * VERTEX_HEIGHTS_MAX;
@@ -28,7 +28,7 @@ export class Offers {
     return true;
   }
 
-  /** The archive deletes by height, so what claims one that is never reached would stay for ever. */
+  /** The archive deletes by height, so a record with a height that is never reached would stay for ever. */
   isFar(height: Height): boolean {
     return height > this.#standing.height + HEIGHTS_AHEAD_MAX;
   }

@@ -1,7 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { Consensus } from '../core/consensus.ts';
 import { digest, transaction, vertex } from '../core/testing/content.ts';
 import { Network } from '../core/testing/network.ts';
@@ -10,8 +9,7 @@ import { History, STAKES } from '../storage/testing/history.ts';
 import { parametersFor } from './parameters.ts';
 import { recover } from './recovery.ts';
 
-const root = mkdtempSync(`${tmpdir()}/avalanche-recovery-`);
-afterAll(() => rmSync(root, { recursive: true }));
+const root = temporaryFolder();
 
 test('a process goes on from its last checkpoint, however many there were since the snapshot', async () => {
   const archive = await Archive.open(root, { datasync: async () => {} });

@@ -1,6 +1,7 @@
 /**
- * The highest of these values that a third of the stake has reached, or 0. Less may be hostile, and no checkpoint waits for it.
- * @param stakes of each process
+ * The highest of these values that a third of the stake has reached, or 0.
+ * A smaller share of the stake may be hostile, and no checkpoint waits for it.
+ * @param stakes the stake of each process
  */
 export function ofAThird(
   values: Iterable<readonly [process: number, value: number]>,

@@ -1,6 +1,6 @@
-import { cp, mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { cp, readdir, rename, rm, stat } from 'node:fs/promises';
+import { describe, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES } from './algorithm.ts';
 import { SigningKeys } from './keys.ts';
 import { ThreadShare } from './thread_share.ts';
@@ -95,11 +95,7 @@ test('peers that keep the threads busy do not keep clients out', async () => {
 });
 
 describe('validators', () => {
-  let base: string;
-  beforeAll(async () => {
-    base = await mkdtemp(`${tmpdir()}/gameday-validators-`);
-  });
-  afterAll(() => rm(base, { recursive: true }));
+  const base = temporaryFolder();
 
   const open = (process: number, changes: { shared?: string; hostNodes?: number; withinMs?: number } = {}) =>
     openValidators({

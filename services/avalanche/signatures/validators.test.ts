@@ -1,11 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { deriveValidators, openValidators } from './validators.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'gameday-validators-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = temporaryFolder();
 
 async function start(process: number) {
   const dataDirectory = join(folder, `data-${process}`);

@@ -1,19 +1,13 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { Archive } from './archive.ts';
 import { type CheckResult, checkArchive } from './check.ts';
 import { contentKey, heightKey, indexKey } from './keys.ts';
 import { type Era, History, historySignatures, STAKES } from './testing/history.ts';
 
-let root: string;
-let directory: string;
-beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'avalanche-check-'));
-  directory = join(root, 'archive');
-});
-afterEach(() => rmSync(root, { recursive: true, force: true }));
+const root = folderForEachTest();
+const directory = join(root, 'archive');
 
 const NO_SYNC = { datasync: async () => {} };
 

@@ -1,12 +1,12 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { beforeAll, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { Archive } from './archive.ts';
 import { checkArchive } from './check.ts';
 import { History, historySignatures, STAKES } from './testing/history.ts';
 
-let root: string;
+const root = temporaryFolder();
 const eras = Array.from(
   { length: 6 },
   (
@@ -18,7 +18,6 @@ const OPTIONS = { datasync: async () => {} };
 
 /** `killed` has everything in its log, `closed` in a sorted file and a blob file. */
 beforeAll(async () => {
-  root = mkdtempSync(join(tmpdir(), 'avalanche-damage-'));
   const archive = await Archive.open(join(root, 'closed'), OPTIONS);
   for (const { vertices, reports, certificate } of eras) {
     await archive.putVertices(vertices);
@@ -28,7 +27,6 @@ beforeAll(async () => {
   cpSync(join(root, 'closed'), join(root, 'killed'), { recursive: true });
   await archive.close();
 });
-afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 type Spoil = (bytes: Buffer) => Buffer | null;
 

@@ -1,14 +1,9 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { readdirSync } from 'node:fs';
+import { expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { Database } from './database.ts';
 
-let directory: string;
-beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'avalanche-database-'));
-});
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
+const directory = folderForEachTest();
 
 const key = (name: string) => Buffer.from(name);
 const files = () => readdirSync(directory).filter((name) => name.endsWith('.sst'));

@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { type Entry, seal } from '../core/operation.ts';
 import { hashText } from '../core/testing/operations.ts';
 import { openDatabase } from './database.ts';
@@ -10,11 +10,7 @@ import { OperationStore, StoreRefusedError } from './operation_store.ts';
 import { OperationTable } from './operation_table.ts';
 import { refusalOf } from './store_thread.ts';
 
-let directory: string;
-beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'graph-store-'));
-});
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
+const directory = folderForEachTest();
 
 function entry(id: string): Entry {
   return seal({ element: 'node', id, life: '', time: 1, written: 0, by: 'n', action: 'remove' }, hashText);

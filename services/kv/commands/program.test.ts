@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { afterAll, describe, expect, test } from '@jest/globals';
+import { describe, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import type { Context } from '../../../orchestrator/commands/cli/context.ts';
 import { exitCodeOfError } from '../../../orchestrator/commands/cli/exit_code.ts';
 import type { SignalWatch } from '../../../orchestrator/commands/cli/signals.ts';
@@ -14,8 +13,7 @@ import { RunDirectories } from '../../../orchestrator/run/directory.ts';
 import { createBombarder } from './program.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
-const directory = mkdtempSync(join(tmpdir(), 'bombarder-program-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryFolder();
 
 /** Runs a command line as `main.ts` does, where no cluster has ever been. */
 async function bombarder(...words: string[]) {

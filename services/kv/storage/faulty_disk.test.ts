@@ -1,7 +1,7 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { readFile } from 'node:fs/promises';
+import { beforeEach, describe, expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { flipBit } from './bit_flip.ts';
 import { FileSystemDisk } from './disk.ts';
 import { DiskFullError, StorageCorruptError } from './errors.ts';
@@ -12,14 +12,13 @@ import { replay } from './wal_replay.ts';
 const HEALTHY: DiskFaults = { full: false, slowFsyncMs: 0, slowFsyncProbability: 1, lie: null, tornWrite: false };
 const OPTIONS = { clusterId: 'a', segmentBytes: 1024 * 1024 };
 
-let directory: string;
+const directory = folderForEachTest();
 let faults: DiskFaults;
 let synced: number[];
 let deaths: number;
 let disk: FaultyDisk;
 
 beforeEach(async () => {
-  directory = await mkdtemp(`${tmpdir()}/gameday-disk-`);
   faults = HEALTHY;
   synced = [];
   deaths = 0;
@@ -33,7 +32,6 @@ beforeEach(async () => {
     },
   });
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 const open = async () => (await WriteAheadLog.open(disk, directory, OPTIONS)).log;
 const put = (log: WriteAheadLog, index: number) =>

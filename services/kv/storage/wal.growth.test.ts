@@ -1,20 +1,14 @@
-import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { FileSystemDisk } from './disk.ts';
 import { WriteAheadLog } from './wal.ts';
 import { segmentName } from './wal_segment.ts';
 
 const OPTIONS = { clusterId: 'cluster-a', segmentBytes: 100_000 };
 
-let directory: string;
-
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'wal-'));
-});
-
-afterEach(() => rm(directory, { recursive: true }));
+const directory = folderForEachTest();
 
 function open() {
   return WriteAheadLog.open(new FileSystemDisk(), directory, OPTIONS);

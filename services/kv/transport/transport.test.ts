@@ -1,7 +1,7 @@
-import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { request } from 'node:https';
-import { tmpdir } from 'node:os';
-import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
+import { afterEach, beforeAll, expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { freePorts } from '../../../basics/testing/ports.ts';
 import { until } from '../../../basics/until.ts';
 import { type NodeCertificates, obtainCertificates } from '../../kit/certificates.ts';
@@ -12,18 +12,16 @@ import { Relay } from '../driver/testing/relay.ts';
 import type { Frame } from './frame.ts';
 import { type DialPlace, TlsTransport, type TransportEvents } from './transport.ts';
 
-let base: string;
+const base = temporaryFolder();
 let certificates: NodeCertificates[];
 const open: { close(): Promise<void> }[] = [];
 
 beforeAll(async () => {
-  base = await mkdtemp(`${tmpdir()}/gameday-transport-`);
   certificates = await Promise.all([0, 1, 2].map((node) => obtainCertificates(`${base}/ca`, node)));
 });
 afterEach(async () => {
   await Promise.all(open.splice(0).map((transport) => transport.close()));
 });
-afterAll(() => rm(base, { recursive: true }));
 
 const heartbeat = (from: number, to: number): Message => ({
   type: 'heartbeat',

@@ -1,18 +1,17 @@
 // @needs time
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, jest, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 import { stringify } from 'yaml';
+import { temporaryFolder } from '../../../../basics/testing/folders.ts';
 import { commandLine } from '../../../../orchestrator/commands/testing/command_line.ts';
 import type { Plan } from './plan.ts';
 import { CLOUD } from './testing/cloud.ts';
 
 jest.setTimeout(60_000);
 
-const directory = mkdtempSync(join(tmpdir(), 'gameday-plan-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = temporaryFolder();
 
 const plan = (...words: string[]) => commandLine(['plan', ...words], { workingDirectory: directory });
 

@@ -1,20 +1,15 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
+import { afterEach, expect, test } from '@jest/globals';
 import { deferred } from '../../../../basics/deferred.ts';
+import { temporaryFolder } from '../../../../basics/testing/folders.ts';
 import { freePorts } from '../../../../basics/testing/ports.ts';
 import { until } from '../../../../basics/until.ts';
 import { FRAME_BYTES_MAX, type Transport, type TransportOptions } from '../transport.ts';
 import { openTlsTransport } from './tls_transport.ts';
 
-let base: string;
+const base = temporaryFolder();
 const opened: Transport[] = [];
 
-beforeAll(async () => {
-  base = await mkdtemp(`${tmpdir()}/gameday-grid-`);
-});
 afterEach(() => Promise.all(opened.splice(0).map((transport) => transport.close())));
-afterAll(() => rm(base, { recursive: true }));
 
 /** Of the processes in the rows 0 1 and 2 3, the first and the last are no neighbours. */
 async function start(process: number, ports: readonly number[], changes: Partial<TransportOptions> = {}) {

@@ -1,12 +1,12 @@
 import { once } from 'node:events';
-import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
+import { readdir, stat } from 'node:fs/promises';
 import { createServer as createRelay, connect as dialTcp } from 'node:net';
-import { tmpdir } from 'node:os';
 import { Transform } from 'node:stream';
 import { type ConnectionOptions, connect, createServer, type TLSSocket } from 'node:tls';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
+import { afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import { BinaryReader } from '../../../../basics/binary.ts';
 import { Prng } from '../../../../basics/prng.ts';
+import { temporaryFolder } from '../../../../basics/testing/folders.ts';
 import { freePorts } from '../../../../basics/testing/ports.ts';
 import { until } from '../../../../basics/until.ts';
 import { type NodeCertificates, obtainCertificates } from '../../../kit/certificates.ts';
@@ -15,21 +15,19 @@ import { FRAME_BYTES_MAX, QUEUE_BYTES_MAX, type Transport, type TransportOptions
 import { ANSWER, tlsOptions } from './protocol.ts';
 import { openTlsTransport } from './tls_transport.ts';
 
-let base: string;
+const base = temporaryFolder();
 /** Certificates of processes 0 to 2. `foreign` is for a process 0 under another certificate authority. */
 let certificates: NodeCertificates[];
 let foreign: NodeCertificates;
 const open: { close(): unknown }[] = [];
 
 beforeAll(async () => {
-  base = await mkdtemp(`${tmpdir()}/gameday-avalanche-`);
   certificates = await Promise.all([0, 1, 2].map((it) => obtainCertificates(`${base}/ca`, it, 'ML-DSA-65')));
   foreign = await obtainCertificates(`${base}/elsewhere`, 0, 'ML-DSA-65');
 });
 afterEach(async () => {
   await Promise.all(open.splice(0).map((it) => it.close()));
 });
-afterAll(() => rm(base, { recursive: true }));
 
 interface Process {
   readonly transport: Transport;
