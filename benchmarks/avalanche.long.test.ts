@@ -1,28 +1,13 @@
 // @needs time
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { readRegistry } from '../orchestrator/programs/process/registry.ts';
+import { expect, test } from '@jest/globals';
 import { avalanche } from './avalanche.ts';
-
-let directory: string;
-beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'gameday-bench-'));
-});
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
+import { testContext } from './testing/context.ts';
 
 test('one short pair: plausible figures of both cores and of a process, nothing left running', async () => {
   const only = ['queries_per_second_100', 'rounds_100', 'memory_bytes_per_node', 'violations'];
-  const { metrics, notes } = await avalanche.run({
-    root: resolve(import.meta.dirname, '..'),
-    directory,
-    runId: 'bench-test',
-    onProgress: () => {},
-    signal: new AbortController().signal,
-    settings: { only, pairs: 1, seconds: 1, seeds: 4 },
-  });
+  using context = testContext({ only, pairs: 1, seconds: 1, seeds: 4 });
+  const { metrics, notes } = await avalanche.run(context);
   expect(metrics.map(({ name }) => name)).toEqual(only);
   const [queries, rounds, memory, violations] = metrics;
   // A sample of 20 takes longer than a nanosecond a node, and no node decides before its twentieth poll.
@@ -38,5 +23,5 @@ test('one short pair: plausible figures of both cores and of a process, nothing 
   expect(memory!.value).toBeGreaterThan(800_000);
   expect(violations!.value).toBe(0);
   expect(notes).toContainEqual(expect.stringMatching(/^target (met|MISSED): memory_bytes_per_node, value below /));
-  expect(readRegistry(join(directory, 'processes.json'))?.processes ?? []).toEqual([]);
+  expect(context.running()).toEqual([]);
 });

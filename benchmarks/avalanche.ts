@@ -6,11 +6,20 @@ import { ARCHIVE_METRICS, measureArchive } from './avalanche/in_process/archive.
 import { measurePeers, PEER_METRICS } from './avalanche/in_process/peers.ts';
 import { measureSeeds, SEED_METRICS } from './avalanche/seeds.ts';
 import { measureSpeed, SPEED_METRICS } from './avalanche/speed.ts';
-import { TARGETS } from './avalanche/targets.ts';
-import type { Findings } from './bench.ts';
-import { verdictsOf } from './targets.ts';
+import { measureParts, type Part } from './plan.ts';
+import { type Target, verdictsOf } from './targets.ts';
 
-const PARTS: readonly (readonly [readonly string[], (context: BenchContext) => Promise<Findings>])[] = [
+const TARGETS: readonly Target[] = [
+  { metric: 'accepted_p95_seconds_150', of: 'value', is: 'below', bound: 0.01777 },
+  { metric: 'confirmed_p95_seconds_150', of: 'value', is: 'below', bound: 0.1 },
+  { metric: 'accepted_per_second_150', of: 'value', is: 'at least', bound: 560 },
+  { metric: 'accepted_per_second_500', of: 'value', is: 'at least', bound: 200 },
+  { metric: 'final_p95_seconds_150', of: 'value', is: 'below', bound: 1 },
+  { metric: 'memory_bytes_per_node', of: 'value', is: 'below', bound: 20e6 },
+  { metric: 'violations', of: 'value', is: 'below', bound: 1 },
+];
+
+const PARTS: readonly Part<BenchContext>[] = [
   [AGREEMENT_METRICS, measureAgreement],
   [SPEED_METRICS, measureSpeed],
   [SEED_METRICS, measureSeeds],
@@ -26,13 +35,7 @@ export const avalanche: Bench = {
   selectable: PARTS.flatMap(([names]) => names),
   async run(context) {
     const wants = (metric: string) => context.settings.only?.includes(metric) ?? !ON_REQUEST.includes(metric);
-    const findings: Findings[] = [];
-    for (const [names, measure] of PARTS) if (names.some(wants)) findings.push(await measure(context));
-    const metrics = findings.flatMap((each) => each.metrics).filter(({ name }) => wants(name));
-    return {
-      bench: 'avalanche',
-      metrics,
-      notes: [...verdictsOf(metrics, TARGETS), ...findings.flatMap(({ notes }) => notes)],
-    };
+    const { metrics, notes } = await measureParts(PARTS, context, wants);
+    return { bench: 'avalanche', metrics, notes: [...verdictsOf(metrics, TARGETS), ...notes] };
   },
 };

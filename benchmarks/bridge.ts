@@ -1,14 +1,13 @@
 /** `gameday bench bridge`: what the bridge adds to a write, beside the same driver called directly. About a minute. */
+
 import { Agent, request } from 'node:http';
-import { join } from 'node:path';
 import { MODULE_ENDING } from '../basics/installation.ts';
 import { loadManifestFile } from '../orchestrator/inputs/manifest/file.ts';
 import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
 import { BRIDGE } from '../orchestrator/model/bridge.ts';
-import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
-import { beside, median } from './bench.ts';
+import { beside, inTurns, medianOf, quantile } from './bench.ts';
+import { createRegistry, startCluster } from './cluster.ts';
 import { cpuSecondsOf, usageIsKnown } from './kv/process_usage.ts';
-import { startCluster } from './start_cluster.ts';
 
 const PAIRS = 5;
 const SECONDS = 2;
@@ -45,10 +44,9 @@ export const bridge: Bench = {
   selectable: FIGURES.map(({ name }) => name),
   async run(context) {
     if (!usageIsKnown) return { bench: 'bridge', metrics: [], notes: ['CPU time is read from /proc: Linux only'] };
-    const { directory, runId } = context;
     const { manifest } = await loadManifestFile(`bridge/redis${MODULE_ENDING}`, import.meta.dirname);
-    const registry = new ProcessRegistry({ file: join(directory, 'processes.json'), runId, runDirectory: directory });
-    const cluster = await startCluster(context, join(directory, 'redis'), { registry, manifest, count: 1 });
+    const registry = createRegistry(context);
+    const { cluster } = await startCluster(context, { registry, manifest, count: 1 });
     const agent = new Agent({ keepAlive: true });
     const { plan, nodes } = cluster;
     const opening = Array.from({ length: CLIENTS }, async () => manifest.connect!(plan.nodes[0]!, plan));
@@ -80,15 +78,13 @@ async function compare(bridged: Side, direct: Side, { settings, signal, onProgre
   const metrics: Metric[] = [];
   for (const side of [bridged, direct]) await measure(side, CLIENTS, seconds, signal);
   for (const clients of new Set(wanted.map((figure) => figure.clients))) {
-    const samples = new Map<Side, Sample[]>([bridged, direct].map((side) => [side, []]));
-    for (let pair = 0; pair < pairs; pair += 1) {
-      onProgress(`${clients} at a time: pair ${pair + 1} of ${pairs}`);
-      for (const side of pair % 2 === 0 ? [bridged, direct] : [direct, bridged])
-        samples.get(side)!.push(await measure(side, clients, seconds, signal));
-    }
+    const [ours, theirs] = await inTurns([bridged, direct], pairs, (side, pair) => {
+      if (side === bridged) onProgress(`${clients} at a time: pair ${pair + 1} of ${pairs}`);
+      return measure(side, clients, seconds, signal);
+    });
     for (const { name, field, unit } of wanted.filter((figure) => figure.clients === clients)) {
-      const of = (side: Side) => median(samples.get(side)!.map((sample) => sample[field]));
-      metrics.push(beside(name, of(bridged), unit, PEER, of(direct)));
+      const of = (samples: readonly Sample[]) => medianOf(samples, (sample) => sample[field]);
+      metrics.push(beside(name, of(ours!), unit, PEER, of(theirs!)));
     }
   }
   return metrics;
@@ -111,8 +107,7 @@ async function measure({ write, pid }: Side, clients: number, seconds: number, s
   const perSecond = (1000 * timesMs.length) / (performance.now() - begunMs);
   const cpuMicroseconds = (1e6 * (cpuSecondsOf([pid]) - cpuBefore)) / timesMs.length;
   timesMs.sort((a, b) => a - b);
-  const at = (share: number) => timesMs[Math.floor(timesMs.length * share)]!;
-  return { p50Ms: at(0.5), p99Ms: at(0.99), cpuMicroseconds, perSecond };
+  return { p50Ms: quantile(timesMs, 0.5), p99Ms: quantile(timesMs, 0.99), cpuMicroseconds, perSecond };
 }
 
 function put(url: string, agent: Agent): Promise<void> {

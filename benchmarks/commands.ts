@@ -1,16 +1,18 @@
 /** `gameday bench commands`: what a user waits for, by turns with the checkout that `--against` names. */
+
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
 import { GamedayError } from '../orchestrator/model/error.ts';
 import { variableOf } from '../tools/catalogue.ts';
 import { obtain } from '../tools/obtain.ts';
-import { alone, beside, median } from './bench.ts';
-import { TARGETS } from './commands/targets.ts';
+import { alone, beside, inTurns, median } from './bench.ts';
 import { type Setting, secondsOfNode, TASKS, type Task } from './commands/tasks.ts';
-import { verdictsOf } from './targets.ts';
+import { type Target, verdictsOf } from './targets.ts';
 
 const NODE_STARTS = 5;
+/** The ratio is that to the commit aaf767a. */
+const TARGETS: readonly Target[] = [{ metric: 'help_seconds', of: 'ratio', is: 'below', bound: 1 / 4 }];
 
 export const commands: Bench = {
   name: 'commands',
@@ -45,16 +47,11 @@ async function sharedEnvironment(signal: AbortSignal): Promise<NodeJS.ProcessEnv
 
 async function measure(task: Task, { root, settings, onProgress }: BenchContext, setting: Setting): Promise<Metric> {
   const { against, pairs = task.pairs } = settings;
-  const sides = (against === undefined ? [root] : [root, against]).map((checkout) => ({
-    checkout,
-    seconds: [] as number[],
-  }));
+  const checkouts = against === undefined ? [root] : [root, against];
   onProgress(task.metric);
-  if (task.warmsUp) for (const { checkout } of sides) await task.seconds(checkout, setting);
-  for (let pair = 0; pair < pairs; pair++)
-    for (const { checkout, seconds } of pair % 2 === 0 ? sides : sides.toReversed())
-      seconds.push(await task.seconds(checkout, setting));
-  const [own, other] = sides.map(({ seconds }) => median(seconds));
+  if (task.warmsUp) for (const checkout of checkouts) await task.seconds(checkout, setting);
+  const seconds = await inTurns(checkouts, pairs, (checkout) => task.seconds(checkout, setting));
+  const [own, other] = seconds.map(median);
   return against === undefined
     ? alone(task.metric, own!, 's')
     : beside(task.metric, own!, 's', basename(against), other!);

@@ -1,28 +1,13 @@
 // @needs time
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { readRegistry } from '../orchestrator/programs/process/registry.ts';
+import { expect, test } from '@jest/globals';
 import { counter } from './counter.ts';
-
-let directory: string;
-beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'gameday-bench-'));
-});
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
+import { testContext } from './testing/context.ts';
 
 test('one short pair: plausible figures, a node that refuses nothing under load, nothing left running', async () => {
   const only = ['http_increments_per_second', 'durable_increments_per_second', 'convergence_p99_seconds'];
-  const { metrics, notes } = await counter.run({
-    root: resolve(import.meta.dirname, '..'),
-    directory,
-    runId: 'bench-test',
-    onProgress: () => {},
-    signal: new AbortController().signal,
-    settings: { only, pairs: 1, seconds: 2 },
-  });
+  using context = testContext({ only, pairs: 1, seconds: 2 });
+  const { metrics, notes } = await counter.run(context);
   const found = Object.fromEntries(metrics.map((metric) => [metric.name, metric]));
   expect(Object.keys(found)).toEqual(expect.arrayContaining(only));
   // It fails when a single increment is refused. Nothing on this machine is as slow as 50 a second, or as fast as a bare loopback.
@@ -36,5 +21,5 @@ test('one short pair: plausible figures, a node that refuses nothing under load,
   expect(notes).toContainEqual(
     expect.stringMatching(/^target (met|MISSED): convergence_p99_seconds, value below 0.005: /),
   );
-  expect(readRegistry(join(directory, 'processes.json'))?.processes ?? []).toEqual([]);
+  expect(context.running()).toEqual([]);
 });

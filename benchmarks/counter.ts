@@ -1,24 +1,27 @@
 /** `gameday bench counter`: compares with the crdts crate, JetStream's own counters and reference values. */
 
-import { join } from 'node:path';
 import type { Bench } from '../orchestrator/model/benchmark.ts';
-import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
-import { systems } from '../services/index.ts';
 import { obtain } from '../tools/obtain.ts';
-import type { Findings } from './bench.ts';
 import { HTTP_METRICS, measureHttp } from './counter/http.ts';
 import { MEMORY_METRICS, measureMemory } from './counter/memory.ts';
 import { MESSAGE_METRICS, measureMessages } from './counter/messages.ts';
 import type { CounterPlan } from './counter/plan.ts';
 import { measureRecovery, RECOVERY_METRICS } from './counter/recovery.ts';
-import { TARGETS } from './counter/targets.ts';
 import { Programs } from './kv/programs.ts';
-import { verdictsOf } from './targets.ts';
+import { createPlan, measureParts, type Part } from './plan.ts';
+import { type Target, verdictsOf } from './targets.ts';
 
-const PAIRS = 3;
-const SECONDS = 4;
+const TARGETS: readonly Target[] = [
+  { metric: 'local_increments_per_second', of: 'ratio', is: 'at least', bound: 2 },
+  { metric: 'merges_per_second', of: 'ratio', is: 'at least', bound: 2 },
+  { metric: 'convergence_p99_seconds', of: 'value', is: 'below', bound: 0.005 },
+  { metric: 'http_increments_per_second', of: 'ratio', is: 'at least', bound: 2 },
+  { metric: 'durable_increments_per_second', of: 'ratio', is: 'at least', bound: 10 },
+  { metric: 'durable_increments_one_by_one_per_second', of: 'ratio', is: 'at least', bound: 0.95 },
+  { metric: 'catch_up_seconds', of: 'value', is: 'below', bound: 5 },
+];
 
-const PARTS: readonly (readonly [readonly string[], (plan: CounterPlan) => Promise<Findings>])[] = [
+const PARTS: readonly Part<CounterPlan>[] = [
   [MEMORY_METRICS, measureMemory],
   [MESSAGE_METRICS, measureMessages],
   [HTTP_METRICS, measureHttp],
@@ -30,31 +33,17 @@ export const counter: Bench = {
   summary: "compare with the crdts crate, JetStream's own counters and reference values",
   selectable: PARTS.flatMap(([names]) => names),
   async run(context) {
-    const { root, directory, runId, signal, settings } = context;
+    const { root, signal } = context;
     const tools = await obtain(['k6', 'nats-server'], { signal });
     const k6 = tools.get('k6')!;
     const nats = tools.get('nats-server')!;
-    const registry = new ProcessRegistry({ file: join(directory, 'processes.json'), runId, runDirectory: directory });
-    const plan: CounterPlan = {
-      context,
-      registry,
-      tools: { 'nats-server': nats.path },
-      manifest: (await systems.counter!()).default,
-      programs: new Programs({ k6: k6.path, root, registry, signal }),
-      pairs: settings.pairs ?? PAIRS,
-      seconds: settings.seconds ?? SECONDS,
-      wants: (metric) => settings.only?.includes(metric) ?? true,
-    };
-    const findings: Findings[] = [];
-    for (const [names, measure] of PARTS) if (names.some(plan.wants)) findings.push(await measure(plan));
-    const metrics = findings.flatMap((each) => each.metrics).filter(({ name }) => plan.wants(name));
+    const shared = await createPlan(context, 'counter', { pairs: 3, seconds: 4 });
+    const programs = new Programs({ k6: k6.path, root, registry: shared.registry, signal });
+    const plan = { ...shared, programs, tools: { 'nats-server': nats.path } };
+    const { metrics, notes } = await measureParts(PARTS, plan, plan.wants);
     const conditions =
       `nats-server ${nats.version}, one server with sync_interval always: an operation is durable ` +
       `once it is synced to disk, on both sides; k6 ${k6.version}; everything on this machine, figures are medians of ${plan.pairs}`;
-    return {
-      bench: 'counter',
-      metrics,
-      notes: [...verdictsOf(metrics, TARGETS), conditions, ...findings.flatMap(({ notes }) => notes)],
-    };
+    return { bench: 'counter', metrics, notes: [...verdictsOf(metrics, TARGETS), conditions, ...notes] };
   },
 };

@@ -1,28 +1,13 @@
 // @needs time
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { readRegistry } from '../orchestrator/programs/process/registry.ts';
+import { expect, test } from '@jest/globals';
 import { graph } from './graph.ts';
-
-let directory: string;
-beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'gameday-bench-'));
-});
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
+import { testContext } from './testing/context.ts';
 
 test('one short pair: plausible figures of the graph and of a peer, nothing left running', async () => {
   const only = ['sync_p99_seconds', 'sync_p99_seconds_beside_stored', 'burst_seconds'];
-  const { metrics, notes } = await graph.run({
-    root: resolve(import.meta.dirname, '..'),
-    directory,
-    runId: 'bench-test',
-    onProgress: () => {},
-    signal: new AbortController().signal,
-    settings: { only, pairs: 1, seconds: 2 },
-  });
+  using context = testContext({ only, pairs: 1, seconds: 2 });
+  const { metrics, notes } = await graph.run(context);
   const of = (name: string, peer: string) => metrics.find((metric) => metric.name === name && metric.peer === peer)!;
   // Everything arrived, or the measurement would have failed. Nothing here takes a minute.
   for (const name of only) {
@@ -33,5 +18,5 @@ test('one short pair: plausible figures of the graph and of a peer, nothing left
     }
   }
   expect(notes).toContainEqual(expect.stringMatching(/^target (met|MISSED): sync_p99_seconds, value below 0.05: /));
-  expect(readRegistry(join(directory, 'processes.json'))?.processes ?? []).toEqual([]);
+  expect(context.running()).toEqual([]);
 });

@@ -1,22 +1,22 @@
 /** `gameday bench graph`: compare with plain GUN and Yjs; recovery from a partition. */
 
-import { join } from 'node:path';
 import type { Bench } from '../orchestrator/model/benchmark.ts';
-import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
-import { systems } from '../services/index.ts';
-import type { Findings } from './bench.ts';
 import { BURST_METRICS, measureBurst } from './graph/burst.ts';
 import { MEMORY_METRICS, measureMemory } from './graph/memory.ts';
 import { measurePartition, PARTITION_METRICS } from './graph/partition.ts';
-import type { GraphPlan } from './graph/plan.ts';
 import { measureSync, SYNC_METRICS } from './graph/sync.ts';
-import { TARGETS } from './graph/targets.ts';
-import { verdictsOf } from './targets.ts';
+import { createPlan, measureParts, type Part, type Plan } from './plan.ts';
+import { type Target, verdictsOf } from './targets.ts';
 
-const PAIRS = 3;
-const SECONDS = 8;
+const TARGETS: readonly Target[] = [
+  { metric: 'sync_p99_seconds_beside_stored', of: 'ratio', is: 'below', bound: 1 },
+  { metric: 'sync_p99_seconds', of: 'value', is: 'below', bound: 0.05 },
+  { metric: 'burst_seconds', of: 'value', is: 'below', bound: 10 },
+  { metric: 'partition_healed_seconds', of: 'value', is: 'below', bound: 5 },
+  { metric: 'heap_growth_ratio', of: 'value', is: 'below', bound: 1.1 },
+];
 
-const PARTS: readonly (readonly [readonly string[], (plan: GraphPlan) => Promise<Findings>])[] = [
+const PARTS: readonly Part<Plan>[] = [
   [SYNC_METRICS, measureSync],
   [BURST_METRICS, measureBurst],
   [PARTITION_METRICS, measurePartition],
@@ -28,23 +28,9 @@ export const graph: Bench = {
   summary: 'compare with plain GUN and Yjs; recovery from a partition',
   selectable: PARTS.flatMap(([names]) => names),
   async run(context) {
-    const { directory, runId, settings } = context;
-    const plan: GraphPlan = {
-      context,
-      registry: new ProcessRegistry({ file: join(directory, 'processes.json'), runId, runDirectory: directory }),
-      manifest: (await systems.graph!()).default,
-      pairs: settings.pairs ?? PAIRS,
-      seconds: settings.seconds ?? SECONDS,
-    };
-    const wants = (metric: string) => settings.only?.includes(metric) ?? true;
-    const findings: Findings[] = [];
-    for (const [names, measure] of PARTS) if (names.some(wants)) findings.push(await measure(plan));
-    const metrics = findings.flatMap((each) => each.metrics).filter(({ name }) => wants(name));
+    const plan = await createPlan(context, 'graph', { pairs: 3, seconds: 8 });
+    const { metrics, notes } = await measureParts(PARTS, plan, plan.wants);
     const conditions = 'everything on this machine, the clients, too';
-    return {
-      bench: 'graph',
-      metrics,
-      notes: [...verdictsOf(metrics, TARGETS), conditions, ...findings.flatMap(({ notes }) => notes)],
-    };
+    return { bench: 'graph', metrics, notes: [...verdictsOf(metrics, TARGETS), conditions, ...notes] };
   },
 };

@@ -5,9 +5,8 @@ import { beside } from './bench.ts';
 import type { Cost } from './growth/cost.ts';
 import { type Measurement, measure, STEPS } from './growth/measure.ts';
 import { DIRECTIONS, type Direction, FACTOR, grown, LENGTHENING, type Size, USUAL } from './growth/sizes.ts';
-import { targetsOf } from './growth/targets.ts';
 import { usageIsKnown } from './kv/process_usage.ts';
-import { isMet, verdictsOf } from './targets.ts';
+import { isMet, type Target, verdictsOf } from './targets.ts';
 
 const PEER = 'the usual size';
 
@@ -49,8 +48,9 @@ function metricsOf(direction: Direction, large: Measurement, usual: Measurement)
   return [...costs, beside(`${direction}_page_bytes`, large.pageBytes, 'bytes', PEER, usual.pageBytes)];
 }
 
-/** Every figure has the same target, so only the misses are named. */
+/** No figure may grow faster than its input. All have this one target, so only the misses are named. */
 function verdicts(metrics: readonly Metric[]): string[] {
-  const missed = targetsOf(metrics).filter((target, place) => !isMet(target, metrics[place]!.ratio!));
+  const targets = metrics.map(({ name }): Target => ({ metric: name, of: 'ratio', is: 'below', bound: FACTOR }));
+  const missed = targets.filter((target, place) => !isMet(target, metrics[place]!.ratio!));
   return missed.length === 0 ? [`target met: every ratio is below ${FACTOR}`] : verdictsOf(metrics, missed);
 }

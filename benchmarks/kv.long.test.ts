@@ -1,36 +1,16 @@
 // @needs time
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { until } from '../basics/until.ts';
-import type { BenchContext } from '../orchestrator/model/benchmark.ts';
-import { readRegistry } from '../orchestrator/programs/process/registry.ts';
 import { usageIsKnown } from './kv/process_usage.ts';
 import { CLIENTS } from './kv/workloads.ts';
 import { kv } from './kv.ts';
-
-let directory: string;
-beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'gameday-bench-'));
-});
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
-
-function context(signal: AbortSignal, settings: BenchContext['settings']): BenchContext {
-  const root = resolve(import.meta.dirname, '..');
-  return { root, directory, runId: 'bench-test', signal, onProgress: () => {}, settings };
-}
-
-/** Names of the processes that the benchmark has started and not ended. */
-function running(): string[] {
-  return readRegistry(join(directory, 'processes.json'))?.processes.map(({ name }) => name) ?? [];
-}
+import { testContext } from './testing/context.ts';
 
 test('one short pair: plausible figures of both sides, every node asked equally often, nothing left running', async () => {
   const only = ['writes_per_second', 'fsync_seconds'];
-  const { signal } = new AbortController();
-  const { metrics, notes } = await kv.run(context(signal, { only, pairs: 1, seconds: 1 }));
+  using context = testContext({ only, pairs: 1, seconds: 1 });
+  const { metrics, notes } = await kv.run(context);
   const found = Object.fromEntries(metrics.map((metric) => [metric.name, metric]));
   const { value, peer, peer_value, ratio } = found.writes_per_second!;
   expect(peer).toBe('etcd');
@@ -51,28 +31,28 @@ test('one short pair: plausible figures of both sides, every node asked equally 
   // Each client asks the nodes in turn: of its own requests no node gets more than one more than another.
   for (const byNode of counts) expect(Math.max(...byNode) - Math.min(...byNode)).toBeLessThanOrEqual(CLIENTS);
   expect(notes).toContainEqual(expect.stringMatching(/^target (met|MISSED): writes_per_second, ratio at least 2: /));
-  expect(running()).toEqual([]);
+  expect(context.running()).toEqual([]);
 });
 
 test('beside gRPC: both sides are loaded by the Go client, and only what is asked for', async () => {
-  const settings = { only: ['reads_per_second_beside_grpc'], pairs: 1, seconds: 1 };
-  const { metrics, notes } = await kv.run(context(new AbortController().signal, settings));
+  using context = testContext({ only: ['reads_per_second_beside_grpc'], pairs: 1, seconds: 1 });
+  const { metrics, notes } = await kv.run(context);
   const { name, value, peer, peer_value } = metrics[0]!;
   expect([name, peer]).toEqual(['reads_per_second_beside_grpc', 'etcd by gRPC']);
   expect(Math.min(value, peer_value!)).toBeGreaterThan(20);
   expect(metrics.filter((metric) => !metric.name.endsWith('reads_beside_grpc'))).toHaveLength(1);
   expect(notes).toContainEqual(expect.stringMatching(/^target (met|MISSED): reads_per_second_beside_grpc, /));
-  expect(running()).toEqual([]);
+  expect(context.running()).toEqual([]);
 });
 
 test('an end in the middle of a load ends k6 and the nodes', async () => {
   const aborter = new AbortController();
   // The one part that begins with its measurement, which would last longer than this test may.
-  const settings = { only: ['limit_http_requests_per_second'], seconds: 120 };
-  const ended = expect(kv.run(context(aborter.signal, settings))).rejects.toThrow('enough');
-  await until(() => running().includes('k6'), { what: 'k6 under way' });
-  expect(running()).toHaveLength(4);
+  using context = testContext({ only: ['limit_http_requests_per_second'], seconds: 120 }, aborter.signal);
+  const ended = expect(kv.run(context)).rejects.toThrow('enough');
+  await until(() => context.running().includes('k6'), { what: 'k6 under way' });
+  expect(context.running()).toHaveLength(4);
   aborter.abort(new Error('enough'));
   await ended;
-  expect(running()).toEqual([]);
+  expect(context.running()).toEqual([]);
 });

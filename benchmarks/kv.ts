@@ -1,16 +1,18 @@
 /** `gameday bench kv`: the key-value store beside etcd, on the machine that it runs on. */
+
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
-import type { Findings } from './bench.ts';
+import { type Findings, merged } from './bench.ts';
 import { AT_PEAK_METRICS, measureAtPeak } from './kv/at_peak.ts';
 import { BESIDE_GRPC_METRICS, measureBesideGrpc } from './kv/beside_grpc.ts';
 import { CLOSED_LOOP_METRICS, measureClosedLoop } from './kv/closed_loop.ts';
 import { DISK_METRICS, measureDisk } from './kv/disk.ts';
 import { IDLE_METRICS, measureIdle } from './kv/idle.ts';
 import { LIMIT_METRICS, measureLimits } from './kv/limits.ts';
-import { type Plan, planOf } from './kv/plan.ts';
+import { type KvPlan, planOf } from './kv/plan.ts';
 import { profileNodes } from './kv/profile.ts';
 import { measureRecovery, RECOVERY_METRICS } from './kv/recovery.ts';
 import { TARGETS } from './kv/targets.ts';
+import type { Part } from './plan.ts';
 import { verdictsOf } from './targets.ts';
 
 export const kv: Bench = {
@@ -21,13 +23,8 @@ export const kv: Bench = {
     ...[...IDLE_METRICS, ...RECOVERY_METRICS, ...LIMIT_METRICS],
   ],
   async run(context) {
-    const findings = await measure(context);
-    const metrics = findings.flatMap((each) => each.metrics);
-    return {
-      bench: 'kv',
-      metrics,
-      notes: [...verdictsOf(metrics, TARGETS), ...findings.flatMap(({ notes }) => notes)],
-    };
+    const { metrics, notes } = merged(await measure(context));
+    return { bench: 'kv', metrics, notes: [...verdictsOf(metrics, TARGETS), ...notes] };
   },
 };
 
@@ -44,7 +41,7 @@ async function measure(context: BenchContext): Promise<Findings[]> {
   return findings;
 }
 
-const PARTS: readonly (readonly [readonly string[], (plan: Plan) => Promise<Findings>])[] = [
+const PARTS: readonly Part<KvPlan>[] = [
   [DISK_METRICS, measureDisk],
   [IDLE_METRICS, measureIdle],
   [RECOVERY_METRICS, measureRecovery],

@@ -2,63 +2,35 @@
  * How long the clients of the key-value store cannot write after its leader was killed: SIGKILL to the first acknowledged write that
  * began after it, through any surviving node. Real processes on real disks, and every kill strikes a whole cluster.
  */
+
 import { randomUUID } from 'node:crypto';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { Prng } from '../basics/prng.ts';
 import { withTimeLimit } from '../basics/time_limit.ts';
-import { until } from '../basics/until.ts';
-import type { ProcessCluster } from '../orchestrator/backends/processes/cluster.ts';
 import type { BenchContext } from '../orchestrator/model/benchmark.ts';
-import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
-import { chooseTargets } from '../orchestrator/run/faults/target.ts';
 import { systems } from '../services/index.ts';
 import { median } from './bench.ts';
-import { startCluster } from './start_cluster.ts';
+import { createRegistry, type RunningCluster, startCluster } from './cluster.ts';
+import { rolesOf, waitFor } from './kv/recovery.ts';
 
-export interface LeaderRecovery {
-  /** Seconds, one for each kill. */
-  readonly seconds: readonly number[];
-  readonly p50: number;
-  readonly max: number;
-}
-
-const SYSTEM = 'kv';
-const READY_TIMEOUT_MS = 30_000;
 const SERVED_TIMEOUT_MS = 30_000;
-const POLL_MS = 20;
 const RETRY_MS = 5;
 
-export async function measureLeaderRecovery(context: BenchContext, kills: number): Promise<LeaderRecovery> {
-  const cluster = await startNodes(context);
-  try {
-    const seconds: number[] = [];
-    for (let kill = 1; kill <= kills; kill += 1) {
-      seconds.push(await killLeader(cluster, context.signal));
-      context.onProgress(`leader killed ${kill} of ${kills} times, last recovery ${seconds.at(-1)!.toFixed(2)} s`);
-    }
-    return { seconds, p50: median(seconds), max: Math.max(...seconds) };
-  } finally {
-    await cluster.stop(2000);
+/** @returns the median and the longest recovery, in seconds */
+export async function measureLeaderRecovery(context: BenchContext, kills: number) {
+  const manifest = (await systems.kv!()).default;
+  await using running = await startCluster(context, { registry: createRegistry(context), manifest, count: 3 });
+  const seconds: number[] = [];
+  for (let kill = 1; kill <= kills; kill += 1) {
+    seconds.push(await killLeader(running, context.signal));
+    context.onProgress(`leader killed ${kill} of ${kills} times, last recovery ${seconds.at(-1)!.toFixed(2)} s`);
   }
-}
-
-async function startNodes(context: BenchContext): Promise<ProcessCluster> {
-  const { directory, runId } = context;
-  const registry = new ProcessRegistry({ file: join(directory, 'processes.json'), runId, runDirectory: directory });
-  return startCluster(context, directory, { registry, manifest: (await systems[SYSTEM]!()).default, count: 3 });
+  return { p50: median(seconds), max: Math.max(...seconds) };
 }
 
 /** Kills the leader, measures, and brings the cluster back to strength. Resolves with seconds. */
-async function killLeader(cluster: ProcessCluster, signal: AbortSignal): Promise<number> {
-  const wait = { withinMs: READY_TIMEOUT_MS, everyMs: POLL_MS };
-  const leader = await until(
-    async () => {
-      signal.throwIfAborted();
-      return (await chooseTargets('leader', cluster.nodes, new Prng(0)))[0];
-    },
-    { ...wait, what: 'a leader' },
-  );
+async function killLeader(running: RunningCluster, signal: AbortSignal): Promise<number> {
+  const { cluster } = running;
+  const { leader } = await rolesOf(running, signal);
   const survivors = cluster.nodes.filter((node) => node !== leader);
   await leader.kill();
   const killedAt = performance.now();
@@ -74,13 +46,7 @@ async function killLeader(cluster: ProcessCluster, signal: AbortSignal): Promise
   }
   const seconds = (performance.now() - killedAt) / 1000;
   await leader.start();
-  await until(
-    async () => {
-      signal.throwIfAborted();
-      return (await cluster.readyCount()) === cluster.nodes.length;
-    },
-    { ...wait, what: 'the return of all nodes' },
-  );
+  await waitFor('the return of all nodes', signal, async () => (await cluster.readyCount()) === cluster.nodes.length);
   return seconds;
 }
 

@@ -2,10 +2,10 @@
 
 import { expect } from '@jest/globals';
 import { testWith } from '../basics/testing/needs.ts';
+import { buildGoModule } from './build.ts';
 import { compareAnswers } from './linearizability.ts';
-import { buildPorcupine } from './porcupine.ts';
 
-const binary = await buildPorcupine();
+const binary = await buildGoModule('porcupine');
 
 testWith('go', binary !== null)(
   'our checker and Porcupine agree on 10,000 small histories, half of them wrong',

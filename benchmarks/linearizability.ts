@@ -2,6 +2,7 @@
  * Our linearizability checker beside Porcupine, on the same histories: equal answers on many small ones, and the time that a
  * million operations take. `npm run node -- benchmarks/linearizability.ts`
  */
+
 import { Prng } from '../basics/prng.ts';
 import { checkLinearizability, checkLinearizabilityAtOnce } from '../checkers/algorithms/linearizability.ts';
 import { mutate, simulate, type Workload } from '../checkers/algorithms/testing/simulated_register.ts';
@@ -9,7 +10,8 @@ import { type History, historyOf } from '../checkers/history/history.ts';
 import type { Operation } from '../checkers/types/findings.ts';
 import type { BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
 import { beside, median } from './bench.ts';
-import { buildPorcupine, PORCUPINE, Porcupine, writeHistories } from './porcupine.ts';
+import { buildGoModule } from './build.ts';
+import { PORCUPINE, Porcupine, writeHistories } from './porcupine.ts';
 
 export interface Equality {
   readonly histories: number;
@@ -50,7 +52,7 @@ const ROUNDS = 7;
 
 /** All figures; null where there is no Go to build the peer with. */
 export async function compareWithPorcupine(watcher: Watcher, rounds = ROUNDS): Promise<Metric[] | null> {
-  const binary = await buildPorcupine();
+  const binary = await buildGoModule('porcupine');
   if (binary === null) return null;
   const registers = await timeBoth(binary, LARGE_WORKLOADS.registers, rounds, watcher);
   const entries = await timeBoth(binary, LARGE_WORKLOADS.entries, rounds, watcher);
@@ -144,7 +146,7 @@ const EQUALITY_HISTORIES = 10_000;
 
 async function main(): Promise<void> {
   const say = (line: string) => console.error(line);
-  const binary = await buildPorcupine();
+  const binary = await buildGoModule('porcupine');
   if (binary === null)
     return say(`skipped: ${PORCUPINE} is built with Go, and Go is not on the PATH (https://go.dev/dl)`);
   const { histories, wrong, different } = await compareAnswers(binary, EQUALITY_HISTORIES);

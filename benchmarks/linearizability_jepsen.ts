@@ -2,6 +2,7 @@
  * Jepsen's histories of registers beside Porcupine: the answers, the time of the checkers alone, and that of the whole
  * programs. `npm run node -- benchmarks/linearizability_jepsen.ts [--failed-cas mismatch] [--rounds 5] FILE…`
  */
+
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +15,8 @@ import { readRecording } from '../checkers/jepsen/reading/read.ts';
 import { CHOICES, DEFAULTS, type Settings } from '../checkers/jepsen/settings.ts';
 import { EXIT } from '../orchestrator/model/exit_code.ts';
 import { beside, median } from './bench.ts';
-import { buildPorcupine, PORCUPINE, Porcupine, writeHistories } from './porcupine.ts';
+import { buildGoModule } from './build.ts';
+import { PORCUPINE, Porcupine, writeHistories } from './porcupine.ts';
 
 /** The time that each side gets for one history. */
 const LIMIT_SECONDS = 10;
@@ -63,7 +65,7 @@ async function main(): Promise<void> {
   const count = Number(flags.rounds);
   if (files.length === 0 || failedCas === undefined || !(count >= 1))
     throw new Error(`expected [--failed-cas ${CHOICES.failedCas.join('|')}] [--rounds N] FILE…`);
-  const binary = await buildPorcupine();
+  const binary = await buildGoModule('porcupine');
   if (binary === null) return console.error(`skipped: ${PORCUPINE} is built with Go, and Go is not on the PATH`);
   const histories = files.map((file) => historyIn(file, { failedCas }));
   await using file = await writeHistories(

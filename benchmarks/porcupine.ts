@@ -9,7 +9,6 @@ import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Operation } from '../checkers/index.ts';
-import { buildGoModule } from './go_module.ts';
 
 export const PORCUPINE = 'Porcupine 1.3.1';
 
@@ -18,11 +17,6 @@ export interface PorcupineAnswer {
   readonly results: readonly (boolean | 'unknown')[];
   /** The time taken to check all histories, excluding the time to read them. */
   readonly seconds: number;
-}
-
-/** The binary's path, or null if Go is not installed. Rejects with Go's output if the build fails. */
-export function buildPorcupine(): Promise<string | null> {
-  return buildGoModule('porcupine');
 }
 
 /** A Porcupine process that has read a file of histories and checks them on request. */

@@ -1,7 +1,7 @@
 /** `gameday bench simulator`: how fast the scaled mode is, and how far it is from the exact one, from real nodes and from published figures. */
-import { setImmediate as turn } from 'node:timers/promises';
+
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
-import type { Findings } from './bench.ts';
+import { measureParts, type Part } from './plan.ts';
 import { MODE_METRICS, measureModes } from './simulator/modes.ts';
 import { measurePrediction, PREDICTION_METRICS } from './simulator/prediction.ts';
 import { measurePublished, PUBLISHED_METRICS } from './simulator/published.ts';
@@ -11,7 +11,7 @@ import { TARGETS } from './simulator/targets.ts';
 import { verdictsOf } from './targets.ts';
 
 /** Speed comes first: the others leave garbage and less specific machine code behind. */
-const PARTS: readonly (readonly [readonly string[], (context: BenchContext) => Findings | Promise<Findings>])[] = [
+const PARTS: readonly Part<BenchContext>[] = [
   [SPEED_METRICS, measureSpeed],
   ...MODE_METRICS.map(([nodes, names]) => [names, (context: BenchContext) => measureModes(context, nodes)] as const),
   [PUBLISHED_METRICS, measurePublished],
@@ -25,17 +25,7 @@ export const simulator: Bench = {
   selectable: PARTS.flatMap(([names]) => names),
   async run(context) {
     const wants = (metric: string) => context.settings.only?.includes(metric) ?? true;
-    const findings: Findings[] = [];
-    for (const [names, measure] of PARTS) {
-      if (names.some(wants)) findings.push(await measure(context));
-      await turn();
-      context.signal.throwIfAborted();
-    }
-    const metrics = findings.flatMap((each) => each.metrics).filter(({ name }) => wants(name));
-    return {
-      bench: 'simulator',
-      metrics,
-      notes: [...verdictsOf(metrics, TARGETS), ...findings.flatMap(({ notes }) => notes)],
-    };
+    const { metrics, notes } = await measureParts(PARTS, context, wants);
+    return { bench: 'simulator', metrics, notes: [...verdictsOf(metrics, TARGETS), ...notes] };
   },
 };

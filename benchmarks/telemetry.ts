@@ -2,14 +2,13 @@
  * `gameday bench telemetry`: what metrics and traces cost the key-value store when it is as busy as it can be. Short turns cancel the
  * machine's noise. Two clusters of the same program differ too, for as long as they live: so each pair has new ones, and counts once.
  */
-import { rmSync } from 'node:fs';
+
 import { join } from 'node:path';
 import type { SystemManifest } from '../api/system.ts';
 import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';
-import { ProcessRegistry } from '../orchestrator/programs/process/registry.ts';
 import { systems } from '../services/index.ts';
 import { alone, beside, median } from './bench.ts';
-import { startCluster } from './start_cluster.ts';
+import { createRegistry, startCluster, startedWith } from './cluster.ts';
 import { type Target, verdictsOf } from './targets.ts';
 import { excess } from './telemetry/interval.ts';
 import { type Receiver, startReceiver } from './telemetry/receiver.ts';
@@ -68,24 +67,23 @@ async function measurePair(
   modes: readonly Mode[],
   seconds: number,
 ): Promise<Pair> {
-  const { directory, runId, signal } = context;
-  const registry = new ProcessRegistry({ file: join(directory, 'processes.json'), runId, runDirectory: directory });
+  const registry = createRegistry(context);
   const kv: SystemManifest = (await systems.kv!()).default;
   // A node's timers go on while it is paused. It is to export once in each second of its own turns.
   const exportDelay = { OTEL_BSP_SCHEDULE_DELAY: String(EXPORT_MS * modes.length) };
   const settings = {
-    off: { manifest: startedWith(kv, ['--import', join(import.meta.dirname, 'telemetry/no_metrics.ts')], {}) },
+    off: { manifest: startedWith(kv, ['--import', join(import.meta.dirname, 'telemetry/no_metrics.ts')]) },
     metrics: { manifest: kv },
     traces: { manifest: startedWith(kv, [], exportDelay), otlpEndpoint: receiver.endpoint, traceRatio: TRACE_RATIO },
   };
   const sides = new Map<Mode, Turns>();
   const start = async (mode: Mode) => {
-    const cluster = await startCluster(context, join(directory, mode), { registry, count: 3, ...settings[mode] });
-    sides.set(mode, new Turns(cluster, mode !== 'off'));
+    const running = await startCluster(context, { registry, count: 3, ...settings[mode] });
+    sides.set(mode, new Turns(running, mode !== 'off'));
   };
   const run = async (goesOn: (turn: number) => boolean): Promise<Pair> => {
     for (let turn = 0; goesOn(turn); turn += 1) {
-      signal.throwIfAborted();
+      context.signal.throwIfAborted();
       for (const mode of modes) await sides.get(mode)!.take();
     }
     return new Map([...sides].map(([mode, side]) => [mode, side.figures()]));
@@ -99,10 +97,7 @@ async function measurePair(
     requireSpans(receiver.takeCount(), sides.get('traces')?.writes ?? 0);
     return pair;
   } finally {
-    for (const [mode, side] of sides) {
-      await side.stop();
-      rmSync(join(directory, mode, 'nodes'), { recursive: true });
-    }
+    for (const side of sides.values()) await side.stop();
   }
 }
 
@@ -111,22 +106,6 @@ function requireSpans(spans: number, writes: number): void {
   const expected = Math.round(writes * TRACE_RATIO * SPANS_PER_TRACE_MIN);
   if (spans < expected * (2 / 3))
     throw new Error(`the nodes sent ${spans} spans: ${writes} writes make about ${expected}`);
-}
-
-function startedWith(
-  manifest: SystemManifest,
-  flags: readonly string[],
-  variables: Record<string, string>,
-): SystemManifest {
-  const start: SystemManifest['start'] = (node, plan) => {
-    const command = manifest.start!(node, plan);
-    return {
-      ...command,
-      arguments: [...flags, ...command.arguments],
-      environment: { ...command.environment, ...variables },
-    };
-  };
-  return { ...manifest, start };
 }
 
 function compared(mode: Mode, pairs: readonly Pair[]): Metric[] {

@@ -2,9 +2,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { BenchContext, Metric } from '../../orchestrator/model/benchmark.ts';
-import type { Findings } from '../bench.ts';
-import { alone, beside, median } from '../bench.ts';
-import { buildGoModule } from '../go_module.ts';
+import { alone, beside, type Findings, median } from '../bench.ts';
+import { buildGoModule } from '../build.ts';
 import { agreeRepeatedly, type Speed } from './in_process/agreement.ts';
 
 /** The network sizes, in nodes, at which agreement is measured. */

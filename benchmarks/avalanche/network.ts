@@ -1,10 +1,12 @@
 /** Real processes of QR-Avalanche under k6. */
+
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../../basics/until.ts';
-import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
+import type { RunningCluster } from '../cluster.ts';
 import { watchUsage } from '../kv/process_usage.ts';
 import { logTail, type Programs } from '../kv/programs.ts';
+import { parseCounter, pidsOf } from '../kv/sides.ts';
 
 export interface Load {
   readonly wait: 'accepted' | 'confirmed' | 'final';
@@ -31,24 +33,22 @@ type Summary = Readonly<Record<string, { readonly values: Readonly<Record<string
 const FINAL_TIMEOUT_MS = 120_000;
 
 export class Network {
-  readonly #cluster: ProcessCluster;
+  readonly #running: RunningCluster;
   readonly #programs: Programs;
-  readonly #directory: string;
   readonly #bodies: readonly string[];
   #sent = 0;
 
   /** @param bodies signed transactions, enough for all loads */
-  constructor(cluster: ProcessCluster, programs: Programs, directory: string, bodies: readonly string[]) {
-    this.#cluster = cluster;
+  constructor(running: RunningCluster, programs: Programs, bodies: readonly string[]) {
+    this.#running = running;
     this.#programs = programs;
-    this.#directory = directory;
     this.#bodies = bodies;
   }
 
   /** Rejects unless every transaction becomes final. */
   async measure(load: Load): Promise<Measured> {
     const begunMs = performance.now();
-    const usageSince = watchUsage(this.#cluster.nodes.map(({ pid }) => pid!));
+    const usageSince = watchUsage(pidsOf(this.#running));
     const summary = await this.#run(load);
     const seconds = (performance.now() - begunMs) / 1000;
     const usage = usageSince();
@@ -72,17 +72,15 @@ export class Network {
   /** Over all processes. @param series as it stands in the text of a scrape */
   async sum(series: string): Promise<number> {
     let sum = 0;
-    for (const { url } of this.#cluster.nodes) {
+    for (const url of this.#running.urls) {
       const text = await (await fetch(`${url}/metrics`)).text();
-      const line = text.split('\n').find((each) => each.startsWith(`${series} `));
-      if (line === undefined) throw new Error(`${url}/metrics has no ${series}`);
-      sum += Number.parseFloat(line.slice(series.length));
+      sum += parseCounter(text, series);
     }
     return sum;
   }
 
   async #run({ wait, rate, clients, warmUp, count }: Load): Promise<Summary> {
-    const file = (ending: string) => join(this.#directory, `k6-${this.#sent}.${ending}`);
+    const file = (ending: string) => join(this.#running.directory, `k6-${this.#sent}.${ending}`);
     const TRANSACTIONS = file('ndjson');
     const SUMMARY = file('json');
     const logFile = file('log');
@@ -93,7 +91,7 @@ export class Network {
     const environment = {
       TRANSACTIONS,
       SUMMARY,
-      TARGETS: this.#cluster.nodes.map(({ url }) => url).join(),
+      TARGETS: this.#running.urls.join(),
       WAIT: wait,
       RATE: String(rate),
       VUS: String(clients),

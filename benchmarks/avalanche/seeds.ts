@@ -2,8 +2,7 @@
 import { availableParallelism } from 'node:os';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { runFleet } from '../../simulator/fleet.ts';
-import type { Findings } from '../bench.ts';
-import { alone } from '../bench.ts';
+import { alone, type Findings } from '../bench.ts';
 
 export const SEED_METRICS = ['violations', 'seeds_seconds'];
 

@@ -1,8 +1,7 @@
 /** Latency, throughput and memory of 150 and 500 real nodes. */
 
 import type { BenchContext, Metric } from '../../orchestrator/model/benchmark.ts';
-import type { Findings } from '../bench.ts';
-import { alone } from '../bench.ts';
+import { alone, type Findings } from '../bench.ts';
 import type { Load } from './network.ts';
 import { onNetwork, sign } from './start.ts';
 

@@ -1,17 +1,15 @@
 /** Real nodes of QR-Avalanche for a measurement, and the transactions for them. */
+
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
-import { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 import { systems } from '../../services/index.ts';
 import { obtain } from '../../tools/obtain.ts';
+import { createRegistry, startCluster } from '../cluster.ts';
 import { profiled } from '../kv/profile.ts';
 import { Programs } from '../kv/programs.ts';
-import { startCluster } from '../start_cluster.ts';
 import { Network } from './network.ts';
-
-const STOP_MS = 10_000;
 
 const manifestOf = async (): Promise<SystemManifest> => (await systems.avalanche!()).default;
 
@@ -35,22 +33,17 @@ export async function onNetwork<T>(
   bodies: readonly string[],
   measure: (network: Network) => Promise<T>,
 ): Promise<T> {
-  const { root, runId, signal, settings } = context;
+  const { root, signal, settings } = context;
   const nodes = processes * hostNodes;
   const system = await manifestOf();
-  const directory = join(context.directory, `nodes-${nodes}-in-${processes}`);
-  const registry = new ProcessRegistry({
-    file: join(context.directory, 'processes.json'),
-    runId,
-    runDirectory: context.directory,
-  });
+  const registry = createRegistry(context);
   const programs = new Programs({ k6: (await obtain(['k6'], { signal })).get('k6')!.path, root, registry, signal });
   const manifest = settings.profile === undefined ? system : profiled(system, `${settings.profile}-${nodes}`);
-  const cluster = await startCluster(context, directory, { registry, manifest, count: processes, hostNodes });
+  const running = await startCluster(context, { registry, manifest, count: processes, hostNodes });
   try {
-    return await measure(new Network(cluster, programs, directory, bodies));
+    return await measure(new Network(running, programs, bodies));
   } finally {
-    await cluster.stop(STOP_MS);
-    await rm(join(directory, 'nodes'), { recursive: true });
+    await running[Symbol.asyncDispose]();
+    await rm(join(running.directory, 'nodes'), { recursive: true });
   }
 }

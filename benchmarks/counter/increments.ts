@@ -1,8 +1,8 @@
 /** Durable increments at one of three nodes, next to those of JetStream's own counters on the same server. */
 
-import { beside, type Findings, median } from '../bench.ts';
+import { beside, type Findings, inTurns, median, quantile } from '../bench.ts';
 import { OwnCounters } from './in_process/own_counters.ts';
-import { operationsPerSecond, ratesInTurns } from './in_process/rates.ts';
+import { operationsPerSecond } from './in_process/rates.ts';
 import type { Nodes } from './in_process/stream.ts';
 import type { CounterPlan } from './plan.ts';
 
@@ -10,8 +10,9 @@ export const ONE_BY_ONE = 'durable_increments_one_by_one_per_second';
 export const MANY_AT_ONCE = 'durable_increments_per_second';
 
 const OWN = "JetStream's counters";
-/** On either side. */
+/** The number of clients on either side. */
 const CLIENTS = 1000;
+/** The speed of a disk changes within seconds, and short turns give all sides the same of it. */
 const TURN_SECONDS = 0.05;
 
 export async function measureOneByOne(plan: CounterPlan, nodes: Nodes, server: string): Promise<Findings> {
@@ -19,14 +20,18 @@ export async function measureOneByOne(plan: CounterPlan, nodes: Nodes, server: s
   context.onProgress('durable increments, one by one');
   await using own = await OwnCounters.open(server, 'own');
   const sides = [() => nodes.increment(), () => own.increment(), () => own.incrementByLibrary()];
-  const take = (rounds: number) => ratesInTurns(sides, { rounds, seconds: TURN_SECONDS, signal: context.signal });
+  const take = (rounds: number) =>
+    inTurns(sides, rounds, (step) => {
+      context.signal.throwIfAborted();
+      return operationsPerSecond(TURN_SECONDS, 1, step);
+    });
   const rounds = Math.ceil(seconds / TURN_SECONDS);
   // These warm up.
   await take(rounds);
   const [ours = [], theirs = [], byLibrary = []] = await take(pairs * rounds);
   const metric = beside(ONE_BY_ONE, median(ours), 'increments/s', OWN, median(theirs));
   const ratios = ours.map((rate, round) => rate / theirs[round]!).sort((a, b) => a - b);
-  const middleHalf = [0.25, 0.75].map((share) => ratios[Math.floor(share * ratios.length)]!.toFixed(2)).join(' to ');
+  const middleHalf = [0.25, 0.75].map((share) => quantile(ratios, share).toFixed(2)).join(' to ');
   return {
     metrics: [metric],
     notes: [

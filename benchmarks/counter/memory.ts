@@ -2,9 +2,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { Metric } from '../../orchestrator/model/benchmark.ts';
-import type { Findings } from '../bench.ts';
-import { alone, beside, median } from '../bench.ts';
-import { buildCargoProject } from '../cargo_project.ts';
+import { alone, beside, type Findings, median } from '../bench.ts';
+import { buildCargoProject } from '../build.ts';
 import { incrementsPerSecond, mergesPerSecond, serialise, syncSeconds } from './in_process/core.ts';
 import type { CounterPlan } from './plan.ts';
 

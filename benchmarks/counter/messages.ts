@@ -1,12 +1,10 @@
 /** Messages and durable increments, from one process to one NATS server. */
 
 import type { Metric } from '../../orchestrator/model/benchmark.ts';
-import type { Findings } from '../bench.ts';
-import { alone, beside } from '../bench.ts';
+import { alone, beside, type Findings } from '../bench.ts';
 import { messageLatencies, Nodes, type Quantiles } from './in_process/stream.ts';
 import { MANY_AT_ONCE, measureManyAtOnce, measureOneByOne, ONE_BY_ONE } from './increments.ts';
-import type { CounterPlan } from './plan.ts';
-import { Server } from './server.ts';
+import { type CounterPlan, startServer } from './plan.ts';
 
 const WAYS = ['core_publish', 'core_publish_flush', 'jetstream_acknowledgement'] as const;
 const QUANTILES = ['p50', 'p95', 'p99'] as const;
@@ -19,7 +17,7 @@ const CONVERGENCES = 3000;
 
 export async function measureMessages(plan: CounterPlan): Promise<Findings> {
   const { context, wants } = plan;
-  await using server = await Server.start(plan);
+  await using server = await startServer(plan);
   const metrics: Metric[] = [];
   if (LATENCIES.some(wants)) {
     context.onProgress('how long a message takes');
@@ -45,7 +43,7 @@ export async function measureMessages(plan: CounterPlan): Promise<Findings> {
     );
   }
   return {
-    metrics: metrics.filter(({ name }) => wants(name) || name.startsWith('convergence_')),
+    metrics,
     notes: [
       'core publish: handed to the client; with flush: the server has it; acknowledgement: on its disk. The reference values are of core publishes',
       ...increments.flatMap(({ notes }) => notes),

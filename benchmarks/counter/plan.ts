@@ -1,18 +1,17 @@
 /** The input of every part of `gameday bench counter`. */
-import type { SystemManifest } from '../../api/system.ts';
-import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
-import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
+import { startCluster } from '../cluster.ts';
 import type { Programs } from '../kv/programs.ts';
+import type { Plan } from '../plan.ts';
 
-export interface CounterPlan {
-  readonly context: BenchContext;
-  readonly registry: ProcessRegistry;
+export interface CounterPlan extends Plan {
   readonly programs: Programs;
-  readonly manifest: SystemManifest;
   /** For `ClusterPlan.tools`. */
   readonly tools: Readonly<Record<string, string>>;
-  readonly pairs: number;
-  /** Length of one measurement. */
-  readonly seconds: number;
-  wants(metric: string): boolean;
+}
+
+/** Starts a NATS server, to whose `address` clients connect, and one counter node, which is idle unless it is asked. */
+export async function startServer({ context, registry, manifest, tools }: CounterPlan) {
+  const running = await startCluster(context, { registry, manifest, tools, count: 1 });
+  const { host, ports } = running.cluster.backing[0]!.place;
+  return { ...running, address: `${host}:${ports.client}` };
 }

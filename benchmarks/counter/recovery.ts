@@ -1,10 +1,8 @@
 /** A node that was killed, and missed a million increments. */
 import { until } from '../../basics/until.ts';
-import type { Findings } from '../bench.ts';
-import { alone, median } from '../bench.ts';
+import { alone, type Findings, median } from '../bench.ts';
 import { publishDeltas } from './in_process/stream.ts';
-import type { CounterPlan } from './plan.ts';
-import { Server } from './server.ts';
+import { type CounterPlan, startServer } from './plan.ts';
 
 export const RECOVERY_METRICS = ['catch_up_seconds'];
 
@@ -16,7 +14,7 @@ const STARTS = 3;
 
 export async function measureRecovery(plan: CounterPlan): Promise<Findings> {
   const { context } = plan;
-  await using server = await Server.start(plan);
+  await using server = await startServer(plan);
   const [node] = server.cluster.nodes;
   await node!.kill();
   context.onProgress(`${DELTAS} deltas while the node is down`);

@@ -1,8 +1,6 @@
 /** When elements arrive at the nodes. All sides are timed by `stopwatch.ts`, on the clock that times the clients. */
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SystemManifest } from '../../api/system.ts';
-import { MODULE_ENDING } from '../../basics/installation.ts';
 
 /** The diagnostics channel on which a node of the graph names each change that it shows. The peers' nodes do the same. */
 export const CHANGES_CHANNEL = 'gameday:graph:change';
@@ -20,17 +18,6 @@ export function machineSeconds(): number {
 /** The number with which the id of an element ends. */
 export function numberOf(id: string): number {
   return Number(id.slice(id.lastIndexOf('-') + 1));
-}
-
-/** The same system, with a stopwatch in each node. @param directory a new one, for what they note */
-export function withStopwatches(manifest: SystemManifest, directory: string): SystemManifest {
-  mkdirSync(directory, { recursive: true });
-  const stopwatch = new URL(`./stopwatch${MODULE_ENDING}?${encodeURIComponent(directory)}`, import.meta.url);
-  const start: typeof manifest.start = (...place) => {
-    const command = manifest.start!(...place);
-    return { ...command, arguments: [`--import=${stopwatch}`, ...command.arguments] };
-  };
-  return { ...manifest, start };
 }
 
 /**

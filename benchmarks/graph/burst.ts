@@ -1,9 +1,9 @@
 /** How soon all nodes have many elements that were written at once. */
 import { messageOf } from '../../basics/message_of.ts';
 import { type Findings, median } from '../bench.ts';
-import type { GraphPlan } from './plan.ts';
-import { Side } from './side.ts';
-import { compared, inTurns, manifestOf, metricNames, type SideName, sidesFor, TITLES } from './turns.ts';
+import type { Plan } from '../plan.ts';
+import { startSide } from './side.ts';
+import { compared, manifestOf, metricNames, type SideName, sidesFor, TITLES, takeTurns } from './turns.ts';
 
 const FIGURE = 'burst_seconds';
 export const BURST_METRICS = metricNames(FIGURE);
@@ -12,8 +12,8 @@ const WARM_UP_PER_SECOND = 500;
 const BURST = 10_000;
 const CLIENTS = 64;
 
-async function measure(plan: GraphPlan, name: SideName): Promise<number> {
-  await using side = await Side.start(plan, manifestOf(plan, name));
+async function measure(plan: Plan, name: SideName): Promise<number> {
+  await using side = await startSide(plan, manifestOf(plan, name));
   const { writers } = side;
   await writers.atRate(WARM_UP_PER_SECOND, plan.seconds, plan.context.signal);
   await writers.untilEverywhere();
@@ -23,17 +23,17 @@ async function measure(plan: GraphPlan, name: SideName): Promise<number> {
   return (performance.now() - begin) / 1000;
 }
 
-export async function measureBurst(plan: GraphPlan): Promise<Findings> {
+export async function measureBurst(plan: Plan): Promise<Findings> {
   const turns = new Map<SideName, number[]>();
   const notes: string[] = [];
-  for (const side of inTurns(plan, sidesFor(plan, [FIGURE]))) {
+  await takeTurns(plan, sidesFor(plan, [FIGURE]), async (side) => {
     try {
       turns.set(side, [...(turns.get(side) ?? []), await measure(plan, side)]);
     } catch (error) {
       if (side === 'graph' || plan.context.signal.aborted) throw error;
       notes.push(`${TITLES[side]} did not come to the end of a burst: ${messageOf(error)}`);
     }
-  }
+  });
   return {
     metrics: compared(FIGURE, new Map([...turns].map(([side, seconds]) => [side, median(seconds)]))),
     notes: [

@@ -1,9 +1,9 @@
 /** Whether changes without end take memory without end, once the history is full. */
 
-import type { Findings } from '../bench.ts';
-import { alone } from '../bench.ts';
-import type { GraphPlan } from './plan.ts';
-import { Side } from './side.ts';
+import { alone, type Findings } from '../bench.ts';
+import { startedWith } from '../cluster.ts';
+import type { Plan } from '../plan.ts';
+import { startSide } from './side.ts';
 
 export const MEMORY_METRICS = ['heap_full_history_bytes', 'heap_growth_ratio'];
 
@@ -15,16 +15,12 @@ const HEAP_MB_MAX = 48;
 const CLIENTS = 32;
 const LOOKS = 20;
 
-export async function measureMemory(plan: GraphPlan): Promise<Findings> {
+export async function measureMemory(plan: Plan): Promise<Findings> {
   const { context, manifest } = plan;
-  const start: typeof manifest.start = (...place) => {
-    const command = manifest.start!(...place);
-    return { ...command, arguments: [`--max-old-space-size=${HEAP_MB_MAX}`, ...command.arguments] };
-  };
-  await using side = await Side.start(plan, { ...manifest, start });
-  const { writers, cluster } = side;
+  await using side = await startSide(plan, startedWith(manifest, [`--max-old-space-size=${HEAP_MB_MAX}`]));
+  const { writers, urls } = side;
   await writers.burst(ELEMENTS, 1);
-  const ids = await idsOf(cluster.nodes[0]!.url);
+  const ids = await idsOf(urls[0]!);
   let changes = 0;
   const change = async (count: number) => {
     const last = changes + count;
@@ -42,7 +38,7 @@ export async function measureMemory(plan: GraphPlan): Promise<Findings> {
     const heaps: number[] = [];
     for (let look = 0; look < LOOKS; look++) {
       await change(count / LOOKS);
-      heaps.push(await heapOf(cluster.nodes[0]!.url));
+      heaps.push(await heapOf(urls[0]!));
     }
     return Math.min(...heaps.slice(LOOKS / 2));
   };

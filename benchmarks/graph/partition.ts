@@ -1,10 +1,9 @@
 /** Two sides that are written to while they do not hear of each other, and how long they take to be one again. */
 import { connect as connectTo, createServer, type Server, type Socket } from 'node:net';
 import { until } from '../../basics/until.ts';
-import type { Findings } from '../bench.ts';
-import { alone } from '../bench.ts';
-import type { GraphPlan } from './plan.ts';
-import { Side } from './side.ts';
+import { alone, type Findings } from '../bench.ts';
+import type { Plan } from '../plan.ts';
+import { startSide } from './side.ts';
 
 export const PARTITION_METRICS = ['partition_healed_seconds'];
 
@@ -59,11 +58,11 @@ class Gate {
   }
 }
 
-export async function measurePartition(plan: GraphPlan): Promise<Findings> {
+export async function measurePartition(plan: Plan): Promise<Findings> {
   const { context, manifest } = plan;
   const gate = new Gate();
   try {
-    await using side = await Side.start(plan, manifest, {
+    await using side = await startSide(plan, manifest, {
       openLinks: async (ways) => {
         const way = ways.find(({ from, to }) => from === 2 && to === 3)!;
         return [{ from: 2, to: 3, host: HOST, port: await gate.open(way.address) }];
@@ -80,7 +79,7 @@ export async function measurePartition(plan: GraphPlan): Promise<Findings> {
     gate.heal();
     const begin = performance.now();
     const digests = async () => {
-      const answers = side.cluster.nodes.map(async ({ url }) => (await fetch(`${url}/status`)).json());
+      const answers = side.urls.map(async (url) => (await fetch(`${url}/status`)).json());
       const statuses = (await Promise.all(answers)) as { stats: { nodes: number }; operations: { digest: string } }[];
       return statuses.every(
         ({ stats, operations }) => stats.nodes >= 2 * WRITES && operations.digest === statuses[0]!.operations.digest,

@@ -1,11 +1,15 @@
 /** How soon the other nodes have what one has written, at a steady rate. */
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { SystemManifest } from '../../api/system.ts';
+import { MODULE_ENDING } from '../../basics/installation.ts';
 import { messageOf } from '../../basics/message_of.ts';
-import type { Findings } from '../bench.ts';
-import { latenciesIn, withStopwatches } from './arrivals.ts';
-import type { GraphPlan } from './plan.ts';
-import { NODES, Side } from './side.ts';
-import { compared, inTurns, manifestOf, metricNames, type SideName, sidesFor, TITLES } from './turns.ts';
+import { type Findings, quantile } from '../bench.ts';
+import { startedWith } from '../cluster.ts';
+import type { Plan } from '../plan.ts';
+import { latenciesIn } from './arrivals.ts';
+import { NODES, type Side, startSide } from './side.ts';
+import { compared, manifestOf, metricNames, type SideName, sidesFor, TITLES, takeTurns } from './turns.ts';
 
 /** The share of all times that is below each figure. */
 const SHARES = { sync_p50_seconds: 0.5, sync_p99_seconds: 0.99 } as const;
@@ -17,7 +21,7 @@ const WARM_UP = { elementsPerSecond: 2500, clients: 3 } as const;
 /** Each turn begins with this much load that is not timed. */
 const LEAD_SECONDS = 0.5;
 
-export async function measureSync(plan: GraphPlan): Promise<Findings> {
+export async function measureSync(plan: Plan): Promise<Findings> {
   const sides = sidesFor(plan, Object.keys(SHARES));
   const notes: string[] = [];
   const leaveOut = (side: SideName, error: unknown) => {
@@ -43,7 +47,7 @@ export async function measureSync(plan: GraphPlan): Promise<Findings> {
  * @returns of each side that came to its end: when the timed elements were sent, by their numbers
  */
 async function load(
-  plan: GraphPlan,
+  plan: Plan,
   names: readonly SideName[],
   leaveOut: (side: SideName, error: unknown) => void,
 ): Promise<Map<SideName, Map<number, number>>> {
@@ -55,34 +59,37 @@ async function load(
   };
   const warmUp = async (name: SideName) => {
     plan.context.onProgress(`${TITLES[name]}, warming up`);
-    const side = await Side.start(plan, withStopwatches(manifestOf(plan, name), arrivalsOf(plan, name)));
+    const side = await startSide(plan, withStopwatches(manifestOf(plan, name), arrivalsOf(plan, name)));
     sides.set(name, side);
     await side.writers.burst(WARM_UP.elementsPerSecond * plan.seconds, WARM_UP.clients);
     await side.writers.untilEverywhere();
   };
   try {
     for (const name of names) await warmUp(name).catch(failed(name));
-    for (const name of inTurns(plan, names)) {
+    await takeTurns(plan, names, async (name) => {
       if (sent.has(name)) await takeTurn(plan, sides.get(name)!, sent.get(name)!).catch(failed(name));
-    }
+    });
   } finally {
     await Promise.all([...sides.values()].map((side) => side[Symbol.asyncDispose]()));
   }
   return sent;
 }
 
-async function takeTurn({ context, seconds }: GraphPlan, { writers }: Side, sent: Map<number, number>): Promise<void> {
+async function takeTurn({ context, seconds }: Plan, { writers }: Side, sent: Map<number, number>): Promise<void> {
   await writers.atRate(PER_SECOND, LEAD_SECONDS, context.signal);
   for (const [number, time] of await writers.atRate(PER_SECOND, seconds, context.signal)) sent.set(number, time);
   await writers.untilEverywhere();
 }
 
-function arrivalsOf({ context }: GraphPlan, side: SideName): string {
+function arrivalsOf({ context }: Plan, side: SideName): string {
   return join(context.directory, `arrivals-${side}`);
 }
 
-function quantile(ascending: readonly number[], share: number): number {
-  return ascending[Math.min(ascending.length - 1, Math.floor(share * ascending.length))]!;
+/** Returns the same system, with a stopwatch in each node that writes into this new directory. */
+function withStopwatches(manifest: SystemManifest, directory: string): SystemManifest {
+  mkdirSync(directory, { recursive: true });
+  const stopwatch = new URL(`./stopwatch${MODULE_ENDING}?${encodeURIComponent(directory)}`, import.meta.url);
+  return startedWith(manifest, [`--import=${stopwatch}`]);
 }
 
 function distribution(side: SideName, latencies: readonly number[]): string {
@@ -92,7 +99,7 @@ function distribution(side: SideName, latencies: readonly number[]): string {
   return `sync of ${TITLES[side]}, in ms: ${figures.join(', ')}`;
 }
 
-function method({ pairs, seconds }: GraphPlan): string[] {
+function method({ pairs, seconds }: Plan): string[] {
   const warmUp = (WARM_UP.elementsPerSecond * seconds).toLocaleString('en');
   return [
     `sync: ${PER_SECOND} elements a second over three nodes and their server, from a client's HTTP request to one node until another shows the element, on the machine's monotonic clock`,

@@ -1,9 +1,9 @@
 /** The sides that `gameday bench graph` compares, their order, and the metrics that put them beside each other. */
 import type { SystemManifest } from '../../api/system.ts';
 import type { Metric } from '../../orchestrator/model/benchmark.ts';
-import { alone, beside } from '../bench.ts';
+import { alone, beside, inTurns } from '../bench.ts';
+import type { Plan } from '../plan.ts';
 import { type Peer, peerManifest } from './peers.ts';
-import type { GraphPlan } from './plan.ts';
 
 export type SideName = 'graph' | Peer;
 
@@ -26,24 +26,26 @@ export function metricNames(figure: string): string[] {
 }
 
 /** The graph, and the peers that the wanted metrics of these figures need. */
-export function sidesFor({ context }: GraphPlan, figures: readonly string[]): readonly SideName[] {
-  const isWanted = (ending: string) =>
-    figures.some((figure) => context.settings.only?.includes(figure + ending) ?? true);
+export function sidesFor({ wants }: Plan, figures: readonly string[]): readonly SideName[] {
+  const isWanted = (ending: string) => figures.some((figure) => wants(figure + ending));
   return ['graph', ...Object.entries(PEERS_BY_ENDING).flatMap(([ending, peers]) => (isWanted(ending) ? peers : []))];
 }
 
-export function manifestOf({ manifest }: GraphPlan, side: SideName): SystemManifest {
+export function manifestOf({ manifest }: Plan, side: SideName): SystemManifest {
   return side === 'graph' ? manifest : peerManifest(side);
 }
 
-/** Each side as often as there are pairs: forwards, backwards, and so on. */
-export function* inTurns({ context, pairs }: GraphPlan, sides: readonly SideName[]): Generator<SideName> {
-  for (let pair = 0; pair < pairs; pair++)
-    for (const side of pair % 2 === 0 ? sides : sides.toReversed()) {
-      context.signal.throwIfAborted();
-      context.onProgress(`${TITLES[side]}, ${pair + 1} of ${pairs}`);
-      yield side;
-    }
+/** Gives each side as many turns as there are pairs. */
+export function takeTurns(
+  { context, pairs }: Plan,
+  sides: readonly SideName[],
+  take: (side: SideName) => Promise<void>,
+) {
+  return inTurns(sides, pairs, (side, pair) => {
+    context.signal.throwIfAborted();
+    context.onProgress(`${TITLES[side]}, ${pair + 1} of ${pairs}`);
+    return take(side);
+  });
 }
 
 /** @param seconds the figure of each side that came to its end */

@@ -11,20 +11,17 @@ export class Writers implements AsyncDisposable {
   readonly #dispatcher = new Agent({ connections: CONNECTIONS });
   /** For questions, so that the connections of the changes stay on a node's fast path. */
   readonly #onlooker = new Agent();
-  readonly #prefix: string;
   #count = 0;
 
-  /** @param prefix of all ids, which nobody else uses */
-  constructor(urls: readonly string[], prefix: string) {
+  constructor(urls: readonly string[]) {
     this.#urls = urls;
-    this.#prefix = prefix;
   }
 
   /** @param at index of the node; in turn when absent */
   async create(at?: number): Promise<void> {
     const number = this.#count++;
     const url = this.#urls[at ?? number % this.#urls.length]!;
-    const body = { id: `${this.#prefix}${number}`, type: 'item', properties: { name: 'an element', number } };
+    const body = { id: `item-${number}`, type: 'item', properties: { name: 'an element', number } };
     await this.#ask('POST', `${url}/nodes`, body);
   }
 

@@ -1,7 +1,6 @@
 /** How each side is written to over HTTP by the benchmark itself, where k6 is too slow. */
 
-export const SIDES = ['kv', 'etcd'] as const;
-export type SideName = (typeof SIDES)[number];
+export type SideName = 'kv' | 'etcd';
 /** `bare` is no store: it answers at once (limits.ts). */
 export type NodesName = SideName | 'bare';
 

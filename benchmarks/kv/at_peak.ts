@@ -1,11 +1,10 @@
 /** Both sides at the rate that is the most etcd can do: an open model, whose clients do not wait for the system. */
 
-import type { Findings } from '../bench.ts';
-import { beside } from '../bench.ts';
+import { beside, type Findings, medianOf } from '../bench.ts';
 import { warmUp } from './closed_loop.ts';
 import { type Measured, measureLoad } from './load.ts';
-import { inPairs, medianOf } from './pairs.ts';
-import type { Plan } from './plan.ts';
+import type { KvPlan } from './plan.ts';
+import { inPairs, prefill } from './sides.ts';
 
 export const AT_PEAK_METRICS: readonly string[] = ['write_p99_seconds'];
 
@@ -15,11 +14,11 @@ const CLIENTS_MAX = 200;
 const ENTRIES = 10;
 
 /** @param etcdPeak writes per second */
-export async function measureAtPeak(plan: Plan, etcdPeak: number): Promise<Findings> {
+export async function measureAtPeak(plan: KvPlan, etcdPeak: number): Promise<Findings> {
   const rate = Math.floor(etcdPeak);
   const series = await inPairs(plan.pairs, async (name, pair) => {
     await using side = await plan.start(name);
-    const keysFile = await side.prefill(ENTRIES, plan.context.signal);
+    const keysFile = await prefill(side, ENTRIES, plan.context.signal);
     await warmUp(side, 'write', keysFile, plan, 'start');
     const load = { operation: 'write', clients: CLIENTS_MAX, seconds: plan.seconds, rate, keysFile } as const;
     const measured = await measureLoad(side, load, plan.programs);

@@ -1,9 +1,10 @@
 /** The store beside etcd at its best: both are loaded by one program in Go, and etcd is asked by gRPC. */
-import type { Findings } from '../bench.ts';
-import { buildGoClient, measureGoLoad, NO_GO } from './go_load.ts';
+import { type Findings, merged } from '../bench.ts';
+import { buildGoModule } from '../build.ts';
+import { measureGoLoad, NO_GO } from './go_load.ts';
 import { disturbance, notesOf } from './notes.ts';
-import { inPairs } from './pairs.ts';
-import type { Plan } from './plan.ts';
+import type { KvPlan } from './plan.ts';
+import { inPairs, prefill } from './sides.ts';
 import { CLIENTS, compared, ENTRIES, WORKLOADS, type WorkloadName } from './workloads.ts';
 
 export const BESIDE_GRPC_METRICS: readonly string[] = Object.values(WORKLOADS).flatMap(({ besideGrpc }) =>
@@ -14,27 +15,27 @@ const PEER = 'etcd by gRPC';
 /** As a multiple of the measured time. V8 is still compiling after ten seconds of load. */
 const WARM_UP = 4;
 
-export async function measureBesideGrpc(plan: Plan): Promise<Findings> {
-  const client = await buildGoClient();
+export async function measureBesideGrpc(plan: KvPlan): Promise<Findings> {
+  const client = await buildGoModule('kv_client');
   if (client === null) return { metrics: [], notes: [`nothing was measured beside gRPC: ${NO_GO}`] };
   const findings: Findings[] = [];
   for (const name of Object.keys(WORKLOADS) as WorkloadName[]) {
     const isWanted = WORKLOADS[name].besideGrpc.some(({ metric }) => plan.wants(metric));
     if (isWanted) findings.push(await measureWorkload(name, client, plan));
   }
-  return { metrics: findings.flatMap(({ metrics }) => metrics), notes: findings.flatMap(({ notes }) => notes) };
+  return merged(findings);
 }
 
 /** Both clusters run all the time, so that their turns are seconds apart. */
-async function measureWorkload(name: WorkloadName, client: string, plan: Plan): Promise<Findings> {
+async function measureWorkload(name: WorkloadName, client: string, plan: KvPlan): Promise<Findings> {
   const { operation, clients, besideGrpc } = WORKLOADS[name];
   const { context, programs, seconds } = plan;
   await using kv = await plan.start('kv');
   await using etcd = await plan.start('etcd');
   const sides = { kv, etcd };
   const keysFiles = {
-    kv: await kv.prefill(ENTRIES, context.signal),
-    etcd: await etcd.prefill(ENTRIES, context.signal),
+    kv: await prefill(kv, ENTRIES, context.signal),
+    etcd: await prefill(etcd, ENTRIES, context.signal),
   };
   const measure = (side: keyof typeof sides, load: { clients: number; seconds: number }) =>
     measureGoLoad(client, sides[side], { ...load, operation, keysFile: keysFiles[side] }, programs);

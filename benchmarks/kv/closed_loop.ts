@@ -1,10 +1,9 @@
 /** k6's users, with one request under way each: what the sides can do at most, beside each other, and how fast they answer one alone. */
-import type { Findings } from '../bench.ts';
+import { type Findings, medianOf } from '../bench.ts';
 import { type Load, type Measured, measureLoad } from './load.ts';
 import { disturbance, notesOf } from './notes.ts';
-import { inPairs, medianOf } from './pairs.ts';
-import type { Plan } from './plan.ts';
-import type { Side } from './sides.ts';
+import type { KvPlan } from './plan.ts';
+import { inPairs, prefill, type Side } from './sides.ts';
 import { CLIENTS, compared, ENTRIES, WORKLOADS, type WorkloadName } from './workloads.ts';
 
 export const CLOSED_LOOP_METRICS: readonly string[] = Object.values(WORKLOADS).flatMap(({ figures }) =>
@@ -25,7 +24,7 @@ export interface ClosedLoop extends Findings {
 type ByWorkload = Readonly<Partial<Record<WorkloadName, Measured>>>;
 
 /** @param needsPeak whether etcd's peak is needed, whatever was asked for */
-export async function measureClosedLoop(plan: Plan, needsPeak: boolean): Promise<ClosedLoop> {
+export async function measureClosedLoop(plan: KvPlan, needsPeak: boolean): Promise<ClosedLoop> {
   const all = Object.keys(WORKLOADS) as WorkloadName[];
   const names = all.filter(
     (name) => WORKLOADS[name].figures.some(({ metric }) => plan.wants(metric)) || (name === 'writes' && needsPeak),
@@ -33,7 +32,7 @@ export async function measureClosedLoop(plan: Plan, needsPeak: boolean): Promise
   if (names.length === 0) return { metrics: [], notes: [], etcdPeak: undefined };
   const visits = await inPairs(plan.pairs, async (name, pair) => {
     await using side = await plan.start(name);
-    const keysFile = await side.prefill(ENTRIES, plan.context.signal);
+    const keysFile = await prefill(side, ENTRIES, plan.context.signal);
     const measured = await measureSide(side, names, keysFile, plan);
     plan.context.onProgress(`pair ${pair + 1} of ${plan.pairs}, ${name}: ${inWords(measured)}`);
     return measured;
@@ -57,7 +56,7 @@ async function measureSide(
   side: Side,
   names: readonly WorkloadName[],
   keysFile: string,
-  plan: Plan,
+  plan: KvPlan,
 ): Promise<ByWorkload> {
   const warm = new Set<Load['operation']>();
   const measured: Partial<Record<WorkloadName, Measured>> = {};
@@ -74,7 +73,7 @@ export async function warmUp(
   side: Side,
   operation: Load['operation'],
   keysFile: string,
-  { seconds, programs }: Plan,
+  { seconds, programs }: KvPlan,
   after: keyof typeof WARM_UP,
 ): Promise<void> {
   const load = { operation, clients: CLIENTS, seconds: WARM_UP[after] * seconds, keysFile };

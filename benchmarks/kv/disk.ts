@@ -1,9 +1,9 @@
 /** Measures how long the disk takes to make one log record durable. */
+
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Findings } from '../bench.ts';
-import { alone, median } from '../bench.ts';
-import type { Plan } from './plan.ts';
+import { alone, type Findings, median } from '../bench.ts';
+import type { KvPlan } from './plan.ts';
 
 export const DISK_METRICS: readonly string[] = ['fsync_seconds'];
 
@@ -12,7 +12,7 @@ const RECORDS = 1_000;
 const RECORD_BYTES = 400;
 
 /** Appends records to a file, one after the other, each with its own fdatasync, as a log with one client does. */
-export async function measureDisk({ context }: Plan): Promise<Findings> {
+export async function measureDisk({ context }: KvPlan): Promise<Findings> {
   const record = Buffer.alloc(RECORD_BYTES, 'x');
   const seconds: number[] = [];
   const file = await open(join(context.directory, 'fsync'), 'w');

@@ -1,10 +1,9 @@
 /** One measurement under the load of `benchmarks/kv_client`: Go's HTTP client for the store, and etcd's own library for etcd. */
+
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { buildGoModule } from '../go_module.ts';
-import type { Load, LoadResult, Measured } from './load.ts';
-import { watchUsage } from './process_usage.ts';
+import { type ClientResult, type Load, type LoadResult, type Measured, withUsage } from './load.ts';
 import { logTail, type Programs } from './programs.ts';
 import type { Side } from './sides.ts';
 
@@ -13,17 +12,9 @@ const WARM_UP_SECONDS = 0.5;
 
 export const NO_GO = 'the light client is built with Go, and Go is not on the PATH';
 
-/** Null where there is no Go. */
-export function buildGoClient(): Promise<string | null> {
-  return buildGoModule('kv_client');
-}
-
-export async function measureGoLoad(binary: string, side: Side, load: Load, programs: Programs): Promise<Measured> {
+export function measureGoLoad(binary: string, side: Side, load: Load, programs: Programs): Promise<Measured> {
   const run = randomBytes(4).toString('hex');
   const logFile = join(side.directory, `client-${run}.log`);
-  const fsyncsBefore = await side.fsyncs(programs.signal);
-  const usageSince = watchUsage(side.pids);
-  const begin = performance.now();
   const flags = {
     api: side.api.name,
     endpoints: side.urls.map((url) => new URL(url).host).join(','),
@@ -35,19 +26,12 @@ export async function measureGoLoad(binary: string, side: Side, load: Load, prog
     'warm-up': `${WARM_UP_SECONDS}s`,
   };
   const words = Object.entries(flags).flatMap(([name, value]) => [`-${name}`, String(value)]);
-  await programs.run({ name: 'client', command: binary, arguments: words, environment: {}, logFile });
-  const usage = usageSince();
-  const seconds = (performance.now() - begin) / 1000;
-  const fsyncs = (await side.fsyncs(programs.signal)) - fsyncsBefore;
-  const { share, ...result } = parseGoResult(readFileSync(logFile, 'utf8'));
-  if (result.failures > 0) throw new Error(`${side.name}: ${result.failures} operations failed:\n${logTail(logFile)}`);
-  // CPU usage and fsyncs include the warm-up, so scale them by the share of operations that were measured.
-  return {
-    ...result,
-    seconds,
-    fsyncs: fsyncs * share,
-    usage: { ...usage, nodes: usage.nodes * share, client: usage.client * share },
-  };
+  return withUsage(side, programs.signal, async () => {
+    await programs.run({ name: 'client', command: binary, arguments: words, environment: {}, logFile });
+    const result = parseGoResult(readFileSync(logFile, 'utf8'));
+    if (result.failures === 0) return result;
+    throw new Error(`${side.name}: ${result.failures} operations failed:\n${logTail(logFile)}`);
+  });
 }
 
 interface Printed extends Omit<LoadResult, 'dropped' | 'perSecond'> {
@@ -55,11 +39,8 @@ interface Printed extends Omit<LoadResult, 'dropped' | 'perSecond'> {
   readonly warmUpOperations: number;
 }
 
-/**
- * @param log whose last line is the client's result
- * @returns also the share of all operations that were measured
- */
-export function parseGoResult(log: string): LoadResult & { readonly share: number } {
+/** @param log whose last line is the client's result */
+export function parseGoResult(log: string): ClientResult {
   const { seconds, warmUpOperations, ...result } = JSON.parse(log.trimEnd().split('\n').at(-1)!) as Printed;
   const { operations } = result;
   const share = operations / (operations + warmUpOperations);

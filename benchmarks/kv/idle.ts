@@ -1,11 +1,11 @@
 /** Measures the CPU usage of a node that gets no requests. */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Metric } from '../../orchestrator/model/benchmark.ts';
-import type { Findings } from '../bench.ts';
-import { beside } from '../bench.ts';
-import type { Plan } from './plan.ts';
+import { beside, type Findings } from '../bench.ts';
+import type { KvPlan } from './plan.ts';
 import { cpuSecondsOf, usageIsKnown } from './process_usage.ts';
-import type { Side } from './sides.ts';
+import { pidsOf, prefill, type Side } from './sides.ts';
 import { ENTRIES } from './workloads.ts';
 
 export const IDLE_METRICS: readonly string[] = ['idle_cpu_cores'];
@@ -16,14 +16,14 @@ export const IDLE_METRICS: readonly string[] = ['idle_cpu_cores'];
  */
 const IDLE_SECONDS = 60;
 
-export async function measureIdle(plan: Plan): Promise<Findings> {
+export async function measureIdle(plan: KvPlan): Promise<Findings> {
   if (!usageIsKnown) return { metrics: [], notes: ['idle_cpu_cores was not measured: it is read from /proc'] };
   const { signal, onProgress } = plan.context;
   // Both sides run at the same time, since idle clusters do not disturb each other.
   await using kv = await plan.start('kv');
   await using etcd = await plan.start('etcd');
   const sides = [kv, etcd];
-  for (const side of sides) await side.prefill(ENTRIES, signal);
+  for (const side of sides) await prefill(side, ENTRIES, signal);
   onProgress(`${IDLE_SECONDS} s without requests, then as many that are measured`);
   await delay(IDLE_SECONDS * 1000, undefined, { signal });
   const before = sides.map(cpuOfNodes);
@@ -36,8 +36,8 @@ export async function measureIdle(plan: Plan): Promise<Findings> {
   return { metrics: [metricOf(cores[0]!, cores[1]!)], notes: [noteOf(cores[0]!, cores[1]!, seconds)] };
 }
 
-function cpuOfNodes({ pids }: Side): number[] {
-  return pids.map((pid) => cpuSecondsOf([pid]));
+function cpuOfNodes(side: Side): number[] {
+  return pidsOf(side).map((pid) => cpuSecondsOf([pid]));
 }
 
 function metricOf(kv: readonly number[], etcd: readonly number[]): Metric {

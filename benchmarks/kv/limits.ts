@@ -1,14 +1,16 @@
 /** How fast this machine is at what a write is made of, when nothing is replicated: no store can be faster. */
+
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { obtainCertificates } from '../../services/kit/certificates.ts';
-import type { Findings } from '../bench.ts';
-import { alone, median } from '../bench.ts';
-import { buildGoClient, measureGoLoad, NO_GO } from './go_load.ts';
+import { alone, type Findings, median } from '../bench.ts';
+import { buildGoModule } from '../build.ts';
+import { measureGoLoad, NO_GO } from './go_load.ts';
 import { measureLoad } from './load.ts';
-import type { Plan } from './plan.ts';
+import type { KvPlan } from './plan.ts';
+import { prefill } from './sides.ts';
 import { CLIENTS } from './workloads.ts';
 
 export const LIMIT_METRICS: readonly string[] = [
@@ -20,14 +22,14 @@ const ROUND_TRIPS = 5_000;
 const WARM_UP_ROUND_TRIPS = 1_000;
 const MESSAGE_BYTES = 400;
 
-export async function measureLimits(plan: Plan): Promise<Findings> {
+export async function measureLimits(plan: KvPlan): Promise<Findings> {
   await writeKeyAndCertificate(plan.context.directory);
   await using side = await plan.start('bare');
-  const keysFile = await side.prefill(1, plan.context.signal);
+  const keysFile = await prefill(side, 1, plan.context.signal);
   const load = { operation: 'write', seconds: plan.seconds, keysFile } as const;
   const many = await measureLoad(side, { ...load, clients: CLIENTS }, plan.programs);
   const one = await measureLoad(side, { ...load, clients: 1 }, plan.programs);
-  const client = await buildGoClient();
+  const client = await buildGoModule('kv_client');
   const byGo = client === null ? null : await measureGoLoad(client, side, { ...load, clients: CLIENTS }, plan.programs);
   const tls = await tlsRoundTrip(side.cluster.nodes[0]!.place.ports.tls!, plan.context.signal);
   return {

@@ -1,6 +1,6 @@
 /** What the notes say of a comparison, so that its reader can judge it. */
+import { medianOf } from '../bench.ts';
 import type { Measured } from './load.ts';
-import { medianOf } from './pairs.ts';
 
 /** The most CPU, in cores, that other processes may use without a note. An otherwise idle machine stays below it. */
 const OTHERS_CORES_MAX = 0.2;

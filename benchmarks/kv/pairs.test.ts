@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
+import { medianOf } from '../bench.ts';
 import { isMet, verdictsOf } from '../targets.ts';
 import type { Measured } from './load.ts';
 import { disturbance } from './notes.ts';
-import { inPairs, medianOf } from './pairs.ts';
-import { parseCounter } from './sides.ts';
+import { inPairs, parseCounter } from './sides.ts';
 import { TARGETS } from './targets.ts';
 import { compared, WORKLOADS } from './workloads.ts';
 

@@ -1,15 +1,15 @@
 /** Profiles the store's nodes under the write load: one CPU profile per node, and a summary. */
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
-import type { Findings } from '../bench.ts';
-import { alone } from '../bench.ts';
+import { alone, type Findings } from '../bench.ts';
 import { warmUp } from './closed_loop.ts';
 import { measureLoad } from './load.ts';
-import type { Plan } from './plan.ts';
+import type { KvPlan } from './plan.ts';
 import { type CpuProfile, summaryOf, tableOf } from './profile_summary.ts';
 import { rolesOf } from './recovery.ts';
-import { Side } from './sides.ts';
+import { prefill } from './sides.ts';
 import { CLIENTS, ENTRIES } from './workloads.ts';
 
 /** The same nodes, which write their profile into `directory` when they end. */
@@ -35,14 +35,10 @@ function fileOf(node: number): string {
 }
 
 /** Leaves `node_N.cpuprofile` and `summary.md` in the directory. */
-export async function profileNodes(plan: Plan, directory: string): Promise<Findings> {
+export async function profileNodes(plan: KvPlan, directory: string): Promise<Findings> {
   mkdirSync(directory, { recursive: true });
   const { signal, root } = plan.context;
-  const sides = {
-    ...plan.sides,
-    manifests: { ...plan.sides.manifests, kv: profiled(plan.sides.manifests.kv, directory) },
-  };
-  const { leader, count, perSecond, window } = await underLoad(await Side.start('kv', 'profiled', sides));
+  const { leader, count, perSecond, window } = await underLoad();
   const tables = Array.from({ length: count }, (_, node) => {
     const profile = JSON.parse(readFileSync(join(directory, fileOf(node)), 'utf8')) as CpuProfile;
     return tableOf(
@@ -59,17 +55,17 @@ export async function profileNodes(plan: Plan, directory: string): Promise<Findi
     ],
   };
 
-  async function underLoad(started: Side) {
-    await using side = started;
-    const keysFile = await side.prefill(ENTRIES, signal);
+  async function underLoad() {
+    await using side = await plan.start('kv', profiled(plan.manifest, directory));
+    const keysFile = await prefill(side, ENTRIES, signal);
     await warmUp(side, 'write', keysFile, plan, 'start');
     const from = monotonicUs();
     const load = { operation: 'write', clients: CLIENTS, seconds: plan.seconds, keysFile } as const;
     const measured = await measureLoad(side, load, plan.programs);
     const until = monotonicUs();
-    const roles = await rolesOf(side, signal);
+    const { leader } = await rolesOf(side, signal);
     return {
-      leader: roles.leader.index,
+      leader: leader.index,
       count: side.cluster.nodes.length,
       perSecond: measured.perSecond,
       window: { fromUs: from, untilUs: until },

@@ -1,14 +1,15 @@
 /** A cluster of the store after much was written: the memory of its nodes, and how a follower that lacks something gets it. */
+
 import { Prng } from '../../basics/prng.ts';
 import { until } from '../../basics/until.ts';
 import type { ClusterNode } from '../../orchestrator/run/cluster/types.ts';
 import { chooseTargets } from '../../orchestrator/run/faults/target.ts';
-import type { Findings } from '../bench.ts';
-import { alone } from '../bench.ts';
+import { alone, type Findings, merged } from '../bench.ts';
+import type { RunningCluster } from '../cluster.ts';
 import { BulkClient } from './bulk.ts';
-import type { Plan } from './plan.ts';
+import type { KvPlan } from './plan.ts';
 import { residentBytes, usageIsKnown } from './process_usage.ts';
-import type { Side } from './sides.ts';
+import { pidsOf, type Side } from './sides.ts';
 
 export const RECOVERY_METRICS: readonly string[] = ['memory_bytes', 'catch_up_seconds', 'snapshot_bytes_per_second'];
 
@@ -22,17 +23,17 @@ const PROGRESS_WRITES = 250_000;
 const LIMIT_MS = 120_000;
 const POLL_MS = 5;
 
-export async function measureRecovery(plan: Plan): Promise<Findings> {
+export async function measureRecovery(plan: KvPlan): Promise<Findings> {
   await using side = await startCompiled(plan);
   const handles = await createEntries(side, plan);
   const findings: Findings[] = [];
   if (plan.wants('memory_bytes')) findings.push(await measureMemory(side, handles, plan));
   if (plan.wants('catch_up_seconds')) findings.push(await measureCatchUp(side, handles, plan));
   if (plan.wants('snapshot_bytes_per_second')) findings.push(await measureSnapshot(side, plan));
-  return { metrics: findings.flatMap(({ metrics }) => metrics), notes: findings.flatMap(({ notes }) => notes) };
+  return merged(findings);
 }
 
-async function createEntries(side: Side, { context }: Plan): Promise<string[]> {
+async function createEntries(side: Side, { context }: KvPlan): Promise<string[]> {
   await using client = new BulkClient(side.api, side.urls);
   return await client.create(ENTRIES, context.signal);
 }
@@ -41,18 +42,18 @@ async function createEntries(side: Side, { context }: Plan): Promise<string[]> {
  * Nodes that find their programs compiled. The first start after a change of the code strips types first, and what does that stays in
  * memory: 10 to 15 MB that no later start has.
  */
-export async function startCompiled(plan: Plan): Promise<Side> {
+export async function startCompiled(plan: KvPlan): Promise<Side> {
   const first = await plan.start('kv');
   await first[Symbol.asyncDispose]();
   return await plan.start('kv');
 }
 
 /** Bytes in RAM of each node. */
-export function memoryOf({ pids }: Side): number[] {
-  return pids.map(residentBytes);
+export function memoryOf(side: Side): number[] {
+  return pidsOf(side).map(residentBytes);
 }
 
-async function measureMemory(side: Side, handles: readonly string[], plan: Plan): Promise<Findings> {
+async function measureMemory(side: Side, handles: readonly string[], plan: KvPlan): Promise<Findings> {
   if (!usageIsKnown) return { metrics: [], notes: ['memory_bytes was not measured: it is read from /proc'] };
   const begin = performance.now();
   await using client = new BulkClient(side.api, side.urls);
@@ -77,7 +78,7 @@ export function mebibytes(bytes: number): string {
   return `${(bytes / 2 ** 20).toFixed(0)} MiB`;
 }
 
-async function measureCatchUp(side: Side, handles: readonly string[], plan: Plan): Promise<Findings> {
+async function measureCatchUp(side: Side, handles: readonly string[], plan: KvPlan): Promise<Findings> {
   const { signal, onProgress } = plan.context;
   const { leader, follower } = await rolesOf(side, signal);
   await follower.kill();
@@ -86,12 +87,10 @@ async function measureCatchUp(side: Side, handles: readonly string[], plan: Plan
   const missing = await appliedIndex(leader);
   const begin = performance.now();
   await follower.start();
-  await until(
-    async () => {
-      signal.throwIfAborted();
-      return ((await appliedIndex(follower)) ?? 0) >= missing!;
-    },
-    { withinMs: LIMIT_MS, everyMs: POLL_MS, what: 'the follower having everything' },
+  await waitFor(
+    'the follower having everything',
+    signal,
+    async () => ((await appliedIndex(follower)) ?? 0) >= missing!,
   );
   const seconds = (performance.now() - begin) / 1000;
   onProgress(`a follower caught up in ${seconds.toFixed(2)} s`);
@@ -105,29 +104,16 @@ async function measureCatchUp(side: Side, handles: readonly string[], plan: Plan
 }
 
 /** A killed follower misses more than the log keeps, so that it must take a snapshot; the time is that of the snapshot alone. */
-async function measureSnapshot(side: Side, plan: Plan): Promise<Findings> {
+async function measureSnapshot(side: Side, plan: KvPlan): Promise<Findings> {
   const { signal } = plan.context;
   const { leader, follower } = await rolesOf(side, signal);
   await follower.kill();
   await using client = clientOfOthers(side, follower);
   await client.create(SNAPSHOT_ENTRIES - ENTRIES, signal);
   await follower.start();
-  const wait = { withinMs: LIMIT_MS, everyMs: POLL_MS };
-  await until(
-    async () => {
-      signal.throwIfAborted();
-      return isSnapshotUnderWay(leader);
-    },
-    { ...wait, what: 'a snapshot on its way to the follower' },
-  );
+  await waitFor('a snapshot on its way to the follower', signal, () => isSnapshotUnderWay(leader));
   const begin = performance.now();
-  const bytes = await until(
-    async () => {
-      signal.throwIfAborted();
-      return installedBytes(follower);
-    },
-    { ...wait, what: 'the follower having the snapshot' },
-  );
+  const bytes = await waitFor('the follower having the snapshot', signal, () => installedBytes(follower));
   const seconds = (performance.now() - begin) / 1000;
   return {
     metrics: [alone('snapshot_bytes_per_second', bytes / seconds, 'bytes/s')],
@@ -138,25 +124,23 @@ async function measureSnapshot(side: Side, plan: Plan): Promise<Findings> {
   };
 }
 
-function clientOfOthers({ api, cluster }: Side, follower: ClusterNode): BulkClient {
-  const others = cluster.nodes.filter((node) => node !== follower);
-  return new BulkClient(
-    api,
-    others.map(({ url }) => url),
-  );
+function clientOfOthers({ api, urls }: Side, follower: ClusterNode): BulkClient {
+  const others = urls.filter((url) => url !== follower.url);
+  return new BulkClient(api, others);
 }
 
-export async function rolesOf(
-  { cluster }: Side,
-  signal: AbortSignal,
-): Promise<{ leader: ClusterNode; follower: ClusterNode }> {
-  const leader = await until(
-    async () => {
-      signal.throwIfAborted();
-      return (await chooseTargets('leader', cluster.nodes, new Prng(0)))[0];
-    },
-    { withinMs: LIMIT_MS, what: 'a leader' },
-  );
+/** Polls until `look` has a result, or the benchmark is interrupted. */
+export function waitFor<T>(what: string, signal: AbortSignal, look: () => Promise<T>): Promise<NonNullable<T>> {
+  const lookUnlessAborted = () => {
+    signal.throwIfAborted();
+    return look();
+  };
+  return until(lookUnlessAborted, { withinMs: LIMIT_MS, everyMs: POLL_MS, what });
+}
+
+export async function rolesOf({ cluster }: RunningCluster, signal: AbortSignal) {
+  const findLeader = async () => (await chooseTargets('leader', cluster.nodes, new Prng(0)))[0];
+  const leader = await waitFor('a leader', signal, findLeader);
   return { leader, follower: cluster.nodes.find((node) => node !== leader)! };
 }
 

@@ -1,9 +1,8 @@
 /** The workloads that both sides run, and the figures measured for each. */
 
 import type { Metric } from '../../orchestrator/model/benchmark.ts';
-import { beside } from '../bench.ts';
+import { beside, medianOf } from '../bench.ts';
 import type { Load, Measured } from './load.ts';
-import { medianOf } from './pairs.ts';
 
 export const CLIENTS = 50;
 /** The number of entries that are read. It is large, so that no side can answer from a cache of recent reads. */

@@ -1,8 +1,7 @@
 /** The scaled mode beside the exact one, under the same load. */
 
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
-import type { Findings } from '../bench.ts';
-import { beside } from '../bench.ts';
+import { beside, type Findings } from '../bench.ts';
 import { simulate } from './run.ts';
 
 type Outcome = Awaited<ReturnType<typeof simulate>>;

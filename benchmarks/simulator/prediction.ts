@@ -2,8 +2,7 @@
 
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { onNetwork, sign } from '../avalanche/start.ts';
-import type { Findings } from '../bench.ts';
-import { beside } from '../bench.ts';
+import { beside, type Findings } from '../bench.ts';
 import { FIGURES, fitModel, predict, type Result, type Setting } from './fit.ts';
 
 const SECONDS = 20;

@@ -4,8 +4,7 @@ import { Prng } from '../../basics/prng.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { overturn } from '../../simulator/avalanche/polling/attacks.ts';
 import { PROFILES } from '../../simulator/cluster/profiles.ts';
-import type { Findings } from '../bench.ts';
-import { alone, beside, median } from '../bench.ts';
+import { alone, beside, type Findings, median } from '../bench.ts';
 
 export const PUBLISHED_METRICS = ['avalanche_2000_p50_seconds', 'polls_until_broken_3000'];
 

@@ -3,8 +3,7 @@ import { availableParallelism } from 'node:os';
 import type { BenchContext, Metric } from '../../orchestrator/model/benchmark.ts';
 import { HARDWARE } from '../../simulator/cluster/hardware.ts';
 import { onNetwork, sign } from '../avalanche/start.ts';
-import type { Findings } from '../bench.ts';
-import { beside } from '../bench.ts';
+import { beside, type Findings } from '../bench.ts';
 import { onThisMachine } from './fit.ts';
 import { simulate } from './run.ts';
 

@@ -59,7 +59,6 @@ export async function simulate(setup: Setup, signal: AbortSignal) {
     bytes: after.bytes - before.bytes,
     /** In use by all processes. */
     cores: (after.busyUs - before.busyUs) / 1e6 / seconds,
-    parts: [...resources.partUs, resources.threadsUs].map((us) => us / 1e6 / seconds / machines.count),
   };
   await pass(setup.drainSeconds, 0);
   return { ...during, ...system.figures() };

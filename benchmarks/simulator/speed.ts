@@ -1,8 +1,7 @@
 /** The scaled mode at its largest. */
 
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
-import type { Findings } from '../bench.ts';
-import { alone } from '../bench.ts';
+import { alone, type Findings } from '../bench.ts';
 import { simulate } from './run.ts';
 
 export const SPEED_METRICS = ['messages_per_second', 'wall_per_simulated_10000', 'memory_bytes_10000'];

@@ -1,5 +1,8 @@
 /** A cluster that runs only during its turns, so that several can be compared within the same seconds without disturbing each other. */
-import type { ProcessCluster } from '../../orchestrator/backends/processes/cluster.ts';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { quantile } from '../bench.ts';
+import type { RunningCluster } from '../cluster.ts';
 import { apis } from '../kv/api.ts';
 import { Connection } from './connection.ts';
 
@@ -14,7 +17,7 @@ export interface Figures {
 }
 
 export class Turns {
-  readonly #cluster: ProcessCluster;
+  readonly #running: RunningCluster;
   readonly #clients: readonly Connection[];
   readonly #scrapers: readonly Connection[];
   #latencies: number[] = [];
@@ -22,9 +25,9 @@ export class Turns {
   #unscrapedMs = SCRAPE_MS;
   #writes = 0;
 
-  constructor(cluster: ProcessCluster, isScraped: boolean) {
-    const urls = cluster.nodes.map(({ url }) => url);
-    this.#cluster = cluster;
+  constructor(running: RunningCluster, isScraped: boolean) {
+    const { urls } = running;
+    this.#running = running;
     this.#clients = Array.from({ length: CLIENTS }, (_, client) => new Connection(urls[client % urls.length]!));
     this.#scrapers = isScraped ? urls.map((url) => new Connection(url)) : [];
   }
@@ -55,17 +58,18 @@ export class Turns {
     const seconds = this.#elapsedMs / 1000;
     this.#latencies = [];
     this.#elapsedMs = 0;
-    return { perSecond: sorted.length / seconds, p95Seconds: sorted[Math.floor(sorted.length * 0.95)]! / 1000 };
+    return { perSecond: sorted.length / seconds, p95Seconds: quantile(sorted, 0.95) / 1000 };
   }
 
   async stop(): Promise<void> {
     for (const connection of [...this.#clients, ...this.#scrapers]) connection.close();
-    await this.#cluster.stop(0);
+    await this.#running.cluster.stop(0);
+    rmSync(join(this.#running.directory, 'nodes'), { recursive: true });
   }
 
   /** A node is one process. The cluster's own `pause` searches for others, which takes as long as a turn. */
   #signal(signal: NodeJS.Signals): void {
-    for (const { name, pid, state } of this.#cluster.nodes) {
+    for (const { name, pid, state } of this.#running.cluster.nodes) {
       if (state !== 'running') throw new Error(`${name} is ${state}`);
       process.kill(pid, signal);
     }

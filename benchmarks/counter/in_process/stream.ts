@@ -1,4 +1,5 @@
 /** In-process benchmarks that need a NATS server: messages, durable increments and convergence of three nodes. */
+
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { createMetrics } from '../../../basics/metrics.ts';
@@ -7,6 +8,7 @@ import { type CounterConfig, parseCounterConfig } from '../../../services/counte
 import { encodeMessage } from '../../../services/counter/core/messages.ts';
 import { CounterNode } from '../../../services/counter/node.ts';
 import { createLogger } from '../../../services/kit/logger.ts';
+import { quantile } from '../../bench.ts';
 
 export interface Quantiles {
   readonly p50: number;
@@ -17,8 +19,7 @@ export interface Quantiles {
 /** @param seconds in any order */
 export function quantilesOf(seconds: readonly number[]): Quantiles {
   const sorted = seconds.toSorted((a, b) => a - b);
-  const at = (share: number) => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))]!;
-  return { p50: at(0.5), p95: at(0.95), p99: at(0.99) };
+  return { p50: quantile(sorted, 0.5), p95: quantile(sorted, 0.95), p99: quantile(sorted, 0.99) };
 }
 
 async function timed(times: number, step: (place: number) => unknown): Promise<Quantiles> {
