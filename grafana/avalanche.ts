@@ -3,8 +3,16 @@
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { dashboard } from './dashboard.ts';
 import { systemRows } from './every_system.ts';
-import { heatmap, stat, timeSinceStart, timeseries } from './panels.ts';
-import { bucketQuantile, bucketQuantileInAll, countedByClients, highest, perSecondOfLoad } from './queries.ts';
+import { heatmap, stat, timeseries } from './panels.ts';
+import {
+  bucketQuantile,
+  bucketQuantileInAll,
+  countedByClients,
+  highest,
+  nodeRate,
+  perSecondOfLoad,
+  rateBy,
+} from './queries.ts';
 import { NODES, RUN } from './variables.ts';
 
 const slo = [
@@ -75,30 +83,22 @@ const red = [
     title: 'Transactions by outcome',
     description: 'What became of the transactions that clients submitted, a second. A valid one is accepted and final.',
     unit: 'ops',
-    min: 0,
     queries: [
       { expr: `sum(rate(avalanche_submitted_total{${NODES}}[$__rate_interval]))`, legend: 'submitted' },
-      {
-        expr: `sum by (outcome) (rate(avalanche_transactions_total{${NODES}}[$__rate_interval]))`,
-        legend: '{{outcome}}',
-      },
+      { expr: rateBy('outcome', 'avalanche_transactions_total'), legend: '{{outcome}}' },
     ],
   }),
   timeseries({
     title: 'Refused',
     description: 'Transactions and vertices that were not taken, by what was wrong with them. An attack shows here.',
     unit: 'ops',
-    min: 0,
-    queries: [
-      { expr: `sum by (reason) (rate(avalanche_refused_total{${NODES}}[$__rate_interval]))`, legend: '{{reason}}' },
-    ],
+    queries: [{ expr: rateBy('reason', 'avalanche_refused_total'), legend: '{{reason}}' }],
   }),
   timeseries({
     title: 'Time to accepted',
     description:
       'From the submission to the promise of the polls. With more than 18 % of the stake away or rejecting, it is the time to final.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: `max(gameday_objective_acceptance_p95_seconds{${RUN}})`, legend: 'objective p95' },
       { expr: bucketQuantile(0.95, 'avalanche_acceptance_seconds', NODES), legend: 'p95' },
@@ -110,7 +110,6 @@ const red = [
     description:
       'From the submission to the stronger promise of the polls. With more than 3 % of the stake away or rejecting, it is the time to final.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: `max(gameday_objective_confirmation_p95_seconds{${RUN}})`, legend: 'objective p95' },
       { expr: bucketQuantile(0.95, 'avalanche_confirmation_seconds', NODES), legend: 'p95' },
@@ -121,7 +120,6 @@ const red = [
     title: 'Time to final',
     description: 'From the submission to the certificate. Each leader that is away costs a view.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: `max(gameday_objective_finality_p95_seconds{${RUN}})`, legend: 'objective p95' },
       { expr: bucketQuantile(0.95, 'avalanche_finality_seconds', NODES), legend: 'p95' },
@@ -135,6 +133,7 @@ const own = [
     title: 'Checkpoints',
     description: 'The last final checkpoint of each process. Flat while transactions wait: finality has stalled.',
     unit: 'none',
+    fromZero: false,
     steps: true,
     queries: [{ expr: `avalanche_checkpoint_height{${NODES}}`, legend: 'process {{node}}' }],
   }),
@@ -143,7 +142,6 @@ const own = [
     description:
       'Views that the next checkpoint has needed so far. More than 0 is a leader that was too slow, or away.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [{ expr: `avalanche_checkpoint_view{${NODES}}`, legend: 'process {{node}}' }],
   }),
@@ -151,21 +149,18 @@ const own = [
     title: 'Waiting for finality',
     description: 'Transactions that are neither final nor rejected, at the processes that took them.',
     unit: 'short',
-    min: 0,
     queries: [{ expr: `avalanche_unfinal_transactions{${NODES}}`, legend: 'process {{node}}' }],
   }),
   timeseries({
     title: 'Oldest that waits',
     description: 'Age of the oldest transaction that is neither final nor rejected. A ramp is one that is stuck.',
     unit: 's',
-    min: 0,
     queries: [{ expr: `avalanche_unfinal_age_seconds{${NODES}}`, legend: 'process {{node}}' }],
   }),
   timeseries({
     title: 'Byzantine nodes',
     description: 'Nodes that misbehave by order of the game day, of all that answer.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [
       { expr: `sum(avalanche_byzantine_nodes{${NODES}})`, legend: 'misbehave' },
@@ -177,7 +172,6 @@ const own = [
     description:
       'Pairs of signed statements that no honest node signs both, by what they are. Any is an attack, or a node that has forgotten.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [{ expr: `sum by (type) (avalanche_evidence_total{${NODES}})`, legend: '{{type}}' }],
   }),
@@ -185,17 +179,14 @@ const own = [
     title: 'Polls',
     description: 'Polls that ended, a second. Those that time out count what is missing as "no".',
     unit: 'ops',
-    min: 0,
     stacked: true,
-    queries: [
-      { expr: `sum by (outcome) (rate(avalanche_polls_total{${NODES}}[$__rate_interval]))`, legend: '{{outcome}}' },
-    ],
+    queries: [{ expr: rateBy('outcome', 'avalanche_polls_total'), legend: '{{outcome}}' }],
   }),
   heatmap({
     title: 'Time for a checkpoint',
     description: 'Checkpoints a second by how long they took from the first report to the certificate.',
     unit: 's',
-    expr: `sum by (le) (rate(avalanche_checkpoint_seconds_bucket{${NODES}}[$__rate_interval]))`,
+    expr: rateBy('le', 'avalanche_checkpoint_seconds_bucket'),
   }),
 ];
 
@@ -204,21 +195,18 @@ const use = [
     title: 'Backlog',
     description: 'How long what a process works on now has waited. Seconds: it is given more than it can do.',
     unit: 's',
-    min: 0,
     queries: [{ expr: `avalanche_backlog_seconds{${NODES}}`, legend: 'process {{node}}' }],
   }),
   timeseries({
     title: 'Processor',
     description: 'Cores that each process uses, its threads for signatures included.',
     unit: 'none',
-    min: 0,
-    queries: [{ expr: `rate(process_cpu_seconds_total{${NODES}}[$__rate_interval])`, legend: 'process {{node}}' }],
+    queries: [{ expr: nodeRate('process_cpu_seconds_total'), legend: 'process {{node}}' }],
   }),
   timeseries({
     title: 'Memory for each node',
     description: 'Resident memory of a process by the nodes that it hosts.',
     unit: 'bytes',
-    min: 0,
     queries: [
       {
         expr: `process_resident_memory_bytes{${NODES}} / avalanche_hosted_nodes{${NODES}}`,
@@ -230,34 +218,25 @@ const use = [
     title: 'Signatures',
     description: 'ML-DSA-65, a second: made, verified, and known already because the process had verified them.',
     unit: 'ops',
-    min: 0,
-    queries: [
-      {
-        expr: `sum by (operation) (rate(avalanche_signatures_total{${NODES}}[$__rate_interval]))`,
-        legend: '{{operation}}',
-      },
-    ],
+    queries: [{ expr: rateBy('operation', 'avalanche_signatures_total'), legend: '{{operation}}' }],
   }),
   timeseries({
     title: 'Vertices',
     description: 'Issued since the processes started. Under a high load each holds more transactions.',
     unit: 'short',
-    min: 0,
     queries: [{ expr: `sum(avalanche_vertices_total{${NODES}})`, legend: 'vertices' }],
   }),
   timeseries({
     title: 'Between processes',
     description: 'Sent by each process to the others, before encryption.',
     unit: 'Bps',
-    min: 0,
-    queries: [{ expr: `rate(avalanche_sent_bytes_total{${NODES}}[$__rate_interval])`, legend: 'process {{node}}' }],
+    queries: [{ expr: nodeRate('avalanche_sent_bytes_total'), legend: 'process {{node}}' }],
   }),
   timeseries({
     title: 'Peers away',
     overStep: 'min',
     description: 'Processes that each one is not connected to. Their nodes are missing in polls and checkpoints.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [{ expr: `avalanche_peers{${NODES}} - avalanche_peers_connected{${NODES}}`, legend: 'process {{node}}' }],
   }),
@@ -266,12 +245,8 @@ const use = [
     description:
       'What came from other processes and was not taken, by what was wrong, and frames that could not be sent.',
     unit: 'ops',
-    min: 0,
     queries: [
-      {
-        expr: `sum by (reason) (rate(avalanche_message_refused_total{${NODES}}[$__rate_interval]))`,
-        legend: '{{reason}}',
-      },
+      { expr: rateBy('reason', 'avalanche_message_refused_total'), legend: '{{reason}}' },
       { expr: `sum(rate(avalanche_dropped_frames_total{${NODES}}[$__rate_interval]))`, legend: 'not sent' },
     ],
   }),
@@ -279,29 +254,19 @@ const use = [
     title: 'Flushes, p99',
     description: 'How long the archive takes to make what waits durable. Everything that is signed waits for it.',
     unit: 's',
-    min: 0,
     queries: [{ expr: bucketQuantile(0.99, 'avalanche_flush_seconds', NODES, ['node']), legend: 'process {{node}}' }],
   }),
   timeseries({
     title: 'Queries sent',
     description: 'By the nodes of each process. More queries for the same load mean repeated polls.',
     unit: 'ops',
-    min: 0,
-    queries: [
-      { expr: `sum by (node) (rate(avalanche_queries_total{${NODES}}[$__rate_interval]))`, legend: 'node {{node}}' },
-    ],
+    queries: [{ expr: rateBy('node', 'avalanche_queries_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Bytes received',
     description: 'From other processes. At 0 a process is cut off.',
     unit: 'Bps',
-    min: 0,
-    queries: [
-      {
-        expr: `sum by (node) (rate(avalanche_received_bytes_total{${NODES}}[$__rate_interval]))`,
-        legend: 'node {{node}}',
-      },
-    ],
+    queries: [{ expr: rateBy('node', 'avalanche_received_bytes_total'), legend: 'node {{node}}' }],
   }),
 ];
 
@@ -311,5 +276,5 @@ export const avalanche: Dashboard = dashboard({
   description:
     'QR-Avalanche from the inside: accepted, confirmed and final, checkpoints, Byzantine nodes, the processes.',
   system: 'avalanche',
-  rows: systemRows({ slo, red, own, use, telemetry: [timeSinceStart()] }),
+  rows: systemRows({ slo, red, own, use }),
 });

@@ -78,7 +78,6 @@ const slo = [
     description: 'How many instances of each alert fire. `gameday explain` shows the runbook of an alert.',
     unit: 'none',
     width: 24,
-    min: 0,
     steps: true,
     queries: [{ expr: orNone(`count by (alertname) (${alertsIn('firing')})`, 'alertname'), legend: '{{alertname}}' }],
   }),
@@ -93,7 +92,6 @@ export const cluster: Dashboard = dashboard({
     red: requestPanels,
     own: nodePanels,
     use: resourcePanels,
-    k6: [],
     telemetry: [...scrapePanels(), timeSinceStart()],
   },
 });

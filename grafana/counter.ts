@@ -4,8 +4,8 @@ import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { staleReads, writesLost } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
 import { systemRows } from './every_system.ts';
-import { heatmap, stat, timeSinceStart, timeseries } from './panels.ts';
-import { atEnd, bucketQuantile, bucketQuantileInAll, countOfNodes, result } from './queries.ts';
+import { heatmap, stat, timeseries } from './panels.ts';
+import { atEnd, bucketQuantile, bucketQuantileInAll, countOfNodes, rateBy, result } from './queries.ts';
 import { NODES } from './variables.ts';
 
 const slo = [
@@ -76,17 +76,13 @@ const red = [
     title: 'Operations by outcome',
     description: 'Increments and decrements. Refused: not counted for certain. Timed out: a repetition settles it.',
     unit: 'ops',
-    min: 0,
     stacked: true,
-    queries: [
-      { expr: `sum by (outcome) (rate(counter_operations_total{${NODES}}[$__rate_interval]))`, legend: '{{outcome}}' },
-    ],
+    queries: [{ expr: rateBy('outcome', 'counter_operations_total'), legend: '{{outcome}}' }],
   }),
   timeseries({
     title: 'Publish latency',
     description: "From publishing a delta to JetStream's acknowledgement: it holds one fsync of the server.",
     unit: 's',
-    min: 0,
     queries: [
       { expr: bucketQuantile(0.99, 'counter_publish_duration_seconds', NODES), legend: 'p99' },
       { expr: bucketQuantile(0.95, 'counter_publish_duration_seconds', NODES), legend: 'p95' },
@@ -107,7 +103,6 @@ const own = [
     title: 'Convergence time, p99',
     description: "From the stream to a node's values, for deltas of other nodes. One line apart is one slow node.",
     unit: 's',
-    min: 0,
     queries: [
       { expr: bucketQuantile(0.99, 'counter_convergence_duration_seconds', NODES, ['node']), legend: 'node {{node}}' },
     ],
@@ -116,7 +111,7 @@ const own = [
     title: 'Convergence time',
     description: 'Deltas a second by how long they took to the other nodes.',
     unit: 's',
-    expr: `sum by (le) (rate(counter_convergence_duration_seconds_bucket{${NODES}}[$__rate_interval]))`,
+    expr: rateBy('le', 'counter_convergence_duration_seconds_bucket'),
   }),
   timeseries({
     title: 'Replay lag',
@@ -124,7 +119,6 @@ const own = [
     description:
       'Messages that a node lacks of what all together know, and those that came between two scrapes. A ramp is a node that is cut off.',
     unit: 'short',
-    min: 0,
     queries: [
       {
         expr: `max by (job) (counter_stream_last_sequence{${NODES}}) - on (job) group_right () counter_applied_sequence{${NODES}}`,
@@ -137,7 +131,6 @@ const own = [
     overStep: 'last',
     description: 'Difference of the state hashes at the last common checkpoint. Must be 0 wherever there is a line.',
     unit: 'none',
-    min: 0,
     queries: [
       { expr: divergence('counter_checkpoint'), legend: 'difference' },
       { expr: divergence('counter_long_checkpoint'), legend: 'difference, every 5 min' },
@@ -147,21 +140,18 @@ const own = [
     title: 'Buffer depth',
     description: 'Operations that wait for the stream. It grows while NATS is away and the journal keeps them.',
     unit: 'short',
-    min: 0,
     queries: [{ expr: `counter_buffered_operations{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Waiting for an answer',
     description: 'How long the delta under way has been published without an answer. Seconds mean trouble with NATS.',
     unit: 's',
-    min: 0,
     queries: [{ expr: `counter_publish_wait_seconds{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Operations for each delta',
     description: 'How many operations share one message, and one sync of the server.',
     unit: 'short',
-    min: 0,
     queries: [
       {
         expr: `rate(counter_delta_operations_sum{${NODES}}[$__rate_interval]) / rate(counter_delta_operations_count{${NODES}}[$__rate_interval])`,
@@ -173,7 +163,6 @@ const own = [
     title: 'Catching up',
     description: 'How long a node took last until it knew the whole stream, after its start or after NATS was back.',
     unit: 's',
-    min: 0,
     steps: true,
     queries: [{ expr: `counter_catch_up_seconds{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -185,7 +174,6 @@ const use = [
     overStep: 'min',
     description: '1 while a node is connected. Reconnections are counted beside it.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [
       { expr: `counter_nats_connected{${NODES}}`, legend: 'node {{node}}' },
@@ -196,7 +184,6 @@ const use = [
     title: 'Messages left out',
     description: 'Messages of the stream that a node did not apply, by reason. Damaged and newer ones must not be.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [{ expr: `sum by (reason) (counter_messages_refused_total{${NODES}})`, legend: '{{reason}}' }],
   }),
@@ -204,7 +191,6 @@ const use = [
     title: 'Counters and actors',
     description: 'How many counters there are, and how many nodes whose parts are kept apart in each.',
     unit: 'short',
-    min: 0,
     queries: [
       { expr: `max(counter_counters{${NODES}})`, legend: 'counters' },
       { expr: `max(counter_actors{${NODES}})`, legend: 'actors' },
@@ -214,7 +200,6 @@ const use = [
     title: 'Snapshots',
     description: 'Snapshots so far, by what became of them. Refused ones could not be read.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [{ expr: `sum by (event) (counter_snapshots_total{${NODES}})`, legend: '{{event}}' }],
   }),
@@ -222,16 +207,12 @@ const use = [
     title: 'Acknowledged by node',
     description: 'Operations that each node confirmed to clients.',
     unit: 'ops',
-    min: 0,
-    queries: [
-      { expr: `sum by (node) (rate(counter_acknowledged_total{${NODES}}[$__rate_interval]))`, legend: 'node {{node}}' },
-    ],
+    queries: [{ expr: rateBy('node', 'counter_acknowledged_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Messages to replay',
     description: 'What a node knows of and has not applied. It falls to 0 after a start.',
     unit: 'short',
-    min: 0,
     queries: [{ expr: `counter_replay_lag_messages{${NODES}}`, legend: 'node {{node}}' }],
   }),
 ];
@@ -241,5 +222,5 @@ export const counter: Dashboard = dashboard({
   title: 'Gameday / counter',
   description: 'The counters over JetStream from the inside: convergence, the stream, what waits for it.',
   system: 'counter',
-  rows: systemRows({ slo, red, own, use, telemetry: [timeSinceStart()] }),
+  rows: systemRows({ slo, red, own, use }),
 });

@@ -44,7 +44,7 @@ export interface DashboardOptions {
   readonly hasNodes?: boolean;
   /** Start of the time range; the last 15 minutes unless given. */
   readonly from?: string;
-  readonly rows: Rows;
+  readonly rows: Partial<Rows>;
 }
 
 function annotation(name: string, color: string, expr: string, title: string, tags: string): AnnotationQueryBuilder {
@@ -90,9 +90,10 @@ export function dashboard(o: DashboardOptions): Dashboard {
         .includeVars(true),
     );
   for (const [key, title] of ROW_TITLES) {
-    if (o.rows[key].length === 0) continue;
+    const panels = o.rows[key];
+    if (panels === undefined) continue;
     builder.withRow(new RowBuilder(title));
-    for (const panel of o.rows[key]) builder.withPanel(o.hasNodes === false ? withoutMinStep(panel) : panel);
+    for (const panel of panels) builder.withPanel(o.hasNodes === false ? withoutMinStep(panel) : panel);
   }
   return numbered(withVisibleControls(builder.build()));
 }

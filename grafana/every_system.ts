@@ -1,7 +1,7 @@
 /** Panels of the overview that the dashboard of each system repeats, so that it can stand alone on a screen. */
 
 import type { Rows } from './dashboard.ts';
-import { stat, timeseries } from './panels.ts';
+import { stat, timeSinceStart, timeseries } from './panels.ts';
 import { AVAILABILITY_IN_ALL, highest, loadRate, orZeroOf } from './queries.ts';
 import { RUN, TARGETS } from './variables.ts';
 
@@ -29,7 +29,6 @@ export const loadPanels = () => [
     title: 'Iterations',
     description: 'Started iterations, and those that k6 had to drop: with drops the load was not what was asked for.',
     unit: 'ops',
-    min: 0,
     queries: [
       { expr: ITERATIONS, legend: 'done' },
       { expr: orZeroOf(`sum(${loadRate('k6_dropped_iterations_total')})`, ITERATIONS), legend: 'dropped' },
@@ -39,7 +38,6 @@ export const loadPanels = () => [
     title: 'Attempts by outcome',
     description: 'Single requests of the client, before retries hide them. A refusal is definite, a time-out is not.',
     unit: 'ops',
-    min: 0,
     queries: [{ expr: `sum by (outcome) (${loadRate('k6_attempts_total')})`, legend: '{{outcome}}' }],
   }),
 ];
@@ -50,7 +48,6 @@ export const scrapePanels = () => [
     overStep: 'min',
     description: 'Whether each target was scraped. Without data a criterion is inconclusive, never passed.',
     unit: 'none',
-    min: 0,
     max: 1,
     steps: true,
     queries: [{ expr: `up{${TARGETS}}`, legend: '{{job}} {{node}}' }],
@@ -59,17 +56,16 @@ export const scrapePanels = () => [
     title: 'Scrape duration',
     description: 'Time to read each target. Close to the scrape interval, samples get lost.',
     unit: 's',
-    min: 0,
     queries: [{ expr: `scrape_duration_seconds{${TARGETS}}`, legend: '{{job}} {{node}}' }],
   }),
 ];
 
 /** A system's own rows, with these panels added. */
-export function systemRows(own: Omit<Rows, 'k6'>): Rows {
+export function systemRows(own: Omit<Rows, 'k6' | 'telemetry'> & Partial<Rows>): Rows {
   return {
     ...own,
     slo: [...own.slo, budgetLeft()],
     k6: loadPanels(),
-    telemetry: [...own.telemetry, ...scrapePanels()],
+    telemetry: [...(own.telemetry ?? []), timeSinceStart(), ...scrapePanels()],
   };
 }

@@ -67,7 +67,6 @@ const red = [
     title: 'Operations, succeeded and failed',
     description: 'What the faults did to the clients. Failures should end soon after each fault began.',
     unit: 'ops',
-    min: 0,
     stacked: true,
     queries: [
       { expr: SUCCEEDED, legend: 'ok' },
@@ -78,7 +77,6 @@ const red = [
     title: 'Write and read duration, p99',
     description: 'The stall that clients feel while the system finds a new leader.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: operationQuantile(0.99, 'write'), legend: 'write p99' },
       { expr: operationQuantile(0.99, 'read'), legend: 'read p99' },
@@ -91,7 +89,6 @@ const own = [
     title: 'Active faults',
     description: '1 while a fault is in force.',
     unit: 'none',
-    min: 0,
     max: 1,
     steps: true,
     noValue: NO_FAULTS,
@@ -106,7 +103,6 @@ const own = [
     title: 'Recovering for',
     description: 'Age of a recovery that is still going on, by fault. It must not pass the objective.',
     unit: 's',
-    min: 0,
     noValue: NO_FAULTS,
     queries: [
       { expr: `max by (fault) (gameday_recovering_seconds{${RUN}})`, legend: '{{fault}}' },
@@ -118,7 +114,6 @@ const own = [
     overStep: 'min',
     description: 'Which node was gone, and for how long.',
     unit: 'none',
-    min: 0,
     max: 1,
     steps: true,
     queries: [{ expr: `up{${NODES}}`, legend: 'node {{node}}' }],
@@ -127,7 +122,6 @@ const own = [
     title: 'Phase of the run',
     description: '1 for the current phase: starting, loading, settling.',
     unit: 'none',
-    min: 0,
     max: 1,
     steps: true,
     queries: [{ expr: untilRunEnds(`max by (phase) (${overStep(`gameday_phase{${RUN}}`)})`), legend: '{{phase}}' }],
@@ -137,7 +131,6 @@ const own = [
     description:
       'Found by the checkers after the load: all of them have to be 0. A line begins when its checker concluded.',
     unit: 'none',
-    min: 0,
     queries: [
       { expr: `max(gameday_linearizability_violations{${RUN}})`, legend: 'entries not linearizable' },
       { expr: `max(gameday_acknowledged_writes_lost{${RUN}})`, legend: 'acknowledged writes lost, at least' },
@@ -148,7 +141,6 @@ const own = [
     title: 'Faults inside nodes',
     description: 'Faults that nodes say they commit, because Gameday asked them to.',
     unit: 'none',
-    min: 0,
     queries: [{ expr: orNone(`sum by (kind) (gameday_node_fault_active{${NODES}} == 1)`, 'kind'), legend: '{{kind}}' }],
   }),
 ];
@@ -158,7 +150,6 @@ const k6 = [
     title: 'Attempts that did not succeed',
     description: 'Single requests that were refused, retried or timed out, before retries hide them.',
     unit: 'ops',
-    min: 0,
     queries: [
       {
         expr: `sum by (outcome) (${loadRate('k6_attempts_total', 'outcome!="ok"')})`,
@@ -170,7 +161,6 @@ const k6 = [
     title: 'Attempts by node',
     description: 'Which node answered. A node that is gone has none.',
     unit: 'ops',
-    min: 0,
     queries: [{ expr: `sum by (node) (${loadRate('k6_attempts_total')})`, legend: 'node {{node}}' }],
   }),
 ];
@@ -179,5 +169,5 @@ export const faults: Dashboard = dashboard({
   uid: 'gameday-faults',
   title: 'Gameday / Faults',
   description: 'What was broken on purpose, what clients felt, and how fast the system came back.',
-  rows: { slo, red, own, use: [], k6, telemetry: [] },
+  rows: { slo, red, own, k6 },
 });

@@ -4,8 +4,16 @@ import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { staleReads, writesLost } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
 import { systemRows } from './every_system.ts';
-import { heatmap, stat, timeSinceStart, timeseries } from './panels.ts';
-import { atEnd, bucketQuantile, bucketQuantileInAll, countOfNodes, perSecondOfLoad, result } from './queries.ts';
+import { heatmap, stat, timeseries } from './panels.ts';
+import {
+  atEnd,
+  bucketQuantile,
+  bucketQuantileInAll,
+  countOfNodes,
+  perSecondOfLoad,
+  rateBy,
+  result,
+} from './queries.ts';
 import { NODES } from './variables.ts';
 
 /** A panel with one quantile of the sync latency, over all changes in the window. */
@@ -65,17 +73,13 @@ const red = [
     title: 'Changes by outcome',
     description: 'What clients asked for. Refused: not made for certain. Timed out: the disk did not answer in time.',
     unit: 'ops',
-    min: 0,
     stacked: true,
-    queries: [
-      { expr: `sum by (outcome) (rate(graph_changes_total{${NODES}}[$__rate_interval]))`, legend: '{{outcome}}' },
-    ],
+    queries: [{ expr: rateBy('outcome', 'graph_changes_total'), legend: '{{outcome}}' }],
   }),
   timeseries({
     title: 'Sync latency',
     description: 'From the writing of a change at one node to its effect at another.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: bucketQuantile(0.99, 'graph_sync_duration_seconds', NODES), legend: 'p99' },
       { expr: bucketQuantile(0.95, 'graph_sync_duration_seconds', NODES), legend: 'p95' },
@@ -89,20 +93,18 @@ const own = [
     title: 'Sync latency by node, p99',
     description: 'Of the changes that a node hears of. One line apart is one slow node, or one that was cut off.',
     unit: 's',
-    min: 0,
     queries: [{ expr: bucketQuantile(0.99, 'graph_sync_duration_seconds', NODES, ['node']), legend: 'node {{node}}' }],
   }),
   heatmap({
     title: 'Sync time',
     description: 'Changes a second by how long they took to the other nodes.',
     unit: 's',
-    expr: `sum by (le) (rate(graph_sync_duration_seconds_bucket{${NODES}}[$__rate_interval]))`,
+    expr: rateBy('le', 'graph_sync_duration_seconds_bucket'),
   }),
   timeseries({
     title: 'Nodes and edges',
     description: 'How large the graph is, as each node sees it. Lines that part show who is behind.',
     unit: 'short',
-    min: 0,
     queries: [
       { expr: `graph_nodes{${NODES}}`, legend: 'nodes at {{node}}' },
       { expr: `graph_edges{${NODES}}`, legend: 'edges at {{node}}' },
@@ -112,26 +114,18 @@ const own = [
     title: 'Missing operations by node',
     description: 'Changes that others are known to have and a node lacks. A moment is normal after a partition.',
     unit: 'short',
-    min: 0,
     queries: [{ expr: `graph_missing_operations{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Heard of others',
     description: 'Changes of other nodes that were new. Superseded: something later had replaced them already.',
     unit: 'ops',
-    min: 0,
-    queries: [
-      {
-        expr: `sum by (outcome) (rate(graph_operations_heard_total{${NODES}}[$__rate_interval]))`,
-        legend: '{{outcome}}',
-      },
-    ],
+    queries: [{ expr: rateBy('outcome', 'graph_operations_heard_total'), legend: '{{outcome}}' }],
   }),
   timeseries({
     title: 'Edges without an end',
     description: 'Ends of edges that are not in the graph, or have not arrived yet.',
     unit: 'short',
-    min: 0,
     queries: [{ expr: `graph_missing_ends{${NODES}}`, legend: 'node {{node}}' }],
   }),
 ];
@@ -142,7 +136,6 @@ const use = [
     overStep: 'min',
     description: 'Connections to relays, and other nodes that were heard of in the last five seconds.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [
       { expr: `graph_relays_connected{${NODES}}`, legend: 'relays of {{node}}' },
@@ -153,7 +146,6 @@ const use = [
     title: 'Messages left out',
     description: 'What came through the relay and could not be read, by what was wrong with it. Must be 0.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [{ expr: `sum by (reason) (graph_messages_refused_total{${NODES}})`, legend: '{{reason}}' }],
   }),
@@ -161,14 +153,12 @@ const use = [
     title: 'Clock ahead',
     description: 'How far the last change is ahead of the wall clock: by as much the clock of some node is.',
     unit: 's',
-    min: 0,
     queries: [{ expr: `graph_clock_ahead_seconds{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Kept in memory',
     description: 'Operations that still tell something, and changes that /history has.',
     unit: 'short',
-    min: 0,
     queries: [
       { expr: `graph_operations{${NODES}}`, legend: 'operations at {{node}}' },
       { expr: `graph_history_changes{${NODES}}`, legend: 'history at {{node}}' },
@@ -178,7 +168,6 @@ const use = [
     title: 'Not on the disk yet',
     description: 'Operations of other nodes that wait for the disk. A line that climbs is a slow disk.',
     unit: 'short',
-    min: 0,
     queries: [{ expr: `graph_unsaved_operations{${NODES}}`, legend: 'node {{node}}' }],
   }),
 ];
@@ -188,5 +177,5 @@ export const graph: Dashboard = dashboard({
   title: 'Gameday / graph',
   description: 'The graph over GUN from the inside: how soon nodes hear of each other, and of everything.',
   system: 'graph',
-  rows: systemRows({ slo, red, own, use, telemetry: [timeSinceStart()] }),
+  rows: systemRows({ slo, red, own, use }),
 });

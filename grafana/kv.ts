@@ -5,8 +5,18 @@ import { staleReads, violations } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
 import { systemRows } from './every_system.ts';
 import { consensus, storage } from './kv_own.ts';
-import { stat, timeSinceStart, timeseries } from './panels.ts';
-import { atEnd, bucketQuantile, countOfNodes, eachSecond, highest, orZeroOf, result } from './queries.ts';
+import { stat, timeseries } from './panels.ts';
+import {
+  atEnd,
+  bucketQuantile,
+  countOfNodes,
+  eachSecond,
+  highest,
+  nodeRate,
+  orZeroOf,
+  rateBy,
+  result,
+} from './queries.ts';
 import { NODES } from './variables.ts';
 
 const slo = [
@@ -70,22 +80,18 @@ const red = [
     title: 'Proposals by outcome',
     description: 'Writes at the leader. Refused: definitely not done. Timed out: nobody knows, and retries settle it.',
     unit: 'ops',
-    min: 0,
     stacked: true,
-    queries: [
-      { expr: `sum by (outcome) (rate(raft_proposals_total{${NODES}}[$__rate_interval]))`, legend: '{{outcome}}' },
-    ],
+    queries: [{ expr: rateBy('outcome', 'raft_proposals_total'), legend: '{{outcome}}' }],
   }),
   timeseries({
     title: 'Errors by route',
     description: 'Answers with a 5xx status. 503 NO_QUORUM while there is no leader; 507 when the disk is full.',
     unit: 'ops',
-    min: 0,
     queries: [
       {
         expr: orZeroOf(
           `sum by (route) (rate(http_requests_total{${NODES},status=~"5.."}[$__rate_interval]))`,
-          `sum by (route) (rate(http_requests_total{${NODES}}[$__rate_interval]))`,
+          rateBy('route', 'http_requests_total'),
         ),
         legend: '{{route}}',
       },
@@ -95,7 +101,6 @@ const red = [
     title: 'Commit duration',
     description: 'From proposal to applied. It contains one fsync here and one at a follower.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: bucketQuantile(0.99, 'raft_commit_duration_seconds', NODES), legend: 'p99' },
       { expr: bucketQuantile(0.5, 'raft_commit_duration_seconds', NODES), legend: 'p50' },
@@ -105,7 +110,6 @@ const red = [
     title: 'ReadIndex duration',
     description: 'What makes a read linearizable: one round of heartbeats, and the wait until it is applied here.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: bucketQuantile(0.99, 'raft_read_index_duration_seconds', NODES), legend: 'p99' },
       { expr: bucketQuantile(0.5, 'raft_read_index_duration_seconds', NODES), legend: 'p50' },
@@ -118,69 +122,49 @@ const use = [
     title: 'Bytes written to the log',
     description: 'Write-ahead log of each node.',
     unit: 'Bps',
-    min: 0,
-    queries: [{ expr: `rate(kv_wal_bytes_written_total{${NODES}}[$__rate_interval])`, legend: 'node {{node}}' }],
+    queries: [{ expr: nodeRate('kv_wal_bytes_written_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Disk space left',
     overStep: 'min',
     description: 'Free bytes where the data directory is. At 0 the node refuses writes and keeps what it has.',
     unit: 'bytes',
-    min: 0,
     queries: [{ expr: `kv_disk_free_bytes{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Peer traffic',
     description: 'Bytes that each node sends to its peers; the leader sends the most.',
     unit: 'Bps',
-    min: 0,
-    queries: [{ expr: `rate(raft_message_bytes_sent_total{${NODES}}[$__rate_interval])`, legend: 'node {{node}}' }],
+    queries: [{ expr: nodeRate('raft_message_bytes_sent_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Peer messages by type',
     description: 'Raft messages sent by all nodes. Many votes and few appends: nobody can win an election.',
     unit: 'ops',
-    min: 0,
-    queries: [
-      { expr: `sum by (type) (rate(raft_messages_sent_total{${NODES}}[$__rate_interval]))`, legend: '{{type}}' },
-    ],
+    queries: [{ expr: rateBy('type', 'raft_messages_sent_total'), legend: '{{type}}' }],
   }),
   timeseries({
     title: 'Nodes by role',
     description: 'One leader and no candidate is healthy.',
     unit: 'none',
-    min: 0,
     queries: [{ expr: eachSecond(`sum by (role) (raft_role{${NODES}})`), legend: '{{role}}' }],
   }),
   timeseries({
     title: 'Messages received',
     description: 'From peers. At 0 a node is cut off.',
     unit: 'ops',
-    min: 0,
-    queries: [
-      {
-        expr: `sum by (node) (rate(raft_messages_received_total{${NODES}}[$__rate_interval]))`,
-        legend: 'node {{node}}',
-      },
-    ],
+    queries: [{ expr: rateBy('node', 'raft_messages_received_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Snapshot traffic',
     description: 'A follower that is far behind gets a snapshot.',
     unit: 'Bps',
-    min: 0,
-    queries: [
-      {
-        expr: `sum by (direction) (rate(raft_snapshot_bytes_total{${NODES}}[$__rate_interval]))`,
-        legend: 'snapshots {{direction}}',
-      },
-    ],
+    queries: [{ expr: rateBy('direction', 'raft_snapshot_bytes_total'), legend: 'snapshots {{direction}}' }],
   }),
   timeseries({
     title: 'Newest state hash',
     description: 'Its log index. Where it stands still under load, divergence goes unseen.',
     unit: 'short',
-    min: 0,
     queries: [{ expr: `kv_state_checkpoint_index{${NODES}}`, legend: 'node {{node}}' }],
   }),
 ];
@@ -190,12 +174,8 @@ const telemetry = [
     title: 'Checkpoints compared',
     description: 'How often nodes compare their state with each other. At 0 silence about divergence proves nothing.',
     unit: 'ops',
-    min: 0,
-    queries: [
-      { expr: `rate(kv_state_checkpoints_compared_total{${NODES}}[$__rate_interval])`, legend: 'node {{node}}' },
-    ],
+    queries: [{ expr: nodeRate('kv_state_checkpoints_compared_total'), legend: 'node {{node}}' }],
   }),
-  timeSinceStart(),
 ];
 
 export const kv: Dashboard = dashboard({

@@ -1,6 +1,6 @@
 /** Panels that the nodes of any system feed, with or without a run. */
 import { heatmap, timeseries } from './panels.ts';
-import { afterStart, bucketQuantile, eachSecond, untilRunEnds } from './queries.ts';
+import { afterStart, bucketQuantile, eachSecond, nodeRate, rateBy, untilRunEnds } from './queries.ts';
 import { NODES, RUN } from './variables.ts';
 
 const UP = `up{${NODES}}`;
@@ -11,17 +11,14 @@ export const requestPanels = [
     title: 'HTTP requests by status',
     description: 'What the nodes answered. 5xx during a fault is expected; outside of one it is not.',
     unit: 'ops',
-    min: 0,
     stacked: true,
-    queries: [
-      { expr: `sum by (status) (rate(http_requests_total{${NODES}}[$__rate_interval]))`, legend: '{{status}}' },
-    ],
+    queries: [{ expr: rateBy('status', 'http_requests_total'), legend: '{{status}}' }],
   }),
   heatmap({
     title: 'HTTP request duration',
     description: 'Requests a second by how long the nodes took. A second band far above the first one is a stall.',
     unit: 's',
-    expr: `sum by (le) (rate(http_request_duration_seconds_bucket{${NODES}}[$__rate_interval]))`,
+    expr: rateBy('le', 'http_request_duration_seconds_bucket'),
   }),
 ];
 
@@ -30,7 +27,6 @@ export const nodePanels = [
     title: 'Nodes that answer',
     description: 'Nodes that Prometheus could scrape, against those that the run expects, or that Prometheus knows of.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [
       { expr: untilRunEnds(eachSecond(afterStart(`sum(${UP})`), 'min')), legend: 'up' },
@@ -41,7 +37,6 @@ export const nodePanels = [
     title: 'Request duration by node, p99',
     description: 'Which node is slow. All at once: the leader or the disk; one: that node or its link.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: bucketQuantile(0.99, 'http_request_duration_seconds', NODES, ['node']), legend: 'node {{node}}' },
     ],
@@ -53,47 +48,36 @@ export const resourcePanels = [
     title: 'CPU',
     description: 'Cores used by each node. At 1 a node has no more to give: it runs on one thread.',
     unit: 'none',
-    min: 0,
-    queries: [{ expr: `rate(process_cpu_seconds_total{${NODES}}[$__rate_interval])`, legend: 'node {{node}}' }],
+    queries: [{ expr: nodeRate('process_cpu_seconds_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Memory',
     description: 'Resident memory of each node. A line that only climbs is a leak.',
     unit: 'bytes',
-    min: 0,
     queries: [{ expr: `process_resident_memory_bytes{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Event loop delay, p99',
     description: 'How long a ready callback waits. Above the heartbeat interval it starts elections.',
     unit: 's',
-    min: 0,
     queries: [{ expr: `nodejs_eventloop_lag_p99_seconds{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Requests in flight',
     description: 'Requests that a node has accepted and not answered. At its bound it refuses with OVERLOADED.',
     unit: 'none',
-    min: 0,
     queries: [{ expr: `sum by (node) (http_requests_in_flight{${NODES}})`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Garbage collection',
     description: 'Share of the time spent collecting garbage.',
     unit: 'percentunit',
-    min: 0,
-    queries: [
-      {
-        expr: `sum by (node) (rate(nodejs_gc_duration_seconds_sum{${NODES}}[$__rate_interval]))`,
-        legend: 'node {{node}}',
-      },
-    ],
+    queries: [{ expr: rateBy('node', 'nodejs_gc_duration_seconds_sum'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Open files',
     description: 'File descriptors by node, sockets included. A line that only climbs is a leak.',
     unit: 'none',
-    min: 0,
     queries: [{ expr: `process_open_fds{${NODES}}`, legend: 'node {{node}}' }],
   }),
 ];

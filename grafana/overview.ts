@@ -84,6 +84,7 @@ const slo = [
     title: 'Availability against its objective',
     description: 'Share of client operations that succeed. A dip under the dashed objective spends error budget.',
     unit: 'percentunit',
+    fromZero: false,
     max: 1,
     queries: [
       { expr: AVAILABILITY, legend: 'availability' },
@@ -94,7 +95,6 @@ const slo = [
     title: 'Alerts',
     description: 'How many alerts fire or are pending. Which ones: the red marks above each chart, and the verdict.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [
       { expr: orNoAlerts(`count(${alertsIn('firing')})`), legend: 'firing' },
@@ -109,14 +109,12 @@ const red = [
     description:
       'Client operations that ended, by kind. The load is an open model: a drop means that answers are late.',
     unit: 'ops',
-    min: 0,
     queries: [{ expr: `sum by (operation) (${loadRate('k6_operations_total')})`, legend: '{{operation}}' }],
   }),
   timeseries({
     title: 'Failed operations',
     description: 'Client operations that did not succeed within their deadline, retries included.',
     unit: 'ops',
-    min: 0,
     queries: [
       {
         expr: orZeroOf(
@@ -131,7 +129,6 @@ const red = [
     title: 'Write duration',
     description: 'As the client saw it, retries included. p99 over its objective for long is an alert.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: operationQuantile(0.99, 'write'), legend: 'p99' },
       { expr: operationQuantile(0.5, 'write'), legend: 'p50' },
@@ -142,7 +139,6 @@ const red = [
     title: 'Read duration',
     description: 'As the client saw it, retries included. p99 over its objective for long is an alert.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: operationQuantile(0.99, 'read'), legend: 'p99' },
       { expr: operationQuantile(0.5, 'read'), legend: 'p50' },
@@ -157,7 +153,6 @@ const k6 = [
     title: 'Virtual users',
     description: 'Users that k6 holds busy to keep the arrival rate; at the maximum it starts to drop iterations.',
     unit: 'none',
-    min: 0,
     queries: [
       { expr: eachSecond(`sum(k6_vus{${RUN}})`), legend: 'busy' },
       { expr: eachSecond(`sum(k6_vus_max{${RUN}})`), legend: 'allocated' },
@@ -168,7 +163,6 @@ const k6 = [
     title: 'Stale reads',
     description: 'Acknowledged writes that a later linearizable read did not see, so far. Must stay 0.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [
       {
@@ -182,7 +176,6 @@ const k6 = [
     description:
       'Iterations that begin and never end, or fewer lines than successes, leave the checkers without a result.',
     unit: 'ops',
-    min: 0,
     queries: [
       { expr: `sum(${loadRate('k6_iterations_begun_total')})`, legend: 'iterations begun' },
       { expr: `sum(${loadRate('k6_iterations_ended_total')})`, legend: 'iterations ended' },
@@ -200,7 +193,6 @@ const telemetry = [
     description:
       'Who used them: the run, other programs, or other machines on the same host. At 1 nothing is left, and latencies come from the machine.',
     unit: 'percentunit',
-    min: 0,
     stacked: true,
     queries: [{ expr: `gameday_machine_processors_ratio{${RUN}}`, legend: '{{by}}' }],
   }),
@@ -208,14 +200,12 @@ const telemetry = [
     title: 'Waiting for a processor',
     description: 'Longest share of a second in which a node or k6 was ready to run and had to wait.',
     unit: 'percentunit',
-    min: 0,
     queries: [{ expr: `gameday_machine_waiting_ratio{${RUN}}`, legend: 'waiting' }],
   }),
   timeseries({
     title: 'Delays of the machine',
     description: "The orchestrator's own fsync of 4 KB, and its latest timer. No answer can be faster than these.",
     unit: 's',
-    min: 0,
     queries: [
       { expr: `gameday_machine_fsync_seconds{${RUN}}`, legend: 'fsync' },
       { expr: `gameday_machine_timer_delay_seconds{${RUN}}`, legend: 'timer' },
@@ -225,7 +215,6 @@ const telemetry = [
     title: 'Versions',
     description: 'Processes by version, and the run that they belong to. It changes during an upgrade.',
     unit: 'none',
-    min: 0,
     queries: [
       { expr: `count by (system, version) (gameday_node_info{${TARGETS}})`, legend: '{{system}} {{version}}' },
       { expr: `max by (run_id) (gameday_run_info{${RUN}})`, legend: '{{run_id}}' },
@@ -235,7 +224,6 @@ const telemetry = [
     title: 'Time of the checkers',
     description: 'How long each took after the load.',
     unit: 's',
-    min: 0,
     queries: [{ expr: `max by (checker) (gameday_checker_seconds{${RUN}})`, legend: '{{checker}}' }],
   }),
 ];

@@ -60,7 +60,8 @@ export interface TimeseriesOptions extends PanelText {
   readonly queries: readonly Query[];
   /** Grid columns of 24; 12 unless given. */
   readonly width?: number;
-  readonly min?: number;
+  /** Whether the axis begins at 0; true unless given. */
+  readonly fromZero?: boolean;
   readonly max?: number;
   readonly stacked?: boolean;
   /** Values that hold until the next one (states, indices of a step function). */
@@ -152,7 +153,7 @@ export function timeseries(o: TimeseriesOptions): cog.Builder<Panel> {
     { id: 'custom.fillOpacity', value: 0 },
     { id: 'color', value: { mode: 'fixed', fixedColor: 'text' } },
   ]);
-  if (o.min !== undefined) panel.min(o.min);
+  if (o.fromZero !== false) panel.min(0);
   if (o.max !== undefined) panel.max(o.max);
   return panel;
 }
@@ -218,7 +219,6 @@ export function timeSinceStart(): cog.Builder<Panel> {
     title: 'Time since start',
     description: 'Age of each process: a line that falls to 0 is a restart.',
     unit: 's',
-    min: 0,
     queries: [{ expr: `time() - process_start_time_seconds{${NODES}}`, legend: 'node {{node}}' }],
   });
 }

@@ -165,3 +165,13 @@ export function orZeroOf(expr: string, all: string): string {
 export function orNone(expr: string, label: string): string {
   return `${expr} or on () label_replace(0 * ${SCRAPED}, "${label}", "none", "", "")`;
 }
+
+/** The rate of a counter, for each of the nodes' series. */
+export function nodeRate(metric: string): string {
+  return `rate(${metric}{${NODES}}[$__rate_interval])`;
+}
+
+/** The rate of a counter of the nodes, summed for each value of a label. */
+export function rateBy(label: string, metric: string): string {
+  return `sum by (${label}) (${nodeRate(metric)})`;
+}

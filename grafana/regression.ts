@@ -10,7 +10,16 @@ const NO_RESULT = 'No result of a gate';
 
 function bySystem(name: string, title: string, description: string, width = 12) {
   const queries = [{ expr: latest(name, ',figure!="p95"'), legend: '{{system}} {{figure}}' }];
-  return timeseries({ title, description, width, queries, noValue: NO_RESULT, unit: 'percentunit', steps: true });
+  return timeseries({
+    title,
+    description,
+    width,
+    queries,
+    noValue: NO_RESULT,
+    unit: 'percentunit',
+    fromZero: false,
+    steps: true,
+  });
 }
 
 const slo = [
@@ -37,5 +46,5 @@ export const regression: Dashboard = dashboard({
   description: 'Is the main branch becoming slower?',
   hasNodes: false,
   from: 'now-90d',
-  rows: { slo, red, own: [], use: [], k6: [], telemetry: [] },
+  rows: { slo, red },
 });

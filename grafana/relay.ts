@@ -16,7 +16,6 @@ const messages = timeseries({
   title: 'Messages',
   description: 'What the relay passed on, and what it refused.',
   unit: 'ops',
-  min: 0,
   queries: [
     { expr: `sum(rate(graph_relay_messages_total{${RUN}}[$__rate_interval]))`, legend: 'passed on' },
     {
@@ -31,5 +30,5 @@ export const relay: Dashboard = dashboard({
   title: 'Gameday / GUN relay',
   description: 'Do messages get through the relay?',
   system: 'graph',
-  rows: { slo: [connections], red: [messages], own: [], use: [], k6: [], telemetry: [] },
+  rows: { slo: [connections], red: [messages] },
 });

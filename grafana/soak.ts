@@ -54,7 +54,6 @@ const use = RESOURCES.map(({ title, used, limit }) =>
     title: `${title}: share of the limit`,
     description: 'A line that only climbs is a leak, or state that is never removed.',
     unit: 'percentunit',
-    min: 0,
     width: 8,
     queries: [{ expr: `${used}{${NODES}} / ${limit}{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -65,7 +64,6 @@ const red = [
     title: 'Request duration over time',
     description: 'Under a steady load these lines stay flat. If they climb, work grows with the state.',
     unit: 's',
-    min: 0,
     queries: [0.99, 0.5].map((quantile) => ({
       expr: bucketQuantile(quantile, 'http_request_duration_seconds', NODES),
       legend: `p${quantile * 100}`,
@@ -75,7 +73,6 @@ const red = [
     title: 'CPU time for each request',
     description: 'Of all nodes together. It climbs before latencies do.',
     unit: 's',
-    min: 0,
     queries: [
       {
         expr: `sum(rate(process_cpu_seconds_total{${NODES}}[$__rate_interval])) / sum(rate(http_requests_total{${NODES}}[$__rate_interval]))`,
@@ -89,7 +86,6 @@ const series = timeseries({
   title: 'Series by node',
   description: 'Series in one scrape. A line that keeps climbing is a label whose values have no bound.',
   unit: 'short',
-  min: 0,
   queries: [{ expr: `scrape_samples_scraped{${NODES}}`, legend: 'node {{node}}' }],
 });
 
@@ -101,7 +97,6 @@ export const soak: Dashboard = dashboard({
   rows: {
     slo: [...timesLeft, ...growth, budgetLeft()],
     red,
-    own: [],
     use,
     k6: loadPanels(),
     telemetry: [series, timeSinceStart(), ...scrapePanels()],

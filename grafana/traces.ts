@@ -27,7 +27,6 @@ const red = [
     title: 'Span duration, p99',
     description: 'Which step of the traced requests is slow.',
     unit: 's',
-    min: 0,
     width: 24,
     queries: [
       {
@@ -40,14 +39,12 @@ const red = [
     title: 'Spans',
     description: 'All that reach the collector, before its sampling.',
     unit: 'ops',
-    min: 0,
     queries: [{ expr: calls(), legend: '{{span_name}}' }],
   }),
   timeseries({
     title: 'Failed spans',
     description: 'The trace store has the trace of each of them.',
     unit: 'ops',
-    min: 0,
     queries: [{ expr: orZeroOf(calls(',status_code="STATUS_CODE_ERROR"'), calls()), legend: '{{span_name}}' }],
   }),
 ];
@@ -56,5 +53,5 @@ export const traces: Dashboard = dashboard({
   uid: 'gameday-traces',
   title: 'Gameday / Traces',
   description: 'Where does the time of a request go?',
-  rows: { slo, red, own: [], use: [], k6: [], telemetry: [] },
+  rows: { slo, red },
 });

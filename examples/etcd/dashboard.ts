@@ -10,7 +10,9 @@ import {
   eachSecond,
   highest,
   last,
+  nodeRate,
   orZeroOf,
+  rateBy,
   result,
   SCRAPED,
 } from '../../grafana/queries.ts';
@@ -63,7 +65,6 @@ const red = [
     title: 'Proposals',
     description: 'Writes that became entries of the log, and those that failed before they did.',
     unit: 'ops',
-    min: 0,
     queries: [
       { expr: `max(rate(etcd_server_proposals_committed_total{${NODES}}[$__rate_interval]))`, legend: 'committed' },
       { expr: `sum(rate(etcd_server_proposals_failed_total{${NODES}}[$__rate_interval]))`, legend: 'failed' },
@@ -74,7 +75,6 @@ const red = [
     description:
       'gRPC calls, those of the JSON gateway among them. Unavailable and DeadlineExceeded: no leader, or none in time.',
     unit: 'ops',
-    min: 0,
     queries: [
       {
         expr: `sum by (grpc_method, grpc_code) (rate(grpc_server_handled_total{${NODES},grpc_service="etcdserverpb.KV"}[$__rate_interval]))`,
@@ -86,7 +86,6 @@ const red = [
     title: 'Applied entries',
     description: 'From the committed entry to the changed store, by member.',
     unit: 's',
-    min: 0,
     queries: [
       {
         expr: bucketQuantile(0.99, 'etcd_server_apply_duration_seconds', NODES, ['node']),
@@ -98,7 +97,6 @@ const red = [
     title: 'Slow reads and failed read indices',
     description: 'Linearizable reads whose confirmation by a majority took long, or never came.',
     unit: 'ops',
-    min: 0,
     queries: [
       { expr: `sum(rate(etcd_server_slow_read_indexes_total{${NODES}}[$__rate_interval]))`, legend: 'slow' },
       { expr: `sum(rate(etcd_server_read_indexes_failed_total{${NODES}}[$__rate_interval]))`, legend: 'failed' },
@@ -111,7 +109,6 @@ const own = [
     title: 'Who leads',
     description: '1 where a member holds itself for the leader.',
     unit: 'none',
-    min: 0,
     max: 1,
     steps: true,
     queries: [{ expr: `etcd_server_is_leader{${NODES}}`, legend: 'node {{node}}' }],
@@ -120,7 +117,6 @@ const own = [
     title: 'Members that know a leader',
     description: 'Fewer than a majority: nothing can be written, and no linearizable read is answered.',
     unit: 'none',
-    min: 0,
     steps: true,
     queries: [
       { expr: eachSecond(orZeroOf(`sum(etcd_server_has_leader{${NODES}})`, SCRAPED), 'min'), legend: 'members' },
@@ -130,6 +126,7 @@ const own = [
     title: 'Committed proposals',
     description: 'Grows at all members alike. One that stands still is cut off.',
     unit: 'short',
+    fromZero: false,
     queries: [{ expr: `etcd_server_proposals_committed_total{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
@@ -137,7 +134,6 @@ const own = [
     overStep: 'last',
     description: 'Entries that wait to be applied. Above 5,000 a member refuses writes.',
     unit: 'short',
-    min: 0,
     queries: [
       {
         expr: `etcd_server_proposals_committed_total{${NODES}} - etcd_server_proposals_applied_total{${NODES}}`,
@@ -149,7 +145,6 @@ const own = [
     title: 'Round trips between members',
     description: '99th percentile of the probes between each two members; none while they are cut off from each other.',
     unit: 's',
-    min: 0,
     queries: [
       {
         expr: bucketQuantile(0.99, 'etcd_network_peer_round_trip_time_seconds', NODES, ['node']),
@@ -161,7 +156,6 @@ const own = [
     title: 'Messages that could not be sent',
     description: 'Raft messages to a peer that failed, because it is down or cut off.',
     unit: 'ops',
-    min: 0,
     queries: [
       {
         expr: orZeroOf(`sum(rate(etcd_network_peer_sent_failures_total{${NODES}}[$__rate_interval]))`, SCRAPED),
@@ -176,7 +170,6 @@ const use = [
     title: 'fsync of the log',
     description: 'How long the disk takes to confirm what was written to the write-ahead log, 99th percentile.',
     unit: 's',
-    min: 0,
     queries: [
       { expr: bucketQuantile(0.99, 'etcd_disk_wal_fsync_duration_seconds', NODES, ['node']), legend: 'node {{node}}' },
     ],
@@ -185,20 +178,18 @@ const use = [
     title: 'Commits of the database',
     description: 'How long bbolt takes to write a batch of changes and sync it.',
     unit: 's',
-    expr: `sum by (le) (rate(etcd_disk_backend_commit_duration_seconds_bucket{${NODES}}[$__rate_interval]))`,
+    expr: rateBy('le', 'etcd_disk_backend_commit_duration_seconds_bucket'),
   }),
   timeseries({
     title: 'Processor',
     description: 'Cores that each member uses.',
     unit: 'none',
-    min: 0,
-    queries: [{ expr: `rate(process_cpu_seconds_total{${NODES}}[$__rate_interval])`, legend: 'node {{node}}' }],
+    queries: [{ expr: nodeRate('process_cpu_seconds_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Memory',
     description: 'Resident memory of each member.',
     unit: 'bytes',
-    min: 0,
     queries: [{ expr: `process_resident_memory_bytes{${NODES}}`, legend: 'node {{node}}' }],
   }),
 ];
@@ -210,5 +201,5 @@ export const etcd: Dashboard = dashboard({
   title: 'Gameday / etcd',
   description: 'etcd from the inside, by its own metrics: consensus, disk, database.',
   system: 'etcd',
-  rows: { slo, red, own, use, k6: [], telemetry },
+  rows: { slo, red, own, use, telemetry },
 });
