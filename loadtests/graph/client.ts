@@ -2,11 +2,9 @@
  * Typed client of the graph. Every call is one operation: it retries at other nodes until its deadline. Each call is recorded. What was written is known by
  * its value: of a node a property, of an edge its ends.
  */
-import type { History } from '../lib/history.ts';
+import { HttpClient, type Result } from '../http_client.ts';
 import { readObservation } from '../lib/history.ts';
-import type { Call, JsonReply } from '../lib/http.ts';
-import { send } from '../lib/http.ts';
-import type { OperationResult, Operations } from '../lib/operation.ts';
+import type { Call } from '../lib/http.ts';
 import { changeObservation, Session } from './session.ts';
 
 export interface GraphElement {
@@ -23,22 +21,12 @@ interface Answer {
   readonly edge?: GraphElement;
 }
 
-export type GraphResult = OperationResult<JsonReply<Answer>>;
+export type GraphResult = Result<Answer>;
 
 const NOT_FOUND = 404;
 
-export class GraphClient {
-  readonly #targets: readonly string[];
-  readonly #operations: Operations;
-  readonly #history: History | null;
+export class GraphClient extends HttpClient {
   readonly #session = new Session(Date.now);
-
-  /** @param history null to record nothing */
-  constructor(targets: readonly string[], operations: Operations, history: History | null) {
-    this.#targets = targets;
-    this.#operations = operations;
-    this.#history = history;
-  }
 
   /** @param node index of the node to ask first; any when absent, here and below */
   createNode(id: string, value: string, node?: number): GraphResult {
@@ -106,35 +94,21 @@ export class GraphClient {
     call: Call,
     node?: number,
   ): GraphResult {
-    const perform = () => {
-      const result = this.#ask(call, node);
-      this.#session.heard(result.reply.headers);
-      return result;
-    };
-    if (this.#history === null) return perform();
-    return this.#history.run(perform, (result) => changeObservation(kind, id, value, result));
+    const result = this.perform<Answer>(call, node, (answered) => changeObservation(kind, id, value, answered));
+    this.#session.heard(result.reply.headers);
+    return result;
   }
 
   #read(id: string, call: Call, node?: number): GraphResult {
-    const perform = () => this.#ask(call, node);
-    if (this.#history === null) return perform();
-    return this.#history.run(perform, (result) => {
+    return this.perform<Answer>(call, node, (result) => {
       const { node: found, edge } = result.reply.body ?? {};
       const value = edge === undefined ? found?.properties.value : `${edge.from} to ${edge.to}`;
       return readObservation(id, value ?? null, result);
     });
   }
-
-  #ask(call: Call, node?: number): GraphResult {
-    return this.#operations.run(
-      ({ node: at, timeoutSeconds, traceparent }) =>
-        send<Answer>(this.#targets[at]!, call, timeoutSeconds, traceparent),
-      node,
-    );
-  }
 }
 
-/** Whether it is not there, as far as the node knows that answered. */
+/** Whether the node that answered does not have the element. */
 export function isAbsent({ reply }: GraphResult): boolean {
   return reply.status === NOT_FOUND;
 }

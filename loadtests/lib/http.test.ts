@@ -1,7 +1,8 @@
 import { expect, jest, test } from '@jest/globals';
+import { simulatedOperations } from '../testing/operations.ts';
 import { addObservation, writeObservation } from './history.ts';
 import type { Call } from './http.ts';
-import { attemptOutcome, Operations } from './operation.ts';
+import { attemptOutcome } from './operation.ts';
 
 const request = jest.fn();
 jest.unstable_mockModule('k6/http', () => ({ default: { request } }), { virtual: true });
@@ -40,18 +41,7 @@ function refusal(status: number, { connecting, isNew }: { connecting: number; is
 /** An operation whose first attempt gets this response. No later one gets a connection. */
 function operate(call: Call, first: object) {
   request.mockReset().mockReturnValue(NEVER_CONNECTED).mockReturnValueOnce(first);
-  let time = 0;
-  const operations = new Operations({
-    nodes: 3,
-    deadlineSeconds: 2,
-    attemptTimeoutSeconds: 2,
-    now: () => time,
-    sleep: (seconds) => {
-      time += seconds;
-    },
-    random: { float: () => 0.5, below: () => 0 },
-    onAttempt: () => {},
-  });
+  const { operations } = simulatedOperations();
   return operations.run(({ timeoutSeconds }) => send('http://127.0.0.1', call, timeoutSeconds));
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
-import type { Attempt, OperationOptions, Reply } from './operation.ts';
-import { attemptOutcome, backoffSeconds, Operations } from './operation.ts';
+import { simulatedOperations } from '../testing/operations.ts';
+import { type Attempt, attemptOutcome, backoffSeconds, type OperationOptions, type Reply } from './operation.ts';
 
 const OK: Reply = { status: 200, errorCode: 0, seconds: 0.001 };
 const UNAVAILABLE: Reply = { status: 503, errorCode: 1503, seconds: 0.001 };
@@ -9,31 +9,20 @@ const TIMEOUT: Reply = { status: 0, errorCode: 1050, seconds: 2 };
 
 /** Time passes only by sleeping and by the seconds of the replies. */
 function harness(reply: (attempt: Attempt, time: number) => Reply, change: Partial<OperationOptions> = {}) {
-  let time = 0;
   const attempts: Attempt[] = [];
   const outcomes: string[] = [];
-  const operations = new Operations({
-    nodes: 3,
+  const { operations, time, pass } = simulatedOperations({
     deadlineSeconds: 5,
-    attemptTimeoutSeconds: 2,
-    now: () => time,
-    sleep: (seconds) => {
-      time += seconds;
-    },
-    random: { float: () => 0.5, below: () => 0 },
     onAttempt: (node, outcome) => outcomes.push(`${node} ${outcome}`),
     ...change,
   });
   const send = (attempt: Attempt): Reply => {
     attempts.push(attempt);
-    const answer = reply(attempt, time);
-    time += Math.min(answer.seconds, attempt.timeoutSeconds);
+    const answer = reply(attempt, time());
+    pass(Math.min(answer.seconds, attempt.timeoutSeconds));
     return answer;
   };
-  const pass = (seconds: number): void => {
-    time += seconds;
-  };
-  return { operations, send, attempts, outcomes, pass, time: () => time };
+  return { operations, send, attempts, outcomes, pass, time };
 }
 
 describe('attemptOutcome', () => {

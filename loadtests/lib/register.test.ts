@@ -1,6 +1,6 @@
 import { expect, jest, test } from '@jest/globals';
+import { simulatedOperations } from '../testing/operations.ts';
 import { History } from './history.ts';
-import { Operations } from './operation.ts';
 import type { RegisterClient } from './register.ts';
 
 const put = jest.fn();
@@ -42,20 +42,9 @@ const DIED_AFTER_REDIRECT = { ...NEVER_CONNECTED, url: `${NODE}/done` };
 /** The outcomes in the history of a write whose first attempt gets this response. No later one gets a connection. */
 function recorded(client: RegisterClient, first: object): string[] {
   put.mockReset().mockReturnValue(NEVER_CONNECTED).mockReturnValueOnce(first);
-  let time = 0;
-  const operations = new Operations({
-    nodes: 1,
-    deadlineSeconds: 2,
-    attemptTimeoutSeconds: 2,
-    now: () => time,
-    sleep: (seconds) => {
-      time += seconds;
-    },
-    random: { float: () => 0.5, below: () => 0 },
-    onAttempt: () => {},
-  });
+  const { operations, time } = simulatedOperations({ nodes: 1 });
   const lines: string[] = [];
-  const clocks = { wall: () => time * 1000, monotonic: () => null };
+  const clocks = { wall: () => time() * 1000, monotonic: () => null };
   const history = new History({ process: 1, clocks, write: (line) => lines.push(line) });
   new RegisterStore([NODE], client, operations, history).update('a', { value: 'b' }, '');
   return lines.map((line) => (JSON.parse(line) as { outcome: string }).outcome);
