@@ -1,5 +1,4 @@
 /** `gameday bench bridge`: what the bridge adds to a write, beside the same driver called directly. About a minute. */
-
 import { Agent, request } from 'node:http';
 import { MODULE_ENDING } from '../basics/installation.ts';
 import { loadManifestFile } from '../orchestrator/inputs/manifest/file.ts';

@@ -1,5 +1,4 @@
 /** `gameday bench commands`: what a user waits for, by turns with the checkout that `--against` names. */
-
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';

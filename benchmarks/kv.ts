@@ -1,5 +1,4 @@
 /** `gameday bench kv`: the key-value store beside etcd, on the machine that it runs on. */
-
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
 import { type Findings, merged } from './bench.ts';
 import { AT_PEAK_METRICS, measureAtPeak } from './kv/at_peak.ts';

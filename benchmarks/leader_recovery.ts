@@ -2,7 +2,6 @@
  * How long the clients of the key-value store cannot write after its leader was killed: SIGKILL to the first acknowledged write that
  * began after it, through any surviving node. Real processes on real disks, and every kill strikes a whole cluster.
  */
-
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { withTimeLimit } from '../basics/time_limit.ts';

@@ -2,7 +2,6 @@
  * Jepsen's histories of registers beside Porcupine: the answers, the time of the checkers alone, and that of the whole
  * programs. `npm run node -- benchmarks/linearizability_jepsen.ts [--failed-cas mismatch] [--rounds 5] FILE…`
  */
-
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** `gameday bench simulator`: how fast the scaled mode is, and how far it is from the exact one, from real nodes and from published figures. */
-
 import type { Bench, BenchContext } from '../orchestrator/model/benchmark.ts';
 import { measureParts, type Part } from './plan.ts';
 import { MODE_METRICS, measureModes } from './simulator/modes.ts';

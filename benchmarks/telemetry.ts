@@ -2,7 +2,6 @@
  * `gameday bench telemetry`: what metrics and traces cost the key-value store when it is as busy as it can be. Short turns cancel the
  * machine's noise. Two clusters of the same program differ too, for as long as they live: so each pair has new ones, and counts once.
  */
-
 import { join } from 'node:path';
 import type { SystemManifest } from '../api/system.ts';
 import type { Bench, BenchContext, Metric } from '../orchestrator/model/benchmark.ts';

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { beforeEach, expect, test } from '@jest/globals';
+import { folderForEachTest } from '../tools/testing/folders.ts';
 
 const lock = (version: string) =>
   JSON.stringify({
@@ -13,9 +13,8 @@ const lock = (version: string) =>
     },
   });
 
-let project: string;
+const project = folderForEachTest();
 beforeEach(() => {
-  project = mkdtempSync(join(tmpdir(), 'gameday-install-'));
   const bin = join(import.meta.dirname);
   for (const file of ['install.mjs', 'handover.mjs', 'gameday.mjs'])
     cpSync(join(bin, file), join(project, 'bin', file));
@@ -23,7 +22,6 @@ beforeEach(() => {
   writeFileSync(join(project, 'package.json'), '{}');
   writeFileSync(join(project, 'package-lock.json'), lock('1.0.0'));
 });
-afterEach(() => rmSync(project, { recursive: true }));
 
 function writeInstalled(version: string): void {
   mkdirSync(join(project, 'node_modules'), { recursive: true });

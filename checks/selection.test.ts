@@ -1,12 +1,11 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { folderForAllTests } from '../tools/testing/folders.ts';
 import { isSelected, projectFiles, type Selection, systemOf } from './selection.ts';
 
 const systems = ['kv', 'graph'];
-const root = mkdtempSync(join(tmpdir(), 'gameday-selection-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = folderForAllTests();
 
 test.each([
   ['services/kv/core/raft/log.test.ts', 'kv'],

@@ -1,34 +1,15 @@
 /** The scripts that make an artifact, name it and comment on it, with invented runs. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import {
-  globSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  truncateSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { globSync, mkdtempSync, readFileSync, symlinkSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from '@jest/globals';
 import { newSecret } from '../orchestrator/model/secret.ts';
+import { folderForEachTest, writeExecutable } from '../tools/testing/folders.ts';
 
-let folder: string;
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'gameday-artifact-'));
-});
-afterEach(() => rmSync(folder, { recursive: true }));
+const folder = folderForEachTest();
 
 const read = (path: string) => readFileSync(join(folder, path), 'utf8');
-
-function write(path: string, text = ''): string {
-  const file = join(folder, path);
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, text, { mode: 0o755 });
-  return file;
-}
+const write = (path: string, text = '') => writeExecutable(folder, path, text);
 
 function run(id: string, result: string, reason?: string, report = `### The report of ${id}\n`) {
   const verdict = { result, reasons: reason === undefined ? [] : [reason] };

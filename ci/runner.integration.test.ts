@@ -1,25 +1,16 @@
 /** The action's steps on several kinds of runner, with stand-ins for the programs that would change a machine. */
 import { spawnSync } from 'node:child_process';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { beforeEach, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
+import { folderForEachTest } from '../tools/testing/folders.ts';
 
 const root = join(import.meta.dirname, '..');
 const HOSTED = { RUNNER_ENVIRONMENT: 'github-hosted', RUNNER_OS: 'Linux' };
 const RESTRICTION = 'kernel.apparmor_restrict_unprivileged_userns';
 
-let folder: string;
+const folder = folderForEachTest();
 const at = (name: string) => join(folder, name);
 const program = (name: string, text: string) =>
   writeFileSync(at(`bin/${name}`), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
@@ -27,7 +18,6 @@ const calls = () => (existsSync(at('calls')) ? readFileSync(at('calls'), 'utf8')
 
 /** Ubuntu 26.04: its sudo keeps no variable, whatever the flags, and only root can use a namespace. */
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'gameday-runner-'));
   for (const name of ['bin', 'tmp']) mkdirSync(at(name));
   const note = `echo "$(id -u) \${0##*/} $*" >>${at('calls')}`;
   program('id', 'if [ -n "$SUDO_UID" ]; then echo 0; else echo 1001; fi');
@@ -40,7 +30,6 @@ beforeEach(() => {
   program('apt-get', note);
   program('node', `case $1 in *gameday.mjs) shift; ${note} ;; esac`);
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 function run(words: readonly string[], variables: Record<string, string> = {}) {
   const env = {

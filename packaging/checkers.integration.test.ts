@@ -1,15 +1,14 @@
 /** The examples in the README of the checkers, run as a user's files that import `gameday/checkers`. */
 import { execFile } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { PROJECT_ROOT } from '../basics/installation.ts';
+import { folderForAllTests } from '../tools/testing/folders.ts';
 
-const project = mkdtempSync(join(tmpdir(), 'gameday-checkers-'));
-afterAll(() => rmSync(project, { recursive: true }));
+const project = folderForAllTests();
 copyFileSync(join(PROJECT_ROOT, 'orchestrator/commands/history/testdata/stale_read.edn'), join(project, 'history.edn'));
 
 // A clone has no dist/, so a package in the project forwards to the source of the file that package.json exports.

@@ -1,11 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
+import { folderForAllTests } from '../tools/testing/folders.ts';
 import { adaptManual, CLONE_NOTE } from './manual.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'gameday-manual-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = folderForAllTests();
 
 function adapted(text: string): string {
   writeFileSync(join(folder, 'page.md'), text);

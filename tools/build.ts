@@ -126,23 +126,19 @@ export async function runGo(
   { surroundings, signal }: BuildOptions,
 ): Promise<readonly string[]> {
   const limit = surroundings.limits.build;
-  const deadline = new Deadline(signal, limit, `not built within ${limit / 60_000} minutes`);
+  using deadline = new Deadline(signal, limit, `not built within ${limit / 60_000} minutes`);
   const complaints: string[] = [];
-  try {
-    const { code, output } = await runClient(go, parameters, {
-      workingDirectory: cwd,
-      // With GOGC=400 the compiler needs a fifth less time for the large packages, and up to 800 MB for one.
-      environment: { GOGC: '400', ...surroundings.environment, CGO_ENABLED: cgo ? '1' : '0', GOWORK: 'off' },
-      signal: deadline.signal,
-      onErrorLine(line) {
-        if (line.startsWith('go: downloading ')) onLine(line.slice('go: '.length));
-        else if (/^[\w.~-]+(\/[\w.~-]+)*$/.test(line)) onLine(line);
-        else complaints.push(line);
-      },
-    });
-    if (code !== 0) throw new Error(`go ${parameters[0]} in ${cwd} failed: ${complaints.slice(-5).join(' | ')}`);
-    return output;
-  } finally {
-    deadline.end();
-  }
+  const { code, output } = await runClient(go, parameters, {
+    workingDirectory: cwd,
+    // With GOGC=400 the compiler needs a fifth less time for the large packages, and up to 800 MB for one.
+    environment: { GOGC: '400', ...surroundings.environment, CGO_ENABLED: cgo ? '1' : '0', GOWORK: 'off' },
+    signal: deadline.signal,
+    onErrorLine(line) {
+      if (line.startsWith('go: downloading ')) onLine(line.slice('go: '.length));
+      else if (/^[\w.~-]+(\/[\w.~-]+)*$/.test(line)) onLine(line);
+      else complaints.push(line);
+    },
+  });
+  if (code !== 0) throw new Error(`go ${parameters[0]} in ${cwd} failed: ${complaints.slice(-5).join(' | ')}`);
+  return output;
 }

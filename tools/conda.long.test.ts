@@ -1,16 +1,15 @@
 /** Takes a real program from conda-forge on a machine without a client. A local server plays GitHub, with the real micromamba. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { obtain } from './obtain.ts';
 import { obtainPrograms } from './programs/obtain.ts';
 import { thisMachine } from './surroundings.ts';
+import { folderForAllTests } from './testing/folders.ts';
 import { serveMicromamba } from './testing/release_server.ts';
 
-const home = mkdtempSync(join(tmpdir(), 'gameday-micromamba-'));
-afterAll(() => rmSync(home, { recursive: true }));
+const home = folderForAllTests();
 
 test("micromamba is downloaded and installs Redis, and keeps its packages in Gameday's cache", async () => {
   await using server = await serveMicromamba(readFileSync((await obtain(['micromamba'])).get('micromamba')!.path));

@@ -1,27 +1,14 @@
-import {
-  chmodSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { globSync } from 'tinyglobby';
 import { obtain } from './obtain.ts';
 import { thisMachine } from './surroundings.ts';
 import { survey } from './survey.ts';
+import { folderForEachTest, writeExecutable } from './testing/folders.ts';
 import { fakeBinary, serveMicromamba } from './testing/release_server.ts';
 
-let home: string;
-beforeEach(() => {
-  home = mkdtempSync(join(tmpdir(), 'gameday-conda-'));
-});
-afterEach(() => rmSync(home, { recursive: true }));
+const home = folderForEachTest();
 
 /** k6 has no release for this platform, so nothing is downloaded. */
 const machine = () => ({
@@ -29,12 +16,6 @@ const machine = () => ({
   platform: 'freebsd-x64',
   environment: { HOME: home, PATH: join(home, 'bin') },
 });
-
-function executable(path: string, content: string): void {
-  mkdirSync(dirname(join(home, path)), { recursive: true });
-  writeFileSync(join(home, path), content);
-  chmodSync(join(home, path), 0o755);
-}
 
 /** A client that notes its arguments and installs a k6 of that version. */
 const client = (version: string) => `#!/bin/sh
@@ -47,7 +28,7 @@ chmod 755 "$2/bin/k6"
 `;
 
 test.each(['micromamba', 'mamba', 'conda'])('%s brings the tested k6', async (name) => {
-  executable(`bin/${name}`, client('1.2.3'));
+  writeExecutable(home, `bin/${name}`, client('1.2.3'));
   const path = join(home, '.cache/gameday/tools/k6/1.2.3/k6');
   const tools = await obtain(['k6'], { surroundings: machine() });
   expect(tools.get('k6')).toEqual({ name: 'k6', version: '1.2.3', path, source: 'conda-forge' });
@@ -57,7 +38,7 @@ test.each(['micromamba', 'mamba', 'conda'])('%s brings the tested k6', async (na
 });
 
 test('k6 is not built, although Go is installed', async () => {
-  executable('bin/go', `#!/bin/sh\necho > "$HOME/built"\n`);
+  writeExecutable(home, 'bin/go', `#!/bin/sh\necho > "$HOME/built"\n`);
   await expect(obtain(['k6'], { surroundings: machine() })).rejects.toThrow('What to do: install k6');
   expect(existsSync(join(home, 'built'))).toBe(false);
 });
@@ -72,20 +53,20 @@ test.each([
   ['another version', client('2.2.0'), 'k6 is version 2.2.0, expected 1.2.3'],
   ['a failure', '#!/bin/sh\necho "nothing provides k6" >&2; exit 1\n', 'conda failed: nothing provides k6'],
 ])('%s is told', async (_, script, reason) => {
-  executable('bin/conda', script);
+  writeExecutable(home, 'bin/conda', script);
   await expect(obtain(['k6'], { surroundings: machine() })).rejects.toThrow(reason);
 });
 
 test('a cached binary out of range is not taken, whatever its folder is called', async () => {
-  executable('.cache/gameday/tools/k6/1.2.3/k6', fakeBinary('k6 v0.57.0'));
+  writeExecutable(home, '.cache/gameday/tools/k6/1.2.3/k6', fakeBinary('k6 v0.57.0'));
   const [k6] = await survey(machine());
   expect(k6?.found).toBeUndefined();
   expect(k6?.attempts.at(-1)?.reason).toMatch(/is version 0\.57\.0, not in the range/);
 });
 
 test('a k6 that an earlier release of Gameday has left in the cache is passed over', async () => {
-  executable('.cache/gameday/tools/k6/2.2.0/k6', fakeBinary('k6 v2.2.0'));
-  executable('bin/conda', client('1.2.3'));
+  writeExecutable(home, '.cache/gameday/tools/k6/2.2.0/k6', fakeBinary('k6 v2.2.0'));
+  writeExecutable(home, 'bin/conda', client('1.2.3'));
   const tools = await obtain(['k6'], { surroundings: machine() });
   expect(tools.get('k6')).toMatchObject({ version: '1.2.3', source: 'conda-forge' });
 });

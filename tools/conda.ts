@@ -50,18 +50,14 @@ export async function createEnvironment(
   { surroundings, signal }: CondaOptions,
 ): Promise<void> {
   const limit = surroundings.limits.download;
-  const deadline = new Deadline(signal, limit, `${client} did not end within ${limit / 60_000} minutes`);
+  using deadline = new Deadline(signal, limit, `${client} did not end within ${limit / 60_000} minutes`);
   // With `--quiet`, micromamba would not say why it failed.
   const words = ['create', '--yes', '--prefix', prefix, '--override-channels', '-c', 'conda-forge', wanted];
-  try {
-    const options = { environment: { ...surroundings.environment, ...variables }, signal: deadline.signal };
-    const { code, output, errors } = await runClient(client, words, options);
-    if (code === 0) return;
-    const complaints = (errors.length > 0 ? errors : output).slice(-4);
-    throw new Error(`${client} failed: ${complaints.join(' | ') || 'it gave no reason'}`);
-  } finally {
-    deadline.end();
-  }
+  const options = { environment: { ...surroundings.environment, ...variables }, signal: deadline.signal };
+  const { code, output, errors } = await runClient(client, words, options);
+  if (code === 0) return;
+  const complaints = (errors.length > 0 ? errors : output).slice(-4);
+  throw new Error(`${client} failed: ${complaints.join(' | ') || 'it gave no reason'}`);
 }
 
 /** Puts the distribution's binaries into `directory`. They are linked statically, so the environment that they come in is removed. */

@@ -1,5 +1,5 @@
 /** An abort signal that fires if an expected event does not happen in time. Its reason names that event. */
-export class Deadline {
+export class Deadline implements Disposable {
   readonly signal: AbortSignal;
   readonly #controller = new AbortController();
   readonly #total: NodeJS.Timeout;
@@ -16,7 +16,7 @@ export class Deadline {
     this.#current = setTimeout(() => this.#controller.abort(new Error(complaint)), withinMs);
   }
 
-  end(): void {
+  [Symbol.dispose](): void {
     clearTimeout(this.#current);
     clearTimeout(this.#total);
   }

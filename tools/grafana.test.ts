@@ -1,32 +1,27 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { create } from 'tar';
 import { grafana } from './grafana.ts';
 import { obtain } from './obtain.ts';
 import type { Surroundings } from './surroundings.ts';
 import { survey } from './survey.ts';
+import { folderForEachTest, writeExecutable } from './testing/folders.ts';
+import { fakeMachine } from './testing/machine.ts';
 import { fakeBinary, type LocalServer, serveRelease } from './testing/release_server.ts';
 
 const ARCHIVE = grafana.release.archives['linux-x64']!;
 const BINARY = fakeBinary(`grafana version ${grafana.version}`);
 
-let home: string;
+const home = folderForEachTest();
 let files: Map<string, Buffer>;
 let mirror: LocalServer;
 let sum: string;
 
-function write(path: string, text: string): string {
-  const file = join(home, path);
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, text, { mode: 0o755 });
-  return file;
-}
+const write = (path: string, text: string) => writeExecutable(home, path, text);
 
 beforeEach(async () => {
-  home = mkdtempSync(join(tmpdir(), 'gameday-grafana-'));
   write('top/bin/grafana', BINARY);
   write('top/conf/defaults.ini', '');
   await create({ file: join(home, ARCHIVE), cwd: home, gzip: true }, ['top']);
@@ -39,19 +34,11 @@ beforeEach(async () => {
   mirror = await serveRelease(files);
 });
 
-afterEach(async () => {
-  await mirror[Symbol.asyncDispose]();
-  rmSync(home, { recursive: true });
-});
+afterEach(async () => await mirror[Symbol.asyncDispose]());
 
 function machine(environment: Record<string, string> = {}): Surroundings {
   const own = { HOME: home, PATH: join(home, 'bin'), GRAFANA_HOME: home, GAMEDAY_GRAFANA_MIRROR: mirror.url };
-  return {
-    environment: { ...own, ...environment },
-    platform: 'linux-x64',
-    node: { path: '/usr/bin/node', version: '20.19.0' },
-    limits: { response: 30_000, stall: 30_000, download: 30_000, build: 30_000 },
-  };
+  return fakeMachine({ ...own, ...environment });
 }
 
 async function obtained(environment?: Record<string, string>) {

@@ -1,36 +1,30 @@
-import { chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from '@jest/globals';
 import { obtainNode } from './npm_package.mjs';
 import { obtain, type ToolProgress } from './obtain.ts';
 import { cachedNode, pinnedVersion } from './places.mjs';
 import type { Surroundings } from './surroundings.ts';
+import { folderForEachTest, writeExecutable } from './testing/folders.ts';
+import { cachedFiles, fakeMachine } from './testing/machine.ts';
 
 const NODE = pinnedVersion('node');
 const ROCKSDB = pinnedVersion('rocksdb');
-const OLDER = { path: '/usr/bin/node', version: '20.19.0' };
 
-let home: string;
-beforeEach(async () => {
-  home = await mkdtemp(join(tmpdir(), 'gameday-npm-'));
-  await playNpm(INSTALL);
-});
-afterEach(() => rm(home, { recursive: true, force: true }));
+const home = folderForEachTest();
+beforeEach(() => playNpm(INSTALL));
 
 /** An npm that says with what it was called, and then does what `script` says. */
-async function playNpm(script: string): Promise<void> {
-  const path = join(home, 'bin/npm');
-  await mkdir(join(path, '..'), { recursive: true });
-  await writeFile(
-    path,
+function playNpm(script: string): void {
+  writeExecutable(
+    home,
+    'bin/npm',
     `#!${process.execPath}
 const { appendFileSync, mkdirSync, readFileSync, writeFileSync } = require('node:fs');
 const { dirname } = require('node:path');
 appendFileSync(${JSON.stringify(join(home, 'calls'))}, process.argv.slice(2).join(' ') + '\\n');
 ${script}`,
   );
-  await chmod(path, 0o755);
 }
 
 /** Lays the packages out as the real ones are. */
@@ -52,12 +46,7 @@ for (const [name, version] of Object.entries(dependencies)) {
 }`;
 
 function machine(environment: Record<string, string> = {}, platform = 'linux-x64'): Surroundings {
-  return {
-    environment: { HOME: home, PATH: [join(home, 'bin'), '/usr/bin', '/bin'].join(delimiter), ...environment },
-    platform,
-    node: OLDER,
-    limits: { response: 30_000, stall: 30_000, download: 30_000, build: 30_000 },
-  };
+  return fakeMachine({ HOME: home, PATH: `${home}/bin:/usr/bin:/bin`, ...environment }, platform);
 }
 
 const options = () => ({
@@ -65,15 +54,6 @@ const options = () => ({
   signal: new AbortController().signal,
   onStep: () => {},
 });
-
-async function cached(): Promise<string[]> {
-  const directory = join(home, '.cache/gameday/tools');
-  const entries = await readdir(directory, { recursive: true, withFileTypes: true });
-  return entries
-    .filter((entry) => entry.isFile() && entry.name !== '.lock')
-    .map((entry) => join(entry.parentPath, entry.name).slice(directory.length + 1))
-    .sort();
-}
 
 async function calls(): Promise<string[]> {
   return (await readFile(join(home, 'calls'), 'utf8').catch(() => '')).split('\n').slice(0, -1);
@@ -99,7 +79,7 @@ test('npm gets what is pinned, and only what this platform needs stays in the ca
     },
   ]);
   const folder = `rocksdb/${ROCKSDB}/node_modules/rocksdb-native`;
-  expect(await cached()).toEqual([
+  expect(cachedFiles(home)).toEqual([
     `node/${NODE}/node`,
     `${folder}/index.js`,
     `${folder}/package.json`,
@@ -158,13 +138,13 @@ test.each([
   ],
   ['silence', [], 'npm ci failed: exit code 1'],
 ])('%s is told with the remedy, and nothing is left behind', async (_, lines, reason) => {
-  await playNpm(`console.error(${JSON.stringify(lines.join('\n'))}); process.exitCode = 1;`);
+  playNpm(`console.error(${JSON.stringify(lines.join('\n'))}); process.exitCode = 1;`);
   const message = await reasonWith(machine());
   expect(message).toContain(`  npm           ${reason}`);
   expect(message).toMatch(
     /What to do: give npm access to its registry .*, or set GAMEDAY_NODE to a binary of version >=26/,
   );
-  expect(await cached()).toEqual([]);
+  expect(cachedFiles(home)).toEqual([]);
 });
 
 test('a platform without a package, and a machine without npm', async () => {
@@ -174,7 +154,7 @@ test('a platform without a package, and a machine without npm', async () => {
 });
 
 test('an abort ends npm', async () => {
-  await playNpm(
+  playNpm(
     "console.error('npm http fetch GET https://r/node attempt 1 failed with ECONNRESET'); setInterval(() => {}, 1000);",
   );
   const controller = new AbortController();
@@ -184,7 +164,7 @@ test('an abort ends npm', async () => {
     onProgress: ({ detail }) => detail.startsWith('npm tries again') && controller.abort(new Error('interrupted')),
   });
   await expect(running).rejects.toThrow('interrupted');
-  expect(await cached()).toEqual([]);
+  expect(cachedFiles(home)).toEqual([]);
 });
 
 test('a clone obtains its Node without TypeScript, and replaces one that does not run', async () => {

@@ -1,18 +1,18 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { catalogue, toolNames } from './catalogue.ts';
 import { installPackage } from './npm_package.mjs';
 import { obtain } from './obtain.ts';
 import { pinnedVersion } from './places.mjs';
 import { survey } from './survey.ts';
+import { folderForAllTests } from './testing/folders.ts';
 import { serveRelease } from './testing/release_server.ts';
 import { selfSigned } from './testing/self_signed.ts';
 
@@ -21,11 +21,7 @@ const everyTool = catalogue
   .filter(({ name }) => !['alertmanager', 'collector', 'jaeger', 'grafana'].includes(name))
   .flatMap(toolNames);
 
-let home: string;
-beforeAll(async () => {
-  home = await mkdtemp(join(tmpdir(), 'gameday-obtain-'));
-});
-afterAll(() => rm(home, { recursive: true }));
+const home = folderForAllTests();
 
 test('the real tools are found or obtained, and the survey agrees', async () => {
   const tools = await obtain(everyTool);

@@ -1,12 +1,13 @@
-import { chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { obtain, type ToolName, type ToolProgress, ToolUnavailableError } from './obtain.ts';
 import { describeProgress } from './progress.ts';
 import type { Limits, Surroundings } from './surroundings.ts';
 import { survey } from './survey.ts';
+import { folderForEachTest, writeExecutable } from './testing/folders.ts';
+import { cachedFiles, fakeMachine } from './testing/machine.ts';
 import { fakeBinary, type LocalServer, packArchive, serveProxy, serveRelease } from './testing/release_server.ts';
 
 const K6 = fakeBinary('k6 v1.2.3 (go1.26, linux/amd64)');
@@ -15,23 +16,16 @@ const K6_MAC = 'k6-v1.2.3-macos-arm64.zip';
 const PROMETHEUS_LINUX = 'prometheus-3.15.0.linux-amd64.tar.gz';
 const TOXIPROXY_LINUX = 'toxiproxy-server-linux-amd64';
 
-let home: string;
+const home = folderForEachTest();
 let open: AsyncDisposableStack;
-beforeEach(async () => {
-  home = await mkdtemp(join(tmpdir(), 'gameday-tools-'));
+beforeEach(() => {
   open = new AsyncDisposableStack();
-  open.defer(() => rm(home, { recursive: true, force: true }));
 });
 afterEach(() => open.disposeAsync());
 
 /** A machine with a home of its own, no tools and no Go. */
 function machine(environment: Record<string, string> = {}, platform = 'linux-x64'): Surroundings {
-  return {
-    environment: { HOME: home, PATH: '/usr/bin:/bin', GRAFANA_HOME: home, ...environment },
-    platform,
-    node: { path: '/usr/bin/node', version: '20.19.0' },
-    limits: { response: 30_000, stall: 30_000, download: 30_000, build: 30_000 },
-  };
+  return fakeMachine({ HOME: home, PATH: '/usr/bin:/bin', GRAFANA_HOME: home, ...environment }, platform);
 }
 
 async function release(...parameters: Parameters<typeof serveRelease>): Promise<LocalServer> {
@@ -48,23 +42,6 @@ async function goodFiles(): Promise<Map<string, Buffer>> {
   ]);
 }
 
-async function executable(path: string, content: string): Promise<string> {
-  await mkdir(join(path, '..'), { recursive: true });
-  await writeFile(path, content);
-  await chmod(path, 0o755);
-  return path;
-}
-
-/** Everything in the cache but locks. */
-async function cached(): Promise<string[]> {
-  const directory = join(home, '.cache/gameday/tools');
-  const entries = await readdir(directory, { recursive: true, withFileTypes: true }).catch(() => []);
-  return entries
-    .filter((entry) => entry.isFile() && entry.name !== '.lock')
-    .map((entry) => join(entry.parentPath, entry.name).slice(directory.length + 1))
-    .sort();
-}
-
 async function failure(names: ToolName[], surroundings: Surroundings): Promise<ToolUnavailableError> {
   const error = await obtain(names, { surroundings }).catch((reason: unknown) => reason);
   expect(error).toBeInstanceOf(ToolUnavailableError);
@@ -77,26 +54,26 @@ function reasonOf(error: ToolUnavailableError, way: string): string {
 
 describe('what the machine has', () => {
   test('an environment variable wins, whatever its version', async () => {
-    const path = await executable(join(home, 'mine'), fakeBinary('etcd Version: 3.9.1'));
+    const path = writeExecutable(home, 'mine', fakeBinary('etcd Version: 3.9.1'));
     const tools = await obtain(['etcd'], { surroundings: machine({ GAMEDAY_ETCD: path }) });
     expect(tools.get('etcd')).toEqual({ name: 'etcd', version: '3.9.1', path, source: 'environment' });
   });
 
   test('an environment variable that does not work is an error, not replaced by something else', async () => {
-    await executable(join(home, 'bin/k6'), K6);
+    writeExecutable(home, 'bin/k6', K6);
     const error = await failure(['k6'], machine({ GAMEDAY_K6: '/nowhere/k6', PATH: join(home, 'bin') }));
     expect(error.message).toContain('GAMEDAY_K6  /nowhere/k6 does not exist');
     expect(error.message).toContain('What to do: correct or unset GAMEDAY_K6.');
   });
 
   test('the PATH counts when its version is in range', async () => {
-    const path = await executable(join(home, 'bin/etcd'), fakeBinary('etcd Version: 3.6.1'));
+    const path = writeExecutable(home, 'bin/etcd', fakeBinary('etcd Version: 3.6.1'));
     const tools = await obtain(['etcd'], { surroundings: machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin` }) });
     expect(tools.get('etcd')).toEqual({ name: 'etcd', version: '3.6.1', path, source: 'path' });
   });
 
   test('the PATH is passed over when its version is out of range', async () => {
-    await executable(join(home, 'bin/k6'), fakeBinary('k6 v0.57.0 (go1.23)'));
+    writeExecutable(home, 'bin/k6', fakeBinary('k6 v0.57.0 (go1.23)'));
     const server = await release(new Map());
     const PATH = `${join(home, 'bin')}:/usr/bin:/bin`;
     const error = await failure(['k6'], machine({ PATH, GAMEDAY_MIRROR: server.url }));
@@ -104,7 +81,7 @@ describe('what the machine has', () => {
   });
 
   test('kubectl of a cloud counts, whatever its version ends in', async () => {
-    const path = await executable(join(home, 'bin/kubectl'), fakeBinary('Client Version: v1.31.2-eks-94953ac'));
+    const path = writeExecutable(home, 'bin/kubectl', fakeBinary('Client Version: v1.31.2-eks-94953ac'));
     const tools = await obtain(['kubectl'], { surroundings: machine({ PATH: join(home, 'bin') }) });
     expect(tools.get('kubectl')).toEqual({ name: 'kubectl', version: '1.31.2', path, source: 'path' });
   });
@@ -116,7 +93,7 @@ describe('what the machine has', () => {
   });
 
   test('the survey tells what was found and what would be tried, and obtains nothing', async () => {
-    const path = await executable(join(home, 'bin/k6'), K6);
+    const path = writeExecutable(home, 'bin/k6', K6);
     const server = await release(await goodFiles());
     const PATH = `${join(home, 'bin')}:/usr/bin:/bin`;
     const rows = await survey(machine({ PATH, GAMEDAY_MIRROR: server.url }));
@@ -153,7 +130,7 @@ describe('what the machine has', () => {
     expect(named.filter(({ obtainable }) => !obtainable).map(({ name }) => name)).toEqual(['k6', 'node', 'rocksdb']);
     const strange = await survey(machine({ PATH }, 'sunos-sparc'));
     expect(strange.map(({ obtainable }) => obtainable)).not.toContain(true);
-    await executable(join(home, 'npm'), '');
+    writeExecutable(home, 'npm', '');
     expect((await survey(machine({ PATH }))).at(-1)).toMatchObject({
       next: [expect.stringMatching(/^get rocksdb .* with npm$/)],
       obtainable: true,
@@ -167,7 +144,7 @@ describe('from a release', () => {
     const server = await release(files);
     const tools = await obtain(['toxiproxy-server'], { surroundings: machine({ GAMEDAY_MIRROR: server.url }) });
     expect(tools.get('toxiproxy-server')).toMatchObject({ version: '2.11.0', source: 'release' });
-    expect(await cached()).toEqual(['toxiproxy/2.11.0/toxiproxy-server']);
+    expect(cachedFiles(home)).toEqual(['toxiproxy/2.11.0/toxiproxy-server']);
   });
 
   test('archives of both kinds are checked, unpacked and cached; only the tools are kept', async () => {
@@ -183,7 +160,7 @@ describe('from a release', () => {
       ['prometheus', '3.15.0', 'release'],
       ['promtool', '3.15.0', 'release'],
     ]);
-    expect(await cached()).toEqual(['k6/1.2.3/k6', 'prometheus/3.15.0/prometheus', 'prometheus/3.15.0/promtool']);
+    expect(cachedFiles(home)).toEqual(['k6/1.2.3/k6', 'prometheus/3.15.0/prometheus', 'prometheus/3.15.0/promtool']);
     expect(server.requests).toContain(`/prometheus/prometheus/releases/download/v3.15.0/${PROMETHEUS_LINUX}`);
     const archives = server.requests.filter((path) => path.endsWith(PROMETHEUS_LINUX));
     expect(archives).toHaveLength(1);
@@ -202,11 +179,11 @@ describe('from a release', () => {
   });
 
   test('a cached binary that does not run is replaced', async () => {
-    await executable(join(home, '.cache/gameday/tools/k6/1.2.3/k6'), 'garbage');
+    writeExecutable(home, '.cache/gameday/tools/k6/1.2.3/k6', 'garbage');
     const server = await release(await goodFiles());
     const tools = await obtain(['k6'], { surroundings: machine({ GAMEDAY_MIRROR: server.url }) });
     expect(tools.get('k6')?.source).toBe('release');
-    expect(await cached()).toEqual(['k6/1.2.3/k6']);
+    expect(cachedFiles(home)).toEqual(['k6/1.2.3/k6']);
   });
 
   test.each<[string, (path: string, response: ServerResponse) => void, RegExp]>([
@@ -241,7 +218,7 @@ describe('from a release', () => {
     const error = await failure(['k6'], machine({ GAMEDAY_MIRROR: server.url }));
     expect(reasonOf(error, 'release')).toMatch(reason);
     expect(reasonOf(error, 'release')).toContain(server.url);
-    expect(await cached()).toEqual([]);
+    expect(cachedFiles(home)).toEqual([]);
   });
 
   test.each<[string, Partial<Limits>, (path: string, response: ServerResponse) => void, RegExp]>([
@@ -264,7 +241,7 @@ describe('from a release', () => {
     const patient = machine({ GAMEDAY_MIRROR: server.url });
     const error = await failure(['k6'], { ...patient, limits: { ...patient.limits, ...limits } });
     expect(reasonOf(error, 'release')).toMatch(reason);
-    expect(await cached()).toEqual([]);
+    expect(cachedFiles(home)).toEqual([]);
   });
 
   test.each([
@@ -278,14 +255,14 @@ describe('from a release', () => {
     const server = await release(new Map([[K6_LINUX, await packArchive(K6_LINUX, binaries)]]));
     const error = await failure(['k6'], machine({ GAMEDAY_MIRROR: server.url }));
     expect(reasonOf(error, 'release')).toMatch(reason);
-    expect(await cached()).toEqual([]);
+    expect(cachedFiles(home)).toEqual([]);
   });
 
   test('a file that is no archive is refused even with the right checksum', async () => {
     const server = await release(new Map([[K6_LINUX, Buffer.from('<html>log in first</html>')]]));
     const error = await failure(['k6'], machine({ GAMEDAY_MIRROR: server.url }));
     expect(reasonOf(error, 'release')).toMatch(/TAR|archive|k6/i);
-    expect(await cached()).toEqual([]);
+    expect(cachedFiles(home)).toEqual([]);
   });
 
   test('without a way the message lists every attempt and the remedy', async () => {
@@ -371,7 +348,7 @@ describe('two at once, and interrupted', () => {
   });
 
   test('an abort ends the download at once and leaves nothing; what a killed run left is removed', async () => {
-    await executable(join(home, '.cache/gameday/tools/k6/.tmp-killed/k6'), 'half');
+    writeExecutable(home, '.cache/gameday/tools/k6/.tmp-killed/k6', 'half');
     const server = await release(await goodFiles(), (path, response) => {
       if (path.endsWith('.gz')) response.writeHead(200, { 'content-length': 1000 }).write('x'.repeat(10));
     });
@@ -383,7 +360,7 @@ describe('two at once, and interrupted', () => {
       onProgress: ({ step }) => step === 'downloading' && controller.abort(new Error('interrupted')),
     });
     await expect(running).rejects.toThrow('interrupted');
-    expect(await cached()).toEqual([]);
+    expect(cachedFiles(home)).toEqual([]);
   });
 });
 
@@ -405,7 +382,7 @@ chmod 755 "$2"
 `;
 
   test('go build comes last, says why and how far it is', async () => {
-    await executable(join(home, 'bin/go'), fakeGo(fakeBinary('etcd Version: 3.7.5')));
+    writeExecutable(home, 'bin/go', fakeGo(fakeBinary('etcd Version: 3.7.5')));
     const server = await release(new Map());
     const progress: string[] = [];
     const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
@@ -414,7 +391,7 @@ chmod 755 "$2"
       onProgress: (line) => void progress.push(describeProgress(line)),
     });
     expect(tools.get('etcd')).toMatchObject({ version: '3.7.5', source: 'built' });
-    expect(await cached()).toEqual(['etcd/3.7.5/etcd']);
+    expect(cachedFiles(home)).toEqual(['etcd/3.7.5/etcd']);
     const steps = [
       /^etcd: the download failed \(http.*HTTP 404 Not Found\), so it is built from source, once/,
       /^etcd: building from source, downloading example\.org\/module v1\.0\.0$/,
@@ -426,34 +403,39 @@ chmod 755 "$2"
 
   test('builds run one after the other, and what is in the cache beside them stays', async () => {
     const log = join(home, 'log');
-    const promtool = await executable(
-      join(home, '.cache/gameday/tools/prometheus/3.15.0/promtool'),
+    const promtool = writeExecutable(
+      home,
+      '.cache/gameday/tools/prometheus/3.15.0/promtool',
       fakeBinary('promtool, version 3.15.0'),
     );
     const binary = `#!/bin/sh\ncase $0 in *etcd) echo etcd Version: 3.7.5;; *) echo prometheus, version 3.15.0;; esac\n`;
-    await executable(join(home, 'bin/go'), fakeGo(binary, `echo begin >> ${log}; sleep 0.3; echo end >> ${log}`));
+    writeExecutable(home, 'bin/go', fakeGo(binary, `echo begin >> ${log}; sleep 0.3; echo end >> ${log}`));
     const server = await release(new Map());
     const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
     await obtain(['etcd', 'prometheus', 'promtool'], { surroundings });
     expect(await readFile(log, 'utf8')).toBe('begin\nend\nbegin\nend\n');
-    expect(await cached()).toEqual(['etcd/3.7.5/etcd', 'prometheus/3.15.0/prometheus', 'prometheus/3.15.0/promtool']);
+    expect(cachedFiles(home)).toEqual([
+      'etcd/3.7.5/etcd',
+      'prometheus/3.15.0/prometheus',
+      'prometheus/3.15.0/promtool',
+    ]);
     expect(await readFile(promtool, 'utf8')).toBe(fakeBinary('promtool, version 3.15.0'));
   });
 
   test('a failing build is told with what Go said', async () => {
-    await executable(join(home, 'bin/go'), '#!/bin/sh\necho "go: errors parsing go.mod" >&2; exit 1\n');
+    writeExecutable(home, 'bin/go', '#!/bin/sh\necho "go: errors parsing go.mod" >&2; exit 1\n');
     const server = await release(new Map());
     const error = await failure(
       ['etcd'],
       machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url }),
     );
     expect(reasonOf(error, 'go build')).toMatch(/go list in .*tools\/etcd failed: go: errors parsing go\.mod/);
-    expect(await cached()).toEqual([]);
+    expect(cachedFiles(home)).toEqual([]);
   });
 
   test('an abort ends Go and its children', async () => {
     // The sleeping child holds Go's stderr, whose end is awaited: this test ends only when both are gone.
-    await executable(join(home, 'bin/go'), '#!/bin/sh\nsleep 600 &\necho "go: downloading x" >&2; wait\n');
+    writeExecutable(home, 'bin/go', '#!/bin/sh\nsleep 600 &\necho "go: downloading x" >&2; wait\n');
     const server = await release(new Map());
     const controller = new AbortController();
     const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
@@ -463,6 +445,6 @@ chmod 755 "$2"
       onProgress: ({ detail }) => detail.includes('downloading x') && controller.abort(new Error('interrupted')),
     });
     await expect(running).rejects.toThrow('interrupted');
-    expect(await cached()).toEqual([]);
+    expect(cachedFiles(home)).toEqual([]);
   });
 });

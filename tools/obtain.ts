@@ -268,13 +268,9 @@ class Obtainer {
   async #install({ distribution, label }: Order, directory: string): Promise<void> {
     const { environment, platform, limits } = this.#surroundings;
     const complaint = `npm did not end within ${limits.download / 60_000} minutes`;
-    const deadline = new Deadline(this.#signal, limits.download, complaint);
+    using deadline = new Deadline(this.#signal, limits.download, complaint);
     const onStep = (detail: string) => this.#onProgress({ label, step: 'installing', detail });
-    try {
-      await installPackage(distribution.name, directory, { environment, platform, signal: deadline.signal, onStep });
-    } finally {
-      deadline.end();
-    }
+    await installPackage(distribution.name, directory, { environment, platform, signal: deadline.signal, onStep });
   }
 
   async #release({ distribution, names, label }: Order<ReleasedDistribution>, directory: string): Promise<void> {

@@ -96,7 +96,7 @@ async function download(
   { dispatcher, limits, signal }: Get,
   take: (chunk: Buffer, received: number, total?: number) => Promise<void>,
 ): Promise<void> {
-  const deadline = new Deadline(signal, limits.download, `not complete within ${limits.download / 1000} s`);
+  using deadline = new Deadline(signal, limits.download, `not complete within ${limits.download / 1000} s`);
   try {
     deadline.expect(limits.response, `no answer within ${limits.response / 1000} s`);
     const response = await fetch(url, { dispatcher, signal: deadline.signal });
@@ -117,8 +117,6 @@ async function download(
   } catch (error) {
     signal.throwIfAborted();
     throw new Error(`${url}: ${rootCause(deadline.signal.aborted ? deadline.signal.reason : error)}`, { cause: error });
-  } finally {
-    deadline.end();
   }
 }
 

@@ -1,5 +1,4 @@
 /** Real processes of QR-Avalanche under k6. */
-
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../../basics/until.ts';

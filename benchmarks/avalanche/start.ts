@@ -1,5 +1,4 @@
 /** Real nodes of QR-Avalanche for a measurement, and the transactions for them. */
-
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';

@@ -1,5 +1,4 @@
 /** Increments by HTTP at one node, each acknowledged once it is durable. */
-
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { alone, beside, type Findings, median, medianOf } from '../bench.ts';

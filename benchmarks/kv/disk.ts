@@ -1,5 +1,4 @@
 /** Measures how long the disk takes to make one log record durable. */
-
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { alone, type Findings, median } from '../bench.ts';

@@ -1,5 +1,4 @@
 /** One measurement under the load of `benchmarks/kv_client`: Go's HTTP client for the store, and etcd's own library for etcd. */
-
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

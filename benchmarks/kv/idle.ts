@@ -1,5 +1,4 @@
 /** Measures the CPU usage of a node that gets no requests. */
-
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Metric } from '../../orchestrator/model/benchmark.ts';
 import { beside, type Findings } from '../bench.ts';

@@ -1,5 +1,4 @@
 /** How fast this machine is at what a write is made of, when nothing is replicated: no store can be faster. */
-
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** One measurement under load: k6 with `loadtests/bench.ts` against a running side. */
-
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

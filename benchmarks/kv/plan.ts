@@ -1,5 +1,4 @@
 /** The input of every part of `gameday bench kv`. */
-
 import type { SystemManifest } from '../../api/system.ts';
 import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
 import { obtain } from '../../tools/obtain.ts';

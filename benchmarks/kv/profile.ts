@@ -1,5 +1,4 @@
 /** Profiles the store's nodes under the write load: one CPU profile per node, and a summary. */
-
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';

@@ -1,5 +1,4 @@
 /** A cluster of the store after much was written: the memory of its nodes, and how a follower that lacks something gets it. */
-
 import { Prng } from '../../basics/prng.ts';
 import { until } from '../../basics/until.ts';
 import type { ClusterNode } from '../../orchestrator/run/cluster/types.ts';

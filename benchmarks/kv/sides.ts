@@ -1,5 +1,4 @@
 /** The two that are compared: three nodes of the store, and three members of etcd, each as it is when nothing is tuned. */
-
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inTurns } from '../bench.ts';

@@ -6,11 +6,12 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text as bodyOf } from 'node:stream/consumers';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import { globSync } from 'tinyglobby';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 
-const TIMEOUT_MS = 180_000;
+jest.setTimeout(180_000);
+
 let playground: Playground;
 let server: Server;
 
@@ -71,22 +72,18 @@ async function init(base: string): Promise<(file: string) => string> {
 const results = (record = playground.record()) =>
   Object.fromEntries(record.verdict!.criteria.map(({ alert, result }) => [alert, result]));
 
-test(
-  'replicas that are behind pass, at addresses with a path and a password that is kept nowhere',
-  async () => {
-    const port = await serve({ credentials: 'me:s3cret@/:' });
-    const inHome = await init(`HTTP://me:s3cret%40%2F%3A@LOCALHOST:${port}`);
-    const { stdout, stderr } = await playground.run('run', 'smoke', '--system', inHome('system.ts'));
-    expect(results()).toMatchObject({ StaleRead: 'pass', ImpossibleRead: 'pass', ShopNodeDown: 'pass' });
-    const { nodes, verdict } = playground.record();
-    expect(verdict!.reasons).toEqual([]);
-    expect(nodes.map(({ url }) => url)).toEqual([`http://localhost:${port}/a`, `http://localhost:${port}/b`]);
-    const kept = globSync('**', { cwd: playground.runDirectory, dot: true, absolute: true });
-    expect(kept.filter((file) => readFileSync(file, 'latin1').includes('s3cret'))).toEqual([]);
-    expect(stdout + stderr).not.toContain('s3cret');
-  },
-  TIMEOUT_MS,
-);
+test('replicas that are behind pass, at addresses with a path and a password that is kept nowhere', async () => {
+  const port = await serve({ credentials: 'me:s3cret@/:' });
+  const inHome = await init(`HTTP://me:s3cret%40%2F%3A@LOCALHOST:${port}`);
+  const { stdout, stderr } = await playground.run('run', 'smoke', '--system', inHome('system.ts'));
+  expect(results()).toMatchObject({ StaleRead: 'pass', ImpossibleRead: 'pass', ShopNodeDown: 'pass' });
+  const { nodes, verdict } = playground.record();
+  expect(verdict!.reasons).toEqual([]);
+  expect(nodes.map(({ url }) => url)).toEqual([`http://localhost:${port}/a`, `http://localhost:${port}/b`]);
+  const kept = globSync('**', { cwd: playground.runDirectory, dot: true, absolute: true });
+  expect(kept.filter((file) => readFileSync(file, 'latin1').includes('s3cret'))).toEqual([]);
+  expect(stdout + stderr).not.toContain('s3cret');
+});
 
 const RULES = `
 groups:
@@ -105,24 +102,20 @@ groups:
       - { alert: BaseDown, expr: 'up{service="base"} == 0' }
 `;
 
-test(
-  "a node that forgets its own writes fails, and rules mean what they mean at home or are named in the run's changes",
-  async () => {
-    const members = ['x', 'y', 'z'].map((name) => `member{node="${name}"} 1\n`).join('');
-    const metrics = `${members}entries 1\npeer{instance="x"} 1\nup{service="base"} 1\n`;
-    const inHome = await init(`http://127.0.0.1:${await serve({ metrics, isForgetful: true })}`);
-    writeFileSync(inHome('rules/shop.rules.yml'), RULES);
-    await playground.run('run', 'smoke', '--system', inHome('system.ts'));
-    const meant = { FewMembers: 'pass', FewOfAnyInstance: 'pass', NoSum: 'pass', Crowded: 'pass', Down: 'pass' };
-    expect(results()).toMatchObject({ ...meant, StaleRead: 'fail', ImpossibleRead: 'fail' });
-    const { changes = [] } = playground.record();
-    expect(changes.flatMap(({ alerts = [] }) => alerts)).toEqual(['FewPeers', 'BaseDown']);
-    expect(changes[0]!.text).toMatch(/^rules\/shop.rules.yml:10: Prometheus reads only the first document/);
+test("a node that forgets its own writes fails, and rules mean what they mean at home or are named in the run's changes", async () => {
+  const members = ['x', 'y', 'z'].map((name) => `member{node="${name}"} 1\n`).join('');
+  const metrics = `${members}entries 1\npeer{instance="x"} 1\nup{service="base"} 1\n`;
+  const inHome = await init(`http://127.0.0.1:${await serve({ metrics, isForgetful: true })}`);
+  writeFileSync(inHome('rules/shop.rules.yml'), RULES);
+  await playground.run('run', 'smoke', '--system', inHome('system.ts'));
+  const meant = { FewMembers: 'pass', FewOfAnyInstance: 'pass', NoSum: 'pass', Crowded: 'pass', Down: 'pass' };
+  expect(results()).toMatchObject({ ...meant, StaleRead: 'fail', ImpossibleRead: 'fail' });
+  const { changes = [] } = playground.record();
+  expect(changes.flatMap(({ alerts = [] }) => alerts)).toEqual(['FewPeers', 'BaseDown']);
+  expect(changes[0]!.text).toMatch(/^rules\/shop.rules.yml:10: Prometheus reads only the first document/);
 
-    writeFileSync(inHome('rules/shop.rules.yml'), RULES.replace('by (instance)', 'by (exported_instance)'));
-    const { record } = JSON.parse((await playground.run('recheck', '--rules', 'current', '--json')).stdout);
-    expect(results(record)).toMatchObject({ ...meant, FewPeers: 'fail' });
-    expect(record.changes.flatMap(({ alerts = [] }) => alerts)).toEqual(['BaseDown']);
-  },
-  TIMEOUT_MS,
-);
+  writeFileSync(inHome('rules/shop.rules.yml'), RULES.replace('by (instance)', 'by (exported_instance)'));
+  const { record } = JSON.parse((await playground.run('recheck', '--rules', 'current', '--json')).stdout);
+  expect(results(record)).toMatchObject({ ...meant, FewPeers: 'fail' });
+  expect(record.changes.flatMap(({ alerts = [] }) => alerts)).toEqual(['BaseDown']);
+});

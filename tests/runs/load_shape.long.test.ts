@@ -3,12 +3,10 @@
 /** The shape of a workload's load in whole runs: a closed loop, many keys, large values and a mix. */
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { Operation } from '../../checkers/index.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 import { linesHome } from '../../orchestrator/testing/lines/home.ts';
-
-jest.setTimeout(300_000);
 
 let playground: Playground;
 beforeEach(() => {

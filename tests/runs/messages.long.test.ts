@@ -3,11 +3,9 @@
 /** The workload `queue` in whole runs, against a store with one defect. The drills of these alerts do the same with `log`. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 import { linesHome } from '../../orchestrator/testing/lines/home.ts';
-
-jest.setTimeout(300_000);
 
 const ALERTS = ['MessageLost', 'MessageUnexpected', 'MessageReordered'];
 

@@ -3,11 +3,9 @@
 /** The ready-made workloads in whole runs, against a store whose driver keeps a ledger and can be made to lie. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 import { linesHome } from '../../orchestrator/testing/lines/home.ts';
-
-jest.setTimeout(300_000);
 
 let playground: Playground;
 beforeEach(() => {

@@ -1,7 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { parseYaml, YAML_LIMITS } from '../../orchestrator/files/yaml_limits.ts';
 import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
 import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/inputs/project.ts';
@@ -10,9 +9,9 @@ import { readRuleFile } from '../../orchestrator/inputs/rules/file.ts';
 import { parseRules, readRuleSources, ruleSpan } from '../../orchestrator/inputs/rules/rule_set.ts';
 import { formatProblem } from '../../orchestrator/model/problems.ts';
 import { readRoutes } from '../../orchestrator/programs/alertmanager/routes.ts';
+import { folderForAllTests } from '../../tools/testing/folders.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'gameday-limits-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = folderForAllTests();
 
 function written(text: string): string {
   const file = join(directory, 'given.yml');

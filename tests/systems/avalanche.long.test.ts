@@ -1,14 +1,10 @@
 // @needs quiet-machine
 
 /** QR-Avalanche through the orchestrator: many nodes in a process, transactions that were signed before the load, every input spent twice. */
-import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
-import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
 import { reportWindow } from '../../orchestrator/report/input.ts';
-import { checkPanels, windowOf } from '../../orchestrator/report/panels.ts';
-import { Playground, root } from '../../orchestrator/testing/cli.ts';
-import { obtain } from '../../tools/obtain.ts';
+import { Playground } from '../../orchestrator/testing/cli.ts';
+import { askSeries, panelProblems } from './testing/series.ts';
 
 const playground = new Playground();
 
@@ -23,19 +19,14 @@ test('a run without faults keeps every alert silent that is not about speed, and
 });
 
 test('every query of the dashboard has data, and of each pair one transaction was final and the other one lost', async () => {
-  const { from, to } = reportWindow(playground.record());
-  const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
-  const run = { binary, runDirectory: playground.runDirectory, name: 'panels' };
-  await withStoredSeries(run, async (api) => {
-    const dashboards = await loadDashboards([join(root, 'grafana/dashboards/avalanche.json')]);
-    // The scenario has no objective `availability`, and so no budget.
-    expect(await checkPanels(dashboards, api, windowOf(from, to))).toMatchObject([
-      { panel: 'Error budget left', problem: 'returned no data' },
-    ]);
-    const pairs = await api.query('max by (outcome) (max_over_time(k6_operations_total{operation="write"}[2m]))', to);
-    const [decided, others] = ['ok', 'failed'].map((outcome) => pairs.find(({ labels }) => labels.outcome === outcome));
-    // 5 a second for 55 s.
-    expect(decided!.value).toBeGreaterThan(265);
-    expect(others!.value).toBe(0);
-  });
+  // The scenario has no objective `availability`, and so no budget.
+  expect(await panelProblems(playground, 'avalanche')).toMatchObject([
+    { panel: 'Error budget left', problem: 'returned no data' },
+  ]);
+  const query = 'max by (outcome) (max_over_time(k6_operations_total{operation="write"}[2m]))';
+  const pairs = await askSeries(playground, (api) => api.query(query, reportWindow(playground.record()).to));
+  const [decided, others] = ['ok', 'failed'].map((outcome) => pairs.find(({ labels }) => labels.outcome === outcome));
+  // 5 a second for 55 s.
+  expect(decided!.value).toBeGreaterThan(265);
+  expect(others!.value).toBe(0);
 });

@@ -1,13 +1,12 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
 import { scenarioLoader } from '../../orchestrator/inputs/project.ts';
 import { root } from '../../orchestrator/testing/cli.ts';
+import { folderForAllTests } from '../../tools/testing/folders.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'avalanche-ranges-'));
-afterAll(() => rmSync(directory, { recursive: true }));
+const directory = folderForAllTests();
 
 const VALID = `version: 2
 id: ranges

@@ -4,12 +4,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
-import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
-import { reportWindow } from '../../orchestrator/report/input.ts';
-import { checkPanels, windowOf } from '../../orchestrator/report/panels.ts';
 import { Playground, root } from '../../orchestrator/testing/cli.ts';
-import { obtain } from '../../tools/obtain.ts';
+import { panelProblems } from './testing/series.ts';
 
 const playground = new Playground();
 let ended: Awaited<ReturnType<Playground['run']>>;
@@ -41,12 +37,5 @@ test('what both k6 processes have recorded was checked', () => {
 test('the report has the table of published figures, and every query of the dashboard has data', async () => {
   const markdown = readFileSync(join(playground.runDirectory, 'report.md'), 'utf8');
   expect(markdown).toMatch(/\| Concurrent Actors \| [\d,]+ \| exact \| PASS \| /);
-  const { from, to } = reportWindow(playground.record());
-  const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
-  const problems = await withStoredSeries(
-    { binary, runDirectory: playground.runDirectory, name: 'panels' },
-    async (api) =>
-      checkPanels(await loadDashboards([join(root, 'grafana/dashboards/counter.json')]), api, windowOf(from, to)),
-  );
-  expect(problems).toEqual([]);
+  expect(await panelProblems(playground, 'counter')).toEqual([]);
 });

@@ -4,12 +4,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
-import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
-import { reportWindow } from '../../orchestrator/report/input.ts';
-import { checkPanels, windowOf } from '../../orchestrator/report/panels.ts';
-import { Playground, root } from '../../orchestrator/testing/cli.ts';
-import { obtain } from '../../tools/obtain.ts';
+import { Playground } from '../../orchestrator/testing/cli.ts';
+import { panelProblems } from './testing/series.ts';
 
 const playground = new Playground();
 let ended: Awaited<ReturnType<Playground['run']>>;
@@ -47,14 +43,7 @@ test('the leader was killed, clients were served again, and the node came back',
 });
 
 test('every query of every dashboard returns data', async () => {
-  const files = ['overview', 'kv', 'faults'].map((name) => join(root, 'grafana/dashboards', `${name}.json`));
-  const { from, to } = reportWindow(playground.record());
-  const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
-  const problems = await withStoredSeries(
-    { binary, runDirectory: playground.runDirectory, name: 'panels' },
-    async (api) => checkPanels(await loadDashboards(files), api, windowOf(from, to)),
-  );
-  expect(problems).toEqual([]);
+  expect(await panelProblems(playground, 'overview', 'kv', 'faults')).toEqual([]);
 });
 
 test('the reports are there, and the page has charts', () => {

@@ -3,12 +3,8 @@
 /** The graph as people use it: a cluster that stays, a test of one's own, and a run with a verdict and a report. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
-import { loadDashboards } from '../../orchestrator/report/dashboards.ts';
-import { reportWindow } from '../../orchestrator/report/input.ts';
-import { checkPanels, windowOf } from '../../orchestrator/report/panels.ts';
 import { Playground, portForUp, root } from '../../orchestrator/testing/cli.ts';
-import { obtain } from '../../tools/obtain.ts';
+import { panelProblems } from './testing/series.ts';
 
 const playground = new Playground();
 let ended: Awaited<ReturnType<Playground['run']>>;
@@ -30,14 +26,7 @@ test('a run passes, leaves no process, and has looked for everything that was wr
 });
 
 test('every query of the dashboard has data', async () => {
-  const { from, to } = reportWindow(playground.record());
-  const binary = (await obtain(['prometheus'], {})).get('prometheus')!.path;
-  const problems = await withStoredSeries(
-    { binary, runDirectory: playground.runDirectory, name: 'panels' },
-    async (api) =>
-      checkPanels(await loadDashboards([join(root, 'grafana/dashboards/graph.json')]), api, windowOf(from, to)),
-  );
-  expect(problems).toEqual([]);
+  expect(await panelProblems(playground, 'graph')).toEqual([]);
 });
 
 test("the example of a test of one's own passes against the nodes that are up", async () => {

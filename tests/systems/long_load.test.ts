@@ -1,12 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
 import { PROJECT_ROOT, scenarioLoader } from '../../orchestrator/inputs/project.ts';
+import { folderForEachTest } from '../../tools/testing/folders.ts';
+
+const directory = folderForEachTest();
 
 test('a load with more operations than the checkers take is refused, unless it records none', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'gameday-long-'));
   const loader = scenarioLoader(PROJECT_ROOT, await Systems.project(PROJECT_ROOT));
   const load = (more: string) => {
     const file = join(directory, 'day.yaml');
@@ -19,5 +20,4 @@ test('a load with more operations than the checkers take is refused, unless it r
   await expect(load('rate: 100/s')).rejects.toThrow('8,640,000 operations, and the checkers take 5,000,000');
   await load('rate: 100/s, history: false');
   await load('rate: 50/s');
-  rmSync(directory, { recursive: true });
 });

@@ -1,10 +1,10 @@
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { marked, type Tokens } from 'marked';
 import { Systems } from '../../orchestrator/inputs/manifest/systems.ts';
 import { scenarioLoader } from '../../orchestrator/inputs/project.ts';
+import { folderForEachTest } from '../../tools/testing/folders.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 
@@ -17,20 +17,17 @@ function scenariosIn(page: string): string[] {
     .filter((text) => /^id: /m.test(text));
 }
 
+const directory = folderForEachTest();
+
 test('every whole scenario that the documentation shows can be run', async () => {
   const loader = scenarioLoader(ROOT, await Systems.project(ROOT));
-  const directory = mkdtempSync(join(tmpdir(), 'gameday-pages-'));
   const file = join(directory, 'scenario.yaml');
-  try {
-    const scenarios = ['README.md', 'scenarios/README.md', ...globSync('docs/**/*.md', { cwd: ROOT })].flatMap(
-      scenariosIn,
-    );
-    expect(scenarios.length).toBeGreaterThan(2);
-    for (const text of scenarios) {
-      writeFileSync(file, text);
-      expect((await loader.load(file, { ci: false, timeScale: 1 })).warnings).toEqual([]);
-    }
-  } finally {
-    rmSync(directory, { recursive: true });
+  const scenarios = ['README.md', 'scenarios/README.md', ...globSync('docs/**/*.md', { cwd: ROOT })].flatMap(
+    scenariosIn,
+  );
+  expect(scenarios.length).toBeGreaterThan(2);
+  for (const text of scenarios) {
+    writeFileSync(file, text);
+    expect((await loader.load(file, { ci: false, timeScale: 1 })).warnings).toEqual([]);
   }
 });

@@ -1,13 +1,13 @@
 /** Obtains k6 on machines that have a newer one. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
+import { beforeAll, expect, test } from '@jest/globals';
 import { distributionOf } from '../catalogue.ts';
 import { obtain } from '../obtain.ts';
 import { describeProgress } from '../progress.ts';
 import { thisMachine } from '../surroundings.ts';
 import { survey } from '../survey.ts';
+import { folderForEachTest, writeExecutable } from '../testing/folders.ts';
 import { replacingFlag, writeNewerK6 } from '../testing/k6_stand_in.ts';
 import { fakeBinary } from '../testing/release_server.ts';
 import { selfTest } from './self_test.ts';
@@ -16,14 +16,10 @@ const { version: tested } = distributionOf('k6');
 const NO_THRESHOLDS = '[ "$1" != run ] || set -- "$@" --no-thresholds';
 
 let real: string;
-let home: string;
+const home = folderForEachTest();
 beforeAll(async () => {
   real = (await obtain(['k6'])).get('k6')!.path;
 }, 600_000);
-beforeEach(() => {
-  home = mkdtempSync(join(tmpdir(), 'gameday-self-test-'));
-});
-afterEach(() => rmSync(home, { recursive: true }));
 
 const newer = (defect?: string) => writeNewerK6(join(home, 'bin'), real, defect);
 const loads = () => readFileSync(join(home, 'bin/calls'), 'utf8').match(/^run$/gm)!.length;
@@ -35,10 +31,7 @@ function machine(variables: Record<string, string> = {}) {
 }
 
 function cacheTestedK6(): string {
-  const folder = join(home, '.cache/gameday/tools/k6', tested);
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, 'k6'), fakeBinary(`k6 v${tested}`), { mode: 0o755 });
-  return join(folder, 'k6');
+  return writeExecutable(home, `.cache/gameday/tools/k6/${tested}/k6`, fakeBinary(`k6 v${tested}`));
 }
 
 test('the k6 of the tests passes, whatever options the shell has', async () => {

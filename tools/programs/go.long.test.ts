@@ -2,13 +2,13 @@
 
 /** Builds a tiny module with the real Go, from a module proxy in a folder. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, expect, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { configure, TextReader, Uint8ArrayWriter, ZipWriter } from '@zip.js/zip.js';
 import { thisMachine } from '../surroundings.ts';
+import { folderForAllTests } from '../testing/folders.ts';
 import { obtainPrograms } from './obtain.ts';
 
 const MODULE = 'example.com/tiny/v2';
@@ -19,8 +19,7 @@ const FILES = {
   'store/store.go': 'package store\n',
 };
 
-const folder = mkdtempSync(join(tmpdir(), 'gameday-go-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = folderForAllTests();
 
 async function publish(version: string): Promise<void> {
   const versions = join(folder, 'proxy', MODULE, '@v');

@@ -1,13 +1,14 @@
 /** Obtains programs with stand-ins for micromamba and Go. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { globSync } from 'tinyglobby';
 import { until } from '../../basics/until.ts';
 import type { ObtainOptions, ToolProgress } from '../obtain.ts';
 import { thisMachine } from '../surroundings.ts';
+import { writeExecutable } from '../testing/folders.ts';
 import { obtainPrograms, programFolders } from './obtain.ts';
 
 let home: string;
@@ -22,16 +23,11 @@ function obtain(names: readonly string[], options: ObtainOptions = {}) {
   return obtainPrograms(names, { surroundings: machine, ...options });
 }
 
-function executable(path: string, content: string): void {
-  mkdirSync(dirname(join(home, path)), { recursive: true });
-  writeFileSync(join(home, path), content, { mode: 0o755 });
-}
-
 const fakeBinary = (output: string) => `#!/bin/sh\necho '${output}'\n`;
 
 /** A client that notes its arguments before it runs the script. */
 function client(name: string, script: string): void {
-  executable(`bin/${name}`, `#!/bin/sh\nPATH=/usr/bin:/bin\necho "$@" >> "$HOME/calls"\n${script}\n`);
+  writeExecutable(home, `bin/${name}`, `#!/bin/sh\nPATH=/usr/bin:/bin\necho "$@" >> "$HOME/calls"\n${script}\n`);
 }
 
 const calls = () => readFileSync(join(home, 'calls'), 'utf8').trim().split('\n');
@@ -87,7 +83,7 @@ describe('conda:', () => {
   });
 
   test("a killed run's folder is not taken, and goes with the next installation", async () => {
-    executable('.cache/gameday/tools/programs/conda/store+16-abcdef/bin/stored', 'half of it');
+    writeExecutable(home, '.cache/gameday/tools/programs/conda/store+16-abcdef/bin/stored', 'half of it');
     client('conda', INSTALL);
     const [first] = await obtain(['conda:store@16']);
     await obtain(['conda:store@16.4']);
@@ -150,8 +146,8 @@ esac`;
   });
 
   test("the catalogue's version comes from the catalogue, whatever is on the PATH", async () => {
-    executable('.cache/gameday/tools/nats/2.15.2/nats-server', fakeBinary('nats-server: v2.15.2'));
-    executable('bin/nats-server', fakeBinary('nats-server: v2.12.1'));
+    writeExecutable(home, '.cache/gameday/tools/nats/2.15.2/nats-server', fakeBinary('nats-server: v2.15.2'));
+    writeExecutable(home, 'bin/nats-server', fakeBinary('nats-server: v2.12.1'));
     const folder = join(home, '.cache/gameday/tools/nats/2.15.2');
     expect(await obtain([`${NATS}@v2.15.2`])).toEqual([
       { name: 'nats-server', version: '2.15.2', source: 'go', folder },
@@ -180,8 +176,8 @@ esac`;
 
 describe('a plain name', () => {
   test('has the version that it tells, and leaves the PATH as it is', async () => {
-    executable('bin/stored', fakeBinary('Store server v=7.0.15 sha=0'));
-    executable('bin/shy', '#!/bin/sh\necho usage of 1.2; exit 2\n');
+    writeExecutable(home, 'bin/stored', fakeBinary('Store server v=7.0.15 sha=0'));
+    writeExecutable(home, 'bin/shy', '#!/bin/sh\necho usage of 1.2; exit 2\n');
     const programs = await obtain(['stored', 'shy']);
     expect(programs.map(({ version }) => version)).toEqual(['7.0.15', undefined]);
     expect(programFolders(programs)).toEqual([]);
@@ -189,7 +185,7 @@ describe('a plain name', () => {
 
   test('is the one that the nodes will find, if a package has it too', async () => {
     client('micromamba', INSTALL);
-    executable('bin/stored', fakeBinary('store 7.0.15'));
+    writeExecutable(home, 'bin/stored', fakeBinary('store 7.0.15'));
     expect((await obtain(['stored', 'conda:store@16'])).at(-1)).toMatchObject({ name: 'stored', version: '16.4.1' });
   });
 

@@ -1,5 +1,4 @@
 /** In-process benchmarks that need a NATS server: messages, durable increments and convergence of three nodes. */
-
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { createMetrics } from '../../../basics/metrics.ts';
