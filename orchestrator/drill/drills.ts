@@ -4,7 +4,7 @@ import type { ExitCode, RunRecord } from '../model/index.ts';
 import { expectedRunMs, GamedayError } from '../model/index.ts';
 import { type Routes, readRoutes } from '../programs/index.ts';
 import type { PlannedRun } from '../run/index.ts';
-import { COMMAND_RULES, conductEach } from '../run/index.ts';
+import { commandRules, conductEach } from '../run/index.ts';
 import { DrillHomes, type HomeScenario } from './homes.ts';
 import type { DrillHost } from './host.ts';
 import { DrillLedger } from './ledger.ts';
@@ -153,9 +153,9 @@ async function drillableAlerts(host: DrillHost, homes: DrillHomes, choice: Drill
   return new Map([...alerts].filter(([, rules]) => rules.some(({ annotations }) => here.has(annotations.drill ?? ''))));
 }
 
-/** Throws USAGE for an alert of `gate` or `scale`. */
+/** Throws USAGE for an alert that judges the figures of a command, such as `gate`. */
 async function refuseAlertOfCommand(root: string, name: string): Promise<void> {
-  for (const [command, file] of Object.entries(COMMAND_RULES)) {
+  for (const [command, file] of Object.entries(await commandRules(root))) {
     if (!(await readRules(root, [file])).alerts.has(name)) continue;
     throw new GamedayError(
       'USAGE',

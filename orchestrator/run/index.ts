@@ -76,7 +76,7 @@ export { Viewer, type ViewerHost } from './observe/viewer.ts';
 export type { RunOptions, StageInput, Tools } from './options.ts';
 export { backfill, writeRules } from './prometheus/backfill.ts';
 export { changesOfFiles } from './prometheus/changes.ts';
-export { COMMAND_RULES, type Firing, firingRules } from './prometheus/command_rules.ts';
+export { commandRules, type Firing, firingRules } from './prometheus/command_rules.ts';
 export { judgeByCurrentRules } from './prometheus/current_rules.ts';
 export { currentState, livePrometheus } from './prometheus/current_state.ts';
 export { type TargetGroup, writePrometheusFiles, writeTargets } from './prometheus/files.ts';

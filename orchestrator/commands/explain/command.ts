@@ -15,7 +15,7 @@ import {
   runbookFor,
   usedIn,
 } from '../../model/index.ts';
-import { COMMAND_RULES, currentState } from '../../run/index.ts';
+import { commandRules, currentState } from '../../run/index.ts';
 import { type Context, commandFor, pathWord, print, printJson } from '../cli/context.ts';
 import { type ChosenSystem, contextOf, type SystemFlags } from '../cli/system_choice.ts';
 import { drillText } from '../drill/table.ts';
@@ -31,8 +31,8 @@ export async function explainCommand(
   // The alert of a cluster that is up can be explained in any folder.
   const context = running.length === 0 || (await readAlerts(chosen)).has(alert) ? chosen : running[0]!.context;
   const runRules = await readAlerts(context);
-  const commandRules = (await readRules(context.root, Object.values(COMMAND_RULES))).alerts;
-  const named = rulesNamed(alert, new Map([...commandRules, ...runRules]));
+  const ofCommands = await readRules(context.root, Object.values(await commandRules(context.root)));
+  const named = rulesNamed(alert, new Map([...ofCommands.alerts, ...runRules]));
   // Several rules may share a name. Their summary, drill and runbook are shown once.
   const rule = named.find(({ annotations }) => annotations.drill !== undefined) ?? named[0]!;
   const runbooks = (await runbookFolders(context)).map((folder) => join(folder, `${alert}.md`));

@@ -1,14 +1,24 @@
 /** Evaluates the alert rules of a command, such as `gate`, in a Prometheus that is given the command's measurements. */
-import { mkdirSync, mkdtempSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
+import { loadBundle } from '../../../basics/bundle.ts';
 import { readRules } from '../../inputs/index.ts';
 import { RUN_FILES } from '../../model/index.ts';
 import type { WrittenSeries } from '../../programs/index.ts';
 import type { StageInput } from '../options.ts';
 import { backfill } from './backfill.ts';
 
-/** The rule files of `gameday gate` and `gameday scale`. Runs do not load them. */
-export const COMMAND_RULES = { gate: 'alerts/regression.rules.yml', scale: 'alerts/scale.rules.yml' } as const;
+/**
+ * Returns the rule file of each command that has one, by the command's name. Runs do not load these files. A command of
+ * the bundle has its rules in `alerts/<command>.rules.yml`.
+ */
+export async function commandRules(root: string): Promise<Record<string, string>> {
+  const { commands } = await loadBundle();
+  const bundled = Object.keys(commands)
+    .map((name) => [name, `alerts/${name}.rules.yml`] as const)
+    .filter(([, file]) => existsSync(join(root, file)));
+  return { gate: 'alerts/regression.rules.yml', ...Object.fromEntries(bundled) };
+}
 
 export interface Firing {
   readonly alert: string;
@@ -21,11 +31,13 @@ export interface Firing {
  * Prometheus' data.
  */
 export async function firingRules(
-  command: keyof typeof COMMAND_RULES,
+  command: string,
   seriesAt: (timeMs: number) => readonly WrittenSeries[],
   place: Pick<StageInput, 'root' | 'registry' | 'tools' | 'signal'> & { readonly scratch: string },
 ): Promise<Firing[]> {
-  const { alerts } = await readRules(place.root, [COMMAND_RULES[command]]);
+  const file = (await commandRules(place.root))[command];
+  if (file === undefined) throw new Error(`the command ${command} has no rule file`);
+  const { alerts } = await readRules(place.root, [file]);
   const directory = mkdtempSync(join(place.scratch, 'judge-'));
   mkdirSync(join(directory, RUN_FILES.prometheus));
   return backfill(directory, place, async (write, api) => {
