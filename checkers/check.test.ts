@@ -30,6 +30,7 @@ function inOrder(...briefs: Brief[]): Operation[] {
 }
 
 const FINAL = { process: FINAL_READER };
+const UNANSWERED = { outcome: 'unknown', end: null } as const;
 const A: Brief = ['create', 'a'];
 const SENT: Brief = ['append', 'a'];
 
@@ -57,20 +58,27 @@ test.each<[CheckOptions['model'], Brief[], Brief[], Brief[], string[]]>([
   expect(findings.map(({ checker }) => checker)).toEqual(checkers);
 });
 
-test('holds transactions to the claimed level, and notes what a short history cannot show', async () => {
+test('holds transactions to the claimed level, and does not pass a history that cannot show a lost append', async () => {
   const skew = [transaction('x= y+1'), transaction('y= x+1')];
   const strict = await check(skew, { model: 'list-append', claims: { isolation: 'serializable' } });
   expect(strict.findings).toMatchObject([{ text: 'serializable is violated by 1 case of G2-item', count: 1 }]);
   expect(strict.results.transactions?.committed).toBe(2);
   expect(await check(skew, { model: 'list-append', claims: { isolation: 'snapshot-isolation' } })).toMatchObject({
-    valid: true,
-    notes: [expect.stringContaining('a lost append would not show')],
+    valid: 'unknown',
+    reason: expect.stringContaining('a lost append would not show'),
   });
 });
 
 test.each<[CheckOptions['model'], Brief[], string]>([
   ['register', [], 'no operation'],
   ['set', [A], 'no final reads'],
+  ['register', [['create', 'a', UNANSWERED]], 'no write of the load was acknowledged'],
+  [
+    'set',
+    [A, ['create', 'b', { key: 'l' }], ['read', 'a', FINAL], ['read', null, { ...FINAL, key: 'l', ...UNANSWERED }]],
+    'a final read at node 0 got no answer',
+  ],
+  ['queue', [SENT, ['take', null, UNANSWERED], ['take', null, FINAL]], 'or be lost'],
   ['queue', [SENT], 'was not drained'],
   ['log', [SENT], 'was not read'],
 ])('does not guess about a %s that shows too little', async (model, briefs, reason) => {
@@ -94,6 +102,13 @@ test.each([
   ['counter', 'operation create: the model counter requires one of add, read'],
 ])('refuses a create in the model %s', async (model, message) => {
   await expect(check(inOrder(A), { model } as CheckOptions)).rejects.toThrow(message);
+});
+
+test.each([
+  ['counter', 'value x: the model counter requires a whole number'],
+  ['log', 'read of process 0: the model log judges only final reads'],
+] as const)('refuses a read that the model %s cannot judge', async (model, message) => {
+  await expect(check(inOrder(['read', 'x']), { model })).rejects.toThrow(new RangeError(message));
 });
 
 test("checks a stream in Jepsen's form with the given settings, and refuses wrong ones", async () => {

@@ -2,8 +2,8 @@
 import { ENTRY_MODELS, type Model } from '../api/checkers.ts';
 import { type Claims, ISOLATION_LEVELS } from '../api/claims.ts';
 import { appliesTo, type Example, type HistoryChecker, type HistoryInput } from './checker.ts';
-import { finalEntries } from './history/final_reads.ts';
-import { clockReason, type History, historyOf } from './history/history.ts';
+import { FINAL_READER, finalEntries } from './history/final_reads.ts';
+import { clockReason, type History, historyOf, READ, UNKNOWN } from './history/history.ts';
 import { HISTORY_CHECKERS } from './kinds/list.ts';
 import { OPERATION_KINDS, type Operation, type OperationKind } from './types/findings.ts';
 
@@ -31,12 +31,12 @@ export interface CheckFinding {
 }
 
 export interface CheckResult {
-  /** `unknown` if nothing was found, and a checker could not decide. */
+  /** `unknown` if nothing was found, and a checker could not decide or had nothing to judge. */
   readonly valid: boolean | 'unknown';
   /** Why `valid` is `unknown`; otherwise null. */
   readonly reason: string | null;
   readonly findings: readonly CheckFinding[];
-  /** Sentences on what the history could not show, for example because no write was acknowledged. */
+  /** Sentences on what the history does not try to show, for example because it has no reads. */
   readonly notes: readonly string[];
   readonly results: Results;
 }
@@ -66,14 +66,25 @@ export async function check(operations: Iterable<Operation> | History, options: 
   validate(history, model, claims);
   const obstacle = history.length === 0 ? 'the history has no operation' : clockReason(history);
   if (obstacle !== null) return { valid: 'unknown', reason: obstacle, findings: [], notes: [], results: {} };
-  const finalStates = ENTRY_MODELS.some((each) => each === model) ? finalEntries(history) : [];
+  const hasEntries = ENTRY_MODELS.some((each) => each === model);
+  const unread = hasEntries ? nodesWithUnansweredFinalReads(history) : [];
+  const finalStates = hasEntries ? finalEntries(history).filter(({ node }) => !unread.includes(node)) : [];
   const { findings, doubts, notes, results } = await runCheckers({ model, claims, history, finalStates, signal });
+  doubts.unshift(...unread.map((node) => `a final read at node ${node} got no answer`));
   if (findings.length > 0 && history.truncatedLines > 0) {
     const reason = `${findings[0]!.text}, but the history is cut off, and the missing operations may explain that`;
     return { valid: 'unknown', reason, findings: [], notes, results };
   }
   if (findings.length > 0) return { valid: false, reason: null, findings, notes, results };
   return { valid: doubts.length === 0 || 'unknown', reason: doubts.join('; ') || null, findings, notes, results };
+}
+
+/** What such a node holds is not known, so nothing counts as missing there. */
+function nodesWithUnansweredFinalReads({ length, processes, kinds, outcomes, nodes }: History): number[] {
+  const found = new Set<number>();
+  for (let row = 0; row < length; row++)
+    if (processes[row] === FINAL_READER && kinds[row] === READ && outcomes[row] === UNKNOWN) found.add(nodes[row]!);
+  return [...found];
 }
 
 async function runCheckers(input: HistoryInput) {
@@ -98,13 +109,13 @@ async function runCheckers(input: HistoryInput) {
       findings.push({ checker: name as keyof Results, text: finding.text, count: finding.count, examples });
     } else {
       const vacuous = checker.whyVacuous?.(input);
-      if (vacuous !== undefined) notes.add(vacuous.problem);
+      if (vacuous !== undefined) (vacuous.isNotAsked ? notes : doubts).add(vacuous.problem);
     }
   }
   return { findings, doubts: [...doubts], notes: [...notes], results: results as Results };
 }
 
-function validate({ kinds }: History, model: Model, { isolation }: Claims): void {
+function validate({ kinds, processes, length, valueNames }: History, model: Model, { isolation }: Claims): void {
   if (!Object.hasOwn(OPERATIONS_BY_MODEL, model))
     throw new RangeError(`model ${model}: requires one of ${Object.keys(OPERATIONS_BY_MODEL).join(', ')}`);
   if (model === 'list-append' && !ISOLATION_LEVELS.includes(isolation!))
@@ -113,4 +124,9 @@ function validate({ kinds }: History, model: Model, { isolation }: Claims): void
   const foreign = OPERATION_KINDS.find((kind, number) => !allowed.includes(kind) && kinds.includes(number));
   if (foreign !== undefined)
     throw new RangeError(`operation ${foreign}: the model ${model} requires one of ${allowed.join(', ')}`);
+  const noNumber = model === 'counter' ? valueNames.find((value) => !/^-?\d+$/.test(value ?? '0')) : undefined;
+  if (noNumber !== undefined) throw new RangeError(`value ${noNumber}: the model counter requires a whole number`);
+  for (let row = 0; model === 'log' && row < length; row++)
+    if (kinds[row] === READ && processes[row] !== FINAL_READER)
+      throw new RangeError(`read of process ${processes[row]}: the model log judges only final reads`);
 }

@@ -1,6 +1,6 @@
 /** The program `gameday`. `command_list.ts` names its commands, and each declares its own flags and help. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { Command } from 'commander';
@@ -10,6 +10,7 @@ import { MANIFEST, pathWord } from './cli/context.ts';
 import { EXIT_CODES, examples, HELP_COMMAND, pointToOwnHelp, section, withHelp } from './cli/help.ts';
 import { COMMANDS } from './command_list.ts';
 
+const VERSION_FLAGS = ['-V', '--version'];
 const ENVIRONMENT = section('Environment variables', variablesHelp('gameday'));
 
 /** @param words the command line, if it is known: the commands that it does not call then have only a name and a summary */
@@ -18,7 +19,7 @@ export async function createProgram(cli: Cli, words?: readonly string[]): Promis
     .description(
       'Put a system under load, break it on purpose, and let Prometheus alert rules decide whether it passed.',
     )
-    .version(cli.version, '-V, --version', 'Show the version')
+    .version(cli.version, VERSION_FLAGS.join(', '), 'Show the version')
     .addHelpText(
       'after',
       [
@@ -39,7 +40,9 @@ export async function createProgram(cli: Cli, words?: readonly string[]): Promis
   const called = commands.filter(({ command }) => words === undefined || command.name() === name);
   const needed = called.some(({ describesOthers }) => describesOthers) ? commands : called;
   for (const { command, load } of needed) (await load())(command, cli);
-  if (name !== undefined && called.length === 0) await addManifestCommands(program, cli, name, words!);
+  const isUnknown = name !== undefined && name !== 'help' && called.length === 0;
+  if (isUnknown && !words!.some((word) => VERSION_FLAGS.includes(word)))
+    await addManifestCommands(program, cli, name, words!);
   // Declaring `help` again puts it into the last group.
   program.helpCommand(...HELP_COMMAND);
   pointToOwnHelp(program, cli);
@@ -52,6 +55,8 @@ async function addManifestCommands(program: Command, cli: Cli, called: string, w
   if (named === undefined && !existsSync(join(cli.workingDirectory, MANIFEST))) return;
   const file = named ?? (await import('./cli/system_choice.ts')).manifestHere(cli);
   if (file === undefined || !existsSync(resolve(cli.workingDirectory, file))) return;
+  // A mistyped command must not run a file that has no commands, and may be no manifest at all.
+  if (named === undefined && !/\bcommands\b/.test(readFileSync(resolve(cli.workingDirectory, file), 'utf8'))) return;
   const { loadManifestFile, manifestError } = await import('../inputs/index.ts');
   const { manifest } = await loadManifestFile(file, cli.workingDirectory);
   for (const [name, load] of Object.entries(manifest.commands ?? {})) {

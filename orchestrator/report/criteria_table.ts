@@ -1,4 +1,4 @@
-/** The columns of the table of criteria in `report.html` and `report.md`. A new column needs only an entry here. */
+/** The columns of the table of criteria in `report.html` and `report.md`. `page/style.css` gives their widths. */
 
 import type { Criterion, CriterionResult } from '../model/index.ts';
 import { formatSeconds } from '../model/index.ts';

@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import { CRITERIA_COLUMNS } from './criteria_table.ts';
 import { expect, test } from '@jest/globals';
 import { Marked } from 'marked';
 import type { RunRecord } from '../model/record.ts';
@@ -112,7 +113,7 @@ test.each(NASTY)('text of a run is shown as it was written, and mentions nobody:
     text
       .split('\n')
       .filter((line) => line.startsWith('| '))
-      .every((line) => line.match(/(?<!\\)\|/g)?.length === 5),
+      .every((line) => line.match(/(?<!\\)\|/g)?.length === CRITERIA_COLUMNS.length + 1),
   ).toBe(true);
 });
 

@@ -5,7 +5,7 @@
 
 import { join } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
-import { isProbed, ruleFilesOfRun, seriesRules } from '../inputs/index.ts';
+import { isProbed, ruleFilesOfRun, type RuleSource, seriesRules } from '../inputs/index.ts';
 import { processesOf, RESULTS_SEEN_MS, RUN_FILES, type ScrapeTimes, scrapeTimes } from '../model/index.ts';
 import type { ProcessRegistry } from '../programs/index.ts';
 import {
@@ -29,7 +29,7 @@ import { MachineWatch } from './machine/machine_watch.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
 import type { RunOptions, Tools } from './options.ts';
-import { findChanges } from './prometheus/changes.ts';
+import { findChanges, readOwnRules } from './prometheus/changes.ts';
 import { drainCopy, endCopy } from './prometheus/copy_end.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 import { RemoteCopy } from './prometheus/remote_copy.ts';
@@ -86,6 +86,8 @@ class LiveRun {
   readonly #rehearsal: Rehearsal | undefined;
   #server: MetricsServer | undefined;
   #prometheus: Prometheus | undefined;
+  /** The system's rule files as they were before the load. A checkout may change or remove them during a run. */
+  #ownRules: readonly RuleSource[] = [];
   #spans: SpanReceiver | undefined;
 
   constructor(context: RunContext, driver: ClusterDriver) {
@@ -165,6 +167,7 @@ class LiveRun {
     const { root, loaded, signal, emit } = this.#options;
     const { home, manifest, scenario } = loaded;
     const { path } = this.#journal.directory;
+    this.#ownRules = await readOwnRules(home, manifest.files.rules);
     const files = ruleFilesOfRun(root, home, manifest.files.rules, scenario);
     const { configFile } = writePrometheusFiles(root, path, files, seriesRules(manifest), (document) => {
       delayRules(document, manifest.metrics);
@@ -197,9 +200,11 @@ class LiveRun {
 
   /** Takes over the processes of a killed orchestrator. */
   async takeOver(killedRun: KilledRun): Promise<void> {
+    const { home, manifest } = this.#options.loaded;
     this.#prometheus = killedRun.prometheus();
     this.#options.emit({ type: 'prometheus', url: this.#prometheus.url });
     await this.experiment.takeOver(killedRun, () => this.#startWatching(killedRun.state.plan!.otlpEndpoint));
+    this.#ownRules = await readOwnRules(home, manifest.files.rules);
     await watchBridge(this.experiment.cluster, this.#metrics.metrics, this.#journal);
     for (const fault of this.#journal.record.faults) this.#metrics.fault(fault);
     writeTargets(this.#journal.directory.path, this.#targets());
@@ -248,12 +253,12 @@ class LiveRun {
     this.#journal.update({ inconclusive: [...this.#journal.record.inconclusive, ...broken] });
   }
 
-  /** Reading large rule files keeps this thread from answering scrapes, so this runs after the judged window. */
+  /** Parsing large rule files keeps this thread from answering scrapes, so this runs after the judged window. */
   async #noteChanges(): Promise<void> {
     if (this.#options.signal.aborted || this.experiment.loadStartedAt === 0 || this.#prometheus!.hasEnded()) return;
-    const { home, manifest } = this.#options.loaded;
+    const { manifest } = this.#options.loaded;
     const { jobs, startedAt } = this.#journal.record;
-    const system = { name: manifest.name, jobs, home, files: manifest.files.rules, mappings: seriesRules(manifest) };
+    const system = { name: manifest.name, jobs, sources: this.#ownRules, mappings: seriesRules(manifest) };
     const changes = await findChanges(system, this.#prometheus!.api, { from: startedAt, to: Date.now() }, !!this.#copy);
     if (changes.length > 0) this.#journal.update({ changes });
   }

@@ -58,7 +58,7 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
   for (const [name, value] of Object.entries(DEFAULTS)) process.env[name] = variable(name) ?? value;
   checkEndpoint();
   const sdkSamples = SDK_SAMPLERS.includes(variable('OTEL_TRACES_SAMPLER') ?? '');
-  // The SDK would printError of a sampler that it does not know.
+  // The SDK would complain of a sampler that it does not know.
   if (!sdkSamples) process.env.OTEL_TRACES_SAMPLER = 'parentbased_always_on';
 
   const { NodeSDK, resources } = await import('@opentelemetry/sdk-node');

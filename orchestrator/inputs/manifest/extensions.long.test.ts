@@ -91,6 +91,16 @@ test("a manifest's command runs in its home, and elsewhere with --system", async
   expect(inHome('gret')).toMatchObject({ status: 2, stderr: expect.stringContaining('Did you mean greet?') });
 });
 
+test.each([
+  ['stauts', 'Did you mean status?'],
+  ['help help', 'Usage: gameday'],
+])('gameday %s does not run a system.ts without commands', (line, text) => {
+  const cwd = dirname(homes.file(`unrelated-${line.length}`, "throw new Error('was run');\n"));
+  const ended = spawnSync(process.execPath, [join(root, 'bin/gameday.mjs'), ...line.split(' ')], { cwd, encoding: 'utf8' });
+  expect(ended.stdout + ended.stderr).toContain(text);
+  expect(ended.stderr).not.toContain('was run');
+});
+
 test('a command without `declare` is a mistake in the manifest', () => {
   expect(inHome('broken')).toMatchObject({ status: 2, stderr: expect.stringContaining('`commands.broken` has to') });
 });

@@ -28,9 +28,8 @@ export interface SystemRules {
   readonly name: string;
   /** See `RunRecord.jobs`. */
   readonly jobs?: readonly string[] | undefined;
-  readonly home: string;
-  /** The system's own rule files, relative to its home. */
-  readonly files: readonly string[];
+  /** The system's own rule files, from `readOwnRules`. */
+  readonly sources: readonly RuleSource[];
   /** The rules of `metrics.series`. */
   readonly mappings: readonly RuleSource[];
 }
@@ -39,7 +38,7 @@ type Api = Pick<PromApi, 'query' | 'series'>;
 
 /** Returns the parts of the system's rule files that are ignored or not read as written. */
 export async function changesOfFiles(home: string, files: readonly string[]): Promise<Change[]> {
-  return fileChanges(await ownSources(home, files));
+  return fileChanges(await readOwnRules(home, files));
 }
 
 /**
@@ -47,7 +46,7 @@ export async function changesOfFiles(home: string, files: readonly string[]): Pr
  * @param isCopied whether `--remote-write` sends the series elsewhere
  */
 export async function findChanges(system: SystemRules, api: Api, window: Span, isCopied: boolean): Promise<Change[]> {
-  const sources = await ownSources(system.home, system.files);
+  const { sources } = system;
   // Invalid rules were rejected before the run. A file that has been edited since must not end the run.
   const rules = parseRules([...sources, ...system.mappings], EVALUATION_INTERVAL_MS, { tolerant: true });
   const stored = new StoredSeries(api, system.jobs ?? [system.name], window);
@@ -76,7 +75,8 @@ async function seriesChanges(
   }
 }
 
-async function ownSources(home: string, files: readonly string[]): Promise<RuleSource[]> {
+/** Reads a system's own rule files, whose paths are relative to its home. */
+export async function readOwnRules(home: string, files: readonly string[]): Promise<RuleSource[]> {
   if (files.length === 0) return [];
   const sources = await readRuleSources([...new Set(files.map((file) => join(home, file)))]);
   return sources.map((source) => ({ ...source, name: relative(home, source.name) }));

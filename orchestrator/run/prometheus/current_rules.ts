@@ -18,7 +18,7 @@ import { type Change, RUN_FILES, type RunRecord } from '../../model/index.ts';
 import { openRunSeries } from '../../programs/index.ts';
 import { judgeRun } from '../../verdict/index.ts';
 import type { StageInput } from '../options.ts';
-import { changesOfFiles, findChanges } from './changes.ts';
+import { changesOfFiles, findChanges, readOwnRules } from './changes.ts';
 import { ruleOfRun } from './run_rules.ts';
 
 /**
@@ -61,11 +61,12 @@ async function storedChanges(
   mappingFiles: readonly string[],
 ): Promise<Change[]> {
   const { system, startedAt, phases, remoteWrite } = input.record;
+  const sources = await readOwnRules(home, files);
   const mappings = mappingFiles.length === 0 ? [] : await readRuleSources(mappingFiles);
   const window = { from: startedAt, to: phases.at(-1)?.to ?? Date.now() };
   const series = await openRunSeries(input);
   try {
-    return await findChanges({ name: system, home, files, mappings }, series.api, window, remoteWrite !== undefined);
+    return await findChanges({ name: system, sources, mappings }, series.api, window, remoteWrite !== undefined);
   } finally {
     await series.stop();
   }

@@ -62,7 +62,7 @@ function parseHeaders(lines: string): PlainRequest['headers'] | null {
   return headers;
 }
 
-/** Whether the headers hasPlainFraming a body of this length, and ask for nothing else of the connection. */
+/** Whether the headers announce a body of this length, and ask nothing else of the connection. */
 function hasPlainFraming(headers: PlainRequest['headers'], bodyBytes: number): boolean {
   const { host, connection, upgrade, expect } = headers;
   if (host === undefined || upgrade !== undefined || expect !== undefined) return false;
