@@ -2,7 +2,7 @@ import { Worker } from 'node:worker_threads';
 import { addReached, type Reached } from './coverage.ts';
 import type { Failure } from './types.ts';
 
-/** Beside this file, with the same ending. */
+/** The worker's file lies beside this one, and has the same extension. */
 const WORKER = new URL(import.meta.url.replace(/fleet(?=\.\w+$)/, 'seed_worker'));
 
 /** A seed whose run failed. */

@@ -33,7 +33,7 @@ export async function resample(
   let block = 0;
   let fail = 0;
   let inconclusive = 0;
-  // Two neighbouring pairs are drawn mergeRounds, which keeps the order AB BA and what they have in common.
+  // Two neighbouring pairs are drawn together, which keeps the order AB BA and what they have in common.
   const measure = async (order: readonly Side[]) => {
     if (calls % 2 === 0) block = random.integer(0, Math.floor(sides.head.length / 2));
     const pair = 2 * block + (calls++ % 2);

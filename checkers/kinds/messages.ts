@@ -18,7 +18,7 @@ interface Aspect extends Pick<MessageChecker, 'name' | 'models' | 'title' | 'cas
   readonly mistakes: readonly MessageMistake[];
   /** The noun for its cases, such as `lost messages`. */
   readonly noun: string;
-  /** What happened to the messages at the times of their appends. */
+  /** The word with which a finding dates its messages: `sent` or `acknowledged`. */
   readonly verb: string;
   /** Returns the summary if nothing is wrong. */
   cleanText(result: MessagesRecord): string;

@@ -1,13 +1,13 @@
 /** The regression gate: compares the performance of two versions of a system. */
 export { runGate } from './gate.ts';
 export type { GateOptions } from './options.ts';
-export {
-  type Figure,
-  type GateRecord,
-  type Side,
-  type SystemResult,
-  type Trial,
-  type Trials,
+export type {
+  Figure,
+  GateRecord,
+  Side,
+  SystemResult,
+  Trial,
+  Trials,
 } from './record.ts';
 // The benchmarks apply the gate's statistics to measurements of their own.
 export { decideOutcome, judgedFigures } from './regression/outcome.ts';

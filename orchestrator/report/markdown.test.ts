@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
-import { CRITERIA_COLUMNS } from './criteria_table.ts';
 import { expect, test } from '@jest/globals';
 import { Marked } from 'marked';
 import type { RunRecord } from '../model/record.ts';
+import { CRITERIA_COLUMNS } from './criteria_table.ts';
 import { loadDashboards } from './dashboards.ts';
 import { renderMarkdown } from './markdown.ts';
 import { tileText } from './page/tiles.ts';

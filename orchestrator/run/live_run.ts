@@ -5,7 +5,7 @@
 
 import { join } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
-import { isProbed, ruleFilesOfRun, type RuleSource, seriesRules } from '../inputs/index.ts';
+import { isProbed, type RuleSource, ruleFilesOfRun, seriesRules } from '../inputs/index.ts';
 import { processesOf, RESULTS_SEEN_MS, RUN_FILES, type ScrapeTimes, scrapeTimes } from '../model/index.ts';
 import type { ProcessRegistry } from '../programs/index.ts';
 import {

@@ -157,7 +157,7 @@ function generateSetup(random: Prng, kind: Kind, nodes: number, adversary: Adver
   const owned = adversary?.nodes ?? [];
   const stake = stakes.reduce((sum, each) => sum + each, 0);
   const share = owned.reduce((sum, index) => sum + stakes[index]!, 0) / stake;
-  // Often the threshold tolerates this adversary, and not one unit more.
+  // In some plans, the threshold of a poll tolerates exactly the adversary's stake.
   const isTight = 3 * share < 1 && kind !== 'sybils' && random.integer(0, 2) === 0;
   const limits = drawAvalancheLimits(random.fork('limits'));
   return {

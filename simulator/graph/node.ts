@@ -235,7 +235,7 @@ export class SimulatedNode {
       hashText,
     );
     if (proposal.kind === 'operations') return proposal.entries;
-    // The product waits until it is on the disk; here whoever wrote it answers for it.
+    // A real node answers once the state that it saw is on disk. Here that is left to the request that wrote the state.
     asked.answer(proposal.kind === 'refused' ? proposal.reason : proposal.kind, clock.last, []);
     return null;
   }

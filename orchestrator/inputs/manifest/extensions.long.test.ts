@@ -95,10 +95,13 @@ test.each([
   ['stauts', 'Did you mean status?'],
   ['help help', 'Usage: gameday'],
 ])('gameday %s does not run a system.ts without commands', (line, text) => {
-  const cwd = dirname(homes.file(`unrelated-${line.length}`, "throw new Error('was run');\n"));
-  const ended = spawnSync(process.execPath, [join(root, 'bin/gameday.mjs'), ...line.split(' ')], { cwd, encoding: 'utf8' });
+  const cwd = dirname(homes.file(`unrelated-${line.length}`, "throw new Error('system.ts ran');\n"));
+  const ended = spawnSync(process.execPath, [join(root, 'bin/gameday.mjs'), ...line.split(' ')], {
+    cwd,
+    encoding: 'utf8',
+  });
   expect(ended.stdout + ended.stderr).toContain(text);
-  expect(ended.stderr).not.toContain('was run');
+  expect(ended.stderr).not.toContain('system.ts ran');
 });
 
 test('a command without `declare` is a mistake in the manifest', () => {

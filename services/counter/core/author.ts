@@ -44,7 +44,7 @@ export interface AuthorOptions<O extends Operation> {
   /** See `Join`. */
   readonly life: string;
   readonly replica: Replica;
-  /** Called while a message is applied: the counters are those at its place in the stream. */
+  /** Reports an operation's outcome while its message is applied, so the counters include no later message. */
   readonly settle: (operation: O, outcome: Outcome) => void;
   readonly limits?: DeltaLimits;
 }

@@ -12,7 +12,7 @@ export class Rest {
     this.#sinceMs = now();
   }
 
-  /** When the first tick began that was not taken. */
+  /** The start of the first tick that has not been taken yet. */
   get sinceMs(): number {
     return this.#sinceMs;
   }

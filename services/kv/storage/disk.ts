@@ -6,7 +6,7 @@ import { DiskFullError, isDiskFull } from './errors.ts';
 /** An open file. One writer at a time: calls are not made concurrently, except `readAt`. */
 export interface DiskFile {
   readonly path: string;
-  /** Bytes in the file, written or not yet durable. */
+  /** The file's size, including bytes that are not yet durable. */
   readonly size: number;
   /** Bytes that were in the file when the last `datasync` that has returned was started: these survive a power cut. */
   readonly syncedSize: number;
