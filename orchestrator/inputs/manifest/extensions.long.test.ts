@@ -95,7 +95,9 @@ test.each([
   ['stauts', 'Did you mean status?'],
   ['help help', 'Usage: gameday'],
 ])('gameday %s does not run a system.ts without commands', (line, text) => {
-  const cwd = dirname(homes.file(`unrelated-${line.length}`, "throw new Error('system.ts ran');\n"));
+  const cwd = dirname(
+    homes.file(`unrelated-${line.length}`, "throw new Error('system.ts ran');\nexport default {};\n"),
+  );
   const ended = spawnSync(process.execPath, [join(root, 'bin/gameday.mjs'), ...line.split(' ')], {
     cwd,
     encoding: 'utf8',

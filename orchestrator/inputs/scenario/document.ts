@@ -164,7 +164,9 @@ let validator: ValidateFunction<ScenarioSource> | undefined;
 function scenarioValidator(): ValidateFunction<ScenarioSource> {
   if (validator !== undefined) return validator;
   const { Ajv2020 }: typeof import('ajv/dist/2020.js') = createRequire(import.meta.url)('ajv/dist/2020.js');
-  const ajv = new Ajv2020({ allErrors: true, verbose: true, useDefaults: true, inlineRefs: false });
+  // A test validates the schema itself, and optimizing its code takes longer than running it.
+  const compilation = { inlineRefs: false, validateSchema: false, code: { optimize: false } };
+  const ajv = new Ajv2020({ allErrors: true, verbose: true, useDefaults: true, ...compilation });
   ajv.addVocabulary(['errorMessage']);
   const schema: object = JSON.parse(readFileSync(join(PROJECT_ROOT, 'scenarios/scenario.schema.json'), 'utf8'));
   validator = ajv.compile<ScenarioSource>(schema);
