@@ -4,7 +4,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import { describeOnLinux } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { Child } from './child.ts';
@@ -104,6 +104,18 @@ describeOnLinux('a tree', () => {
     await command.exited;
     const daemon = await pidOf('daemon');
     expect(pidsOf(new ProcessTree([command.root]))).toEqual([daemon]);
+  });
+
+  test('is paused even if each scan takes longer than a signal may', async () => {
+    const { root } = await start('exec sleep 60');
+    let nowMs = 0;
+    const clock = jest.spyOn(performance, 'now').mockImplementation(() => nowMs);
+    const slowTable = () => {
+      nowMs += 6000;
+      return readProcessTable();
+    };
+    await new ProcessTree([root], slowTable).pause().finally(() => clock.mockRestore());
+    expect(isStopped(readProcess(root.pid)!)).toBe(true);
   });
 
   test('that forks all the time is paused and killed whole', async () => {

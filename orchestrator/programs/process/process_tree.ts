@@ -58,19 +58,22 @@ export class ProcessTree {
    * Sends SIGSTOP, and resolves with the members once all have stopped. If one does not, it resumes all and rejects.
    */
   async pause(): Promise<readonly ProcessRow[]> {
-    const started = performance.now();
+    let signalledAt: number | undefined;
     // Only a scan that begins after all members have stopped is sure to include all their children.
     for (let still: readonly ProcessRow[] = []; ; ) {
+      // A scan can take seconds on a busy machine, so only one that begins after the time limit can show a failure.
+      const isLate = signalledAt !== undefined && performance.now() - signalledAt > SIGNAL_MS_MAX;
       const members = this.members();
       const moving = members.filter((member) => !isHalted(member, members));
       if (moving.length === 0 && members.every((member) => includes(still, member))) return members;
-      still = members.filter((member) => !moving.includes(member));
-      send(moving, 'SIGSTOP');
-      if (performance.now() - started > SIGNAL_MS_MAX) {
+      if (moving.length > 0 && isLate) {
         this.resume();
         throw new Error(`${describeProcesses(moving)} still running after SIGSTOP`);
       }
-      if (moving.length > 0) await pollAfter(started);
+      still = members.filter((member) => !moving.includes(member));
+      send(moving, 'SIGSTOP');
+      signalledAt ??= performance.now();
+      if (moving.length > 0) await pollAfter(signalledAt);
     }
   }
 
@@ -98,8 +101,8 @@ export class ProcessTree {
 
   /** Sends SIGKILL, and resolves with the number of processes when all are gone. */
   async kill(): Promise<number> {
-    const started = performance.now();
     const killed = this.killNow();
+    const started = performance.now();
     const survivors = () => {
       // On Linux, asking for the killed processes costs much less than a scan, which then only confirms the end.
       const known = process.platform === 'linux' ? killed.filter(isRunning) : [];
