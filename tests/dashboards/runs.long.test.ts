@@ -126,10 +126,12 @@ function tilesOf(run: Run): Record<string, unknown> {
     'Sync latency, p95': quantile(0.95),
     'Sync latency, p99': quantile(0.99),
     'Accepted, p95': quantile(0.95),
+    'Confirmed, p95': quantile(0.95),
     'Final, p95': quantile(0.95),
     'Changes a second': about(counted / 60),
     'Final transactions': about(counted / 60),
     'Accepted and reversed': counted,
+    'Confirmed and reversed': counted,
   };
 }
 
