@@ -15,7 +15,7 @@ const SYSTEMS = {
   kv: ['--scenario', 'kv/leader-kill'],
   counter: ['--scenario', 'counter/game-day'],
   graph: ['--scenario', 'graph/game-day'],
-  avalanche: ['--scenario', 'avalanche/game-day'],
+  avalanche: ['--scenario', 'avalanche/game-day', '--objective', 'confirmation_p95=500ms'],
   etcd: ['--system', 'examples/etcd/system.ts'],
 };
 type System = keyof typeof SYSTEMS;
@@ -102,6 +102,8 @@ test.each(['kv', 'counter', 'graph', 'avalanche'] as const)(
   async (system) => {
     const read = (path: string) => parse(readFileSync(join(root, 'deploy/kubernetes/monitoring', path), 'utf8'));
     const seconds = Number.parseInt(read('base/service_monitor.yaml').spec.endpoints[0].interval, 10);
-    await expectEveryAlertToWork(read(`${system}/rules.yaml`).spec.groups, CLUSTERS[system], seconds);
+    // The PrometheusRule is made without the optional objective for confirmations.
+    const faults = CLUSTERS[system].faults.filter(({ fires }) => !fires.includes('AvalancheConfirmationSlow'));
+    await expectEveryAlertToWork(read(`${system}/rules.yaml`).spec.groups, { ...CLUSTERS[system], faults }, seconds);
   },
 );
