@@ -124,7 +124,7 @@ function validate({ kinds, processes, length, valueNames }: History, model: Mode
   const foreign = OPERATION_KINDS.find((kind, number) => !allowed.includes(kind) && kinds.includes(number));
   if (foreign !== undefined)
     throw new RangeError(`operation ${foreign}: the model ${model} requires one of ${allowed.join(', ')}`);
-  const noNumber = model === 'counter' ? valueNames.find((value) => !/^-?\d+$/.test(value ?? '0')) : undefined;
+  const noNumber = model === 'counter' ? valueNames.find((value) => !/^-?\d+$/.test(value)) : undefined;
   if (noNumber !== undefined) throw new RangeError(`value ${noNumber}: the model counter requires a whole number`);
   for (let row = 0; model === 'log' && row < length; row++)
     if (kinds[row] === READ && processes[row] !== FINAL_READER)

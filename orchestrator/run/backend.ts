@@ -1,4 +1,4 @@
-/** A backend decides where the nodes of a run are, and how its series are gathered. `backends/index.ts` lists them. */
+/** A backend decides where the nodes of a run are, and how its series are gathered. `backends/list.ts` lists them. */
 
 import type { Option } from 'commander';
 import type { SystemManifest } from '../../api/system.ts';
