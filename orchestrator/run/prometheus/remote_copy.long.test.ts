@@ -60,7 +60,7 @@ async function run(
   id: string,
   url: string,
   timeoutMs: number,
-  look: (own: Prometheus) => Promise<void> = async () => undefined,
+  look: (own: Prometheus, sentUntil: number) => Promise<void> = async () => undefined,
 ): Promise<Outcome> {
   const path = join(directory, id);
   for (const folder of ['logs', 'prometheus']) mkdirSync(join(path, folder), { recursive: true });
@@ -85,8 +85,10 @@ scrape_configs: [{ job_name: node, static_configs: [{ targets: ['${new URL(targe
     await until(async () => (await own.api.query('ALERTS')).length > 0);
     await until(async () => ((await own.api.query('sum(count_over_time(x[1m]))'))[0]?.value ?? 0) >= 200);
     const stored = (await own.api.query('sum(count_over_time(x[1m]))'))[0]!.value;
+    // The queue drains what is stored by now. A later scrape may still be under way afterwards.
+    const lastScrape = (await own.api.query('max(timestamp(x))'))[0]!.value;
     const record = await copy.drain(own.url, timeoutMs);
-    await look(own);
+    await look(own, Math.round(lastScrape * 1000));
     expect(await own.stop()).toBe('clean');
     const events: RunEvent[] = [];
     const listener = { signal: new AbortController().signal, emit: (event: RunEvent) => void events.push(event) };
@@ -119,10 +121,7 @@ test('a receiver that takes it has every sample, with the run’s id and without
     logFile: join(directory, 'receiver.log'),
   });
   try {
-    let sentUntil = 0;
-    const compare = async (own: Prometheus): Promise<void> => {
-      // What is in now is out; what came a moment ago may be under way.
-      sentUntil = Date.now() - 2000;
+    const compare = async (own: Prometheus, sentUntil: number): Promise<void> => {
       const count = 'count by (i, instance, run_id, dashboard_base) (count_over_time(x[1m]))';
       const samples = 'sum by (i) (count_over_time(x[1m]))';
       const here = await own.api.query(samples, sentUntil);
