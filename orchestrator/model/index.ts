@@ -104,6 +104,7 @@ export {
   RUN_FILES,
   type RunRecord,
   sampledText,
+  type TeamIntervals,
 } from './record.ts';
 export { backendOf, flagWords, kubernetesFacts, repeatCommand, runCommandText } from './repetition.ts';
 export { runbookFor } from './runbook_text.ts';

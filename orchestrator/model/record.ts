@@ -102,6 +102,14 @@ export interface Change {
   readonly alerts?: readonly string[];
 }
 
+/** The intervals that the team's `prometheus.yml` states, with Prometheus' defaults for those that it omits. */
+export interface TeamIntervals {
+  readonly evaluationMs: number;
+  readonly scrapeMs: number;
+  /** The scrape interval by the value of the label `job`. */
+  readonly byJob: Readonly<Record<string, number>>;
+}
+
 /** The record of one run. All times are milliseconds since 1970, UTC. */
 export interface RunRecord {
   readonly version: 1;
@@ -131,6 +139,8 @@ export interface RunRecord {
   readonly backendFacts?: readonly (readonly [label: string, text: string])[];
   /** The nodes' scrape interval; absent if nodes are not scraped, and in older records. */
   readonly scrapeIntervalMs?: number;
+  /** Absent if the manifest names no `prometheus.yml`, and in older records. */
+  readonly teamIntervals?: TeamIntervals;
   /** A sentence for each node whose scrapes timed out outside faults; absent if there is none. */
   readonly slowPages?: readonly string[];
   /** The version that all nodes reported, if the manifest has `release`. */
