@@ -159,11 +159,13 @@ export type { Objection, TrialResult } from './trial.ts';
 export { TRIAL_FAULTS } from './trial_faults.ts';
 export { durationLiteral, parseDataRate, parseObjective, parseOffset, parsePercent, parseRate } from './units.ts';
 export {
+  type AlertIfFaultLasted,
   type AlertLeftOut,
   blindSpotsOf,
   type CriterionResult,
   type Grid,
   type Interval,
+  type LastingFault,
   type Result,
   type Span,
   type StretchedRule,

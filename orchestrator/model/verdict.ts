@@ -47,8 +47,30 @@ export interface Verdict {
    * no traces.
    */
   readonly slowTraces?: readonly SlowTraces[];
+  /**
+   * With `stretch: auto` on `others`: what the system's own alerts would do if each injected fault lasted. Absent if
+   * the run has no such fault.
+   */
+  readonly ifFaultsLasted?: readonly LastingFault[];
   /** When the run was judged. It is the only field in which two judgements of one run may differ. */
   readonly judgedAt: EpochMs;
+}
+
+/** What each of the system's own alerts would do if one fault lasted. */
+export interface LastingFault {
+  /** The fault's name. */
+  readonly fault: string;
+  readonly alerts: readonly AlertIfFaultLasted[];
+}
+
+export interface AlertIfFaultLasted {
+  readonly alert: string;
+  /** `unknown` if the run cannot tell, as when the fault was too short or the rule had no series. */
+  readonly outcome: 'fires' | 'silent' | 'unknown';
+  /** For `fires`: the time from the injection to the firing. */
+  readonly afterMs?: number;
+  /** One sentence that explains the outcome. */
+  readonly reason: string;
 }
 
 export interface AlertLeftOut extends AlertNotJudged {
