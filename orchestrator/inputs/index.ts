@@ -12,6 +12,7 @@ export {
 export type { OwnInput } from './checkers/own/checker.ts';
 export { states } from './checkers/replicas.ts';
 export { type Layout, layoutOf, namedEndpoint, type ReplicaPort, readLayout, replicaPorts } from './compose/layout.ts';
+export { containersOf, isJob, isMeantToLast } from './compose/members.ts';
 export type { ComposeProject, Mount, Service } from './compose/project.ts';
 export { DEFAULT_FILES, readProject } from './compose/reading.ts';
 export { readRulePatterns, readScrapeJobs, type ScrapeJob } from './compose/scrape_jobs.ts';
@@ -114,6 +115,7 @@ export { type Unit, unitOf } from './rules/unit.ts';
 export { decoded, isRelative, type RelativeLink, withLinkTargets } from './runbook_links.ts';
 export { type CatalogueEntry, folderOf, isDrill, type LoadLength, ScenarioCatalogue } from './scenario/catalogue.ts';
 export { plannedSchedule } from './scenario/check_criteria_stretch.ts';
+export { serviceTargets } from './scenario/check_services.ts';
 export type { LoadSource } from './scenario/document.ts';
 export { missingFor, supportedFaults } from './scenario/fault_support.ts';
 export { type LoadedScenario, ScenarioLoader } from './scenario/load.ts';

@@ -28,6 +28,16 @@ export type {
   OwnCheckersSource,
   StateComparison,
 } from './checkers.ts';
+export {
+  type ContainerName,
+  type Containers,
+  containersNamed,
+  isReservedTarget,
+  parseServiceTarget,
+  SERVICE_PREFIX,
+  serviceTarget,
+  type WithContainers,
+} from './containers.ts';
 export { lackOfCores } from './cores.ts';
 export { isTestDrill, LINES_HOME } from './drill.ts';
 export { formatDuration, parseDuration, parsePrometheusDuration } from './duration.ts';

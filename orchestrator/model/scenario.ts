@@ -180,6 +180,8 @@ export interface FaultPlan {
    * meaning.
    */
   readonly isOwnTarget?: true;
+  /** The positions in the cluster of the containers that the target names by their service. */
+  readonly containers?: readonly number[];
   /** The groups that a partition or a latency separates. Each node and each backing server is in at least one. */
   readonly groups?: readonly FaultGroup[];
   readonly parameters: FaultParameters;

@@ -4,16 +4,24 @@ import { dirname, resolve } from 'node:path';
 import type { ComposeNodes, Elsewhere, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { within } from '../../../basics/within.ts';
-import { healthRequest, type Layout, type ReplicaPort, readLayout, replicaPorts } from '../../inputs/index.ts';
-import { stopTimeoutMs } from '../../model/index.ts';
+import {
+  containersOf,
+  healthRequest,
+  type Layout,
+  type ReplicaPort,
+  readLayout,
+  replicaPorts,
+} from '../../inputs/index.ts';
+import type { WithContainers } from '../../model/index.ts';
 import { reservePorts } from '../../programs/index.ts';
 import type { Cluster, ClusterDriver, ClusterOptions, RunContext } from '../../run/index.ts';
 import { hookDriver } from '../elsewhere/source.ts';
 import { Addresses, portsToPublish, scriptVariables } from './addresses.ts';
+import { containerCluster } from './container_cluster.ts';
 import { assertLocalDocker } from './engine.ts';
 import { OwnMounts } from './mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
-import { answers, type Needed, ProbedClient, succeeds, untilContainersReady } from './readiness.ts';
+import { answers, type Needed, succeeds, untilContainersReady } from './readiness.ts';
 import { claimCopy, removeCopy } from './removal.ts';
 import { type ContainerState, RunningCopy } from './running_copy.ts';
 import { withSecret } from './secret.ts';
@@ -22,6 +30,7 @@ import { withSecret } from './secret.ts';
 const READY_SECONDS = 120;
 /** The time for saving the containers' logs. An interrupted run has seven seconds in all. */
 const LOGS_MS = { normal: 60_000, interrupted: 1000 };
+const EVENTS_LOST = '`docker events` ended during the run, so a container may have ended unnoticed: run again';
 const HOOKS = ['up', 'kill', 'stop', 'start', 'pause', 'resume', 'disconnect', 'connect'] as const;
 
 /**
@@ -33,7 +42,7 @@ export async function withNamedServices(
   manifest: SystemManifest,
   compose: ComposeNodes,
   home: string,
-): Promise<SystemManifest> {
+): Promise<WithContainers> {
   const layout = await readLayout({ compose, metrics: manifest.metrics }, home);
   const notStarted = () => Promise.reject(new Error('the containers have not been started'));
   const elsewhere: Elsewhere = {
@@ -44,6 +53,7 @@ export async function withNamedServices(
   return {
     ...rest,
     elsewhere,
+    containers: containersOf(layout),
     readyWithinSeconds: manifest.readyWithinSeconds ?? READY_SECONDS,
     environment: { ...scriptVariables(layout), ...manifest.environment },
   };
@@ -74,6 +84,7 @@ async function startCopy(
   const place = claimCopy(run.journal.directory.path);
   let copy: RunningCopy | undefined;
   const remove = async () => {
+    copy?.events.close();
     // A container whose log cannot be read must be removed all the same.
     const limitMs = options.signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
     await within(limitMs, 'saving the logs', async () => copy?.saveLogs()).catch(() => undefined);
@@ -82,7 +93,8 @@ async function startCopy(
   try {
     const mounts = new OwnMounts(layout, place.folder);
     const project = withSecret(ownCopy({ name: place.name, layout, publications, mounts }), options.dataDirectory);
-    copy = new RunningCopy(project, place, { ...options, projectDirectory });
+    const onEventsLost = () => run.journal.update({ inconclusive: [...run.journal.record.inconclusive, EVENTS_LOST] });
+    copy = new RunningCopy(project, place, { ...options, projectDirectory, onEventsLost });
     const built = layout.started.filter((name) => layout.project.services[name]!.build !== undefined);
     if (built.length > 0) {
       say(`building ${listText(built)}`);
@@ -120,8 +132,7 @@ async function readyCluster(
     url: `http://${addresses.of(node)}`,
     ports: addresses.otherPorts(node),
   }));
-  const hooks = copy.hooks(layout.nodes.map(serviceOfReplica), stopTimeoutMs(options.manifest));
-  const manifest = { ...options.manifest, elsewhere: { targets, ...hooks } };
+  const { manifest } = options;
   const path = manifest.paths?.ready ?? manifest.paths?.health;
   // With `connect`, the bridge says when a node is ready.
   const probed = manifest.connect === undefined ? layout.nodes : [];
@@ -137,8 +148,7 @@ async function readyCluster(
     layout,
     proxies.map((place) => `http://${addresses.of(place)}`),
   );
-  const clients = ofNodes.map(({ probe }, index) => new ProbedClient(manifest, targets[index]!.url, probe));
-  const cluster = await hookDriver(manifest, clients).start({ ...options, manifest }, run);
+  const cluster = await containerCluster({ layout, copy, targets, needed }, options);
   return { ...cluster, front: addresses.front(), scrapeTargets: addresses.scrapeTargets(manifest.metrics) };
 }
 

@@ -3,13 +3,16 @@
 import { addAbortListener } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Elsewhere } from '../../../api/system.ts';
 import { GamedayError, withoutSecrets } from '../../model/index.ts';
-import { Child, causeIn, docker, dockerError, stopContainer } from '../../programs/index.ts';
+import { Child, causeIn, docker, dockerError } from '../../programs/index.ts';
 import type { ClusterOptions } from '../../run/index.ts';
 import { LOG_LINES } from '../../run/index.ts';
+import { ContainerEvents } from './container_events.ts';
 import type { OwnCopy } from './own_copy.ts';
 import { type CopyPlace, ofCopy } from './removal.ts';
+
+/** Docker's default for the timeout of a health check. */
+const HEALTH_TIMEOUT_MS = 30_000;
 
 export interface ContainerState {
   readonly service: string;
@@ -19,20 +22,30 @@ export interface ContainerState {
   readonly exitCode: number;
   /** `starting`, `healthy` or `unhealthy`; absent without a health check. */
   readonly health: string | undefined;
+  /** The health check, from the Compose file or from the image. */
+  readonly healthCheck?: { readonly command: readonly string[]; readonly timeoutMs: number } | undefined;
 }
 
 interface Inspected {
   readonly Id: string;
-  readonly Config: { readonly Labels: Readonly<Record<string, string>> };
+  readonly Config: {
+    readonly Labels: Readonly<Record<string, string>>;
+    /** The timeout is in nanoseconds. */
+    readonly Healthcheck?: { readonly Test?: readonly string[]; readonly Timeout?: number };
+    readonly Shell?: readonly string[];
+  };
   readonly State: { readonly Status: string; readonly ExitCode: number; readonly Health?: { readonly Status: string } };
 }
 
 type Options = Pick<ClusterOptions, 'registry' | 'logDirectory' | 'signal'> & {
   /** The folder of the original, where Compose finds `.env`. */
   readonly projectDirectory: string;
+  /** Called if Docker stops reporting on the containers. */
+  readonly onEventsLost: () => void;
 };
 
 export class RunningCopy {
+  readonly events: ContainerEvents;
   readonly #copy: OwnCopy;
   readonly #file: string;
   readonly #options: Options;
@@ -43,6 +56,7 @@ export class RunningCopy {
     this.#file = join(folder, 'compose.json');
     this.#options = options;
     writeFileSync(this.#file, JSON.stringify(copy));
+    this.events = new ContainerEvents(copy.name, options.onEventsLost);
   }
 
   /** Runs `docker compose` as a registered process, so that `down --all` ends it after a SIGKILL. Throws COMPOSE. */
@@ -82,6 +96,7 @@ export class RunningCopy {
       status: State.Status,
       exitCode: State.ExitCode,
       health: State.Health?.Status,
+      healthCheck: healthCheckOf(Config),
     }));
     return this.#containers;
   }
@@ -109,34 +124,31 @@ export class RunningCopy {
     await Promise.all(saved);
   }
 
-  /** @param services the service of each node, by the node's position */
-  hooks(services: readonly string[], stopTimeoutMs: number): Omit<Elsewhere, 'targets'> {
-    const containerAt = (index: number) => this.containerOf(services[index]!);
-    const onContainer = (verb: string) => async (index: number) => void (await docker([verb, containerAt(index)]));
-    const onNetworks = (verb: 'connect' | 'disconnect') => async (index: number) => {
-      const service = services[index]!;
-      const { networks } = this.#copy.services[service]!;
-      if (networks === undefined)
-        throw new GamedayError('COMPOSE', `the service ${service} has a \`network_mode\`, so it cannot be cut off`);
-      for (const [key, settings] of Object.entries(networks)) {
-        const aliases = verb === 'connect' ? (settings?.aliases ?? []).flatMap((alias) => ['--alias', alias]) : [];
-        await docker(['network', verb, ...aliases, `${this.#copy.name}_${key}`, containerAt(index)]);
-      }
-    };
-    return {
-      kill: onContainer('kill'),
-      stop: (index) => stopContainer(containerAt(index), stopTimeoutMs),
-      start: onContainer('start'),
-      pause: onContainer('pause'),
-      resume: onContainer('unpause'),
-      disconnect: onNetworks('disconnect'),
-      connect: onNetworks('connect'),
-    };
+  /** Takes a container off its networks, or puts it back. */
+  async setConnected(service: string, isConnected: boolean): Promise<void> {
+    const { networks } = this.#copy.services[service]!;
+    if (networks === undefined)
+      throw new GamedayError('COMPOSE', `the service ${service} has a \`network_mode\`, so it cannot be cut off`);
+    for (const [key, settings] of Object.entries(networks)) {
+      const aliases = (settings?.aliases ?? []).flatMap((alias) => ['--alias', alias]);
+      const words = isConnected ? ['connect', ...aliases] : ['disconnect'];
+      await docker(['network', ...words, `${this.#copy.name}_${key}`, this.containerOf(service)]);
+    }
   }
 
   #logFile(service: string): string {
     return join(this.#options.logDirectory, `container-${service}.log`);
   }
+}
+
+function healthCheckOf({
+  Healthcheck = {},
+  Shell = ['/bin/sh', '-c'],
+}: Inspected['Config']): ContainerState['healthCheck'] {
+  const [form, ...words] = Healthcheck.Test ?? [];
+  if (form !== 'CMD' && form !== 'CMD-SHELL') return undefined;
+  const timeoutMs = Math.ceil((Healthcheck.Timeout ?? 0) / 1e6) || HEALTH_TIMEOUT_MS;
+  return { command: form === 'CMD' ? words : [...Shell, ...words], timeoutMs };
 }
 
 async function logTail(container: string, lines: number): Promise<string> {

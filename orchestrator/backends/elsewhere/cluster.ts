@@ -19,14 +19,12 @@ const ADVICE = ': start them, or correct their addresses (--targets, or `elsewhe
 export async function connectElsewhere(
   options: Pick<ClusterOptions, 'manifest' | 'readyTimeoutMs' | 'signal' | 'onReady' | 'logDirectory'>,
   startBridge?: (nodes: ClusterPlan['nodes']) => Promise<Bridge | undefined>,
-  clients: readonly NodeClient[] = [],
 ): Promise<Cluster> {
   const { manifest, signal, logDirectory } = options;
   const { targets, backing = [], up, down } = manifest.elsewhere ?? { targets: [] };
   const bridge = await startBridge?.(targets.map((target, index) => placeOf(target, index, manifest)));
   const nodes = targets.map(
-    (target, index) =>
-      new ElsewhereNode({ manifest, index, target, signal, bridgeUrl: bridge?.urlOf(index), client: clients[index] }),
+    (target, index) => new ElsewhereNode({ manifest, index, target, signal, bridgeUrl: bridge?.urlOf(index) }),
   );
   const servers = backing.map((target, place) => {
     const service = manifest.backing;
@@ -54,7 +52,7 @@ export async function connectElsewhere(
   return { nodes, all: [...nodes, ...servers], bridge, stop };
 }
 
-function placeOf(target: ElsewhereTarget, index: number, manifest: SystemManifest): NodePlace {
+export function placeOf(target: ElsewhereTarget, index: number, manifest: SystemManifest): NodePlace {
   const { url: text, ports: others = {} } = typeof target === 'string' ? { url: target } : target;
   const url = new URL(text);
   const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80));
@@ -71,8 +69,6 @@ interface ElsewhereNodeOptions {
   /** The name of the backing service, if this is one of its servers. */
   readonly service?: string;
   readonly bridgeUrl?: string | undefined;
-  /** Replaces the client that queries the node as the manifest says. */
-  readonly client?: NodeClient | undefined;
 }
 
 class ElsewhereNode implements ClusterNode {
@@ -87,7 +83,7 @@ class ElsewhereNode implements ClusterNode {
   readonly #signal: AbortSignal;
   #state: NodeState = 'running';
 
-  constructor({ manifest, index, target, signal, service, bridgeUrl, client }: ElsewhereNodeOptions) {
+  constructor({ manifest, index, target, signal, service, bridgeUrl }: ElsewhereNodeOptions) {
     const own = service === undefined ? index : index - (manifest.elsewhere?.targets.length ?? 0);
     this.index = index;
     this.service = service;
@@ -97,7 +93,7 @@ class ElsewhereNode implements ClusterNode {
     this.place = placeOf(target, own, manifest);
     this.#manifest = manifest;
     this.#signal = signal;
-    this.#client = client ?? new NodeClient(manifest, this.url, bridgeUrl);
+    this.#client = new NodeClient(manifest, this.url, bridgeUrl);
   }
 
   /** The state after the last hook. Only `isReady` asks the node itself. */

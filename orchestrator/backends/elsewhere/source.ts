@@ -1,21 +1,24 @@
 /** The driver of nodes that are already running. */
-import type { SystemManifest } from '../../../api/system.ts';
+import type { ClusterPlan, SystemManifest } from '../../../api/system.ts';
 import { systemTools } from '../../inputs/index.ts';
-import type { ClusterDriver, NodeClient } from '../../run/index.ts';
+import type { ClusterDriver, ClusterOptions } from '../../run/index.ts';
 import { Bridge } from '../../run/index.ts';
 import { storedSecret } from '../stored_secret.ts';
 import { connectElsewhere } from './cluster.ts';
 import { disconnection } from './disconnection.ts';
 
 /** Drives the nodes through the hooks in the manifest's `elsewhere`. */
-export function hookDriver(manifest: SystemManifest, clients?: readonly NodeClient[]): ClusterDriver {
+export function hookDriver(manifest: SystemManifest): ClusterDriver {
   return {
     tools: systemTools(manifest),
-    start: (options) => {
-      const { dataDirectory: sharedDirectory, tools = {}, parameters, programFolders } = options;
-      const plan = { sharedDirectory, secret: storedSecret(sharedDirectory), tools, parameters, programFolders };
-      return connectElsewhere(options, (nodes) => Bridge.start(options, { ...plan, nodes }), clients);
-    },
+    start: (options) => connectElsewhere(options, (nodes) => startBridge(options, nodes)),
     faults: () => (manifest.elsewhere?.disconnect === undefined ? {} : { partition: disconnection }),
   };
+}
+
+/** Starts the bridge to nodes that are no processes of the run, if the manifest has `connect`. */
+export function startBridge(options: ClusterOptions, nodes: ClusterPlan['nodes']): Promise<Bridge | undefined> {
+  const { dataDirectory: sharedDirectory, tools = {}, parameters, programFolders } = options;
+  const secret = storedSecret(sharedDirectory);
+  return Bridge.start(options, { sharedDirectory, secret, tools, parameters, programFolders, nodes });
 }

@@ -23,7 +23,8 @@ export interface Service {
   readonly expose?: readonly string[];
   readonly environment?: Readonly<Record<string, string | null>>;
   readonly labels?: Texts;
-  readonly depends_on?: Readonly<Record<string, object>>;
+  readonly depends_on?: Readonly<Record<string, { readonly condition?: string }>>;
+  readonly restart?: string;
   readonly links?: readonly string[];
   readonly healthcheck?: { readonly test?: readonly string[] };
   readonly volumes?: readonly Mount[];

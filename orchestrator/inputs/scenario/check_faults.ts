@@ -24,6 +24,7 @@ import {
 } from '../../model/index.ts';
 import type { Check, CheckInput } from './check_input.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
+import { serviceMistake, serviceTargets, shadowedService } from './check_services.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
 import { missingFor, supportedFaults } from './fault_support.ts';
 import { injectionCount, lastHealMs } from './planned_faults.ts';
@@ -101,6 +102,7 @@ export function targetNames(manifest: SystemManifest): string[] {
       'all',
       ...QUORUM_TARGETS,
       ...service,
+      ...serviceTargets(manifest),
     ]),
   ];
 }
@@ -120,7 +122,18 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
     }
     const node = /^node:(\d+)$/.exec(target);
     const isShare = shareOf(target) !== undefined;
-    if (node && Number(node[1]) >= processesOf(scenario)) {
+    const mistake = serviceMistake(target, manifest);
+    const shadowed = shadowedService(fault, manifest);
+    if (shadowed !== undefined) yield at.problem(path, shadowed, 'warning');
+    if (mistake !== undefined) {
+      yield at.problem(path, mistake);
+    } else if (fault.containers !== undefined) {
+      if (!FAULTS[kind].takesServers && fault.containers.some((position) => position >= processesOf(scenario)))
+        yield at.problem(
+          path,
+          `${kind} works on nodes only: ${target} can be killed, paused, restarted or partitioned`,
+        );
+    } else if (node && Number(node[1]) >= processesOf(scenario)) {
       yield at.problem(path, noSuchNode(target, processesOf(scenario)));
     } else if (isServer(target, scenario, manifest)) {
       if (!FAULTS[kind].takesServers || familyOf(kind, manifest) === 'node')

@@ -5,6 +5,7 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
 import type { LoadPlan, Scenario } from '../../model/index.ts';
 import {
+  containersNamed,
   formatProblem,
   hasCode,
   NODE_ALERT,
@@ -117,6 +118,7 @@ export class ScenarioLoader {
       hostNodes,
       parameters: parameterValues(manifest, options.set, source.parameters),
       ownTargets: ownTargets(manifest),
+      containersNamed: (target) => containersNamed(target, manifest),
     });
     await checkPromises(manifest, resolved.parameters);
     const script = await this.#surroundings.readScript?.(manifest, resolved.load, options, at);

@@ -49,7 +49,11 @@ export interface ScenarioOptions {
 export function resolveScenario(
   source: ScenarioSource,
   options: ScenarioOptions,
-  defaults: Pick<Scenario, 'nodes' | 'hostNodes' | 'parameters'> & { readonly ownTargets?: readonly string[] },
+  defaults: Pick<Scenario, 'nodes' | 'hostNodes' | 'parameters'> & {
+    readonly ownTargets?: readonly string[];
+    /** Returns the positions of the containers that a target names. */
+    readonly containersNamed?: (target: string) => number[] | undefined;
+  },
 ): Scenario {
   const overlay: OverlaySource = (options.ci ? source.ci : undefined) ?? {};
   const nodes = options.nodes ?? overlay.nodes ?? source.nodes ?? defaults.nodes;
@@ -59,6 +63,8 @@ export function resolveScenario(
   const load = loadPlan(source.load, overlay.load, options.timeScale);
   const faults = (source.faults ?? []).map((fault): FaultPlan => {
     const plan = faultPlan(fault, overlay, scaled, processesOf(size));
+    const containers = plan.kind === 'silence' ? undefined : defaults.containersNamed?.(plan.target);
+    if (containers !== undefined) return { ...plan, containers };
     return defaults.ownTargets?.includes(plan.target) ? { ...plan, isOwnTarget: true } : plan;
   });
   const scenario: Scenario = {

@@ -19,7 +19,7 @@ const TRIES_MIN = 3;
 
 type Member = Pick<
   ClusterNode,
-  'index' | 'name' | 'service' | 'state' | 'exitStatus' | 'logTail' | 'readiness' | 'hasRole' | 'serves'
+  'index' | 'name' | 'service' | 'hasFinished' | 'state' | 'exitStatus' | 'logTail' | 'readiness' | 'hasRole' | 'serves'
 >;
 
 export interface FinalHealth<Node> {
@@ -41,7 +41,7 @@ export async function checkFinalHealth<Node extends Member>(
   giveUpAt: number,
   signal: AbortSignal,
 ): Promise<FinalHealth<Node>> {
-  const expected = remainingNodes(members, faults);
+  const expected = remainingNodes(members, faults).filter(({ hasFinished }) => !hasFinished);
   const absences = await Promise.all(expected.map((member) => whyNotReady(member, giveUpAt, signal)));
   const absent = expected.filter((_, position) => absences[position] !== undefined);
   const nodes = expected.filter((member) => member.service === undefined && !absent.includes(member));

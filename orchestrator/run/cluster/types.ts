@@ -8,12 +8,16 @@ import type { TargetGroup } from '../prometheus/files.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
 
-/** A node, or a server of the backing service. A method is absent if the backend refuses all faults that need it. */
+/** A node, a server of the backing service, or another container. A method is absent if the backend refuses all faults that need it. */
 export interface ClusterNode {
-  /** Position in the cluster: nodes first, then backing servers. */
+  /** Position in the cluster: nodes first, then backing servers, then other containers. */
   readonly index: number;
-  /** The name of the backing service that this server belongs to; undefined for a node. */
+  /** The name of the backing service or the Compose service that it belongs to; undefined for a node. */
   readonly service?: string | undefined;
+  /** Whether it is a container that is neither a node nor a backing server. Gameday has no address of it. */
+  readonly isOtherContainer?: boolean;
+  /** Whether it is a container that has ended and may do so, such as a migration. Nobody waits for it. */
+  readonly hasFinished?: boolean;
   /** The display name: `node 0`, `nats 0`. */
   readonly name: string;
   /** Base URL of the first port. */
@@ -83,7 +87,7 @@ export interface Front {
 
 export interface Cluster {
   readonly nodes: readonly ClusterNode[];
-  /** The nodes followed by the backing servers, indexed by position. */
+  /** The nodes followed by the backing servers and the other containers, indexed by position. */
   readonly all: readonly ClusterNode[];
   /** How the nodes were started, where they are processes of this machine. */
   readonly plan?: ClusterPlan;

@@ -115,7 +115,7 @@ export class FaultScheduler {
 
   constructor(options: SchedulerOptions) {
     this.#options = options;
-    this.#recovery = new RecoveryWatch(options.clock, () => remainingNodes(options.nodes, this.outcomes));
+    this.#recovery = new RecoveryWatch(options.clock, () => remainingNodes(this.#expected(), this.outcomes));
     for (const record of options.earlier ?? options.plans.flatMap(plannedInjections))
       this.#outcomes.set(injectionName(record), record);
     for (const plan of options.plans) {
@@ -134,6 +134,11 @@ export class FaultScheduler {
         options.nodes.filter(({ index }) => nodes.includes(index)),
       );
     }
+  }
+
+  /** The members that should run. */
+  #expected(): ClusterNode[] {
+    return this.#options.nodes.filter(({ hasFinished }) => !hasFinished);
   }
 
   get outcomes(): readonly FaultRecord[] {
@@ -248,12 +253,12 @@ export class FaultScheduler {
   }
 
   #givesUp({ loadEndsAt, giveUpAt }: Schedule): boolean {
-    const { clock, nodes, judge } = this.#options;
+    const { clock, judge } = this.#options;
     if (clock.now() >= giveUpAt) return true;
     if (judge !== 'safety' || clock.now() < loadEndsAt) return false;
     const lost = lostNodes(this.outcomes);
     const isHealing = [...this.#heals.keys()].some(({ plan }) => !plan.isPermanent) || this.#turns.isAnyTaken;
-    return !isHealing && nodes.some(({ index, state }) => state === 'stopped' && !lost.has(index));
+    return !isHealing && this.#expected().some(({ index, state }) => state === 'stopped' && !lost.has(index));
   }
 
   async #healAt(injection: Injection, time: number, signal: AbortSignal): Promise<void> {
@@ -337,7 +342,7 @@ export class FaultScheduler {
       ([, { isPermanent, recoveredAt }]) => isPermanent || recoveredAt === undefined,
     );
     const struck = new Set(underWay.flatMap(([name]) => this.#targets.get(name) ?? []));
-    return this.#options.nodes.find((node) => !isRunning(node) && !struck.has(node));
+    return this.#expected().find((node) => !isRunning(node) && !struck.has(node));
   }
 
   /** Waits for targets that the fault can strike now, and locks them against other faults. */
@@ -349,7 +354,8 @@ export class FaultScheduler {
     const { clock, nodes } = this.#options;
     const { plan } = injection;
     const atOnce = (aim: Aim) => ({ aim, release: () => {} });
-    if (plan.groups !== undefined) return atOnce({ nodes, groups: divide(plan.groups, nodes.length, random) });
+    const count = nodes.filter(({ service }) => service === undefined).length;
+    if (plan.groups !== undefined) return atOnce({ nodes, groups: divide(plan.groups, count, random) });
     const silenced = OBSERVERS.find((name) => name === plan.target);
     if (plan.kind === 'silence') return silenced && atOnce({ nodes: [], silenced });
     const deadline = clock.now() + TARGET_TIMEOUT_MS;

@@ -5,7 +5,7 @@ import type { FaultGroup, FaultPlan } from '../../model/index.ts';
 import { FAULTS, processesIn, quorumOf, quorumSize, type Targeted } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 
-export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'state' | 'hasRole'>;
+export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'isOtherContainer' | 'state' | 'hasRole'>;
 
 /**
  * Resolves a target: `leader` (or another role of the manifest), `follower`, `followers`, `any`, `all`,
@@ -25,7 +25,8 @@ export async function chooseTargets<N extends TargetNode>(
   const nodes = members.filter(({ service }) => service === undefined);
   const whole = (wanted: readonly N[]) => allFit(wanted, lost, isFit);
   const [service, number] = target.split(':');
-  const servers = members.filter((server) => server.service === service);
+  // A container is named through `FaultPlan.containers`, so that a service called `all` does not change what `all` means.
+  const servers = members.filter((server) => server.service === service && !server.isOtherContainer);
   if (servers.length > 0)
     return whole(number === undefined ? servers : servers.slice(Number(number), Number(number) + 1));
   const share = processesIn(target, nodes.length)?.map((index) => nodes[index]!);
@@ -47,12 +48,14 @@ export async function chooseTargets<N extends TargetNode>(
 
 /** As `chooseTargets`, for a fault: it may mean a `minority` or a `majority`, and its kind may widen `all` to the backing servers. */
 export async function targetsOf<N extends TargetNode>(
-  fault: Targeted & Pick<FaultPlan, 'kind'>,
+  fault: Targeted & Pick<FaultPlan, 'kind' | 'containers'>,
   members: readonly N[],
   random: Prng,
   lost: ReadonlySet<number> = new Set(),
   isFit: (node: N) => boolean = isRunning,
 ): Promise<readonly N[]> {
+  const named = members.filter(({ index }) => fault.containers?.includes(index));
+  if (fault.containers !== undefined) return allFit(named, lost, isFit);
   if (fault.target === 'all' && FAULTS[fault.kind].allIncludesServers) return allFit(members, lost, isFit);
   const quorum = quorumOf(fault);
   if (quorum === undefined) return chooseTargets(fault.target, members, random, lost, isFit);

@@ -1,0 +1,66 @@
+/** Follows what Docker says about the containers of a copy. Polling would miss a container that Docker starts again at once. */
+
+import { type ChildProcess, spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { orUndefined } from '../../files/index.ts';
+import { ofCopy } from './removal.ts';
+
+export interface ContainerEvent {
+  /** The container's id. */
+  readonly id: string;
+  /** Such as `start`, `die`, `oom` or `health_status: unhealthy`. */
+  readonly action: string;
+  /** Only for `die`. */
+  readonly exitCode: number;
+  /** The time by Docker's clock, as `docker logs --until` takes it. That clock may be the one of a virtual machine. */
+  readonly dockerTime: string;
+}
+
+interface Printed {
+  readonly Action: string;
+  readonly Actor: { readonly ID: string; readonly Attributes: { readonly exitCode?: string } };
+  readonly timeNano: number;
+}
+
+const ACTIONS = ['start', 'die', 'oom', 'health_status'];
+
+export class ContainerEvents {
+  readonly #child: ChildProcess;
+  readonly #listeners = new Map<string, (event: ContainerEvent) => void>();
+  #isClosed = false;
+
+  /** @param onLost called if Docker stops reporting before `close` */
+  constructor(copy: string, onLost: () => void) {
+    const filters = ['type=container', ...ACTIONS.map((action) => `event=${action}`)];
+    const words = [...ofCopy(copy), ...filters.flatMap((filter) => ['--filter', filter])];
+    // With `--since`, Docker also reports what happens while the command starts. The command must not get the terminal's Ctrl-C.
+    const child = spawn('docker', ['events', '--since', '1', '--format', '{{json .}}', ...words], {
+      env: process.env,
+      detached: true,
+      stdio: ['ignore', 'pipe', 'ignore'],
+    });
+    this.#child = child;
+    createInterface(child.stdout).on('line', (line) => this.#read(line));
+    child.on('error', () => undefined);
+    child.once('close', () => this.#isClosed || onLost());
+  }
+
+  /** Calls the listener with each further event of the container. */
+  listen(id: string, listener: (event: ContainerEvent) => void): void {
+    this.#listeners.set(id, listener);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#listeners.clear();
+    this.#child.kill();
+  }
+
+  #read(line: string): void {
+    const printed = orUndefined(() => JSON.parse(line) as Printed);
+    if (printed?.Actor === undefined) return;
+    const { Action: action, Actor, timeNano } = printed;
+    const exitCode = Number(Actor.Attributes.exitCode);
+    this.#listeners.get(Actor.ID)?.({ id: Actor.ID, action, exitCode, dockerTime: (timeNano / 1e9).toFixed(3) });
+  }
+}

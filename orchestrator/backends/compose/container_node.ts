@@ -1,0 +1,232 @@
+/** A container as a member of the cluster. Docker's commands inject its faults, and Docker's events say when it ends. */
+
+import type { NodeFaultSet, NodePlace } from '../../../api/system.ts';
+import { within } from '../../../basics/within.ts';
+import type { ContainerName } from '../../model/index.ts';
+import { docker, type Ending, type ExitStatus, stopContainer } from '../../programs/index.ts';
+import type { ClusterNode, NodeClient, NodeState } from '../../run/index.ts';
+import type { ContainerEvent } from './container_events.ts';
+import type { ContainerState, RunningCopy } from './running_copy.ts';
+
+const COMMAND_MS = 30_000;
+/** After an interruption, one injection, one heal and the removal of the containers must fit into seven seconds. */
+const COMMAND_INTERRUPTED_MS = 1500;
+/** The least time between two of Gameday's own runs of a health check. */
+const HEALTH_PAUSE_MS = 300;
+const DOCKER_STATUS = { stopped: 'exited', paused: 'paused' } as const;
+
+export interface ContainerOptions {
+  readonly index: number;
+  readonly name: string;
+  readonly container: ContainerName;
+  /** See `ClusterNode.service`. */
+  readonly service: string | undefined;
+  /** The container as it was when all were ready. */
+  readonly initial: ContainerState;
+  readonly copy: Pick<RunningCopy, 'setConnected'>;
+  /** How Gameday reaches a node or a backing server. Other containers need no port. */
+  readonly access?: Access | undefined;
+  /** Whether the container is ready only if its health check passes. */
+  readonly needsHealth: boolean;
+  /** Whether an end with this exit code is no crash. */
+  readonly mayEndWith: (exitCode: number) => boolean;
+  readonly signal: AbortSignal;
+}
+
+export interface Access extends Pick<ClusterNode, 'url' | 'bridgeUrl' | 'place'> {
+  readonly client: NodeClient;
+  readonly roles: readonly string[];
+  readonly nodeUrls: readonly string[];
+}
+
+export class ContainerNode implements ClusterNode {
+  readonly index: number;
+  readonly service: string | undefined;
+  readonly name: string;
+  /** Empty for a container that is neither a node nor a backing server. */
+  readonly url: string;
+  readonly bridgeUrl: string | undefined;
+  readonly place: NodePlace;
+  /** The service and the replica in the user's project, and Docker's id. */
+  readonly container: ContainerName & { readonly id: string };
+  readonly #options: ContainerOptions;
+  /** The state in which a fault holds the container. */
+  #held: 'stopped' | 'paused' | undefined;
+  /** Whether the next end that Docker reports is the work of a fault. */
+  #isEndOrdered = false;
+  /** The exit code, while the container is down by itself. */
+  #exitCode: number | undefined;
+  /** Whether its health check has passed since it was last started, resumed or found unhealthy. */
+  #isHealthy = true;
+  #healthCheck: Promise<void> | undefined;
+
+  constructor(options: ContainerOptions) {
+    const { index, container, initial, access } = options;
+    this.#options = options;
+    this.index = index;
+    this.service = options.service;
+    this.name = options.name;
+    this.url = access?.url ?? '';
+    this.bridgeUrl = access?.bridgeUrl;
+    this.place = access?.place ?? { index: container.replica, host: container.service, ports: {}, dataDirectory: '' };
+    this.container = { ...container, id: initial.id };
+    this.#exitCode = initial.status === 'running' ? undefined : initial.exitCode;
+  }
+
+  get state(): NodeState {
+    return this.#held ?? (this.#exitCode === undefined ? 'running' : 'stopped');
+  }
+
+  get isOtherContainer(): boolean {
+    return this.#options.access === undefined;
+  }
+
+  get exitStatus(): ExitStatus | undefined {
+    return this.#exitCode === undefined ? undefined : { code: this.#exitCode, signal: null };
+  }
+
+  get hasFinished(): boolean {
+    return this.service !== undefined && this.#exitCode !== undefined && this.#options.mayEndWith(this.#exitCode);
+  }
+
+  /** Takes note of an event of the container, and returns whether it is an end that no fault has ordered. */
+  hear({ action, exitCode }: ContainerEvent): boolean {
+    if (action.startsWith('health_status')) this.#isHealthy = action.endsWith(' healthy');
+    if (action === 'start') this.#exitCode = undefined;
+    if (action !== 'start' && action !== 'die') return false;
+    const isByItself = action === 'die' && !this.#isEndOrdered;
+    this.#isEndOrdered &&= action === 'start' && this.#held === 'stopped';
+    if (!isByItself) return false;
+    this.#exitCode = exitCode;
+    this.#isHealthy = false;
+    return true;
+  }
+
+  /** Docker does not apply a restart policy to a container that it was told to kill or to stop. */
+  async kill(): Promise<void> {
+    await this.#end(() => this.#docker('kill'));
+  }
+
+  async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
+    const stop = () => stopContainer(this.container.id, graceMs);
+    const ending = await this.#end(() =>
+      within(COMMAND_MS + graceMs, `stopping ${this.name}`, stop, interruption).catch(async (error: unknown) => {
+        if (!interruption?.aborted) throw error;
+        await this.#docker('kill').catch(() => undefined);
+        return 'killed' as const;
+      }),
+    );
+    return ending ?? 'in order';
+  }
+
+  async #end<Result>(command: () => Promise<Result>): Promise<Result> {
+    const before = this.#held;
+    this.#isEndOrdered = true;
+    this.#held = 'stopped';
+    try {
+      return await command();
+    } catch (error) {
+      this.#isEndOrdered = false;
+      this.#held = before;
+      throw error;
+    }
+  }
+
+  start(): Promise<void> {
+    return this.#restore('start');
+  }
+
+  async pause(): Promise<void> {
+    await this.#docker('pause');
+    this.#held = 'paused';
+  }
+
+  resume(): Promise<void> {
+    return this.#restore('unpause');
+  }
+
+  /** Ends the fault. Throws if something else has ended it before, since it was then shorter than the scenario says. */
+  async #restore(verb: 'start' | 'unpause'): Promise<void> {
+    const lapse = this.#options.signal.aborted ? undefined : await this.#whyNotHeld();
+    if (lapse === undefined || verb === 'start') await this.#docker(verb);
+    this.#held = undefined;
+    this.#isHealthy = false;
+    if (lapse !== undefined) throw new Error(`${lapse} before the heal: something other than Gameday has changed it`);
+  }
+
+  async outOfService(): Promise<void> {
+    const lapse = await this.#whyNotHeld();
+    if (lapse !== undefined) throw new Error(lapse);
+  }
+
+  async #whyNotHeld(): Promise<string | undefined> {
+    const held = this.#held;
+    if (held === undefined) return undefined;
+    const status = (await this.#docker('inspect', '--format', '{{.State.Status}}')).trim();
+    return status === DOCKER_STATUS[held] ? undefined : `Docker says that ${this.name} is ${status}`;
+  }
+
+  disconnect(): Promise<void> {
+    return this.#options.copy.setConnected(this.#options.initial.service, false);
+  }
+
+  connect(): Promise<void> {
+    return this.#options.copy.setConnected(this.#options.initial.service, true);
+  }
+
+  async readiness(): Promise<true | string> {
+    if (this.state !== 'running') return `its container is ${this.state}`;
+    const answer = (await this.#options.access?.client.readiness()) ?? true;
+    if (answer !== true || !this.#options.needsHealth || this.#isHealthy) return answer;
+    this.#healthCheck ??= this.#checkHealth();
+    await this.#healthCheck;
+    return this.#isHealthy || 'its health check fails';
+  }
+
+  /** Runs the container's health check now. Docker would do so only after the check's interval, which is 30 s by default. */
+  async #checkHealth(): Promise<void> {
+    const { initial, signal } = this.#options;
+    const { command, timeoutMs } = initial.healthCheck!;
+    const limit = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs + HEALTH_PAUSE_MS)]);
+    this.#isHealthy = await docker(['exec', initial.id, ...command], { signal: limit }).then(
+      () => true,
+      () => false,
+    );
+    const allowNext = () => {
+      this.#healthCheck = undefined;
+    };
+    setTimeout(allowNext, HEALTH_PAUSE_MS).unref();
+  }
+
+  async isReady(): Promise<boolean> {
+    return (await this.readiness()) === true;
+  }
+
+  async serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
+    return (await this.#options.access?.client.serves(timeoutMs, signal)) ?? false;
+  }
+
+  async hasRole(role: string): Promise<boolean> {
+    const { access } = this.#options;
+    return access?.roles.includes(role) === true && this.state === 'running' && (await access.client.hasRole(role));
+  }
+
+  async operate(name: string): Promise<void> {
+    const { access } = this.#options;
+    if (access === undefined) throw new Error(`${this.name} is no node, so it has no operations`);
+    await access.client.operate(name, access.nodeUrls);
+  }
+
+  async applyFaults(): Promise<NodeFaultSet> {
+    throw new Error(`${this.name} runs in a container and cannot be told to misbehave`);
+  }
+
+  logTail(): string {
+    return '';
+  }
+
+  #docker(...words: string[]): Promise<string> {
+    const limitMs = this.#options.signal.aborted ? COMMAND_INTERRUPTED_MS : COMMAND_MS;
+    return within(limitMs, `\`docker ${words[0]}\` of ${this.name}`, () => docker([...words, this.container.id]));
+  }
+}
