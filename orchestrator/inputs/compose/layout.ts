@@ -37,8 +37,9 @@ interface Described {
 
 /** @throws USAGE */
 export async function readLayout(described: Described, home: string): Promise<Layout> {
-  const { file, prometheus } = described.compose;
-  const project = await readProject([file].flat().map((each) => resolve(home, each)));
+  const { file, prometheus, services, entry } = described.compose;
+  const files = [file].flat().map((each) => resolve(home, each));
+  const project = await readProject(files, [...services, ...(entry === undefined ? [] : [entry])]);
   const jobs = prometheus === undefined ? [] : readScrapeJobs(resolve(home, prometheus), project);
   return layoutOf(project, jobs, described);
 }

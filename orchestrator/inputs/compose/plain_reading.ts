@@ -3,7 +3,6 @@
  * overrides and the short syntax, but not `include` and `extends`. Containers are never started from this reading.
  */
 
-import { statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { readText } from '../../files/index.ts';
@@ -13,24 +12,48 @@ import { type Fields, isFields, readYamlFields } from './yaml_file.ts';
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
-/** @throws USAGE */
-export function readPlainly(files: readonly string[]): ComposeProject {
-  const folder = dirname(files[0]!);
+export interface Reading extends ComposeProject {
+  /** Whether the files have `include` or `extends`, and Compose was not there to read them. */
+  readonly isPartial?: boolean;
+}
+
+/** Returns the variables of the shell, and those of the folder's `.env`. */
+export function variablesOf(folder: string): Variables {
   const dotEnv = join(folder, '.env');
-  // Python's virtual environment is often a folder of this name.
-  const hasDotEnv = statSync(dotEnv, { throwIfNoEntry: false })?.isFile();
-  const variables = { ...(hasDotEnv ? parseEnv(readText(dotEnv)) : {}), ...process.env };
-  const services: Record<string, unknown> = {};
+  try {
+    return { ...parseEnv(readText(dotEnv)), ...process.env };
+  } catch {
+    // The file is missing or private, or it is Python's virtual environment, which is often a folder of this name.
+    return process.env;
+  }
+}
+
+/**
+ * @param calledIn the folder in which the user calls Compose
+ * @throws USAGE
+ */
+export function readPlainly(files: readonly string[], calledIn: string): Reading {
+  const folder = dirname(files[0]!);
+  const variables = { ...variablesOf(folder), ...variablesOf(calledIn) };
+  const services: Record<string, Service> = {};
   let name = basename(folder).toLowerCase();
+  let isPartial = false;
   for (const file of files) {
     const fields = interpolated(readYamlFields(file), variables) as Fields;
     if (file === files[0] && !isFields(fields.services) && fields.include === undefined)
       throw new GamedayError('USAGE', `${file} has no \`services\`: expected a Compose file`);
     if (typeof fields.name === 'string') name = fields.name;
+    isPartial ||= fields.include !== undefined;
     for (const [key, service] of Object.entries(isFields(fields.services) ? fields.services : {}))
-      services[key] = merged(services[key], longSyntax(isFields(service) ? service : {}, folder));
+      services[key] = merged(services[key], longSyntax(isFields(service) ? service : {}, folder)) as Service;
   }
-  return { name, services: services as ComposeProject['services'] };
+  const active = variables.COMPOSE_PROFILES?.split(',').map((profile) => profile.trim()) ?? [];
+  for (const [key, service] of Object.entries(services)) {
+    isPartial ||= 'extends' in service;
+    if (active.includes('*') || active.some((profile) => service.profiles?.includes(profile)))
+      services[key] = { ...service, profiles: [] };
+  }
+  return { name, services, isPartial };
 }
 
 /** Matches `$$`, `$NAME`, and `${NAME}` with or without an operator such as `:-default`. */

@@ -1,45 +1,123 @@
 /** Reads a user's Compose project, with Compose itself where that is installed. */
 
 import { existsSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { COMPOSE_SECRET, GamedayError, hasCode } from '../../model/index.ts';
 import { docker, NOT_INSTALLED } from '../../programs/index.ts';
-import { readPlainly } from './plain_reading.ts';
-import type { ComposeProject } from './project.ts';
+import { type Reading, readPlainly, variablesOf } from './plain_reading.ts';
+import type { ComposeProject, Service } from './project.ts';
 
-/** The names under which Compose finds its file, in the order in which it tries them. */
+/** The names under which Compose finds its file and its override, in the order in which it tries them. */
 export const DEFAULT_FILES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
+const OVERRIDES = ['compose', 'docker-compose'].flatMap((name) => [`${name}.override.yml`, `${name}.override.yaml`]);
+/** The endings of files that a repository has in place of a file with secrets. */
+const SAMPLES = ['.example', '.sample', '.template', '.dist'];
+
+/** How the user calls Compose. */
+interface Call {
+  readonly files: readonly string[];
+  /** The folder in which Compose is called. It has the `.env`. */
+  readonly folder: string;
+  /** The flags that name the files. There are none if `COMPOSE_FILE` does that. */
+  readonly flags: readonly string[];
+}
 
 /**
- * Reads the project with the services of all profiles. Where Compose is not installed, the files are read without it.
- * @param named absolute paths; later files override earlier ones
- * @throws USAGE for a file that is not valid
+ * Reads the project. A service has `profiles` only if `docker compose up` would not start it. A profile that Compose
+ * refuses is missing. Where Compose is not installed, the files are read without it.
+ * @param files absolute paths; later files override earlier ones
+ * @param needed words such as `api:8080`, for services whose profile must be readable
+ * @throws USAGE for a project that is not valid
  */
-export async function readProject(named: readonly string[]): Promise<ComposeProject> {
-  const files = withOverride(named);
-  // The plain reading always comes first, because its errors have a line and a column.
-  const plain = readPlainly(files);
-  const words = ['compose', ...files.flatMap((file) => ['--file', file]), '--profile', '*'];
+export async function readProject(files: readonly string[], needed: readonly string[] = []): Promise<Reading> {
+  const call = callFor(files);
   try {
-    const config = await docker([...words, 'config', '--format', 'json'], {
-      workingDirectory: dirname(files[0]!),
-      defaults: { [COMPOSE_SECRET.variable]: COMPOSE_SECRET.placeholder },
-    });
-    return { services: {}, ...JSON.parse(config) } as ComposeProject;
+    return await askCompose(call, needed);
   } catch (error) {
     if (!hasCode(error, 'COMPOSE')) throw error;
-    if (error.details.reason === NOT_INSTALLED) return plain;
-    throw new GamedayError(
-      'USAGE',
-      `Compose refuses ${files.join(', ')}: ${error.message.replace(/^`.*?` failed: /, '')}`,
-    );
+    if (error.details.reason === NOT_INSTALLED) return readPlainly(call.files, call.folder);
+    // For a file that is no YAML or no Compose file, the plain reading has the better message.
+    if (/yaml: |validating |empty compose file|no such file/.test(error.message)) readPlainly(call.files, call.folder);
+    throw refusal(call, error.message);
   }
 }
 
-/** Adds the override file that `docker compose up` would read with a file of a default name. */
-function withOverride(files: readonly string[]): readonly string[] {
-  const [only] = files;
-  if (only === undefined || files.length > 1 || !DEFAULT_FILES.includes(basename(only))) return files;
-  const overrides = DEFAULT_FILES.map((name) => join(dirname(only), name.replace('.', '.override.')));
-  return [only, ...overrides.filter((file) => existsSync(file)).slice(0, 1)];
+/** Returns the files that `COMPOSE_FILE` names for a call in this folder, in the shell or in `.env`. */
+export function listedFiles(folder: string): string[] {
+  const { COMPOSE_FILE: list, COMPOSE_PATH_SEPARATOR: separator } = variablesOf(folder);
+  return list ? list.split(separator || delimiter).map((file) => resolve(folder, file)) : [];
+}
+
+function callFor(named: readonly string[]): Call {
+  const first = named[0]!;
+  for (let folder = dirname(first); folder !== dirname(folder); folder = dirname(folder)) {
+    const files = listedFiles(folder);
+    const isListed = named.length === 1 ? files[0] === first : files.join() === named.join();
+    if (isListed) return { files, folder, flags: [] };
+  }
+  const folder = dirname(first);
+  const overrides = named.length === 1 && DEFAULT_FILES.includes(basename(first)) ? OVERRIDES : [];
+  const override = overrides.map((name) => join(folder, name)).find((file) => existsSync(file));
+  const files = override === undefined ? named : [first, override];
+  return { files, folder, flags: files.flatMap((file) => ['--file', file]) };
+}
+
+async function askCompose(call: Call, needed: readonly string[]): Promise<ComposeProject> {
+  const whole = await configuration(call, ['--profile', '*']).catch(ifRefused);
+  if (whole !== undefined && Object.values(whole.services).every(({ profiles }) => !profiles?.length)) return whole;
+  if (whole !== undefined) {
+    // Compose refuses a call without profiles if a service depends on one that has a profile.
+    const usual = await configuration(call).catch(ifRefused);
+    return usual === undefined ? whole : combined(usual, [whole]);
+  }
+  // Profiles may exclude each other, or need files that only their deployment has.
+  const usual = await configuration(call);
+  const profiles = (await compose(call, ['config', '--profiles'])).split('\n').filter(Boolean);
+  const others = await Promise.all(
+    profiles.map((profile) => configuration(call, ['--profile', profile], ['--no-consistency']).catch(ifRefused)),
+  );
+  const project = combined(usual, others);
+  const lacking = needed.map((word) => word.split(/[:/]/)[0]!).filter((name) => !(name in project.services));
+  return lacking.length === 0 ? project : combined(usual, [project, await configuration(call, [], lacking)]);
+}
+
+/** Adds the services of other profiles to those that `docker compose up` starts. */
+function combined(usual: ComposeProject, others: readonly (ComposeProject | undefined)[]): ComposeProject {
+  const started = Object.entries(usual.services).map(([name, service]): [string, Service] => {
+    // An optional dependency does not start a service of another profile.
+    const needed = Object.entries(service.depends_on ?? {}).filter(([other]) => other in usual.services);
+    return [name, { ...service, profiles: [], depends_on: Object.fromEntries(needed) }];
+  });
+  const all = [...others, { ...usual, services: Object.fromEntries(started) }];
+  const sections = ['services', 'networks', 'volumes', 'secrets', 'configs'].map((key) => [
+    key,
+    Object.assign({}, ...all.map((project) => project?.[key as keyof ComposeProject])),
+  ]);
+  return { ...usual, ...Object.fromEntries(sections) };
+}
+
+async function configuration(call: Call, before: string[] = [], after: string[] = []): Promise<ComposeProject> {
+  return { services: {}, ...JSON.parse(await compose(call, [...before, 'config', '--format', 'json', ...after])) };
+}
+
+function compose({ flags, folder }: Call, words: readonly string[]): Promise<string> {
+  const defaults = { [COMPOSE_SECRET.variable]: COMPOSE_SECRET.placeholder };
+  return docker(['compose', ...flags, ...words], { workingDirectory: folder, defaults });
+}
+
+function ifRefused(error: unknown): undefined {
+  if (!hasCode(error, 'COMPOSE') || error.details.reason === NOT_INSTALLED) throw error;
+  return undefined;
+}
+
+/** Passes on what Compose has said, and names the sample of a file of variables that is missing. */
+function refusal({ files, folder }: Call, message: string): GamedayError {
+  const lines = message.replace(/^`.*?` failed: /, '').split('\n');
+  const reason = lines.filter((line) => !line.includes('level=warning')).join('\n');
+  const lost = /required variable/.test(reason) ? join(folder, '.env') : /env file (.+?) not found/.exec(reason)?.[1];
+  const refused = `Compose refuses ${files.join(', ')}: ${reason}`;
+  if (lost === undefined) return new GamedayError('USAGE', refused);
+  const sample = existsSync(lost) ? undefined : SAMPLES.map((ending) => lost + ending).find((file) => existsSync(file));
+  const step = sample === undefined ? `Write the variables into ${lost}` : `Copy ${sample} to ${lost}`;
+  return new GamedayError('USAGE', `${refused}\n${step}, and try again.`);
 }
