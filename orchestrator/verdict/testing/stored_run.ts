@@ -2,7 +2,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Criterion } from '../../model/scenario.ts';
+import type { RunRecord } from '../../model/record.ts';
+import type { Criterion, Scenario } from '../../model/scenario.ts';
 import type { Verdict } from '../../model/verdict.ts';
 import type { WrittenSample } from '../../programs/prometheus/remote_write.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
@@ -22,8 +23,12 @@ export interface StoredRun {
   readonly rules: string;
   readonly series: readonly InventedSeries[];
   readonly criteria: readonly Criterion[];
+  readonly others?: Scenario['others'];
+  readonly teamIntervals?: RunRecord['teamIntervals'];
   /** The start of the load, in epoch milliseconds. */
   readonly loadAt: number;
+  /** How long the series exist before the load. The default is two steps. */
+  readonly idleSeconds?: number;
   readonly loadSeconds: number;
   readonly settleSeconds: number;
   /** The time between two samples, and two evaluations. */
@@ -31,7 +36,9 @@ export interface StoredRun {
   readonly faults?: readonly { readonly name: string; readonly from: number; readonly to: number }[];
 }
 
-const STEPS_BEFORE_LOAD = 2;
+function firstSecond({ stepSeconds = 1, idleSeconds = 2 * stepSeconds }: StoredRun): number {
+  return -idleSeconds;
+}
 
 export async function judgeStored(run: StoredRun): Promise<Verdict> {
   const { binary, loadAt, loadSeconds, settleSeconds, stepSeconds = 1, faults = [] } = run;
@@ -51,14 +58,15 @@ export async function judgeStored(run: StoredRun): Promise<Verdict> {
         recoveredAt: at(to),
       };
     });
-    const record = await writeRecord(directory, {
+    const written = await writeRecord(directory, {
       criteria: run.criteria,
-      startedAt: at(-STEPS_BEFORE_LOAD * stepSeconds),
+      startedAt: at(firstSecond(run)),
       nodeUrls: [],
       loading: { from: loadAt, to: at(loadSeconds) },
       settledAt: at(loadSeconds + settleSeconds),
-      changes: { faults: injected },
+      changes: { faults: injected, teamIntervals: run.teamIntervals },
     });
+    const record = { ...written, scenario: { ...written.scenario, others: run.others } };
     const tools = new Map([['prometheus' as const, { path: binary }]]);
     return await judge({ record, runDirectory: directory, tools, live: false });
   } finally {
@@ -81,7 +89,7 @@ function samplesOf(value: InventedSeries['value'], run: StoredRun): WrittenSampl
   const { loadAt, loadSeconds, settleSeconds, stepSeconds = 1 } = run;
   const samples: WrittenSample[] = [];
   let exists = false;
-  for (let second = -STEPS_BEFORE_LOAD * stepSeconds; second <= loadSeconds + settleSeconds; second += stepSeconds) {
+  for (let second = firstSecond(run); second <= loadSeconds + settleSeconds; second += stepSeconds) {
     // Scrapes do not fall on the times of evaluations.
     const timeMs = loadAt + second * 1000 - 300;
     const now = value(second);
