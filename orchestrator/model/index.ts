@@ -117,6 +117,19 @@ export {
   type TeamIntervals,
 } from './record.ts';
 export { backendOf, flagWords, kubernetesFacts, repeatCommand, runCommandText } from './repetition.ts';
+export {
+  type HostPort,
+  hostPortOf,
+  type Intake,
+  isDeployedName,
+  isLocalName,
+  isLoopbackName,
+  LOCAL_DOMAINS,
+  matchingKey,
+  type Route,
+  type RoutesRecord,
+  routeOf,
+} from './routes.ts';
 export { runbookFor } from './runbook_text.ts';
 export {
   assignments,

@@ -1,6 +1,7 @@
 /** Matches the addresses that the load used to the nodes. */
 import { groupBy } from '../../basics/group_by.ts';
 import type { RunRecord } from './record.ts';
+import { routeOf } from './routes.ts';
 
 const DEFAULT_PORTS: Readonly<Record<string, string>> = { 'http:': '80', 'ws:': '80', 'https:': '443', 'wss:': '443' };
 /** Host names that a client resolves to this machine. */
@@ -17,8 +18,11 @@ function canonical(address: string): string {
   return `${LOOPBACK.test(url.hostname) ? 'localhost' : url.hostname}:${url.port || DEFAULT_PORTS[url.protocol]}`;
 }
 
-/** Returns a function that names the owner of an address: `node 1`, an entry of `load.via`, or undefined. */
-export function nodeFinder({ nodes, scenario, bridge }: RunRecord): (address: string) => string | undefined {
+/**
+ * Returns a function that names the owner of an address: `node 1`, `orders at http://localhost:8082`, an entry of
+ * `load.via`, or undefined.
+ */
+export function nodeFinder({ nodes, scenario, bridge, routes }: RunRecord): (address: string) => string | undefined {
   const known = new Map((scenario.load.via ?? []).map((url) => [canonical(url), canonical(url)]));
   if (bridge !== undefined) known.set(canonical(bridge.url), 'the bridge');
   const listeners = nodes.flatMap(({ index, url, ports }) => {
@@ -29,5 +33,9 @@ export function nodeFinder({ nodes, scenario, bridge }: RunRecord): (address: st
   // Nodes behind one proxy differ only by path, and requests are not counted by path.
   for (const [address, some] of groupBy(listeners, (listener) => listener.address))
     known.set(address, some.length === 1 ? `node ${some[0]!.index}` : `the nodes at ${address}`);
-  return (address) => known.get(canonical(address));
+  return (address) => {
+    const route = routeOf(routes, address);
+    if (route === undefined) return known.get(canonical(address));
+    return route.node === undefined ? `${route.service} at ${address}` : `node ${route.node}`;
+  };
 }

@@ -9,6 +9,7 @@ import type { FaultKind } from './fault_kinds.ts';
 import type { InterruptionSignal } from './interruption.ts';
 import type { PagingRecord } from './paging.ts';
 import type { PeakRecord } from './peak.ts';
+import type { RoutesRecord } from './routes.ts';
 import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
 import type { EpochMs, Span, Verdict } from './verdict.ts';
@@ -182,6 +183,8 @@ export interface RunRecord {
   readonly load: LoadRecord | null;
   /** Present when an existing system was judged; then `startedAt` is the beginning of the window. */
   readonly observed?: ExistingRecord;
+  /** Present when the script's addresses led into a copy of a Compose project. Absent in older records. */
+  readonly routes?: RoutesRecord;
   /** Present when the manifest has `connect`. */
   readonly bridge?: BridgeRecord;
   /** Present when the nodes were pods. */
