@@ -14,7 +14,8 @@ export { states } from './checkers/replicas.ts';
 export { type Layout, layoutOf, namedEndpoint, type ReplicaPort, readLayout, replicaPorts } from './compose/layout.ts';
 export { containersOf, isJob, isMeantToLast } from './compose/members.ts';
 export type { ComposeProject, Mount, Service } from './compose/project.ts';
-export { DEFAULT_FILES, readProject } from './compose/reading.ts';
+export { DEFAULT_FILES, listedFiles, readProject } from './compose/reading.ts';
+export { hasBackingName, isBacking, isOtherProtocol, isProxy, takesNoLoad } from './compose/roles.ts';
 export { readRulePatterns, readScrapeJobs, type ScrapeJob } from './compose/scrape_jobs.ts';
 export {
   type Endpoint,
@@ -22,6 +23,7 @@ export {
   HOST_NAMES,
   healthRequest,
   hostNamesOf,
+  isThisMachine,
   mainPort,
   programOf,
   publishedAs,

@@ -4,6 +4,7 @@ import type { Service } from './project.ts';
 import { mainPort, programOf, tcpPorts } from './services.ts';
 
 const PROXY = /^(nginx.*|openresty|haproxy|caddy|envoy|traefik|kong|varnish)$/;
+const PROXY_NAME = /^((reverse[-_])?proxy|(api[-_])?gateway|lb|load[-_]?balancer|edge|ingress)$/;
 
 /** Programs that a service relies on, and that have an HTTP interface which a script may call on purpose. */
 const WITH_HTTP = `elasticsearch opensearch meilisearch typesense solr clickhouse influx influxdb couchdb qdrant minio
@@ -24,7 +25,7 @@ const OTHER_PROTOCOLS = [
 const OWN = /^(api|app|service|backend|gateway|demo|consumer|producer|worker)$/;
 
 export function isProxy(name: string, service: Service): boolean {
-  return PROXY.test(programOf(service)) || PROXY.test(name);
+  return PROXY.test(programOf(service)) || PROXY.test(name) || PROXY_NAME.test(name);
 }
 
 /** Whether the image or the ports show a database, a broker or a tool, which is not the service under test. */

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { isLocalName } from '../../model/index.ts';
 import type { ComposeProject, Port, Service } from './project.ts';
 
 /** A port in the containers of a service. */
@@ -12,6 +13,10 @@ export interface Endpoint {
 
 /** Names by which a client on the host, or in another container, reaches the published ports. */
 export const HOST_NAMES = ['localhost', '127.0.0.1', '0.0.0.0', 'host.docker.internal'];
+
+export function isThisMachine(host: string): boolean {
+  return HOST_NAMES.includes(host) || isLocalName(host);
+}
 
 /** Matches load generators and monitoring programs, which a run replaces with its own. */
 const OBSERVER = /^(k6|xk6.*|prometheus|grafana(-oss|-enterprise)?|alertmanager|cadvisor|node[-_]exporter)$/;
@@ -113,10 +118,12 @@ export function endpointAt(project: ComposeProject, address: string): Endpoint |
   const url = URL.parse(address.includes('://') ? address : `http://${address}`);
   if (url === null) return undefined;
   const port = Number(url.port || (/^(https|wss):/.test(url.protocol) ? 443 : 80));
-  for (const [name, service] of Object.entries(project.services)) {
+  // Services of different profiles may have one port or name. The one that `docker compose up` starts is meant.
+  const hasProfile = ([, { profiles = [] }]: [string, Service]) => Number(profiles.length > 0);
+  for (const [name, service] of Object.entries(project.services).sort((a, b) => hasProfile(a) - hasProfile(b))) {
     if (hostNamesOf(project, name).some((host) => host.toLowerCase() === url.hostname)) return { service: name, port };
     const published = tcpPorts(service).find((each) => publishedAs(each).includes(port));
-    if (published !== undefined && HOST_NAMES.includes(url.hostname)) return { service: name, port: published.target };
+    if (published !== undefined && isThisMachine(url.hostname)) return { service: name, port: published.target };
   }
   return undefined;
 }
