@@ -12,7 +12,7 @@ export {
 export type { OwnInput } from './checkers/own/checker.ts';
 export { states } from './checkers/replicas.ts';
 export { type Layout, layoutOf, namedEndpoint, type ReplicaPort, readLayout, replicaPorts } from './compose/layout.ts';
-export { containersOf, isJob, isMeantToLast } from './compose/members.ts';
+export { containersOf, isAwaitedJob, isJob, isMeantToLast } from './compose/members.ts';
 export type { ComposeProject, Mount, Service } from './compose/project.ts';
 export { DEFAULT_FILES, listedFiles, readProject } from './compose/reading.ts';
 export { hasBackingName, isBacking, isOtherProtocol, isProxy, takesNoLoad } from './compose/roles.ts';

@@ -55,6 +55,7 @@ export {
 export { EVIDENCE_TITLES, type Evidence, type EvidenceKind, type Finding } from './evidence.ts';
 export { existingText } from './existing_text.ts';
 export { EXIT, type ExitCode } from './exit_code.ts';
+export { type Exiting, type ExitRecord, exitTargets, mayExit } from './exits.ts';
 export { expectedRunMs } from './expected_time.ts';
 export {
   FAULT_KINDS,

@@ -5,6 +5,8 @@ import type { Program } from '../../tools/programs/types.ts';
 import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ErrorRecord } from './error.ts';
+import type { Finding } from './evidence.ts';
+import type { ExitRecord } from './exits.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import type { InterruptionSignal } from './interruption.ts';
 import type { PagingRecord } from './paging.ts';
@@ -177,6 +179,8 @@ export interface RunRecord {
    */
   readonly nodeStatusUrl?: string;
   readonly faults: readonly FaultRecord[];
+  /** The processes and containers that ended without a fault; absent if there are none, and in older records. */
+  readonly exits?: readonly ExitRecord[];
   /** The measured peak, for a load with `of_peak`. `scenario.load` then has the rate derived from the peak. */
   readonly peak?: PeakRecord;
   /** Null until the load starts, and for a run without a load. */
@@ -286,6 +290,10 @@ export interface FaultRecord {
   readonly healedAt?: EpochMs;
   /** When a client's request first succeeded again, through any node. */
   readonly serviceRecoveredAt?: EpochMs;
+  /** With the manifest's `compose`: from when on after the heal the load's requests were served as before the faults. */
+  readonly clientsServedAt?: EpochMs;
+  /** Set instead of `clientsServedAt` if the load ended before that. The recovery then has no end. */
+  readonly clientsUnserved?: Finding;
   /** When all nodes were ready again after the heal, apart from those that are lost. */
   readonly recoveredAt?: EpochMs;
   /** The number of ready nodes just before the injection, such as `3/3`. */

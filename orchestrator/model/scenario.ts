@@ -37,6 +37,8 @@ export interface Scenario {
    */
   readonly lookBackMs?: Readonly<Record<string, number>>;
   readonly faults: readonly FaultPlan[];
+  /** The services, nodes and sidecars that may end without a fault. */
+  readonly mayExit?: readonly string[];
   /** With `safety`, only the checkers decide: neither objectives, nor k6's thresholds, nor other alerts. */
   readonly judge?: 'safety';
   /** The criteria from the file, followed by the default criteria for all other alerts. */

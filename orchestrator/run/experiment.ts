@@ -21,6 +21,7 @@ import type { ClusterDriver, RunContext } from './backend.ts';
 import { assertMethods } from './bridge/in_run.ts';
 import type { CheckerMetrics } from './checkers/metrics.ts';
 import { runCheckers } from './checkers/stage.ts';
+import { ExitLog } from './cluster/exit_log.ts';
 import { checkFinalHealth } from './cluster/final_health.ts';
 import { nodeRecords } from './cluster/node_records.ts';
 import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
@@ -69,6 +70,7 @@ export class Experiment {
   readonly #driver: ClusterDriver;
   readonly #watcher: Watcher;
   readonly #faults: RunFaults;
+  readonly #exits: ExitLog;
   readonly #clock = new ClockWatch();
   #cluster: Cluster | undefined;
   #load: LoadChain | undefined;
@@ -79,6 +81,7 @@ export class Experiment {
     this.#context = context;
     this.#driver = driver;
     this.#watcher = watcher;
+    this.#exits = new ExitLog(context);
     this.#faults = new RunFaults({
       loaded: options.loaded,
       root: options.root,
@@ -199,6 +202,7 @@ export class Experiment {
 
   /** Heals all faults. A fault that cannot be healed has the error in its record, and this does not reject. */
   heal(): Promise<void> {
+    this.#exits.close();
     return runEveryStep([() => this.#faults.heal(), () => this.#noteNodes()]);
   }
 
@@ -320,12 +324,7 @@ export class Experiment {
       // k6 chooses what is traced.
       traceRatio: otlpEndpoint === undefined ? undefined : 0,
       ...this.#faults.clusterOptions(),
-      onUnexpectedExit: (node, { code, signal: by }) =>
-        emit({
-          type: 'nodeEnded',
-          name: node.name,
-          how: by ? `was unexpectedly ended by ${by}` : `exited unexpectedly with code ${code}`,
-        }),
+      onUnexpectedExit: (node, status, details) => this.#exits.note(node, status, details),
     };
   }
 

@@ -3,6 +3,7 @@
 import type { AlertLeftOut, CriterionResult, Verdict } from '../model/index.ts';
 import { lackOfCores, sentenceOf } from '../model/index.ts';
 import { bridgedCriterion, bridgedThreshold } from './bridge.ts';
+import { exitFindings } from './evidence/exits.ts';
 import { type EvidenceInput, isLeftOpen } from './evidence/inputs.ts';
 import { watchesTest } from './evidence/judged.ts';
 import { gatherEvidence } from './evidence/list.ts';
@@ -34,10 +35,11 @@ export function concludeRun(given: EvidenceInput): Verdict {
   const failing = criteria.filter(({ result }) => result === 'fail');
   // Two criteria on one alert may fail by the same firing.
   const missed = [...new Set(failing.map(sentenceOf)), ...k6Reasons.failed, ...texts('fail')];
+  const crashes = exitFindings(record).flatMap(({ result, text }) => (result === 'fail' ? [text] : []));
   const lack = lackOfCores(record);
-  // A machine with too few cores excuses slow and refused requests. It excuses neither wrong answers nor critical
+  // A machine with too few cores excuses slow and refused requests. It excuses neither wrong answers, crashes nor critical
   // alerts on anything else.
-  const broken = [...new Set(failing.filter(isBroken).map(sentenceOf)), ...k6Reasons.broken];
+  const broken = [...new Set(failing.filter(isBroken).map(sentenceOf)), ...k6Reasons.broken, ...crashes];
   const failed = lack === undefined ? missed : broken;
   const excused = lack === undefined ? [] : [lack, ...missed.filter((reason) => !failed.includes(reason))];
   // The run's own reasons come first, because whatever ended the run explains the others.

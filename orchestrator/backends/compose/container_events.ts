@@ -13,7 +13,7 @@ export interface ContainerEvent {
   /** Only for `die`. */
   readonly exitCode: number;
   /** The time by Docker's clock, as `docker logs --until` takes it. That clock may be the one of a virtual machine. */
-  readonly dockerTime: string;
+  readonly dockerTime?: string | undefined;
 }
 
 interface Printed {
@@ -61,6 +61,6 @@ export class ContainerEvents {
     if (printed?.Actor === undefined) return;
     const { Action: action, Actor, timeNano } = printed;
     const exitCode = Number(Actor.Attributes.exitCode);
-    this.#listeners.get(Actor.ID)?.({ id: Actor.ID, action, exitCode, dockerTime: (timeNano / 1e9).toFixed(3) });
+    this.#listeners.get(Actor.ID)?.({ id: Actor.ID, action, exitCode, dockerTime: (timeNano / 1e9).toFixed(6) });
   }
 }

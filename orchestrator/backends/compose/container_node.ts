@@ -19,6 +19,7 @@ export interface ContainerOptions {
   readonly index: number;
   readonly name: string;
   readonly container: ContainerName;
+  readonly containerName: string;
   /** See `ClusterNode.service`. */
   readonly service: string | undefined;
   /** The container as it was when all were ready. */
@@ -28,8 +29,10 @@ export interface ContainerOptions {
   readonly access?: Access | undefined;
   /** Whether the container is ready only if its health check passes. */
   readonly needsHealth: boolean;
-  /** Whether an end with this exit code is no crash. */
-  readonly mayEndWith: (exitCode: number) => boolean;
+  /** Whether an end with code 0 at this moment is that of a job. */
+  readonly isJobNow: () => boolean;
+  /** Whether the scenario lets it end. */
+  readonly mayExit: boolean;
   readonly signal: AbortSignal;
 }
 
@@ -49,6 +52,7 @@ export class ContainerNode implements ClusterNode {
   readonly place: NodePlace;
   /** The service and the replica in the user's project, and Docker's id. */
   readonly container: ContainerName & { readonly id: string };
+  readonly containerName: string;
   readonly #options: ContainerOptions;
   /** The state in which a fault holds the container. */
   #held: 'stopped' | 'paused' | undefined;
@@ -56,6 +60,7 @@ export class ContainerNode implements ClusterNode {
   #isEndOrdered = false;
   /** The exit code, while the container is down by itself. */
   #exitCode: number | undefined;
+  #hasDoneItsJob = false;
   /** Whether its health check has passed since it was last started, resumed or found unhealthy. */
   #isHealthy = true;
   #healthCheck: Promise<void> | undefined;
@@ -70,7 +75,7 @@ export class ContainerNode implements ClusterNode {
     this.bridgeUrl = access?.bridgeUrl;
     this.place = access?.place ?? { index: container.replica, host: container.service, ports: {}, dataDirectory: '' };
     this.container = { ...container, id: initial.id };
-    this.#exitCode = initial.status === 'running' ? undefined : initial.exitCode;
+    this.containerName = options.containerName;
   }
 
   get state(): NodeState {
@@ -85,19 +90,30 @@ export class ContainerNode implements ClusterNode {
     return this.#exitCode === undefined ? undefined : { code: this.#exitCode, signal: null };
   }
 
-  get hasFinished(): boolean {
-    return this.service !== undefined && this.#exitCode !== undefined && this.#options.mayEndWith(this.#exitCode);
+  /** Whether it has ended as a job does. */
+  get hasDoneItsJob(): boolean {
+    return this.#hasDoneItsJob;
   }
 
-  /** Takes note of an event of the container, and returns whether it is an end that no fault has ordered. */
-  hear({ action, exitCode }: ContainerEvent): boolean {
+  get hasFinished(): boolean {
+    const mayBeDown = this.#hasDoneItsJob || (this.#options.mayExit && this.service !== undefined);
+    return this.#exitCode !== undefined && mayBeDown;
+  }
+
+  /** Takes note of an event of the container, and returns whether it is a new end that no fault has ordered. */
+  hear({ action, exitCode }: Pick<ContainerEvent, 'action' | 'exitCode'>): boolean {
     if (action.startsWith('health_status')) this.#isHealthy = action.endsWith(' healthy');
-    if (action === 'start') this.#exitCode = undefined;
-    if (action !== 'start' && action !== 'die') return false;
-    const isByItself = action === 'die' && !this.#isEndOrdered;
-    this.#isEndOrdered &&= action === 'start' && this.#held === 'stopped';
-    if (!isByItself) return false;
+    if (action === 'start') {
+      this.#exitCode = undefined;
+      // A container that was killed between two starts by Docker has no further end to report.
+      if (this.#held !== 'stopped') this.#isEndOrdered = false;
+    }
+    if (action !== 'die') return false;
+    const isNew = !this.#isEndOrdered && this.#exitCode === undefined;
+    this.#isEndOrdered = false;
+    if (!isNew) return false;
     this.#exitCode = exitCode;
+    this.#hasDoneItsJob = exitCode === 0 && this.#options.isJobNow();
     this.#isHealthy = false;
     return true;
   }

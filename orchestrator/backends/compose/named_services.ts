@@ -21,7 +21,7 @@ import { containerCluster } from './container_cluster.ts';
 import { assertLocalDocker } from './engine.ts';
 import { OwnMounts } from './mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
-import { answers, type Needed, succeeds, untilContainersReady } from './readiness.ts';
+import { answers, expectationsOf, type Needed, succeeds, untilContainersReady } from './readiness.ts';
 import { claimCopy, removeCopy } from './removal.ts';
 import { type ContainerState, RunningCopy } from './running_copy.ts';
 import { withSecret } from './secret.ts';
@@ -141,14 +141,14 @@ async function readyCluster(
   const proxies = replicaPorts(layout.project, layout.entry).filter((place) => !isNode(place));
   const needed = [...ofNodes, ...proxies.map((place) => neededAt(place, layout, addresses))];
   options.onReady(0, targets.length);
-  const states = await untilContainersReady(copy, needed, options);
+  const states = await untilContainersReady(copy, needed, options, expectationsOf(layout, run.options.loaded));
   for (const message of warningsOf(layout, states)) run.options.emit({ type: 'warning', message });
   record(
     run,
     layout,
     proxies.map((place) => `http://${addresses.of(place)}`),
   );
-  const cluster = await containerCluster({ layout, copy, targets, needed }, options);
+  const cluster = await containerCluster({ layout, copy, targets, needed }, options, run);
   return { ...cluster, front: addresses.front(), scrapeTargets: addresses.scrapeTargets(manifest.metrics) };
 }
 
@@ -169,8 +169,7 @@ function warningsOf({ scrapes }: Layout, states: readonly ContainerState[]): Set
   const unapplied = scrapes
     .filter(({ ignored }) => ignored.length > 0)
     .map(({ labels, ignored }) => `a run does not apply ${listText(ignored)} of the job ${labels.job}`);
-  const broken = states.flatMap(({ service, status, exitCode, health }) => {
-    if (status !== 'running' && exitCode !== 0) return `the container of ${service} has ended with code ${exitCode}`;
+  const broken = states.flatMap(({ service, health }) => {
     return health === 'unhealthy' ? `the health check of ${service} fails` : [];
   });
   return new Set([...unapplied, ...broken]);

@@ -3,10 +3,12 @@
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemManifest } from '../../../api/system.ts';
-import { GamedayError } from '../../model/index.ts';
+import { containersOf, isAwaitedJob, type Layout, type LoadedScenario } from '../../inputs/index.ts';
+import { GamedayError, mayExit } from '../../model/index.ts';
 import { httpAnswer, isSuccess } from '../../programs/index.ts';
 import type { ReadyOptions } from '../../run/index.ts';
 import { NodeClient } from '../../run/index.ts';
+import { serviceOfReplica } from './own_copy.ts';
 import type { ContainerState, RunningCopy } from './running_copy.ts';
 
 const ANSWER_MS = 1000;
@@ -58,8 +60,24 @@ export interface Needed {
   readonly isHealthCheck: boolean;
 }
 
+/** What is expected of the services of the copy, by their names there. */
+export interface Expectations {
+  mayExit(service: string): boolean;
+  /** Whether another service waits for its end. That one may be k6, whose place the run takes. */
+  isAwaitedJob(service: string): boolean;
+}
+
+export function expectationsOf(layout: Layout, { scenario, manifest }: LoadedScenario): Expectations {
+  const { members } = containersOf(layout);
+  const positionOf = (service: string) => members.findIndex((member) => serviceOfReplica(member) === service);
+  return {
+    mayExit: (name) => mayExit({ index: positionOf(name), name }, scenario, manifest),
+    isAwaitedJob: (name) => isAwaitedJob(members[positionOf(name)]!.service, layout),
+  };
+}
+
 /**
- * Resolves when the needed containers answer, and all health checks have a result.
+ * Resolves when the needed containers answer, all health checks have a result, and the jobs that others wait for have ended.
  * @returns the containers as they are then
  * @throws COMPOSE, CLUSTER_START
  */
@@ -67,11 +85,16 @@ export async function untilContainersReady(
   copy: Pick<RunningCopy, 'states' | 'endedError' | 'causeOf'>,
   needed: readonly Needed[],
   { signal, readyTimeoutMs }: Pick<ReadyOptions, 'signal' | 'readyTimeoutMs'>,
+  expected: Expectations,
 ): Promise<readonly ContainerState[]> {
   const deadline = performance.now() + readyTimeoutMs;
   const neededAs = ({ service }: ContainerState) => needed.filter((each) => each.service === service);
   const lackOf = async (state: ContainerState): Promise<string | undefined> => {
     const own = neededAs(state);
+    // A service may crash until what it needs is there.
+    if (state.status === 'restarting' && !expected.mayExit(state.service))
+      return `it keeps ending with code ${state.exitCode}`;
+    if (state.status === 'running' && expected.isAwaitedJob(state.service)) return 'it is a job, and has not ended yet';
     for (const { probe } of own) {
       const answer = await probe();
       if (answer !== true) return answer;

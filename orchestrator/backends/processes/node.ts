@@ -13,9 +13,9 @@ import { portOwner } from '../../../basics/port_owner.ts';
 import type { GamedayError } from '../../model/index.ts';
 import { hasSecret, REMAINS_GRACE_MS } from '../../model/index.ts';
 import type { Child, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
-import { AdoptedProcess, Disk, Incarnation, isRunning, type NodeProcess } from '../../programs/index.ts';
+import { AdoptedProcess, causeIn, Disk, Incarnation, isRunning, type NodeProcess } from '../../programs/index.ts';
 import type { ClusterNode, ClusterOptions, NodeNetwork, NodeState } from '../../run/index.ts';
-import { NodeClient, untilOutOfService } from '../../run/index.ts';
+import { LOG_LINES, NodeClient, untilOutOfService } from '../../run/index.ts';
 import { type Launch, launcher } from './launcher.ts';
 import { listeningPorts } from './listening.ts';
 import { NodeData } from './node_data.ts';
@@ -115,7 +115,7 @@ export class ProcessNode implements ClusterNode {
       launch: this.#launch,
       registry,
       logFile,
-      onUnexpectedExit: (name, status) => onUnexpectedExit({ index: this.index, name }, status),
+      onUnexpectedExit: (name, status, cause) => onUnexpectedExit({ index: this.index, name }, status, { cause }),
     });
   }
 
@@ -194,7 +194,7 @@ export class ProcessNode implements ClusterNode {
     void child.exited.then((status) => {
       incarnation.commandEnded();
       if (incarnation !== this.#ending && incarnation !== this.#endExpected)
-        this.#options.onUnexpectedExit(this, status);
+        this.#options.onUnexpectedExit(this, status, { cause: causeIn(child.logTail(LOG_LINES)) });
     });
     await this.#sidecars.start(commands.sidecars);
   }

@@ -4,8 +4,8 @@ import type { NodeCommand } from '../../../api/system.ts';
 import type { GamedayError } from '../../model/index.ts';
 import { sidecarName } from '../../model/index.ts';
 import type { Child, ExitStatus, ProcessRegistry } from '../../programs/index.ts';
-import { AdoptedProcess, Incarnation } from '../../programs/index.ts';
-import { exitText, failedStart } from '../../run/index.ts';
+import { AdoptedProcess, causeIn, Incarnation } from '../../programs/index.ts';
+import { exitText, failedStart, LOG_LINES } from '../../run/index.ts';
 import type { Launch } from './launcher.ts';
 
 export interface SidecarOptions {
@@ -17,7 +17,7 @@ export interface SidecarOptions {
   readonly registry: ProcessRegistry;
   /** The node's log. That of a sidecar lies next to it: `node_0.sentinel.log`. */
   readonly logFile: string;
-  readonly onUnexpectedExit: (name: string, status: ExitStatus) => void;
+  readonly onUnexpectedExit: (name: string, status: ExitStatus, cause: string | undefined) => void;
 }
 
 interface Sidecar {
@@ -68,7 +68,8 @@ export class Sidecars {
       this.#started.set(name, { incarnation, child });
       void child.exited.then((status) => {
         incarnation.commandEnded();
-        if (!this.#isEnding && this.#started.get(name)?.child === child) onUnexpectedExit(child.name, status);
+        if (!this.#isEnding && this.#started.get(name)?.child === child)
+          onUnexpectedExit(child.name, status, causeIn(child.logTail(LOG_LINES)));
       });
     }
   }

@@ -35,6 +35,10 @@ export function isJob(name: string, layout: Layout): boolean {
   return whyJob(name, layout) !== undefined;
 }
 
+export function isAwaitedJob(name: string, layout: Layout): boolean {
+  return dependants(name, 'service_completed_successfully', layout).length > 0;
+}
+
 function whyJob(name: string, layout: Layout): string | undefined {
   const waiting = dependants(name, 'service_completed_successfully', layout)[0];
   if (waiting !== undefined) return `${waiting} waits for its end`;

@@ -20,6 +20,7 @@ import { CRITERION_CHECKS } from './check_criteria.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
 import type { Check, CheckInput } from './check_input.ts';
 import { PARAMETER_CHECKS } from './check_parameters.ts';
+import { allowedExits } from './check_services.ts';
 import type { Path } from './document.ts';
 import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
 import { scriptFolder } from './folders.ts';
@@ -43,6 +44,7 @@ export function checkScenario(input: CheckInput): Problem[] {
     objectiveValues,
     ...FAULT_CHECKS,
     ...FAULT_OBJECTIVE_CHECKS,
+    allowedExits,
     overlay,
     safetyProblems,
     ...CRITERION_CHECKS,

@@ -133,6 +133,8 @@ function hasOverlap({ groups = [] }: FaultPlan): boolean {
 function targetsAll(fault: FaultPlan, processes: number): boolean {
   const { target, groups } = fault;
   if (groups !== undefined) return false;
+  if (fault.containers !== undefined)
+    return fault.containers.filter((position) => position < processes).length === processes;
   const quorum = quorumOf(fault);
   if (quorum !== undefined) return quorumSize(quorum, processes) === processes;
   if (/^(any|leader|node:0)$/.test(target)) return processes === 1;

@@ -1,7 +1,16 @@
-/** Checks the targets that name a service of a Compose project. */
+/** Checks the words that name a service of a Compose project: the targets of faults, and `may_exit`. */
 
-import type { FaultPlan, WithContainers } from '../../model/index.ts';
-import { isReservedTarget, parseServiceTarget, SERVICE_PREFIX, serviceTarget } from '../../model/index.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
+import type { FaultPlan, Problem, WithContainers } from '../../model/index.ts';
+import {
+  containersNamed,
+  isReservedTarget,
+  parseServiceTarget,
+  processesOf,
+  SERVICE_PREFIX,
+  serviceTarget,
+} from '../../model/index.ts';
+import type { CheckInput } from './check_input.ts';
 
 /** Lists the services that a fault can strike, as a scenario names them. */
 export function serviceTargets(manifest: WithContainers): string[] {
@@ -32,4 +41,19 @@ export function shadowedService({ target }: FaultPlan, manifest: WithContainers)
   const node = replica === undefined ? undefined : members[replica];
   if (!isService || (node?.service === service && node.replica === replica)) return undefined;
   return `"${target}" has its usual meaning here: for the service of that name, write ${SERVICE_PREFIX}${target}`;
+}
+
+/** Checks that each word of `may_exit` names something that the run starts. */
+export function* allowedExits({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  const { containers, backing, sidecars = {} }: WithContainers = manifest;
+  const numbered = (name: string, count: number) => Array.from({ length: count }, (_, index) => `${name}:${index}`);
+  const services = containers?.members.map(({ service }) => service) ?? [];
+  const names = [...new Set([...services, ...(backing ? [backing.name] : []), ...Object.keys(sidecars)])];
+  const servers = backing ? numbered(backing.name, scenario.backing ?? backing.count.default) : [];
+  const known = [...names, ...numbered('node', processesOf(scenario)), ...servers];
+  for (const [index, word] of (scenario.mayExit ?? []).entries()) {
+    if (known.includes(word) || containersNamed(word, manifest) !== undefined) continue;
+    const expected = [...names, 'node:N'].join(', ');
+    yield at.problem(['may_exit', index], `a run starts no "${word}": expected ${expected}${suggestion(word, names)}`);
+  }
 }

@@ -42,6 +42,7 @@ export interface ScenarioSource {
   readonly settle: string;
   readonly objectives?: Readonly<Record<string, string>>;
   readonly faults?: readonly FaultSource[];
+  readonly may_exit?: readonly string[];
   readonly judge?: 'safety';
   /** Absent only in version 2. */
   readonly criteria?: readonly CriterionSource[];

@@ -81,6 +81,7 @@ export function resolveScenario(
     load,
     objectives: objectives(source),
     faults: onLoadClock(faults, load.durationMs),
+    ...(source.may_exit && { mayExit: source.may_exit }),
     ...(source.judge === undefined
       ? readCriteria(source)
       : { judge: source.judge, ...forSafety(readCriteria(source)) }),

@@ -1,7 +1,7 @@
 /** The interfaces of a cluster and its nodes, which each backend with real nodes implements. */
 
 import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
-import type { DialledLink, GamedayError } from '../../model/index.ts';
+import type { DialledLink, ExitRecord, GamedayError } from '../../model/index.ts';
 import type { Disk, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
 import type { Bridge } from '../bridge/bridge.ts';
 import type { TargetGroup } from '../prometheus/files.ts';
@@ -14,6 +14,8 @@ export interface ClusterNode {
   readonly index: number;
   /** The name of the backing service or the Compose service that it belongs to; undefined for a node. */
   readonly service?: string | undefined;
+  /** The name of its container as a scenario writes it, such as `db` or `api:1`. */
+  readonly containerName?: string;
   /** Whether it is a container that is neither a node nor a backing server. Gameday has no address of it. */
   readonly isOtherContainer?: boolean;
   /** Whether it is a container that has ended and may do so, such as a migration. Nobody waits for it. */
@@ -112,6 +114,12 @@ export interface ReadyOptions {
   readonly onMissing?: (node: number, reason: string) => void;
 }
 
+/** What a backend knows about an end that no fault has ordered, in addition to its status or in place of the usual words. */
+export interface ExitDetails extends Partial<Pick<ExitRecord, 'name' | 'at' | 'how'>> {
+  readonly cause?: string | undefined;
+  readonly wasRestarted?: boolean;
+}
+
 /** The network namespaces of the nodes, by position in the cluster. */
 export interface NodeNetwork {
   host(position: number): string;
@@ -138,7 +146,11 @@ export interface ClusterOptions
   /** Without it, all nodes are on loopback. */
   readonly network?: NodeNetwork;
   /** Called when a node or a sidecar exits on its own after all nodes were ready. A sidecar has its own name and its node's index. */
-  readonly onUnexpectedExit: (node: Pick<ClusterNode, 'index' | 'name'>, status: ExitStatus) => void;
+  readonly onUnexpectedExit: (
+    node: Pick<ClusterNode, 'index' | 'name'>,
+    status: ExitStatus,
+    details?: ExitDetails,
+  ) => void;
   /** The number of processes. */
   readonly count: number;
   /** Number of servers of the manifest's backing service; its default when absent. */

@@ -4,7 +4,8 @@
  */
 import { listText } from '../../../basics/list_text.ts';
 import type { FaultPlan, Finding } from '../../model/index.ts';
-import { type FaultRecord, injectionName, processesOf, type RunRecord } from '../../model/index.ts';
+import { durationLiteral, type FaultRecord, injectionName, processesOf, type RunRecord } from '../../model/index.ts';
+import { exitFindings } from './exits.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
 import { safetyFaultFindings } from './safety.ts';
 
@@ -13,30 +14,45 @@ const NAMED_MAX = 5;
 
 export function faultFindings({ record }: EvidenceInput): Finding[] {
   const { faults: plans } = record.scenario;
-  if (plans.length === 0) return [shown(record.observed ? 'no fault was injected' : 'the scenario has no faults')];
+  const exits = exitFindings(record);
   const findings = record.scenario.judge === 'safety' ? safetyFaultFindings : effectFindings;
-  return plans.flatMap((plan) => findings(plan, record));
+  if (plans.length > 0) return [...exits, ...plans.flatMap((plan) => findings(plan, record))];
+  return [...exits, shown(record.observed ? 'no fault was injected' : 'the scenario has no faults')];
 }
 
-function effectFindings({ name, repeat }: FaultPlan, { faults, scenario }: RunRecord): Finding[] {
+function effectFindings({ name, repeat, containers }: FaultPlan, { faults, scenario }: RunRecord): Finding[] {
   const nodes = processesOf(scenario);
   const injections = faults.filter((fault) => fault.name === name);
   const objections = [
     ...injections.flatMap((fault) => objection(fault) ?? []),
     ...tooFew(name, repeat?.count ?? 1, injections),
   ];
-  if (objections.length > 0) return objections.map(missing);
+  const unserved = injections.flatMap(({ clientsUnserved }) => clientsUnserved ?? []);
+  if (objections.length + unserved.length > 0) return [...unserved, ...objections.map(missing)];
   // Older versions did not note the effect.
   const effect = injections.at(-1)!.effect ?? 'injected and healed';
   const times = injections.length > 1 ? `${injections.length} times; the last time ` : '';
-  return [shown(`${name}: ${times}${effect}${permanenceText(injections[0]!, nodes)}`)];
+  return [
+    shown(
+      `${name}: ${times}${effect}${servedText(injections.at(-1)!)}${permanenceText(injections[0]!, nodes, containers !== undefined)}`,
+    ),
+  ];
+}
+
+function servedText({ healedAt, clientsServedAt }: FaultRecord): string {
+  if (healedAt === undefined || clientsServedAt === undefined) return '';
+  const afterMs = clientsServedAt - healedAt;
+  return afterMs <= 0
+    ? '; clients were served after the heal'
+    : `; clients were served again ${durationLiteral(afterMs)} after the heal`;
 }
 
 /** Says what a fault that is never healed leaves out of the verdict. */
-function permanenceText({ isPermanent, lost = [] }: FaultRecord, nodes: number): string {
+function permanenceText({ isPermanent, target, lost = [] }: FaultRecord, nodes: number, isService: boolean): string {
   if (!isPermanent) return '';
   const names = lost.map((position) => (position < nodes ? `node ${position}` : `backing server ${position - nodes}`));
-  const subject = names.length > NAMED_MAX ? `${names.length} nodes` : listText(names);
+  const listed = names.length > NAMED_MAX ? `${names.length} nodes` : listText(names);
+  const subject = isService && listed !== '' ? target : listed;
   return `, and it was never healed${subject && `: recovery and checkers were judged without ${subject}`}`;
 }
 

@@ -1,0 +1,90 @@
+/** Reports each container that ends by itself, with its exit code and the cause from its log. */
+
+import { withoutSecrets } from '../../model/index.ts';
+import { causeIn, docker } from '../../programs/index.ts';
+import type { ClusterOptions } from '../../run/index.ts';
+import { LOG_LINES } from '../../run/index.ts';
+import type { ContainerEvent } from './container_events.ts';
+import type { ContainerNode } from './container_node.ts';
+
+/** Docker reports that the kernel has killed a process for lack of memory, and then that the container has ended, if it has. */
+const OOM_TO_END_MS = 2000;
+
+/** What is read of `docker inspect`. */
+interface State {
+  readonly Status?: string;
+  readonly OOMKilled?: boolean;
+}
+
+export class ContainerExits {
+  readonly #report: ClusterOptions['onUnexpectedExit'];
+  /** The reports that wait for Docker's answers. They are made in order. */
+  #reported: Promise<void> = Promise.resolve();
+  /** The containers that have just run out of memory, each with what reports it if the container goes on running. */
+  readonly #outOfMemory = new Map<ContainerNode, { readonly timer: NodeJS.Timeout; readonly report: () => void }>();
+
+  constructor(report: ClusterOptions['onUnexpectedExit']) {
+    this.#report = report;
+  }
+
+  hear(node: ContainerNode, event: Omit<ContainerEvent, 'id'>): void {
+    if (event.action === 'oom') this.#noteOutOfMemory(node, event.dockerTime);
+    if (!node.hear(event)) return;
+    const isOutOfMemory = this.#forgetOutOfMemory(node);
+    if (node.hasDoneItsJob) return;
+    const { exitCode, dockerTime } = event;
+    const at = Date.now();
+    this.#enqueue(async () => {
+      const [cause, state] = await Promise.all([causeOf(node, dockerTime), stateOf(node)]);
+      const how = `${isOutOfMemory || state.OOMKilled ? 'ran out of memory and ' : ''}exited with code ${exitCode}`;
+      const wasRestarted = state.Status === 'running' || state.Status === 'restarting';
+      this.#report(node, { code: exitCode, signal: null }, { name: node.containerName, at, how, cause, wasRestarted });
+    });
+  }
+
+  /** Resolves when all that was heard has been reported. Call it while the containers still exist. */
+  async flush(): Promise<void> {
+    for (const { report } of [...this.#outOfMemory.values()]) report();
+    await this.#reported;
+  }
+
+  #noteOutOfMemory(node: ContainerNode, dockerTime: string | undefined): void {
+    if (this.#outOfMemory.has(node)) return;
+    const details = { name: node.containerName, at: Date.now(), how: 'ran out of memory and lost a process' };
+    const report = () => {
+      this.#forgetOutOfMemory(node);
+      this.#enqueue(async () => {
+        this.#report(node, { code: null, signal: 'SIGKILL' }, { ...details, cause: await causeOf(node, dockerTime) });
+      });
+    };
+    this.#outOfMemory.set(node, { timer: setTimeout(report, OOM_TO_END_MS), report });
+  }
+
+  /** Returns whether the container had run out of memory. */
+  #forgetOutOfMemory(node: ContainerNode): boolean {
+    clearTimeout(this.#outOfMemory.get(node)?.timer);
+    return this.#outOfMemory.delete(node);
+  }
+
+  #enqueue(report: () => Promise<void>): void {
+    this.#reported = this.#reported.then(report);
+    // `flush` awaits this promise. Until then, a rejection must not count as unhandled.
+    this.#reported.catch(() => undefined);
+  }
+}
+
+/** Reads the log up to the container's end, because Docker may have started it again. */
+async function causeOf({ container }: ContainerNode, dockerTime: string | undefined): Promise<string | undefined> {
+  // Docker takes the last lines first and applies the time to them, so the lines of a new start must fit in as well.
+  const until = dockerTime === undefined ? [] : ['--until', dockerTime];
+  const words = ['logs', '--tail', String(5 * LOG_LINES), ...until, container.id];
+  const log = await docker(words, { withStderr: true }).catch(() => '');
+  return causeIn(withoutSecrets(log).split('\n').slice(-LOG_LINES).join('\n'));
+}
+
+function stateOf({ container }: ContainerNode): Promise<State> {
+  return docker(['inspect', '--format', '{{json .State}}', container.id]).then(
+    (text) => JSON.parse(text) as State,
+    () => ({}),
+  );
+}

@@ -1,0 +1,51 @@
+/** Processes and containers that end although no fault has ended them. */
+
+import { containersNamed, type WithContainers } from './containers.ts';
+import { processesOf } from './hosting.ts';
+import type { Scenario } from './scenario.ts';
+import type { EpochMs } from './verdict.ts';
+
+/** The first such end of a node, a sidecar, a backing server or another container. */
+export interface ExitRecord {
+  /** Such as `worker`, `node 0` or `exporter of node 1`. */
+  readonly name: string;
+  /** The word for it in the scenario's `may_exit`. */
+  readonly target: string;
+  readonly at: EpochMs;
+  /** Words that follow the name, such as `exited with code 134`. */
+  readonly how: string;
+  /** The line of its log that most likely says why. */
+  readonly cause?: string;
+  /** Set if Docker started it again. */
+  readonly wasRestarted?: true;
+  /** How often it ended in all. */
+  readonly count: number;
+  /** Set if the scenario's `may_exit` names it. */
+  readonly isAllowed?: true;
+}
+
+/** A member of the cluster, or a sidecar with the position of its node. */
+export interface Exiting {
+  readonly index: number;
+  readonly name: string;
+}
+
+/** Returns the words that name a member in `may_exit`, the most fitting one first. */
+export function exitTargets({ index, name }: Exiting, scenario: Scenario, manifest: WithContainers): string[] {
+  const nodes = processesOf(scenario);
+  const sidecar = Object.keys(manifest.sidecars ?? {}).filter((each) => name.startsWith(`${each} of `));
+  const service = manifest.containers?.members[index]?.service;
+  const backing = manifest.backing?.name;
+  const ofService = service === undefined ? [] : [service];
+  if (index < nodes) return [...sidecar, ...ofService, `node:${index}`];
+  const isServer = backing !== undefined && name === `${backing} ${index - nodes}`;
+  return isServer ? [backing, `${backing}:${index - nodes}`] : ofService;
+}
+
+/** Whether the scenario lets a member end without a fault. */
+export function mayExit(member: Exiting, scenario: Scenario, manifest: WithContainers): boolean {
+  const own = exitTargets(member, scenario, manifest);
+  return (scenario.mayExit ?? []).some(
+    (word) => own.includes(word) || containersNamed(word, manifest)?.includes(member.index),
+  );
+}

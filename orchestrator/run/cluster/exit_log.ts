@@ -1,0 +1,58 @@
+/** Records the members of a cluster that end although no fault has ended them. The verdict reads them from `run.json`. */
+
+import type { Exiting, FaultKind, FaultRecord } from '../../model/index.ts';
+import { exitTargets, mayExit, processesOf } from '../../model/index.ts';
+import type { ExitStatus } from '../../programs/index.ts';
+import type { RunContext } from '../backend.ts';
+import { exitText } from './readiness.ts';
+import type { ExitDetails } from './types.ts';
+
+/** A sound program may answer these faults of its data by stopping. */
+const ENDING_FAULTS: readonly FaultKind[] = ['disk_full', 'disk_stall', 'corrupt_file', 'torn_write', 'flipped_bit'];
+
+export class ExitLog {
+  readonly #context: Pick<RunContext, 'options' | 'journal'>;
+  #closedAt = Number.POSITIVE_INFINITY;
+
+  constructor(context: Pick<RunContext, 'options' | 'journal'>) {
+    this.#context = context;
+  }
+
+  /** Ends the judged time. An earlier exit may still be reported afterwards, since its log has to be read first. */
+  close(): void {
+    this.#closedAt = Math.min(this.#closedAt, Date.now());
+  }
+
+  note(member: Exiting, status: ExitStatus, details: ExitDetails = {}): void {
+    const { options, journal } = this.#context;
+    const { scenario, manifest } = options.loaded;
+    const { name = member.name, at = Date.now(), how = exitText(status), cause, wasRestarted } = details;
+    const { exits = [], faults } = journal.record;
+    const earlier = exits.find((exit) => exit.name === name);
+    if (earlier === undefined) options.emit({ type: 'nodeEnded', name, how: details.how ?? unexpectedText(status) });
+    const isStruck = faults.some((fault) => isEnding(fault, member.index, processesOf(scenario)));
+    if (isStruck || at > this.#closedAt || options.signal.aborted) return;
+    if (earlier !== undefined) {
+      journal.update({ exits: exits.map((exit) => (exit === earlier ? { ...exit, count: exit.count + 1 } : exit)) });
+      return;
+    }
+    const target = exitTargets(member, scenario, manifest)[0]!;
+    const marks = {
+      ...(wasRestarted && { wasRestarted }),
+      ...(mayExit(member, scenario, manifest) && { isAllowed: true as const }),
+    };
+    journal.update({ exits: [...exits, { name, target, at, how, cause, count: 1, ...marks }] });
+  }
+}
+
+function unexpectedText({ code, signal }: ExitStatus): string {
+  return signal ? `was unexpectedly ended by ${signal}` : `exited unexpectedly with code ${code}`;
+}
+
+/** Whether the fault is in force on the member, and may end it. The record of a fault lists no backing servers. */
+function isEnding(fault: FaultRecord, position: number, nodeCount: number): boolean {
+  const { kind, node, nodes = node === undefined ? [] : [node], healthBefore, healedAt, error } = fault;
+  const isInForce = healthBefore !== undefined && (healedAt ?? error) === undefined;
+  const isTarget = nodes.length === 0 ? position >= nodeCount : nodes.includes(position);
+  return ENDING_FAULTS.includes(kind) && isInForce && isTarget;
+}
