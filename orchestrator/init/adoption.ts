@@ -1,13 +1,12 @@
 /** Describes a system from the files that a team has: a Compose file, k6 scripts and rule files. Nothing is written here. */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { join, relative } from 'node:path';
 import type { ComposeNodes } from '../../api/system.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { ComposeProject, FileRule } from '../inputs/index.ts';
 import {
-  endpointAt,
   type Layout,
   layoutOf,
   namedEndpoint,
@@ -16,19 +15,13 @@ import {
   type ScrapeJob,
   whyLeftOut,
 } from '../inputs/index.ts';
-import { GamedayError } from '../model/index.ts';
-import { addressVariables, sourcesOf, writtenAddresses } from '../programs/index.ts';
-import {
-  chooseEntry,
-  chooseNodes,
-  contextsAround,
-  endpointWord,
-  mountedConfiguration,
-  mountedRules,
-  mountedScripts,
-} from './compose_nodes.ts';
+import { GamedayError, shellWord } from '../model/index.ts';
+import { chooseNodes, contextsAround, endpointWord, mountedConfiguration, mountedRules } from './compose_nodes.ts';
+import { calledEntries, portOf, strayAddress } from './entry_choice.ts';
 import type { HomeOptions } from './home.ts';
+import { chooseEntry, filesWithApplication } from './load_target.ts';
 import type { Repository } from './repository.ts';
+import { assertAddressable, rankScripts, whyUnusable } from './script_choice.ts';
 import { jobsNamedBy, readTeamRules } from './team_rules.ts';
 
 /** The user's choices. Paths are absolute. */
@@ -58,16 +51,13 @@ export interface Adoption extends Pick<HomeOptions, 'command' | 'targets'> {
   readonly notes: readonly string[];
 }
 
-/** Patterns for the names of scripts, from the likeliest first test to the least likely. */
-const SCRIPT_RANKS = [/load/i, /smoke/i, /^(?!.*(stress|soak|spike|break|endurance))/i, /./];
-
 /** @throws USAGE, RULES_INVALID */
 export async function adopt(request: AdoptionRequest, repository: Repository): Promise<Adoption> {
-  const { command, targets } = request;
-  const files = command === undefined && targets === undefined ? chooseComposeFiles(request, repository) : undefined;
-  const project = files && (await readProject(files));
-  const scripts = rankedScripts(repository.scripts(), project);
-  const script = request.script ?? scripts[0];
+  const { command, targets, service, home, workingDirectory } = request;
+  const files = (command ?? targets) === undefined ? await chooseComposeFiles(request, repository) : undefined;
+  const project = files && (await readProject(files, service === undefined ? [] : [service]));
+  const scripts = await rankScripts(repository.scripts(), { project, targets }, home);
+  const script = request.script ?? scripts[0]?.file;
   if (script === undefined)
     throw new GamedayError(
       'USAGE',
@@ -76,13 +66,30 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
   const loaded = project === undefined ? [] : mountedRules(project);
   const ruleFiles = request.rules ?? (loaded.length > 0 ? loaded : repository.ruleFiles());
   const rules = readTeamRules(ruleFiles);
-  assertAddressable(script, project, request.workingDirectory);
-  const common = { script, otherScripts: scripts.filter((other) => other !== script), ruleFiles, rules };
-  const notes = unusedRules(request, repository, ruleFiles);
-  if (files === undefined || project === undefined)
-    return { ...common, command, targets, metricsPath: rules.length > 0 ? '/metrics' : undefined, notes };
-  const nodes = inCompose(files, project, common, request, repository);
-  return { ...common, ...nodes, notes: [...composeNotes(project, request), ...notes] };
+  const otherScripts = scripts.filter(({ file, isUsable }) => isUsable && file !== script).map(({ file }) => file);
+  const common = { script, otherScripts, ruleFiles, rules };
+  const nodes =
+    files === undefined || project === undefined
+      ? { command, targets, metricsPath: metricsPathOutside(request, repository, rules), notes: [] }
+      : await inCompose(files, project, common, request, repository);
+  assertAddressable(script, { project, targets }, workingDirectory);
+  const defect = request.script === undefined ? await whyUnusable(script, home) : undefined;
+  const ofScript = defect === undefined ? [] : [`Before you run it: ${relative(workingDirectory, script)} ${defect}.`];
+  return { ...common, ...nodes, notes: [...ofScript, ...nodes.notes, ...unusedRules(request, repository, ruleFiles)] };
+}
+
+/** Returns the path at which the team's Prometheus scrapes the first target's port, or else the usual one for rules. */
+function metricsPathOutside(
+  { targets: [target] = [] }: AdoptionRequest,
+  repository: Repository,
+  rules: readonly FileRule[],
+): string | undefined {
+  const usual = rules.length > 0 ? '/metrics' : undefined;
+  if (target === undefined || rules.length === 0) return usual;
+  const ports = [{ target: portOf(target), published: String(portOf(target)) }];
+  const onHost = { name: 'host', services: { [new URL(target).hostname]: { ports } } };
+  const jobs = repository.prometheusFiles().flatMap((file) => readScrapeJobs(file, onHost));
+  return jobs.find(({ port }) => port === portOf(target))?.path ?? usual;
 }
 
 function unusedRules(
@@ -97,54 +104,45 @@ function unusedRules(
     : [`The rules in ${shown} are not judged: --rules chooses the files, which must be Prometheus' own.`];
 }
 
-function chooseComposeFiles({ compose, workingDirectory }: AdoptionRequest, repository: Repository): readonly string[] {
+async function chooseComposeFiles(request: AdoptionRequest, repository: Repository): Promise<readonly string[]> {
+  const { compose, workingDirectory, home } = request;
   if (compose !== undefined) return compose;
+  const listed = repository.listedComposeFiles();
+  if (listed.length > 0) return listed;
   const found = repository.composeFiles();
-  const shown = found.map((file) => relative(workingDirectory, file));
   if (found.length === 1) return found;
+  if (found.length === 0)
+    throw new GamedayError(
+      'USAGE',
+      'found no Compose file: name one with `gameday init --compose FILE`, or running nodes with --targets URL,…',
+    );
+  const word = (file: string) => shellWord(relative(workingDirectory, file));
+  const script = request.script ?? (await rankScripts(repository.scripts(), {}, home))[0]?.file;
+  const likeliest = script === undefined ? undefined : await filesWithApplication(found, found.slice(0, 1), script);
+  const flags = (likeliest ?? found.slice(0, 1)).map((file) => `--compose ${word(file)}`).join(' ');
   throw new GamedayError(
     'USAGE',
-    found.length === 0
-      ? 'found no Compose file: name one with `gameday init --compose FILE`, or running nodes with --targets URL,…'
-      : `found several Compose files, ${listText(shown)}: choose one, as in \`gameday init --compose ${shown[0]}\``,
+    `found several Compose files, ${listText(found.map(word))}: choose one, as in \`gameday init ${flags}\``,
   );
 }
 
-function rankedScripts(scripts: readonly string[], project: ComposeProject | undefined): string[] {
-  const mounted = project === undefined ? [] : mountedScripts(project);
-  const rank = (file: string) =>
-    SCRIPT_RANKS.findIndex((pattern) => pattern.test(basename(file))) -
-    (mounted.includes(file) ? SCRIPT_RANKS.length : 0);
-  return scripts.toSorted((a, b) => rank(a) - rank(b));
-}
-
-/** Refuses a script that a run could not send to its nodes: its load would go to whatever its text names. */
-export function assertAddressable(script: string, project: ComposeProject | undefined, workingDirectory: string): void {
-  if (addressVariables(script).length > 0 || sourcesOf(script).some((source) => source.includes('GAMEDAY_LOAD')))
-    return;
-  const written = writtenAddresses(script);
-  if (project !== undefined && written.some((address) => endpointAt(project, address) !== undefined)) return;
-  const [address] = written.filter((each) => !/jslib\.k6\.io|githubusercontent/.test(each));
-  throw new GamedayError(
-    'USAGE',
-    `${relative(workingDirectory, script)} reads no variable for its address, so its load would not reach the nodes: ` +
-      `write \`__ENV.BASE_URL${address === undefined ? '' : ` || '${address}'`}\` where it has the address`,
-  );
-}
-
-function inCompose(
+async function inCompose(
   files: readonly string[],
   project: ComposeProject,
   { script, rules }: Pick<Adoption, 'script' | 'rules'>,
   request: AdoptionRequest,
   repository: Repository,
-): Pick<Adoption, 'compose' | 'layout' | 'metricsPath'> {
+): Promise<Pick<Adoption, 'compose' | 'layout' | 'metricsPath' | 'notes'>> {
+  const { service: chosen, workingDirectory } = request;
   const entry =
-    request.service === undefined
-      ? chooseEntry(project, addressVariables(script)[0]?.name, writtenAddresses(script))
-      : namedEndpoint(project, request.service);
+    chosen === undefined
+      ? await chooseEntry(project, files, { repository, workingDirectory, script })
+      : namedEndpoint(project, chosen);
   const { prometheus, jobs } = choosePrometheus(project, repository);
-  const services = chooseNodes(project, entry, jobs);
+  // Without a prometheus.yml, rules need metrics of every node, which a further service may not have.
+  const guessesMetrics = prometheus === undefined && rules.length > 0;
+  const nodes = chooseNodes(project, entry, guessesMetrics || chosen ? [] : calledEntries(project, script), jobs);
+  const services = nodes.map((node) => endpointWord(project, { ...node, path: '' }));
   const entryWord = endpointWord(project, entry);
   const compose: ComposeNodes = {
     file: files.length === 1 ? files[0]! : files,
@@ -152,11 +150,15 @@ function inCompose(
     ...(entryWord !== services[0] && { entry: entryWord }),
     ...(prometheus === undefined ? guessedJobs(services, jobsNamedBy(rules)) : { prometheus }),
   };
-  const ownJob = jobs.find(({ service }) => service === services[0]!.split(':')[0]);
-  const metricsPath = ownJob?.path ?? (rules.length > 0 ? '/metrics' : undefined);
+  // The manifest's `metrics` says that every node serves them.
+  const paths = nodes.map(({ service }) => jobs.find((job) => job.service === service)?.path);
+  const scrapedPath = paths.includes(undefined) ? undefined : paths[0];
+  const metricsPath = guessesMetrics ? '/metrics' : scrapedPath;
   const metrics = metricsPath === undefined ? undefined : { path: metricsPath };
   const layout = layoutOf(project, jobs, { compose, metrics });
-  return { compose, layout, metricsPath };
+  const stray = chosen === undefined ? strayAddress(project, script) : undefined;
+  const guess = `No service is at ${stray}, which the script names, so the load goes to ${entry.service}: --service chooses another.`;
+  return { compose, layout, metricsPath, notes: [...(stray ? [guess] : []), ...composeNotes(layout, request)] };
 }
 
 /**
@@ -187,11 +189,12 @@ function guessedJobs(words: readonly string[], named: readonly string[]): Pick<C
   return pairs.length === 0 ? {} : { jobs: Object.fromEntries(pairs) };
 }
 
-function composeNotes(project: ComposeProject, { home, workingDirectory }: AdoptionRequest): string[] {
-  const byReason = groupBy(Object.keys(project.services), (name) => whyLeftOut(name, project.services[name]!));
-  const leftOut = [...byReason].flatMap(([reason, names]) =>
-    reason === undefined ? [] : `A run does not start ${listText(names)}: ${reason}.`,
+function composeNotes({ project, started }: Layout, { home, workingDirectory }: AdoptionRequest): string[] {
+  const byReason = groupBy(
+    Object.keys(project.services).filter((name) => !started.includes(name)),
+    (name) => whyLeftOut(name, project.services[name]!) ?? 'COMPOSE_PROFILES in .env chooses the profiles',
   );
+  const leftOut = [...byReason].map(([reason, names]) => `A run does not start ${listText(names)}: ${reason}.`);
   const unignored = contextsAround(project, home)
     .map((context) => join(context, '.dockerignore'))
     .filter((file) => !existsSync(file) || !readFileSync(file, 'utf8').includes('.gameday'))

@@ -1,88 +1,68 @@
-/** Chooses, in a team's Compose project, the nodes, the service that takes the load, and the files of its Prometheus. */
+/** Chooses, in a team's Compose project, the nodes and the files of its Prometheus. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { listText } from '../../basics/list_text.ts';
-import type { ComposeProject, Service } from '../inputs/index.ts';
-import {
-  endpointAt,
-  type Layout,
-  mainPort,
-  namedEndpoint,
-  programOf,
-  readRulePatterns,
-  runsK6,
-  type ScrapeJob,
-  tcpPorts,
-  whyLeftOut,
-} from '../inputs/index.ts';
-import { GamedayError } from '../model/index.ts';
+import type { ComposeProject, Endpoint, Service } from '../inputs/index.ts';
+import { endpointAt, isProxy, mainPort, programOf, readRulePatterns, runsK6 } from '../inputs/index.ts';
+import { type Entry, ownServices } from './entry_choice.ts';
+import { readOrEmpty } from './repository.ts';
 
-type Entry = Layout['entry'];
-
-const PROXY = /^(nginx.*|openresty|haproxy|caddy|envoy|traefik|kong|varnish)$/;
-/** Matches databases, brokers and monitoring tools, which are not the service under test. */
-const BACKING =
-  /postgres|postgis|timescale|mysql|mariadb|mssql|mongo|redis|valkey|memcached|rabbitmq|kafka|zookeeper|redpanda|nats|elasticsearch|opensearch|kibana|clickhouse|cassandra|influx|minio|localstack|keycloak|mailhog|mailpit|adminer|pgadmin|jaeger|all-in-one|zipkin|tempo|loki|opentelemetry|pushgateway|exporter/;
 const PROMETHEUS_FILE = '/etc/prometheus/prometheus.yml';
-
-/** Returns the services that `docker compose up` starts, and that a run may start. */
-function usualServices({ services }: ComposeProject): [string, Service][] {
-  return Object.entries(services).filter(
-    ([name, service]) => whyLeftOut(name, service) === undefined && (service.profiles ?? []).length === 0,
-  );
-}
+const PROXY_FILES = '**/{*.{conf,cfg,template,vcl,yaml,yml},Caddyfile}';
+/** Matches a comment, and a line that passes requests on in another protocol than HTTP. */
+const NO_UPSTREAM = /#.*|.*(fastcgi|uwsgi).*/g;
+const FASTCGI_PORT = 9000;
 
 /**
- * Chooses the service that takes the load: the one to which the project's k6 service or the script sends it, or else
- * the only candidate.
- * @param variable the variable in which the script expects its address
- * @param written the addresses in the script's text
- * @throws USAGE
+ * Chooses the nodes: the team's own services that take the load or that its Prometheus scrapes. A proxy is a node only
+ * if no service is known to be behind it.
+ * @param called the other services that the script calls
  */
-export function chooseEntry(project: ComposeProject, variable: string | undefined, written: readonly string[]): Entry {
-  const loaders = Object.entries(project.services).filter(([name, service]) => runsK6(name, service));
-  const given = loaders.flatMap(([, { environment }]) => (variable && environment?.[variable]) || []);
-  for (const address of [...given, ...written]) {
-    const endpoint = endpointAt(project, address);
-    if (endpoint === undefined || whyLeftOut(endpoint.service, project.services[endpoint.service]!)) continue;
-    const path = given.includes(address) ? /^\w+:\/\/[^/]+(.*?)\/*$/.exec(address)?.[1] : undefined;
-    return { ...endpoint, path: path ?? '' };
-  }
-  const own = usualServices(project).filter(([, service]) => !BACKING.test(programOf(service)));
-  const published = own.filter(([, service]) => tcpPorts(service).length > 0);
-  const proxies = published.filter(([name, service]) => PROXY.test(programOf(service)) || PROXY.test(name));
-  const withPort = own.filter(([, service]) => mainPort(service) !== undefined);
-  const names = ([proxies, published, withPort, own].find((some) => some.length > 0) ?? []).map(([name]) => name);
-  if (names.length === 1 && mainPort(project.services[names[0]!]!) !== undefined)
-    return namedEndpoint(project, names[0]!);
-  const [first = 'NAME'] = names;
-  const example = names.length > 0 && mainPort(project.services[first]!) !== undefined ? first : `${first}:8080`;
-  const doubt =
-    names.length > 1 ? `the load could go to ${listText(names)}` : 'the files do not say where the load goes';
-  throw new GamedayError('USAGE', `${doubt}: name the service, as in \`gameday init --service ${example}\``);
-}
-
-/**
- * Chooses the nodes: the scraped services that are the team's own, or else all scraped ones. Without a Prometheus it
- * takes the entry, or the services behind it if the entry is a proxy.
- */
-export function chooseNodes(project: ComposeProject, entry: Entry, jobs: readonly ScrapeJob[]): string[] {
+export function chooseNodes(
+  project: ComposeProject,
+  entry: Endpoint,
+  called: readonly Endpoint[],
+  scraped: readonly Endpoint[],
+): Endpoint[] {
   const { services } = project;
-  const usual = new Set([entry.service, ...usualServices(project).map(([name]) => name)]);
-  const isOwn = (name: string) => !BACKING.test(programOf(services[name]!)) && !PROXY.test(programOf(services[name]!));
-  const scraped = [...new Set(jobs.map(({ service }) => service))].filter((name) => usual.has(name));
-  const isProxy = PROXY.test(programOf(services[entry.service]!)) || PROXY.test(entry.service);
-  const behind = Object.keys((isProxy && services[entry.service]!.depends_on) || {}).filter(
-    (name) => usual.has(name) && isOwn(name) && mainPort(services[name]!) !== undefined,
+  // A gateway that the team builds is a proxy, and one of its own services, too.
+  const onlyPassesOn = (name: string) =>
+    isProxy(name, services[name]!) && !(name.includes('gateway') && services[name]!.build !== undefined);
+  const own = ownServices(project).filter((name) => !onlyPassesOn(name));
+  const isOwn = ({ service }: Endpoint) => own.includes(service);
+  const behind = onlyPassesOn(entry.service) ? upstreams(project, services[entry.service]!).filter(isOwn) : [];
+  const watched = scraped.filter(isOwn).map(({ service, port }) => ({
+    service,
+    port: behind.find((each) => each.service === service)?.port ?? mainPort(services[service]!) ?? port,
+  }));
+  const all = [
+    ...(onlyPassesOn(entry.service) ? [] : [entry]),
+    ...(watched.length > 0 ? watched : [...behind, ...called.filter(isOwn)]),
+  ];
+  const distinct = all.filter((one) => all.find(({ service }) => service === one.service) === one);
+  return distinct.length > 0 ? distinct : [entry];
+}
+
+/** Returns the services that the proxy's configuration names, or else those that it depends on. */
+function upstreams(project: ComposeProject, proxy: Service): Endpoint[] {
+  const mounts = (proxy.volumes ?? []).filter(
+    ({ type, target }) => type === 'bind' && /\/(etc|conf\w*)\b/.test(target),
   );
-  const names = [scraped.filter(isOwn), scraped, behind].find((some) => some.length > 0) ?? [entry.service];
-  const entryFirst = names.toSorted((a, b) => Number(b === entry.service) - Number(a === entry.service));
-  return entryFirst.map((service) => {
-    const scrapedPort = jobs.find((job) => job.service === service)?.port;
-    const port = service === entry.service ? entry.port : (mainPort(services[service]!) ?? scrapedPort!);
-    return endpointWord(project, { service, port, path: '' });
+  const files = mounts.flatMap(({ source = '' }) =>
+    statSync(source, { throwIfNoEntry: false })?.isDirectory()
+      ? globSync(PROXY_FILES, { cwd: source, deep: 2, absolute: true }).sort()
+      : [source],
+  );
+  const text = files.map(readOrEmpty).join('\n');
+  const addresses = text.replaceAll(NO_UPSTREAM, '').match(/\b[a-z][\w.-]*:\d+\b/gi) ?? [];
+  const named = addresses
+    .flatMap((address) => endpointAt(project, address) ?? [])
+    .filter(({ port }) => port !== FASTCGI_PORT || !text.includes('fastcgi'));
+  if (named.length > 0) return named;
+  return Object.keys(proxy.depends_on ?? {}).flatMap((service) => {
+    const port = mainPort(project.services[service] ?? {});
+    return port === undefined ? [] : [{ service, port }];
   });
 }
 

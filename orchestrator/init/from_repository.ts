@@ -2,25 +2,16 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { counted } from '../../basics/counted.ts';
-import { listText } from '../../basics/list_text.ts';
 import { isBelow } from '../inputs/index.ts';
 import { GamedayError } from '../model/index.ts';
-import { addressVariables } from '../programs/index.ts';
 import { adoptedFiles } from './adopted_files.ts';
 import { type Adoption, adopt } from './adoption.ts';
 import { nearestName } from './home.ts';
-import {
-  checkedName,
-  checkedNodeOptions,
-  type Destination,
-  type InitOptions,
-  pathWord,
-  type Surroundings,
-} from './options.ts';
+import { checkedName, checkedNodeOptions, type Destination, type InitOptions, pathWord } from './options.ts';
 import { Repository } from './repository.ts';
+import { dependenciesOf, summarize } from './summary.ts';
 import { jobsNamedBy } from './team_rules.ts';
-import { type CreatedHome, type Summary, writeFiles } from './writing.ts';
+import { type CreatedHome, writeFiles } from './writing.ts';
 
 /** Either the repository to adopt, or a note that says why the template is written instead. */
 type Search = { readonly repository: Repository } | { readonly note?: string };
@@ -37,7 +28,9 @@ export function searchRepository(destination: Destination, flags: InitOptions): 
     return { repository: new Repository(folderAround(destination.workingDirectory, named)) };
   if ((command ?? targets) !== undefined || !existsSync(directory)) return {};
   const repository = new Repository(directory);
-  const [foundFile] = repository.composeFiles().map((file) => pathWord(destination, file));
+  const [foundFile] = [...repository.listedComposeFiles(), ...repository.composeFiles()].map((file) =>
+    pathWord(destination, file),
+  );
   const [foundScript] = repository.scripts().map((file) => pathWord(destination, file));
   if (foundFile !== undefined && foundScript !== undefined) return { repository };
   const found = foundFile ?? foundScript;
@@ -88,7 +81,9 @@ export async function initFromRepository(
   const remedy = `Move them, or choose another directory, as in \`gameday init gameday --script ${pathWord(destination, adoption.script)}\``;
   const written = writeFiles(destination, name, adoptedFiles(name, home, adoption), remedy);
   const others = adoption.otherScripts.slice(0, 3).map((other) => `run ${pathWord(destination, other)}`);
-  return { ...written, summary: summarize(destination, adoption), commands: ['run', ...others] };
+  const sweep =
+    adoption.layout !== undefined && dependenciesOf(adoption.layout).length > 0 ? ['run --dependencies'] : [];
+  return { ...written, summary: summarize(destination, adoption), commands: ['run', ...sweep, ...others] };
 }
 
 function existingFile(flag: string, word: string, workingDirectory: string): string {
@@ -114,31 +109,4 @@ export function suggestedName({ layout, rules }: Adoption, folder: string, taken
   const [job] = layout === undefined ? jobsNamedBy(rules) : [];
   const name = nearestName(job ?? basename(folder));
   return [...taken, 'gameday'].includes(name) ? `my-${name}` : name;
-}
-
-/** Says what was found, and how it is used. */
-export function summarize(surroundings: Surroundings, adoption: Adoption): Summary {
-  const { compose, layout, script, ruleFiles, rules, notes } = adoption;
-  const paths = (files: readonly string[]) => listText(files.map((file) => pathWord(surroundings, file)));
-  const variables = listText(addressVariables(script).map(({ name }) => name));
-  const alerts = counted(rules.filter(({ alert }) => alert).length, 'alert');
-  const jobs = [...new Set(layout?.scrapes.map(({ labels, path }) => `${path} as job="${labels.job}"`))];
-  const services = [...new Set(layout?.nodes.map(({ service }) => service))];
-  const entry = layout && ` to ${layout.entry.service}:${layout.entry.port}${layout.entry.path}`;
-  const rows = [
-    compose && [
-      'nodes',
-      `${counted(layout!.nodes.length, 'container')} of ${listText(services)}, from ${paths([compose.file].flat())}`,
-    ],
-    ['load', `${paths([script])}${entry ?? ''}${variables && `, by ${variables}`}`],
-    jobs.length > 0 && [
-      'metrics',
-      `${listText(jobs)}${compose?.prometheus ? `, from ${paths([compose.prometheus])}` : ''}`,
-    ],
-    [
-      'rules',
-      ruleFiles.length === 0 ? 'none were found: k6 alone judges the load' : `${alerts} in ${paths(ruleFiles)}`,
-    ],
-  ];
-  return { rows: rows.flatMap((row) => (row ? [[row[0]!, row[1]!] as const] : [])), notes };
 }

@@ -1,10 +1,10 @@
 /** Finds a team's files in its repository. All paths are absolute. */
 
-import { statSync } from 'node:fs';
-import { basename, join, sep } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { basename, dirname, join, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { readText } from '../files/index.ts';
-import { DEFAULT_FILES } from '../inputs/index.ts';
+import { DEFAULT_FILES, listedFiles } from '../inputs/index.ts';
 import { filesOf, sourcesOf } from '../programs/index.ts';
 
 /** The search skips third-party code, build output and the folders of tools. */
@@ -36,12 +36,23 @@ export class Repository {
       .map((file) => join(folder, file));
   }
 
+  /** Returns the files that `COMPOSE_FILE` names for the root, or else for the folder of the highest Compose file. */
+  listedComposeFiles(): string[] {
+    const folders = [this.folder, ...this.allComposeFiles().slice(0, 1).map(dirname)];
+    const lists = folders.map(listedFiles);
+    return lists.find((files) => files.length > 0 && files.every((file) => existsSync(file))) ?? [];
+  }
+
+  allComposeFiles(): string[] {
+    return this.#files.filter((file) => COMPOSE_NAME.test(basename(file)) && !file.includes('.override.'));
+  }
+
   /**
    * Returns the Compose files that are closest to the root. If some have a default name, it returns those that `docker
    * compose` would take.
    */
   composeFiles(): string[] {
-    const all = this.#files.filter((file) => COMPOSE_NAME.test(basename(file)) && !file.includes('.override.'));
+    const all = this.allComposeFiles();
     const highest = all.filter((file) => depthOf(file) === depthOf(all[0]!));
     const usual = DEFAULT_FILES.flatMap((name) => highest.filter((file) => basename(file) === name));
     const isFirstInFolder = (file: string) => usual.find((other) => join(other, '..') === join(file, '..')) === file;
@@ -93,7 +104,7 @@ function depthOf(file: string): number {
 }
 
 /** Returns an empty text for a file that is too large, or that this user may not read. */
-function readOrEmpty(file: string): string {
+export function readOrEmpty(file: string): string {
   try {
     return statSync(file).size > BYTES_MAX ? '' : readText(file);
   } catch {

@@ -5,10 +5,12 @@ import type { SystemManifest } from '../../api/system.ts';
 import { type DataDirectory, makeFolder, replaceFile } from '../files/index.ts';
 import { readLayout } from '../inputs/index.ts';
 import { adoptedFiles, scenarioName, scenarioText } from './adopted_files.ts';
-import { adopt, assertAddressable } from './adoption.ts';
-import { suggestedName, summarize } from './from_repository.ts';
+import { adopt } from './adoption.ts';
+import { suggestedName } from './from_repository.ts';
 import { checkedTargets, type Surroundings } from './options.ts';
 import { Repository } from './repository.ts';
+import { assertAddressable } from './script_choice.ts';
+import { summarize } from './summary.ts';
 import { readTeamRules, unfitAlerts } from './team_rules.ts';
 import type { Summary } from './writing.ts';
 
@@ -50,7 +52,9 @@ export async function writeScriptScenario(
 ): Promise<string> {
   const { name, compose, metrics, files, environment } = manifest;
   const layout = compose && (await readLayout({ compose, metrics }, home));
-  if (environment === undefined) assertAddressable(script, layout?.project, surroundings.workingDirectory);
+  const targets = manifest.elsewhere?.targets?.filter((target) => typeof target === 'string');
+  if (environment === undefined)
+    assertAddressable(script, { project: layout?.project, targets }, surroundings.workingDirectory);
   const rules = readTeamRules(files.rules.map((file) => join(home, file)));
   const unfit = unfitAlerts(rules, layout?.scrapes.map(({ labels }) => labels) ?? [{ job: name }]);
   const file = join(placeFor(surroundings, `${home} ${script}`), `${scenarioName(script)}.yaml`);

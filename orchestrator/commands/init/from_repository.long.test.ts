@@ -52,7 +52,7 @@ test('it writes a manifest and a scenario, and nothing else', async () => {
   const before = entries();
   const { stdout } = await gameday('init');
   expect(entries()).toEqual([...before, 'scenarios', 'scenarios/load.yaml', 'system.ts'].sort());
-  expect(stdout).toContain('k6/load.js to api:3000, by BASE_URL');
+  expect(stdout).toContain('k6/load.js to api:3000\n');
   expect(read('system.ts') + read('scenarios/load.yaml')).toBe(`export default {
   version: 1,
   name: 'my-shop',

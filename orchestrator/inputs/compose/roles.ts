@@ -9,7 +9,9 @@ const PROXY_NAME = /^((reverse[-_])?proxy|(api[-_])?gateway|lb|load[-_]?balancer
 /** Programs that a service relies on, and that have an HTTP interface which a script may call on purpose. */
 const WITH_HTTP = `elasticsearch opensearch meilisearch typesense solr clickhouse influx influxdb couchdb qdrant minio
   localstack azurite dynamodb keycloak vault consul etcd wiremock mockserver jaeger jaegertracing zipkin tempo loki
-  opentelemetry otel pushgateway victoriametrics sonarqube`.split(/\s+/);
+  opentelemetry otel pushgateway victoriametrics sonarqube telegraf statsd fluentd fluent timberio alloy mimir`.split(
+  /\s+/,
+);
 /** Databases, poolers, brokers, mail catchers, their admin pages, and exporters. */
 const WITHOUT_HTTP =
   `postgres postgresql postgis pgvector timescaledb cockroach mysql mariadb percona mssql oracle mongo

@@ -1,0 +1,198 @@
+/** Which script, service and nodes `init` takes, and what it says where it takes none. Docker is not installed. */
+import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { type Files, SCRIPT, writeRepository } from '../../init/testing/repository.ts';
+import { commandLine } from '../testing/command_line.ts';
+
+const PATH = process.env.PATH;
+let shop: string;
+
+beforeEach(() => {
+  shop = realpathSync(mkdtempSync(join(tmpdir(), 'choices-')));
+  process.env.PATH = shop;
+});
+afterEach(() => {
+  process.env.PATH = PATH;
+  rmSync(shop, { recursive: true });
+});
+
+const gameday = (...words: string[]) => commandLine(words, { workingDirectory: shop, base: join(shop, '.gameday') });
+const manifest = () => readFileSync(join(shop, 'system.ts'), 'utf8');
+const composeFile = (...services: string[]) => `services:\n${services.map((each) => `  ${each}\n`).join('')}`;
+const fixedTo = (address: string) => SCRIPT.replace(/__ENV.*;/, `'${address}';`);
+const scraping = (...targets: string[]) =>
+  `scrape_configs: [{ job_name: all, metrics_path: /stats, static_configs: [{ targets: ${JSON.stringify(targets)} }] }]`;
+
+const API = "api: { build: ., ports: ['8080:3000'] }";
+const DB = "db: { image: postgres, ports: ['5432:5432'] }";
+const UNWATCHED = { 'monitoring/prometheus.yml': undefined, 'monitoring/alerts.yml': undefined };
+
+function init(files: Files) {
+  writeRepository(shop, files);
+  return gameday('init');
+}
+
+/** Runs the first command that the message offers. */
+function follow(message: string) {
+  return gameday(.../`gameday ([^`]+)`/.exec(message)![1]!.split(' '));
+}
+
+describe('the script', () => {
+  test.each<[string, string]>([
+    ['has the fixed address of another system', fixedTo('http://192.0.2.7:8000')],
+    ['is meant for an application that is not in the project', SCRIPT.replace('8080', '7000')],
+    ['only holds options', "import 'k6/http'; import x from 'k6'; export const options = { vus: __ENV.BASE_URL };"],
+    ['drives a browser', `import { browser } from 'k6/browser';\n${SCRIPT}`],
+    ['needs an extension', `import sql from 'k6/x/sql';\n${SCRIPT}`],
+    ['lacks its data', `${SCRIPT}const users = open('./users.csv');`],
+    ['imports a package', `import pick from 'lodash';\n${SCRIPT}pick();`],
+    ['sends no requests', "import { sleep } from 'k6'; export default function () { sleep(__ENV.BASE_URL); }"],
+  ])('is not one that %s, while another will do', async (_, text) => {
+    const walk = `${SCRIPT}const items = open('items.csv');`;
+    await init({ 'k6/load.js': text, 'k6/walk.js': walk, 'k6/items.csv': '' });
+    expect(manifest()).toContain("defaultScenario: 'walk'");
+  });
+
+  test('is not taken for a load test because it uploads', async () => {
+    await init({ 'k6/load.js': undefined, 'k6/a-upload.js': SCRIPT, 'k6/smoke.js': SCRIPT });
+    expect(manifest()).toContain("defaultScenario: 'smoke'");
+  });
+
+  test('that is the only one is taken, with what it lacks', async () => {
+    const { stdout } = await init({ 'k6/load.js': `${SCRIPT}open('users.csv');` });
+    expect(stdout).toContain('k6/load.js opens users.csv, which does not exist');
+  });
+
+  test('is not offered next if a run cannot use it', async () => {
+    const { stdout } = await init({ 'k6/far.js': fixedTo('https://example.org'), 'k6/near.js': SCRIPT });
+    expect(stdout.match(/k6\/(far|near)/g)).toEqual(['k6/near']);
+  });
+});
+
+describe('an application that is not in the Compose file', () => {
+  test.each<[string, string[], string?]>([
+    ['a pooler', [DB, "pool: { image: edoburu/pgbouncer, ports: ['6543:6543'] }"]],
+    ['a database that the team builds', ["store: { build: store, ports: ['5432:5432'] }"]],
+    ["an admin page on the script's port", [DB, "admin: { image: adminer, ports: ['8080:8080'] }"]],
+    ['an unknown program', [DB, "pdf: { image: gotenberg/gotenberg, ports: ['3000:3000'] }"]],
+    ['a front end and a migration', [DB, "frontend: { build: web, ports: ['5173:5173'] }", 'migrate: { build: . }']],
+    [
+      'a login server that the script calls first',
+      ["sso: { image: keycloak/keycloak, ports: ['8180:8080'] }"],
+      `const login = 'http://localhost:8180/token';\n${fixedTo('http://localhost:8080')}`,
+    ],
+  ])('is not taken for %s, and the step that is offered works', async (_, services, script = SCRIPT) => {
+    const { code, stderr } = await init({
+      'compose.yaml': composeFile(...services),
+      'k6/load.js': script,
+      'monitoring/prometheus.yml': scraping('host.docker.internal:8080'),
+    });
+    expect(stderr).toContain('the application is not in compose.yaml');
+    expect(code).toBe(2);
+    expect(existsSync(join(shop, 'system.ts'))).toBe(false);
+    expect(await follow(stderr)).toMatchObject({ code: 0 });
+    expect(manifest()).toContain("elsewhere: { targets: ['http://localhost:8080'] },\n  metrics: { path: '/stats' }");
+  });
+
+  test('is not looked for at a deployed address', async () => {
+    const script = SCRIPT.replace('http://localhost:8080', 'https://shop.example.org');
+    const { stderr } = await init({ 'compose.yaml': composeFile(DB), 'k6/load.js': script });
+    expect(stderr).toContain('--targets http://localhost:PORT');
+  });
+
+  test.each([
+    ['an addition', composeFile(API), "file: ['compose.yaml', 'compose.app.yaml']"],
+    ['a whole project', composeFile(API, DB), "file: 'compose.app.yaml'"],
+  ])('is found in another file that is %s', async (_, text, expected) => {
+    await follow((await init({ 'compose.yaml': composeFile(DB), 'compose.app.yaml': text })).stderr);
+    expect(manifest()).toContain(expected);
+  });
+
+  test('decides which of several Compose files is offered', async () => {
+    const files = { 'a/compose.yaml': composeFile(DB), 'b/compose.yaml': composeFile(API) };
+    expect((await init({ 'compose.yaml': undefined, ...files })).stderr).toContain('--compose b/compose.yaml`');
+  });
+
+  test('may be in a file that only Compose reads', async () => {
+    const { stderr } = await init({ 'compose.yaml': `include: [api.yml]\n${composeFile(DB)}` });
+    expect(stderr).toContain('which only Compose reads');
+  });
+});
+
+test.each<[string, Files, string]>([
+  [
+    'the service, though only an exporter is scraped',
+    {
+      'compose.yaml': composeFile(API, 'queue-exporter: { build: tools, expose: [9000] }'),
+      'monitoring/prometheus.yml': scraping('queue-exporter:9000'),
+    },
+    "services: ['api'], prometheus: 'monitoring/prometheus.yml' },\n  files",
+  ],
+  [
+    "the services that the proxy's configuration names",
+    {
+      ...UNWATCHED,
+      'compose.yaml': composeFile(
+        "lb: { image: nginx, ports: ['8080:80'], volumes: ['./lb:/etc/nginx/conf.d'] }",
+        ...['one', 'two', 'old'].map((name) => `${name}: { build: . }`),
+      ),
+      'lb/shop.conf': 'upstream shop {\n server one:3000;\n server two:3000;\n # server old:3000;\n}',
+    },
+    "services: ['one:3000', 'two:3000'], entry: 'lb'",
+  ],
+  [
+    'each service that the script calls',
+    {
+      ...UNWATCHED,
+      'compose.yaml': composeFile(API, "cart: { build: cart, ports: ['8081:3000'] }"),
+      'k6/load.js': `${SCRIPT}const cart = 'http://localhost:8081';`,
+    },
+    "services: ['api', 'cart'] }",
+  ],
+  [
+    'a search engine that the script tests',
+    { ...UNWATCHED, 'compose.yaml': composeFile("find: { image: opensearch, ports: ['8080:9200'] }") },
+    "services: ['find']",
+  ],
+  [
+    'the service of the active profile, among two on one port',
+    {
+      ...UNWATCHED,
+      'compose.yaml': composeFile(...['a', 'b'].map((x) => `${x}: { build: ., ports: ['8080:80'], profiles: [${x}] }`)),
+      '.env': 'COMPOSE_PROFILES=b',
+    },
+    "services: ['b']",
+  ],
+  [
+    'a service of the files that COMPOSE_FILE names',
+    {
+      'compose.yaml': undefined,
+      'a.yml': composeFile(DB),
+      'b.yml': composeFile(API),
+      '.env': 'COMPOSE_FILE=a.yml:b.yml',
+    },
+    "file: ['a.yml', 'b.yml'], services: ['api']",
+  ],
+])('the nodes are %s', async (_, files, expected) => {
+  expect(await init(files)).toMatchObject({ code: 0 });
+  expect(manifest()).toContain(expected);
+});
+
+describe('the summary', () => {
+  test('names what can be broken and what is not started, and offers to try the dependencies', async () => {
+    const more = ['migrate: { build: . }', 'mail: { image: mailhog, profiles: [mail] }'];
+    const { stdout } = await init({ 'compose.yaml': composeFile(API, DB, ...more) });
+    expect(stdout).toMatch(/faults +can strike api and db\n/);
+    expect(stdout).toContain('A run does not start mail: COMPOSE_PROFILES');
+    expect(stdout).toContain('gameday run --dependencies');
+  });
+
+  test('offers no dependencies where there are none, and says that it has guessed the service', async () => {
+    const { stdout } = await init({ 'compose.yaml': composeFile(API.replace('8080', '8000')) });
+    expect(stdout).toContain('k6/load.js to api:3000, by BASE_URL');
+    expect(stdout).toContain('No service is at http://localhost:8080');
+    expect(stdout).not.toContain('--dependencies');
+  });
+});

@@ -1,0 +1,115 @@
+/** Finds the service of a Compose project that takes the script's load. */
+
+import {
+  type ComposeProject,
+  type Endpoint,
+  endpointAt,
+  hasBackingName,
+  isBacking,
+  isOtherProtocol,
+  isProxy,
+  isThisMachine,
+  type Layout,
+  mainPort,
+  runsK6,
+  takesNoLoad,
+  tcpPorts,
+  whyLeftOut,
+} from '../inputs/index.ts';
+import { addressVariables, writtenAddresses } from '../programs/index.ts';
+
+export type Entry = Layout['entry'];
+
+/** Matches the names of services that a team builds beside its application, and that a k6 script does not call. */
+const BESIDE = /(^|[-_])(front-?end|ui|client|docs|worker|migrat\w+|seed\w*|init|setup|tests?|mock)($|[-_\d])/i;
+const APPLICATION = /(^|[-_])(api|app|backend|gateway|server|service|web)\d*$/i;
+
+/** Returns the team's own services and its proxies, among those that `docker compose up` starts. */
+export function ownServices({ services }: ComposeProject): string[] {
+  return Object.entries(services)
+    .filter(([name, service]) => whyLeftOut(name, service) === undefined && !service.profiles?.length)
+    .filter(([name, service]) => !isBacking(service) && !hasBackingName(name))
+    .map(([name]) => name);
+}
+
+/** Returns the addresses that the project's k6 services give to the script. */
+function givenAddresses({ services }: ComposeProject, script: string): string[] {
+  const [variable] = addressVariables(script);
+  const loaders = Object.entries(services).filter(([name, service]) => runsK6(name, service));
+  return loaders.flatMap(([, { environment }]) => (variable && environment?.[variable.name]) || []);
+}
+
+/** Returns the services that the script calls and that can take load, those of the team first. */
+export function calledEntries(project: ComposeProject, script: string): Entry[] {
+  const given = givenAddresses(project, script);
+  const entries = [...given, ...writtenAddresses(script)].flatMap((address) => {
+    const endpoint = endpointAt(project, address);
+    if (endpoint === undefined || !takesLoad(project, endpoint)) return [];
+    const path = given.includes(address) ? /^\w+:\/\/[^/]+(.*?)\/*$/.exec(address)?.[1] : undefined;
+    return [{ ...endpoint, path: path ?? '' }];
+  });
+  const own = entries.filter(({ service }) => !isBacking(project.services[service]!));
+  return own.length > 0 ? own : entries;
+}
+
+function takesLoad({ services }: ComposeProject, { service, port }: Endpoint): boolean {
+  return !whyLeftOut(service, services[service]!) && !takesNoLoad(services[service]!) && !isOtherProtocol(port);
+}
+
+/**
+ * Returns the address on this machine at which the script expects its application, if no service of the project answers
+ * there. It is a URL without a path.
+ */
+export function strayAddress(project: ComposeProject, script: string): string | undefined {
+  const isServed = (address: string) => {
+    const endpoint = endpointAt(project, address);
+    // A proxy that a run leaves out still shows that the application is in the project.
+    return endpoint && (takesLoad(project, endpoint) || isProxy(endpoint.service, project.services[endpoint.service]!));
+  };
+  const given = givenAddresses(project, script);
+  if (given.some(isServed)) return undefined;
+  const written = writtenAddresses(script);
+  const hasDefault = addressVariables(script)[0]?.fallback !== undefined;
+  const callsOwn = calledEntries(project, script).some(({ service }) => !isBacking(project.services[service]!));
+  // Beside a service of the team, only the default of the script's variable says where the load is meant to go.
+  const meant = callsOwn ? written.slice(0, hasDefault ? 1 : 0) : [...written, ...given];
+  const stray = meant.filter((address) => !isServed(address)).map(localUrl);
+  return stray.find((url) => url !== undefined)?.origin.replace(/host\.docker\.internal|0\.0\.0\.0/, 'localhost');
+}
+
+function localUrl(address: string): URL | undefined {
+  const url = URL.parse(address.includes('://') ? address.replace(/^ws/, 'http') : `http://${address}`);
+  return url !== null && isThisMachine(url.hostname) ? url : undefined;
+}
+
+/** Whether two addresses name the same port of the same machine. */
+export function isSameServer(one: string, other: string): boolean {
+  const [first, second] = [one, other].map((address) => localUrl(address)?.port ?? URL.parse(address)?.host);
+  return first !== undefined && first === second;
+}
+
+/**
+ * Returns the services that may be the application, for a script that calls none.
+ * @param stray where the script expects the application. A service then needs a sign that it is meant.
+ */
+export function candidateEntries(project: ComposeProject, stray: string | undefined): string[] {
+  const { services } = project;
+  const own = ownServices(project);
+  const proxies = own.filter((name) => isProxy(name, services[name]!));
+  const atPort = own.filter((name) => stray !== undefined && mainPort(services[name]!) === portOf(stray));
+  const isLikely = (name: string) =>
+    stray === undefined ||
+    atPort.includes(name) ||
+    (!BESIDE.test(name) && (services[name]!.build !== undefined || APPLICATION.test(name)));
+  const likely = own.filter(isLikely);
+  if (likely.length === 0) return [];
+  const isPublished = (name: string) => tcpPorts(services[name]!).length > 0;
+  const withPort = likely.filter((name) => mainPort(services[name]!) !== undefined);
+  const ranks = [proxies.filter(isPublished), atPort, likely.filter(isPublished), withPort, likely];
+  return ranks.find((names) => names.length > 0)!;
+}
+
+export function portOf(url: string): number {
+  const { port, protocol } = new URL(url);
+  return Number(port || (protocol === 'https:' ? 443 : 80));
+}

@@ -1,0 +1,98 @@
+/** Chooses, among a team's k6 scripts, the one for a first run. */
+
+import { existsSync } from 'node:fs';
+import { basename, dirname, relative, resolve } from 'node:path';
+import { type ComposeProject, endpointAt } from '../inputs/index.ts';
+import { GamedayError } from '../model/index.ts';
+import { addressVariables, filesOf, sourcesOf, unresolvedImports, writtenAddresses } from '../programs/index.ts';
+import { mountedScripts } from './compose_nodes.ts';
+import { isSameServer, strayAddress } from './entry_choice.ts';
+
+/** Where a run can send the load: to the services of a project, or to nodes that are running. */
+export interface Reach {
+  readonly project?: ComposeProject | undefined;
+  readonly targets?: readonly string[] | undefined;
+}
+
+export interface RankedScript {
+  readonly file: string;
+  /** Whether a run can use the script as it is. */
+  readonly isUsable: boolean;
+}
+
+/** Patterns for the names of scripts, from the likeliest first test to the least likely. */
+const NAME_RANKS = [
+  /^(?!.*(stress|soak|spike|break|endurance|seed)).*(?<!up|down|pay|over)load/i,
+  /smoke/i,
+  /^(?!.*(stress|soak|spike|break|endurance|seed|setup|clean))/i,
+  /^(?!.*(seed|setup|clean))/i,
+  /./,
+];
+const DEFAULT_FUNCTION =
+  /\bexport\s+default\b(?!\s*(\{|\[|class\b))|\bexport\s*\{[^}]*\bdefault\b|\bexports\.default\b/;
+const NAMED_FUNCTION = /\bexport\s+((async\s+)?function\b|\{|\*|const\s+\w+\s*=\s*(async\s*)?(\(|function\b))/;
+const CLIENT =
+  /['"](k6\/(http|ws|net\/grpc|(experimental\/)?(websockets|grpc))|https:\/\/jslib\.k6\.io\/httpx\/.*)['"]/;
+const BROWSER = /['"]k6\/(experimental\/|x\/)?browser['"]/;
+const EXTENSION = /['"](k6\/x\/[\w/-]+)['"]/;
+const OPENED = /(?<![\w.])open\(\s*['"`]([^'"`$]+)['"`]\s*[,)]/g;
+
+/** Sorts the scripts: first those that a run can use, and of them the one that the project's k6 service runs. */
+export async function rankScripts(scripts: readonly string[], reach: Reach, home: string): Promise<RankedScript[]> {
+  const { project } = reach;
+  const mounted = project === undefined ? [] : mountedScripts(project);
+  const ranked = await Promise.all(
+    scripts.map(async (file) => {
+      const defects = [isModule(file), (await whyUnusable(file, home)) !== undefined, !isAddressable(file, reach)];
+      const isAstray = project !== undefined && strayAddress(project, file) !== undefined;
+      const nameRank = NAME_RANKS.findIndex((pattern) => pattern.test(basename(file)));
+      const ranks = [...defects, !mounted.includes(file), isAstray, nameRank].map(Number);
+      return { file, isUsable: !defects.includes(true), order: ranks.join('') };
+    }),
+  );
+  return ranked.toSorted((a, b) => a.order.localeCompare(b.order));
+}
+
+/** Whether the file has no function for k6 to call, such as one that only holds options. */
+function isModule(script: string): boolean {
+  const sources = sourcesOf(script);
+  const hasScenario = NAMED_FUNCTION.test(sources[0]!) && sources.some((source) => /\bexec\b/.test(source));
+  return !DEFAULT_FUNCTION.test(sources[0]!) && !hasScenario;
+}
+
+/** Returns what keeps a run from using the script as it is, as the rest of a sentence that begins with its name. */
+export async function whyUnusable(script: string, home: string): Promise<string | undefined> {
+  const source = sourcesOf(script).join('\n');
+  if (isModule(script)) return 'exports no function that k6 would call';
+  if (BROWSER.test(source)) return 'drives a browser';
+  const extension = EXTENSION.exec(source)?.[1];
+  if (extension !== undefined) return `needs a k6 with the extension ${extension}`;
+  const [lost] = await unresolvedImports(home, script);
+  if (lost !== undefined) return `has an import that k6 cannot load: ${lost.message}`;
+  const folders = filesOf(script).map((file) => dirname(file));
+  const opened = [...source.matchAll(OPENED)].map(([, path]) => path!);
+  const missing = opened.find((path) => !folders.some((folder) => existsSync(resolve(folder, path))));
+  if (missing !== undefined) return `opens ${missing}, which does not exist`;
+  return CLIENT.test(source) ? undefined : 'sends no requests';
+}
+
+function isAddressable(script: string, { project, targets = [] }: Reach): boolean {
+  if (addressVariables(script).length > 0 || sourcesOf(script).some((source) => source.includes('GAMEDAY_LOAD')))
+    return true;
+  return writtenAddresses(script).some(
+    (address) =>
+      (project !== undefined && endpointAt(project, address) !== undefined) ||
+      (targets.length === 1 && isSameServer(targets[0]!, address)),
+  );
+}
+
+/** Refuses a script that a run could not send to its nodes: its load would go to whatever its text names. */
+export function assertAddressable(script: string, reach: Reach, workingDirectory: string): void {
+  if (isAddressable(script, reach)) return;
+  const [address] = writtenAddresses(script).filter((each) => !/jslib\.k6\.io|githubusercontent/.test(each));
+  throw new GamedayError(
+    'USAGE',
+    `${relative(workingDirectory, script)} reads no variable for its address, so its load would not reach the nodes: ` +
+      `write \`__ENV.BASE_URL${address === undefined ? '' : ` || '${address}'`}\` where it has the address`,
+  );
+}

@@ -1,0 +1,52 @@
+/** Says what `init` has found in a repository, and how a run uses it. */
+
+import { counted } from '../../basics/counted.ts';
+import { listText } from '../../basics/list_text.ts';
+import { isJob, type Layout } from '../inputs/index.ts';
+import { addressVariables } from '../programs/index.ts';
+import type { Adoption } from './adoption.ts';
+import { calledEntries } from './entry_choice.ts';
+import { pathWord, type Surroundings } from './options.ts';
+import type { Summary } from './writing.ts';
+
+export function summarize(surroundings: Surroundings, adoption: Adoption): Summary {
+  const { compose, layout, script, ruleFiles, rules, notes } = adoption;
+  const paths = (files: readonly string[]) => listText(files.map((file) => pathWord(surroundings, file)));
+  const rows: [string, string][] = [];
+  if (compose !== undefined && layout !== undefined) {
+    const services = listText([...new Set(layout.nodes.map(({ service }) => service))]);
+    const files = paths([compose.file].flat());
+    rows.push(['nodes', `${counted(layout.nodes.length, 'container')} of ${services}, from ${files}`]);
+  }
+  rows.push(['load', `${paths([script])}${loadText(adoption)}`]);
+  const jobs = [...new Set(layout?.scrapes.map(({ labels, path }) => `${path} as job="${labels.job}"`))];
+  if (jobs.length > 0)
+    rows.push(['metrics', `${listText(jobs)}${compose?.prometheus ? `, from ${paths([compose.prometheus])}` : ''}`]);
+  const alerts = `${counted(rules.filter(({ alert }) => alert).length, 'alert')} in ${paths(ruleFiles)}`;
+  rows.push(['rules', ruleFiles.length === 0 ? 'none were found: k6 alone judges the load' : alerts]);
+  if (layout !== undefined) rows.push(['faults', `can strike ${listText(breakable(layout))}`]);
+  return { rows, notes };
+}
+
+/** Says where the load goes, and by which variable if a run has to set one. */
+function loadText({ layout, script, targets }: Adoption): string {
+  const variables = addressVariables(script);
+  const by = variables.length === 0 ? '' : `, by ${listText(variables.map(({ name }) => name))}`;
+  if (layout === undefined)
+    return `${targets === undefined ? '' : ` to ${counted(targets.length, 'running node')}`}${by}`;
+  const { entry, project } = layout;
+  const called = calledEntries(project, script);
+  const places = [entry, ...called.filter(({ service }) => service !== entry.service)];
+  const to = listText([...new Set(places.map(({ service, port, path }) => `${service}:${port}${path}`))]);
+  const keepsAddress = variables[0]?.fallback !== undefined && called.some(({ service }) => service === entry.service);
+  return ` to ${to}${keepsAddress ? '' : by}`;
+}
+
+function breakable(layout: Layout): string[] {
+  return layout.started.filter((name) => !isJob(name, layout));
+}
+
+export function dependenciesOf(layout: Layout): string[] {
+  const tested = [layout.entry, ...layout.nodes].map(({ service }) => service);
+  return breakable(layout).filter((name) => !tested.includes(name));
+}
