@@ -15,6 +15,8 @@ export interface Containers {
   readonly members: readonly ContainerName[];
   /** Why no fault can strike a service, by its name. Each reason completes "a fault cannot strike NAME, since". */
   readonly refusals: ReadonlyMap<string, string>;
+  /** The networks of each service that the run starts. One with a `network_mode` has none. */
+  readonly networks: ReadonlyMap<string, readonly string[]>;
 }
 
 /** A manifest as the backend `compose` completes it. A user cannot write `containers`. */

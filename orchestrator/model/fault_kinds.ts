@@ -58,7 +58,7 @@ export interface FaultSpec {
   readonly alsoNeeds?: keyof SystemManifest;
   /** The hooks that inject and heal it on nodes that Gameday does not start. */
   readonly hooks?: readonly Hook[];
-  /** The target may be groups of nodes. */
+  /** The target may be groups of nodes, or a pair of services. */
   readonly takesGroups?: true;
   /** The target may be a server of the backing service. */
   readonly takesServers?: true;
@@ -113,7 +113,7 @@ const TABLE = {
   partition: {
     ...LINK_FAULT,
     description:
-      'Drops every byte between the target and the others, or between groups, which may overlap. Connections stay open.',
+      'Drops every byte between the target and the others, between groups, which may overlap, or between two services. Connections stay open.',
     takes: ['direction'],
     takesGroups: true,
     hooks: ['disconnect', 'connect'],

@@ -176,7 +176,15 @@ export { firstWhere, Overlaps } from './span_overlaps.ts';
 export { intersect, lengthOf, longest, spansOfSamples, subtract, union } from './spans.ts';
 export { mean } from './statistics.ts';
 export { REMAINS_GRACE_MS, stopTimeoutMs } from './stop_timeout.ts';
-export { meansSame, ownTargets, QUORUM_TARGETS, quorumOf, quorumSize, type Targeted } from './targets.ts';
+export {
+  meansSame,
+  namesServices,
+  ownTargets,
+  QUORUM_TARGETS,
+  quorumOf,
+  quorumSize,
+  type Targeted,
+} from './targets.ts';
 export type { SlowTraces, TraceSpan, Waterfall } from './traces.ts';
 export { ADDRESS_TAG, OUTSIDE_LOAD } from './traffic.ts';
 export type { Objection, TrialResult } from './trial.ts';

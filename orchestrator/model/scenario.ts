@@ -184,6 +184,8 @@ export interface FaultPlan {
   readonly isOwnTarget?: true;
   /** The positions in the cluster of the containers that the target names by their service. */
   readonly containers?: readonly number[];
+  /** For a pair of services, such as `api | db`: the positions of the second one's containers. `containers` has the first one's. */
+  readonly peers?: readonly number[];
   /** The groups that a partition or a latency separates. Each node and each backing server is in at least one. */
   readonly groups?: readonly FaultGroup[];
   readonly parameters: FaultParameters;

@@ -19,6 +19,12 @@ export function meansSame({ target, isOwnTarget }: Targeted): boolean {
   return target === SAME && !isOwnTarget;
 }
 
+/** Whether the fault's target names services of a Compose project, itself or through `same`. */
+export function namesServices(plan: FaultPlan, plans: readonly FaultPlan[]): boolean {
+  const before = meansSame(plan) ? plans.find(({ name }) => name === plan.after?.fault) : undefined;
+  return before === undefined ? plan.containers !== undefined : namesServices(before, plans);
+}
+
 /** Returns `minority` or `majority` if that is the fault's target. */
 export function quorumOf({ target, isOwnTarget }: Targeted): QuorumTarget | undefined {
   return isOwnTarget ? undefined : QUORUM_TARGETS.find((name) => name === target);

@@ -4,6 +4,7 @@ import type { ObtainOptions } from '../obtain.ts';
 import { thisMachine } from '../surroundings.ts';
 import { fromConda } from './conda.ts';
 import { binaryName, fromGo } from './go.ts';
+import { buildLinkHelper, LINK_HELPER } from './link_helper.ts';
 import { type ProgramName, parseProgramName } from './name.ts';
 import { fromPath } from './path.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
@@ -32,9 +33,17 @@ export async function obtainPrograms(texts: readonly string[], options: ObtainOp
   for (const { text, name } of wanted) {
     const folders = name.from === 'path' ? programFolders(programs) : [];
     const environment = { ...machine.environment, PATH: [...folders, machine.environment.PATH].join(delimiter) };
-    programs.push(await obtainOne(text, name, { ...options, surroundings: { ...machine, environment } }));
+    const label = name.from === 'go' ? binaryName(name) : name.name;
+    const own = { ...options, surroundings: { ...machine, environment } };
+    programs.push(await obtainOne({ text, label }, (context) => take(name, context), own));
   }
   return programs;
+}
+
+/** Obtains the program that drops and delays packets between containers. Throws as `obtainPrograms` does. */
+export function obtainLinkHelper(architecture: string, options: ObtainOptions): Promise<Program> {
+  const text = 'the helper for faults between containers';
+  return obtainOne({ text, label: LINK_HELPER }, (context) => buildLinkHelper(architecture, context), options);
 }
 
 /** Returns the folders that go in front of the PATH of the nodes. */
@@ -42,16 +51,21 @@ export function programFolders(programs: readonly Program[] = []): string[] {
   return programs.filter(({ source }) => source !== 'path').map(({ folder }) => folder);
 }
 
-async function obtainOne(text: string, name: ProgramName, options: ObtainOptions): Promise<Program> {
+/** @param names what an error and what the progress call the program */
+async function obtainOne(
+  names: { readonly text: string; readonly label: string },
+  install: (context: InstallContext) => Promise<Program>,
+  options: ObtainOptions,
+): Promise<Program> {
+  const { text, label } = names;
   const { surroundings = thisMachine(), signal = new AbortController().signal, onProgress } = options;
-  const label = name.from === 'go' ? binaryName(name) : name.name;
   const context: InstallContext = {
     surroundings,
     signal,
     onStep: (step, detail) => onProgress?.({ label, step, detail }),
   };
   try {
-    const program = await take(name, context);
+    const program = await install(context);
     context.onStep('ready', `${program.name} ${program.version ?? 'of an unknown version'} (${program.source})`);
     return program;
   } catch (error) {

@@ -44,9 +44,15 @@ export function ofCopy(name: string): string[] {
   return ['--filter', `label=com.docker.compose.project=${name}`];
 }
 
+/** The label of the containers that Gameday runs next to those of the copy. They are no part of the Compose project. */
+export function helperLabel(name: string): string {
+  return `gameday.helper=${name}`;
+}
+
 /** For each kind of Docker's objects, the words that list those of the copy, and those that remove them. */
 function kindsOf(name: string): (readonly [listing: readonly string[], removal: string])[] {
   return [
+    [['ps', '--all', '--quiet', '--filter', `label=${helperLabel(name)}`], 'rm --force'],
     [['ps', '--all', '--quiet', ...ofCopy(name)], 'rm --force --volumes'],
     [['network', 'ls', '--quiet', ...ofCopy(name)], 'network rm'],
     [['volume', 'ls', '--quiet', ...ofCopy(name)], 'volume rm'],

@@ -27,7 +27,11 @@ export function containersOf(layout: Layout): Containers {
     if (!started.includes(name)) refusals.set(name, `a run does not start it: ${whyLeftOut(name, service) ?? profile}`);
     else if (isJob(name, layout)) refusals.set(name, `it is a job that ends by itself: ${whyJob(name, layout)}`);
   }
-  return { members, refusals };
+  return { members, refusals, networks: new Map(started.map((name) => [name, networksOf(project.services[name]!)])) };
+}
+
+function networksOf({ network_mode: mode, networks }: Service): string[] {
+  return mode === undefined ? Object.keys(networks ?? { default: null }) : [];
 }
 
 /** Whether the service is meant to end with code 0, at whatever time. */

@@ -23,6 +23,7 @@ import {
   withOthers,
 } from '../../model/index.ts';
 import type { Check, CheckInput } from './check_input.ts';
+import { serviceLinks } from './check_links.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
 import { serviceMistake, serviceTargets, shadowedService } from './check_services.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
@@ -37,6 +38,7 @@ export const FAULT_CHECKS: readonly Check[] = [
   targets,
   shares,
   groups,
+  serviceLinks,
   parameters,
   repetition,
   ...SEQUENCE_CHECKS,
@@ -109,8 +111,8 @@ export function targetNames(manifest: SystemManifest): string[] {
 
 function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   for (const [index, fault] of scenario.faults.entries()) {
-    const { kind, target, groups: parts } = fault;
-    if (parts !== undefined) continue;
+    const { kind, target, groups: parts, peers } = fault;
+    if (parts !== undefined || peers !== undefined) continue;
     const path = ['faults', index, kind];
     if (kind === 'silence') {
       if (!OBSERVERS.some((name) => name === target))

@@ -104,7 +104,7 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
 }
 
 type GroupedKind = 'partition' | 'latency';
-/** Shares, or lists of nodes and backing servers. */
+/** Shares, lists of nodes and backing servers, or a pair of services. */
 export type GroupsSource = readonly (string | readonly string[])[];
 
 /** A criterion has either `expect` or `not_judged`. */

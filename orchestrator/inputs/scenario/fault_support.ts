@@ -12,6 +12,7 @@ import {
   hasLinks,
   isFilterFault,
   losesPacketsOnlyIfIsolated,
+  type WithContainers,
 } from '../../model/index.ts';
 
 export function supportedFaults(manifest: SystemManifest): FaultKind[] {
@@ -29,7 +30,7 @@ export function missingFor(kind: FaultKind, manifest: SystemManifest): string | 
   return missing.length === 0 ? undefined : listText(missing);
 }
 
-function missingFields(kind: FaultKind, manifest: SystemManifest): string[] {
+function missingFields(kind: FaultKind, manifest: WithContainers): string[] {
   const { alsoNeeds } = FAULTS[kind];
   const field = (name: keyof SystemManifest) => (manifest[name] === undefined ? [`\`${name}\``] : []);
   const listed = (kinds: readonly string[] = [], name: string) =>
@@ -38,6 +39,7 @@ function missingFields(kind: FaultKind, manifest: SystemManifest): string[] {
   const hooks = manifest.start === undefined ? missingHooks(kind, manifest.elsewhere) : [];
   if (isFilterFault(kind) && canBeIsolated(manifest)) return own;
   if (kind === 'packet_loss' && losesPacketsOnlyIfIsolated(manifest)) return own;
+  if (kind === 'latency' && manifest.containers !== undefined) return own;
   // Proxies and fault endpoints are set up before the nodes start, so those families need `start`.
   switch (familyOf(kind, manifest)) {
     case 'process':

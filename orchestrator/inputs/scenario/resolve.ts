@@ -63,6 +63,9 @@ export function resolveScenario(
   const load = loadPlan(source.load, overlay.load, options.timeScale);
   const faults = (source.faults ?? []).map((fault): FaultPlan => {
     const plan = faultPlan(fault, overlay, scaled, processesOf(size));
+    const sides = pairOf(fault[plan.kind]!)?.map((side) => defaults.containersNamed?.(side));
+    // The checks report a side that names no service.
+    if (sides !== undefined) return { ...plan, containers: sides[0], peers: sides[1] ?? [] };
     const containers = plan.kind === 'silence' ? undefined : defaults.containersNamed?.(plan.target);
     if (containers !== undefined) return { ...plan, containers };
     return defaults.ownTargets?.includes(plan.target) ? { ...plan, isOwnTarget: true } : plan;
@@ -128,7 +131,7 @@ function faultPlan(
     name: fault.name,
     kind,
     target: typeof target === 'string' ? target : groupsText(target),
-    groups: typeof target === 'string' ? undefined : faultGroups(target, nodes),
+    groups: typeof target === 'string' || pairOf(target) ? undefined : faultGroups(target, nodes),
     parameters: faultParameters(fault, kind),
     ...(fault.objectives && { objectives: faultObjectives(fault.objectives) }),
     // `onLoadClock` fills in the start of a fault with `after`, and the length of a permanent one.
@@ -139,6 +142,12 @@ function faultPlan(
     // The checks report `every` without `count`, and the reverse.
     repeat: every === undefined || count === undefined ? undefined : { everyMs: scaled(every), count },
   };
+}
+
+/** Returns the two services of a target such as `[api, db]`, or undefined for any other target. */
+export function pairOf(target: string | GroupsSource): readonly string[] | undefined {
+  if (typeof target === 'string') return undefined;
+  return target.every((side): side is string => typeof side === 'string' && !side.endsWith('%')) ? target : undefined;
 }
 
 /** Formats groups as `50% | 50%` or `node:0 | node:1, node:2`. */

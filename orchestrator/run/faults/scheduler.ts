@@ -22,6 +22,7 @@ import {
   lostNodes,
   meansSame,
   NOT_HEALED,
+  namesServices,
   plannedInjections,
   quorumOf,
   remainingNodes,
@@ -375,7 +376,9 @@ export class FaultScheduler {
   }
 
   #makeStrike(strike: Omit<TargetedStrike, keyof Aim>, plan: FaultPlan, aim: Aim): TargetedStrike {
-    const { nodes } = this.#options;
+    const { nodes, plans } = this.#options;
+    const others = nodes.filter((node) => !aim.nodes.includes(node)).map(({ index }) => index);
+    if (namesServices(plan, plans)) return { ...strike, ...aim, peers: plan.peers ?? others };
     const groups = sidesOf(plan, aim.nodes, nodes);
     return groups === undefined ? { ...strike, ...aim } : { ...strike, nodes, groups };
   }
@@ -423,7 +426,9 @@ function targetFields({ nodes, groups, silenced }: Aim): Partial<FaultRecord> {
   return indices.length === 1 ? { node: indices[0] } : { nodes: indices };
 }
 
-function lossFields({ kind }: FaultPlan, { nodes, groups }: TargetedStrike): Pick<FaultRecord, 'lost'> {
+function lossFields({ kind, peers }: FaultPlan, { nodes, groups }: TargetedStrike): Pick<FaultRecord, 'lost'> {
+  // Both services of a pair keep their other links, so both are still judged.
+  if (peers !== undefined) return { lost: [] };
   return {
     lost: lostBy(
       kind,

@@ -19,6 +19,8 @@ export interface Strike {
   readonly silenced?: Observer;
   /** The node positions in each group, if the target is groups. */
   readonly groups?: readonly (readonly number[])[];
+  /** If the target names services: the positions of the containers on the other side. Only the links to those are struck. */
+  readonly peers?: readonly number[];
   readonly parameters: FaultParameters;
   /** The seed for random choices while the fault is active. */
   readonly seed: number;

@@ -1,0 +1,212 @@
+// @needs quiet-machine
+
+/**
+ * Partitions and latencies between real containers, as the containers themselves measure them. It needs a Docker daemon with
+ * Compose on Linux. No registry is asked: the image is empty, and the containers run this machine's Node.
+ */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { describeWith } from '../../../../basics/testing/needs.ts';
+import { writeRepository } from '../../../init/testing/repository.ts';
+import type { RunRecord } from '../../../model/index.ts';
+import { Playground } from '../../../testing/cli.ts';
+
+const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
+const docker = (words: string[], input?: Buffer) =>
+  execFileSync('docker', words, { env: process.env, input, encoding: 'utf8', stdio: 'pipe' });
+
+const IMAGE = `links-${randomBytes(4).toString('hex')}`;
+const RUN_MS = 300_000;
+const DELAY_MS = 250;
+
+/** Echoes on a port that the Compose file does not name, and logs its round trips to the hosts in its arguments. */
+const PROGRAM = `
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { createServer as createHttpServer } from 'node:http';
+import { connect, createServer } from 'node:net';
+import { setTimeout as delay } from 'node:timers/promises';
+
+createHttpServer((_, response) => response.end('requests_total{status="200"} ' + Date.now() + '\\n')).listen(3000);
+createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7000);
+const echo = createSocket('udp4').on('message', (bytes, from) => echo.send(bytes, from.port, from.address)).bind(7000);
+
+async function measure(to, protocol) {
+  const socket = protocol === 'tcp' ? connect(7000, to) : createSocket('udp4');
+  if (protocol === 'udp') socket.connect(7000, to);
+  const closed = new AbortController();
+  socket.on('error', () => closed.abort()).on('close', () => closed.abort());
+  await once(socket, 'connect');
+  const connectedAt = Date.now();
+  for (;;) {
+    const sentAt = Date.now();
+    if (protocol === 'tcp') socket.write('x');
+    else socket.send(Buffer.alloc(4000));
+    const signal = protocol === 'tcp' ? closed.signal : AbortSignal.timeout(1500);
+    await once(socket, protocol === 'tcp' ? 'data' : 'message', { signal });
+    console.log(JSON.stringify({ to, protocol, connectedAt, sentAt, ms: Date.now() - sentAt }));
+    await delay(100);
+  }
+}
+async function keepMeasuring(to, protocol) {
+  for (;;) await measure(to, protocol).catch(() => delay(200));
+}
+for (const to of process.argv.slice(2)) for (const protocol of ['tcp', 'udp']) keepMeasuring(to, protocol);
+`;
+
+interface Trip {
+  readonly to: string;
+  readonly protocol: string;
+  readonly connectedAt: number;
+  readonly sentAt: number;
+  readonly ms: number;
+}
+
+function composeFile(): string {
+  const system = ['/usr', '/lib', '/lib64'].filter(existsSync).map((folder) => `${folder}:${folder}:ro`);
+  const service = (networks: string[], ...peers: string[]) => ({
+    image: IMAGE,
+    command: ['/node', '/app/program.mjs', ...peers],
+    volumes: [...system, `${process.execPath}:/node:ro`, './app:/app:ro'],
+    networks,
+    expose: ['3000'],
+    sysctls: { 'net.ipv4.conf.all.rp_filter': 1 },
+  });
+  const services = {
+    api: { ...service(['front', 'back'], 'db', 'cache'), deploy: { replicas: 2 }, ports: ['8080:3000'] },
+    db: service(['back', 'reports']),
+    cache: service(['front', 'reports']),
+    worker: service(['reports'], 'db'),
+  };
+  return JSON.stringify({ services, networks: { front: {}, back: { internal: true }, reports: {} } });
+}
+
+const SCENARIO = `version: 2
+id: shop-links
+title: Faults between services
+system: shop
+load: { script: k6/load.js, duration: 45s }
+objectives: { availability: 95% }
+criteria: [{ alert: InstanceDown, expect: silent, stretch: auto }, { alert: others, not_judged: no errors are counted }]
+faults:
+  - { name: pair, at: 3s, latency: [api, db], delay: ${DELAY_MS}ms, heal_after: 4s }
+  - { name: idle, at: 3s, partition: [worker, cache], heal_after: 4s }
+  - { name: answers, at: 10s, latency: db, direction: out, delay: ${DELAY_MS}ms, heal_after: 4s }
+  - { name: cut, at: 17s, partition: [api:1, db], heal_after: 4s }
+  - { name: lasting, at: 27s, latency: [db, api], delay: ${DELAY_MS}ms, heal_after: 16s }
+  - { name: db-dies, after: lasting, wait: 1s, kill: db, heal_after: 1s }
+`;
+
+describeWith('docker', process.platform === 'linux' && works('compose', 'version') && works('ps'))(
+  'faults between services',
+  () => {
+    const playground = new Playground();
+    const shop = join(playground.directory, 'shop');
+    const run = ['run', '--system', join(shop, 'system.ts')];
+    const REPLICAS = ['api', 'api-replica-2'];
+    let record: RunRecord;
+    let ended: Awaited<ReturnType<Playground['run']>>;
+    let logs: string;
+
+    const fault = (name: string) => record.faults.find((each) => each.name === name)!;
+
+    function trips(from: string, to: string, protocol = 'tcp'): Trip[] {
+      const lines = readFileSync(join(logs, `container-${from}.log`), 'utf8').split('\n');
+      const all = lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line) as Trip);
+      return all.filter((trip) => trip.to === to && trip.protocol === protocol);
+    }
+
+    /** The round trips that were complete in the second half of a fault. In the first, it may still be injected. */
+    function during(name: string, all: readonly Trip[]): Trip[] {
+      const { injectedAt = 0, healedAt = 0 } = fault(name);
+      return all.filter(({ sentAt, ms }) => sentAt > (injectedAt + healedAt) / 2 && sentAt + ms < healedAt);
+    }
+
+    /** The number of delays in the quickest round trip. A busy machine only makes round trips slower. */
+    const delays = (some: readonly Trip[]) => Math.floor(Math.min(...some.map(({ ms }) => ms + 1)) / DELAY_MS);
+
+    function leftBy(said: string): string {
+      const [copy] = /gameday-[0-9a-f]{12}/.exec(said)!;
+      const listings = [['ps', '--all', '--no-trunc'], ['network', 'ls'], ['images']];
+      const lines = listings.flatMap((words) => docker(words).split('\n'));
+      return lines.filter((line) => line.includes(copy)).join('\n');
+    }
+
+    beforeAll(async () => {
+      // Two blocks of zeros are an empty archive.
+      docker(['import', '-', IMAGE], Buffer.alloc(1024));
+      writeRepository(shop, { 'compose.yaml': composeFile(), 'app/program.mjs': PROGRAM });
+      expect(await playground.run('init', shop)).toMatchObject({ code: 0 });
+      writeRepository(shop, { 'compose.yaml': undefined, 'scenarios/load.yaml': SCENARIO });
+      ended = await playground.run(...run);
+      if (ended.code === 2 || ended.code === 4) throw new Error(ended.stderr);
+      record = playground.record();
+      logs = join(playground.runDirectory, 'logs');
+    }, RUN_MS);
+
+    afterAll(async () => {
+      docker(['rmi', IMAGE]);
+      await playground.remove();
+    });
+
+    test.each(REPLICAS)('a latency delays the open connection of %s both ways, and ends with its heal', (api) => {
+      const { injectedAt = 0, healedAt = 0, effect } = fault('pair');
+      const all = trips(api, 'db').filter(({ sentAt }) => sentAt < fault('answers').injectedAt!);
+      expect(delays(all.filter(({ sentAt }) => sentAt < injectedAt))).toBe(0);
+      expect(delays(during('pair', all))).toBe(2);
+      expect(delays(all.filter(({ sentAt }) => sentAt > healedAt))).toBe(0);
+      expect(during('pair', all)[0]!.connectedAt).toBeLessThan(injectedAt);
+      expect(all.at(-1)!.connectedAt).toBeLessThan(injectedAt);
+      expect(delays(during('pair', trips(api, 'db', 'udp')))).toBe(2);
+      expect(effect).toMatch(/^\d+ packets were delayed$/);
+    });
+
+    test('a pair keeps its links to all others, and k6 reaches it', () => {
+      expect(delays(during('pair', trips('api', 'cache')))).toBe(0);
+      expect(delays(during('pair', trips('worker', 'db')))).toBe(0);
+      expect(ended.stdout).toMatch(/requests to .*: all served/);
+    });
+
+    test('a single service is slow for all others, on each of its networks, and only in the direction given', () => {
+      for (const from of [...REPLICAS, 'worker']) expect(delays(during('answers', trips(from, 'db')))).toBe(1);
+      expect(delays(during('answers', trips('api', 'cache')))).toBe(0);
+    });
+
+    test('a partition cuts only the replica that it names, and its connection goes on after the heal', () => {
+      const { injectedAt = 0, healedAt = 0, effect } = fault('cut');
+      const all = trips('api-replica-2', 'db');
+      expect(during('cut', all)).toEqual([]);
+      expect(during('cut', trips('api-replica-2', 'db', 'udp'))).toEqual([]);
+      expect(all.find(({ sentAt, ms }) => sentAt + ms > healedAt)!.connectedAt).toBeLessThan(injectedAt);
+      expect(delays(during('cut', trips('api', 'db')))).toBe(0);
+      expect(delays(during('cut', trips('api-replica-2', 'cache')))).toBe(0);
+      expect(effect).toMatch(/^\d+ packets were dropped$/);
+    });
+
+    test('a fault holds for a container that another fault has started again', () => {
+      const last = during('lasting', trips('api', 'db')).slice(-3);
+      expect(last[0]!.connectedAt).toBeGreaterThan(fault('db-dies').healedAt!);
+      expect(delays(last)).toBe(2);
+      expect(fault('lasting').effect).toContain('db started again');
+    });
+
+    test('a fault that no packet met makes the run inconclusive', () => {
+      const objections = record.faults.filter(({ noEffect, error }) => noEffect ?? error);
+      expect(objections).toMatchObject([{ name: 'idle', noEffect: expect.stringContaining('no packet met it') }]);
+      expect(ended.code).toBe(3);
+      expect(leftBy(ended.stderr)).toBe('');
+    });
+
+    test('Ctrl-C during a fault leaves no helper', async () => {
+      const interrupted = playground.start(...run);
+      await interrupted.says('pair: ', RUN_MS);
+      interrupted.signal('SIGINT');
+      expect((await interrupted.ended).code).toBe(130);
+      expect(leftBy(interrupted.said)).toBe('');
+      expect(playground.processes()).toEqual([]);
+    });
+  },
+);

@@ -1,0 +1,3 @@
+module gameday/link_helper
+
+go 1.21

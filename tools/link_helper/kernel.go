@@ -1,0 +1,165 @@
+// The helper's calls to Linux: the TUN device, its routes (see rtnetlink(7)), and the raw sockets by which packets leave.
+package main
+
+import (
+	"bytes"
+	"encoding/binary"
+	"net"
+	"net/netip"
+	"syscall"
+	"unsafe"
+)
+
+// These constants of Linux are missing in the package syscall.
+const (
+	iflaAfSpec      = 26
+	iflaInetConf    = 1
+	devconfRpFilter = 8
+	ipNodefrag      = 22
+)
+
+const deviceName = "gameday0"
+
+// The device holds this many packets until the helper reads them. The default of 500 would lose a part of each burst.
+const deviceQueueLength = 16384
+
+type device struct {
+	file, index int
+	buffer      [65536]byte
+}
+
+func openDevice() *device {
+	file, err := syscall.Open("/dev/net/tun", syscall.O_RDWR, 0)
+	must("open /dev/net/tun", err)
+	var request struct {
+		name  [syscall.IFNAMSIZ]byte
+		flags uint16
+		_     [22]byte
+	}
+	copy(request.name[:], deviceName)
+	request.flags = syscall.IFF_TUN | syscall.IFF_NO_PI
+	_, _, errno := syscall.Syscall(syscall.SYS_IOCTL, uintptr(file), syscall.TUNSETIFF, uintptr(unsafe.Pointer(&request)))
+	if errno != 0 {
+		must("create a TUN device", errno)
+	}
+	created, err := net.InterfaceByName(deviceName)
+	must("find the TUN device", err)
+	up := syscall.IfInfomsg{Index: int32(created.Index), Flags: syscall.IFF_UP, Change: syscall.IFF_UP}
+	must("start the TUN device", ask(syscall.RTM_SETLINK, 0, up, attribute(syscall.IFLA_TXQLEN, uint32(deviceQueueLength))))
+	return &device{file: file, index: created.Index}
+}
+
+// read waits for a packet of IPv4, and returns it with its destination. The kernel also sends packets of IPv6 into a new device.
+func (d *device) read() ([]byte, netip.Addr) {
+	for {
+		length, err := syscall.Read(d.file, d.buffer[:])
+		if err == syscall.EINTR {
+			continue
+		}
+		must("read a packet", err)
+		if version := d.buffer[0] >> 4; version == 4 {
+			return bytes.Clone(d.buffer[:length]), netip.AddrFrom4([4]byte(d.buffer[16:20]))
+		}
+	}
+}
+
+// divert leads the packets for an address into the device, unless the container is not on the network of that address.
+func (d *device) divert(address netip.Addr, by *exit) {
+	link, source := linkTo(address)
+	if link == nil {
+		return
+	}
+	must("bind a raw socket", syscall.BindToDevice(by.socket, link.Name))
+	// A strict filter of reverse paths would drop what arrives from the address, as its route no longer leads over this link.
+	loose := attribute(iflaAfSpec, attribute(syscall.AF_INET, attribute(iflaInetConf, attribute(devconfRpFilter, uint32(2)))))
+	must("loosen rp_filter", ask(syscall.RTM_SETLINK, 0, syscall.IfInfomsg{Index: int32(link.Index)}, loose))
+	size := attribute(syscall.RTA_METRICS, attribute(syscall.RTAX_MTU, uint32(min(link.MTU, 1500))))
+	from := attribute(syscall.RTA_PREFSRC, source.AsSlice())
+	must("add a route", ask(syscall.RTM_NEWROUTE, syscall.NLM_F_CREATE|syscall.NLM_F_REPLACE, d.route(address), from, size))
+}
+
+// restore removes the route to an address, if it has one.
+func (d *device) restore(address netip.Addr) {
+	if err := ask(syscall.RTM_DELROUTE, 0, d.route(address)); err != syscall.ESRCH {
+		must("remove a route", err)
+	}
+}
+
+func (d *device) route(address netip.Addr) []byte {
+	header := syscall.RtMsg{
+		Family:   syscall.AF_INET,
+		Dst_len:  uint8(address.BitLen()),
+		Table:    syscall.RT_TABLE_MAIN,
+		Protocol: syscall.RTPROT_STATIC,
+		Scope:    syscall.RT_SCOPE_LINK,
+		Type:     syscall.RTN_UNICAST,
+	}
+	return encode(header, attribute(syscall.RTA_DST, address.AsSlice()), attribute(syscall.RTA_OIF, uint32(d.index)))
+}
+
+// linkTo returns the interface on whose network the address lies, and the container's own address there.
+func linkTo(address netip.Addr) (*net.Interface, netip.Addr) {
+	links, err := net.Interfaces()
+	must("list the interfaces", err)
+	for index := range links {
+		addresses, err := links[index].Addrs()
+		must("list the addresses", err)
+		for _, each := range addresses {
+			if own, err := netip.ParsePrefix(each.String()); err == nil && own.Contains(address) {
+				return &links[index], own.Addr()
+			}
+		}
+	}
+	return nil, netip.Addr{}
+}
+
+// An exit is a raw socket. It is bound to the container's own interface, so its packets do not take the route into the device.
+type exit struct {
+	socket int
+	to     syscall.Sockaddr
+}
+
+func openExit(address netip.Addr) *exit {
+	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_RAW, syscall.IPPROTO_RAW)
+	must("open a raw socket", err)
+	must("keep fragments as they are", syscall.SetsockoptInt(socket, syscall.IPPROTO_IP, ipNodefrag, 1))
+	return &exit{socket, &syscall.SockaddrInet4{Addr: address.As4()}}
+}
+
+// send loses the packet if the link is gone, as the kernel would.
+func (e *exit) send(packet []byte) {
+	for syscall.Sendto(e.socket, packet, 0, e.to) == syscall.EINTR {
+	}
+}
+
+// ask sends a request of rtnetlink, and returns the kernel's answer.
+func ask(kind, flags uint16, parts ...any) error {
+	socket, err := syscall.Socket(syscall.AF_NETLINK, syscall.SOCK_RAW, syscall.NETLINK_ROUTE)
+	must("open a netlink socket", err)
+	defer syscall.Close(socket)
+	body := encode(parts...)
+	flags |= syscall.NLM_F_REQUEST | syscall.NLM_F_ACK
+	header := syscall.NlMsghdr{Len: uint32(syscall.NLMSG_HDRLEN + len(body)), Type: kind, Flags: flags}
+	must("ask the kernel", syscall.Sendto(socket, encode(header, body), 0, &syscall.SockaddrNetlink{Family: syscall.AF_NETLINK}))
+	answer := make([]byte, 4096)
+	_, err = syscall.Read(socket, answer)
+	must("read the kernel's answer", err)
+	if code := int32(binary.NativeEndian.Uint32(answer[syscall.NLMSG_HDRLEN:])); code != 0 {
+		return syscall.Errno(-code)
+	}
+	return nil
+}
+
+// attribute encodes an attribute of netlink. All values here are multiples of four bytes long, so none needs padding.
+func attribute(kind uint16, value any) []byte {
+	body := encode(value)
+	return encode(syscall.RtAttr{Len: uint16(syscall.SizeofRtAttr + len(body)), Type: kind}, body)
+}
+
+func encode(parts ...any) []byte {
+	var buffer bytes.Buffer
+	for _, part := range parts {
+		must("encode a request", binary.Write(&buffer, binary.NativeEndian, part))
+	}
+	return buffer.Bytes()
+}

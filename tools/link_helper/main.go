@@ -1,0 +1,151 @@
+// The link helper runs in the network namespace of a container, and drops or delays the packets that the container sends to
+// given addresses of IPv4. A route leads those packets into a TUN device, so it needs no netem, and it strikes open connections.
+//
+// Each line on stdin is a JSON list of the rules that hold from now on. Once they hold, a line on stdout says how many packets
+// each rule has met so far. The helper ends with its stdin, and the kernel then removes the device and its routes.
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"math/rand"
+	"net/netip"
+	"os"
+	"sync"
+	"time"
+)
+
+// A queue holds at most this many packets, about 100 MB. Further ones are lost, as in a router.
+const packetsMax = 65536
+
+type rule struct {
+	Name     string
+	To       []netip.Addr
+	Drops    bool
+	DelayMs  float64
+	JitterMs float64
+}
+
+type heldPacket struct {
+	bytes []byte
+	due   time.Time
+}
+
+// A peer is an address that a rule names, or has named.
+type peer struct {
+	rules []rule
+	exit  *exit
+	queue chan heldPacket
+	// Closing this channel releases the packets that are held.
+	released chan struct{}
+}
+
+type helper struct {
+	device *device
+	lock   sync.Mutex
+	peers  map[netip.Addr]*peer
+	met    map[string]int
+}
+
+func main() {
+	h := &helper{device: openDevice(), peers: map[netip.Addr]*peer{}, met: map[string]int{}}
+	go h.receive()
+	input := json.NewDecoder(os.Stdin)
+	for {
+		var rules []rule
+		err := input.Decode(&rules)
+		if err == io.EOF {
+			return
+		}
+		must("read the rules", err)
+		h.apply(rules)
+	}
+}
+
+func must(action string, err error) {
+	if err != nil {
+		fmt.Fprintf(os.Stderr, "cannot %s: %v\n", action, err)
+		os.Exit(1)
+	}
+}
+
+// apply replaces the rules, and answers with the counts.
+func (h *helper) apply(rules []rule) {
+	h.lock.Lock()
+	defer h.lock.Unlock()
+	wanted := map[netip.Addr][]rule{}
+	for _, each := range rules {
+		for _, address := range each.To {
+			wanted[address] = append(wanted[address], each)
+		}
+	}
+	for address, known := range h.peers {
+		if known.rules != nil && wanted[address] == nil {
+			known.rules = nil
+			close(known.released)
+			known.released = make(chan struct{})
+			h.device.restore(address)
+		}
+	}
+	for address, own := range wanted {
+		if h.peers[address] == nil {
+			added := &peer{exit: openExit(address), queue: make(chan heldPacket, packetsMax), released: make(chan struct{})}
+			h.peers[address] = added
+			go h.forward(added)
+		}
+		h.peers[address].rules = own
+		h.device.divert(address, h.peers[address].exit)
+	}
+	must("answer", json.NewEncoder(os.Stdout).Encode(h.met))
+}
+
+// receive drops or queues each packet that a route has led into the device.
+func (h *helper) receive() {
+	for {
+		bytes, address := h.device.read()
+		h.lock.Lock()
+		if to := h.peers[address]; to != nil {
+			if delay, passes := h.treat(to.rules); passes {
+				select {
+				case to.queue <- heldPacket{bytes, time.Now().Add(delay)}:
+				default:
+				}
+			}
+		}
+		h.lock.Unlock()
+	}
+}
+
+// treat counts a packet. The first rule that drops it hides it from all others, and delays add up.
+func (h *helper) treat(rules []rule) (delay time.Duration, passes bool) {
+	for _, each := range rules {
+		if each.Drops {
+			h.met[each.Name]++
+			return 0, false
+		}
+	}
+	for _, each := range rules {
+		h.met[each.Name]++
+		delay += time.Duration((each.DelayMs + each.JitterMs*(2*rand.Float64()-1)) * float64(time.Millisecond))
+	}
+	return delay, true
+}
+
+// forward sends a peer's packets when they are due. It keeps their order, because TCP takes a change of order for a loss.
+func (h *helper) forward(to *peer) {
+	for packet := range to.queue {
+		h.lock.Lock()
+		isStruck, released := to.rules != nil, to.released
+		h.lock.Unlock()
+		if wait := time.Until(packet.due); isStruck && wait > 0 {
+			timer := time.NewTimer(wait)
+			select {
+			case <-timer.C:
+			case <-released:
+				timer.Stop()
+			}
+		}
+		to.exit.send(packet.bytes)
+	}
+}

@@ -1,0 +1,56 @@
+/** Builds the program in `tools/link_helper/`, which runs next to containers, once for each version of its source. */
+import { createHash } from 'node:crypto';
+import { mkdir, readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { messageOf } from '../../basics/message_of.ts';
+import { Builds } from '../build.ts';
+import { findOnPath } from '../locate.ts';
+import { fromConda } from './conda.ts';
+import { ProgramCache } from './program_cache.ts';
+import { type InstallContext, type Program, Unobtainable } from './types.ts';
+
+export const LINK_HELPER = 'link-helper';
+
+const SOURCE = join(import.meta.dirname, '../link_helper');
+/** The package of conda-forge that has Go without a C compiler. */
+const CONDA_GO = { from: 'conda', name: 'go-nocgo', version: '1' } as const;
+
+/** @param architecture that of the Linux on which Docker runs containers, as Go and Docker name it: `amd64`, `arm64` */
+export async function buildLinkHelper(architecture: string, context: InstallContext): Promise<Program> {
+  const files = (await readdir(SOURCE)).sort();
+  const texts = await Promise.all(files.map((file) => readFile(join(SOURCE, file), 'utf8')));
+  const version = createHash('sha256').update(texts.join('')).digest('hex').slice(0, 8);
+  const key = `${LINK_HELPER}+${version}+${architecture}`;
+  const cache = new ProgramCache('go', context);
+  const kept = await cache.find(key);
+  if (kept !== undefined) return kept;
+  const go = await obtainGo(context);
+  return cache.add(key, async (folder) => {
+    const { surroundings, signal, onStep } = context;
+    const environment = { ...surroundings.environment, GOOS: 'linux', GOARCH: architecture };
+    const output = join(folder, LINK_HELPER);
+    await mkdir(folder);
+    await new Builds()
+      .compile(
+        go,
+        { folder: SOURCE, packages: ['.'], output, tags: [], ldflags: '-s -w' },
+        { surroundings: { ...surroundings, environment }, signal, onStep: (detail) => onStep('building', detail) },
+      )
+      .catch((error: unknown) => {
+        throw new Unobtainable(messageOf(error), 'put Go 1.21 or later first on the PATH (https://go.dev/dl)');
+      });
+    return { name: LINK_HELPER, version, source: 'go', folder };
+  });
+}
+
+/** Returns the Go on the PATH, or else that of conda-forge. The helper needs only Go's standard library. */
+async function obtainGo(context: InstallContext): Promise<string> {
+  const installed = await findOnPath('go', context.surroundings);
+  if (installed !== undefined) return installed;
+  const { folder } = await fromConda(CONDA_GO, context).catch((error: unknown) => {
+    if (!(error instanceof Unobtainable)) throw error;
+    const reason = `there is no go on the PATH, and none came from conda-forge: ${error.message}`;
+    throw new Unobtainable(reason, 'install Go (https://go.dev/dl)');
+  });
+  return join(folder, 'go');
+}
