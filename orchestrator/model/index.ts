@@ -28,6 +28,7 @@ export type {
   OwnCheckersSource,
   StateComparison,
 } from './checkers.ts';
+export { CALM_MS, type ClientsRecord, type Served, sawText, shareText } from './clients.ts';
 export {
   type ContainerName,
   type Containers,

@@ -4,6 +4,7 @@ import type { SystemManifest } from '../../api/system.ts';
 import type { Program } from '../../tools/programs/types.ts';
 import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
+import type { ClientsRecord } from './clients.ts';
 import type { ErrorRecord } from './error.ts';
 import type { Finding } from './evidence.ts';
 import type { ExitRecord } from './exits.ts';
@@ -209,6 +210,8 @@ export interface RunRecord {
   readonly casualties?: readonly string[];
   /** Only with `judge: safety`: set if all nodes were ready in the end, but none served a client. */
   readonly servesNobody?: true;
+  /** Only with `judge: recovery`: what the clients saw of the fault. Absent if the load ended before the heal. */
+  readonly clients?: ClientsRecord;
   /** The checkers' results; absent if the checkers did not run. */
   readonly checkers?: CheckersRecord & {
     /** Why a checker has no result, by its name. */

@@ -39,8 +39,13 @@ export interface Scenario {
   readonly faults: readonly FaultPlan[];
   /** The services, nodes and sidecars that may end without a fault. */
   readonly mayExit?: readonly string[];
-  /** With `safety`, only the checkers decide: neither objectives, nor k6's thresholds, nor other alerts. */
-  readonly judge?: 'safety';
+  /**
+   * With `safety`, only the checkers decide: neither objectives, nor k6's thresholds, nor other alerts. With `recovery`,
+   * k6's thresholds are off, the clients have to be served as before the fault, and the load ends when they are.
+   */
+  readonly judge?: 'safety' | 'recovery';
+  /** Set if a run with `judge: recovery` may pass although the clients did not notice the fault. */
+  readonly mayGoUnnoticed?: true;
   /** The criteria from the file, followed by the default criteria for all other alerts. */
   readonly criteria: readonly Criterion[];
   /** The expectation for alerts without their own criterion; absent if they are not judged. */

@@ -24,6 +24,7 @@ import { allowedExits } from './check_services.ts';
 import type { Path } from './document.ts';
 import { FAULT_OBJECTIVE_CHECKS } from './fault_objectives.ts';
 import { scriptFolder } from './folders.ts';
+import { recoveryProblems } from './recovery.ts';
 import { safetyProblems } from './safety.ts';
 import { loopOperationsMax, workloadProblems } from './workload.ts';
 
@@ -47,6 +48,7 @@ export function checkScenario(input: CheckInput): Problem[] {
     allowedExits,
     overlay,
     safetyProblems,
+    recoveryProblems,
     ...CRITERION_CHECKS,
   ];
   return checks.flatMap((check) => [...check(input)]);

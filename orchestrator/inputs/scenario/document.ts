@@ -43,7 +43,8 @@ export interface ScenarioSource {
   readonly objectives?: Readonly<Record<string, string>>;
   readonly faults?: readonly FaultSource[];
   readonly may_exit?: readonly string[];
-  readonly judge?: 'safety';
+  readonly judge?: 'safety' | 'recovery';
+  readonly may_go_unnoticed?: boolean;
   /** Absent only in version 2. */
   readonly criteria?: readonly CriterionSource[];
   readonly ci?: OverlaySource;

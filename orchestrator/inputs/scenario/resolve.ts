@@ -85,9 +85,9 @@ export function resolveScenario(
     objectives: objectives(source),
     faults: onLoadClock(faults, load.durationMs),
     ...(source.may_exit && { mayExit: source.may_exit }),
-    ...(source.judge === undefined
-      ? readCriteria(source)
-      : { judge: source.judge, ...forSafety(readCriteria(source)) }),
+    ...(source.judge && { judge: source.judge }),
+    ...(source.judge === 'safety' ? forSafety(readCriteria(source)) : readCriteria(source)),
+    ...(source.may_go_unnoticed && { mayGoUnnoticed: true }),
     // The settle time is not scaled: it covers the last scrape and the checkers, which do not get faster.
     settleMs: duration(overlay.settle ?? source.settle),
     overlay: options.ci && source.ci !== undefined ? 'ci' : 'none',

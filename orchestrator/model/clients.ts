@@ -1,0 +1,48 @@
+/** What the clients saw of the fault of a scenario with `judge: recovery`. */
+import { formatDuration } from './duration.ts';
+import type { EpochMs } from './verdict.ts';
+
+/** The clients are back when they have been served as before the fault for this long. */
+export const CALM_MS = 4000;
+
+export interface Served {
+  readonly requests: number;
+  readonly failed: number;
+  /** The requests that got no answer before the load ended. They are among the failed ones. */
+  readonly unanswered: number;
+  /** The 95th percentile of the time to an answer; absent without one. */
+  readonly p95Ms?: number;
+  readonly checks: number;
+  readonly failedChecks: number;
+}
+
+export interface ClientsRecord {
+  readonly before: Served;
+  /** From a second after the injection, when the fault is surely in force, until the heal. */
+  readonly during: Served;
+  /** Why the time before the fault is nothing to compare with; absent if it is. */
+  readonly noBaseline?: string;
+  /** Whether more requests or checks failed than before the fault, or requests took longer. */
+  readonly isNoticed: boolean;
+  /** The time from which the clients were served as before; absent if they never were. */
+  readonly backAt?: EpochMs;
+  /** Without `backAt`: what was still wrong at the end. */
+  readonly stillWrong?: { readonly kind: 'failing' | 'slow' | 'hanging'; readonly text: string };
+}
+
+/** Formats a share as whole percent. Only none is 0 %, and only all is 100 %. */
+export function shareText(some: number, all: number): string {
+  const rounded = some === 0 || some === all ? (100 * some) / all : Math.min(99, Math.max(1, (100 * some) / all));
+  return `${Math.round(rounded) || 0} %`;
+}
+
+/** Says the worst that the clients saw during the fault, as a clause: `61 % of the requests failed`. */
+export function sawText({ before, during }: ClientsRecord): string {
+  const { requests, failed, unanswered, checks, failedChecks, p95Ms } = during;
+  if (failed * before.requests > before.failed * requests)
+    return `${shareText(failed, requests)} of the requests ${unanswered === failed ? 'got no answer' : 'failed'}`;
+  if (failedChecks * before.checks > before.failedChecks * checks)
+    return `${shareText(failedChecks, checks)} of the checks failed`;
+  if (p95Ms === undefined || before.p95Ms === undefined) return 'no request ended';
+  return `the p95 of the requests went from ${formatDuration(before.p95Ms)} to ${formatDuration(p95Ms)}`;
+}
