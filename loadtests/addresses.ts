@@ -63,6 +63,11 @@ calls.batch = (requests) => {
   return batch(Object.fromEntries(named));
 };
 
+/** Leaves k6's option `hosts` out of the tags. A run that sets the option knows itself where each address leads. */
+export function tagAsWritten(): void {
+  hosts = {};
+}
+
 /** A script that chooses its system tags keeps those that say whether a request was served. */
 export function keepOutcomeTags(options: Options | undefined): void {
   if (!options?.systemTags) return;

@@ -27,10 +27,12 @@ export { dashboardLink } from './grafana/server.ts';
 export { type GrafanaSetup, startGrafana } from './grafana/start.ts';
 export { httpAnswer, isSuccess } from './http_answer.ts';
 export {
+  type AddressVariable,
   addressValues,
   addressVariables,
   addressVariablesIn,
   isAddressName,
+  variablesIn,
   writtenAddresses,
 } from './k6/address_variables.ts';
 export { entryFor, type ScriptChanges } from './k6/entry.ts';
@@ -39,7 +41,7 @@ export { filesOf, sourcesOf, unresolvedImports } from './k6/imports.ts';
 export { K6, type K6Options, type LoadProgress } from './k6/k6.ts';
 export { ignoredOptions } from './k6/k6_environment.ts';
 export { readJsonLog } from './k6/log.ts';
-export { blockingOptions, hostOf, namedHosts } from './k6/named_hosts.ts';
+export { blockingOptions, hostOf, namedAddresses, namedHosts, variableAddress } from './k6/named_hosts.ts';
 export { pidsExceptK6, splitCores } from './k6/own_core.ts';
 export { fittedLoad, inspect, STAND_IN } from './k6/own_load.ts';
 export { answerReading, type ReadingAnswer, type ReadingRequest } from './k6/reading.ts';

@@ -30,7 +30,6 @@ export type {
   Cluster,
   ClusterNode,
   ClusterOptions,
-  Front,
   NodeNetwork,
   NodeState,
   ReadyOptions,
@@ -61,6 +60,7 @@ export type { Fault, Faults, Finding, Heal, Strike } from './faults/types.ts';
 export { Journal } from './journal.ts';
 export { liveSource, runLive } from './live_run.ts';
 export { addressing } from './load/addressing.ts';
+export type { Front, Reception, Step } from './load/front.ts';
 export { traceShare } from './load/trace_share.ts';
 export { examineMachine, type MachineFinding } from './machine/doctor.ts';
 export { watchBusyShare } from './machine/processors.ts';

@@ -25,6 +25,7 @@ import { releaseOf } from './cluster/releases.ts';
 import { Experiment, runEveryStep, type Watcher } from './experiment.ts';
 import { systemClock } from './faults/clock.ts';
 import type { Journal } from './journal.ts';
+import { measureIntakes } from './load/intake.ts';
 import { MachineWatch } from './machine/machine_watch.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
@@ -248,6 +249,7 @@ class LiveRun {
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
     else await this.#noteSlowPages(times);
+    await this.#noteIntakes();
     if (this.#rehearsal) this.#journal.update({ paging: await this.#rehearsal.finish() });
     broken.push(...experiment.clockProblems());
     this.#journal.update({ inconclusive: [...this.#journal.record.inconclusive, ...broken] });
@@ -261,6 +263,14 @@ class LiveRun {
     const system = { name: manifest.name, jobs, sources: this.#ownRules, mappings: seriesRules(manifest) };
     const changes = await findChanges(system, this.#prometheus!.api, { from: startedAt, to: Date.now() }, !!this.#copy);
     if (changes.length > 0) this.#journal.update({ changes });
+  }
+
+  async #noteIntakes(): Promise<void> {
+    const { record } = this.#journal;
+    const reception = this.experiment.cluster.front?.reception;
+    if (reception === undefined) return;
+    const intakes = await measureIntakes(reception, record, this.#prometheus!.api);
+    this.#journal.update({ routes: { ...record.routes!, intakes } });
   }
 
   async #noteSlowPages(times: ScrapeTimes): Promise<void> {

@@ -3,27 +3,21 @@
 import type { SystemMetrics } from '../../../api/system.ts';
 import {
   type Endpoint,
-  endpointAt,
-  HOST_NAMES,
   healthRequest,
-  hostNamesOf,
   type Layout,
-  publishedAs,
   type ReplicaPort,
   replicaPorts,
-  runsK6,
   tcpPorts,
 } from '../../inputs/index.ts';
 import { scrapeTimes } from '../../model/index.ts';
-import { isAddressName } from '../../programs/index.ts';
-import type { Front, TargetGroup } from '../../run/index.ts';
+import type { TargetGroup } from '../../run/index.ts';
 import type { Publication } from './own_copy.ts';
 
-/** The host names that k6 accepts in its option `hosts`. */
-const K6_HOST = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i;
-
-/** Lists each port that the run or the script may use, without duplicates. */
-export function portsToPublish(layout: Layout): ReplicaPort[] {
+/**
+ * Lists each port that the run or the script may use, without duplicates.
+ * @param called the ports that the script names
+ */
+export function portsToPublish(layout: Layout, called: readonly Endpoint[] = []): ReplicaPort[] {
   const { project, started, nodes, entry, scrapes } = layout;
   const entries = replicaPorts(project, entry);
   const ofHealth = [...nodes, ...entries].flatMap((node) => {
@@ -31,36 +25,16 @@ export function portsToPublish(layout: Layout): ReplicaPort[] {
     return request === undefined ? [] : [{ ...node, port: request.port }];
   });
   const ofFile = started.flatMap((service) =>
-    tcpPorts(project.services[service]!).map(({ target }) => ({ service, port: target, replica: 0 })),
+    tcpPorts(project.services[service]!).map(({ target }) => ({ service, port: target })),
   );
-  const ofScript = Object.values(scriptVariables(layout)).flatMap((value) => {
-    const endpoint = value.includes('://') ? endpointAt(project, value) : undefined;
-    return endpoint === undefined ? [] : [{ ...endpoint, replica: 0 }];
-  });
-  const all = [...nodes, ...entries, ...scrapes, ...ofHealth, ...ofFile, ...ofScript];
+  const ofScript = called.filter(({ service }) => started.includes(service));
+  const ofClients = [...ofFile, ...ofScript].flatMap((endpoint) => replicaPorts(project, endpoint));
+  const all = [...nodes, ...entries, ...scrapes, ...ofHealth, ...ofClients];
   return [
     ...new Map(
       all.map(({ service, replica, port }) => [`${service} ${replica} ${port}`, { service, replica, port }]),
     ).values(),
   ];
-}
-
-/**
- * The variables that the project's own k6 service gives its script. An address is kept only if it leads to a service
- * other than the entry, because the run decides where the load goes.
- */
-export function scriptVariables({ project, started, entry }: Layout): Record<string, string> {
-  const loaders = Object.entries(project.services).filter(([name, service]) => runsK6(name, service));
-  const variables = Object.entries(loaders.length === 1 ? (loaders[0]![1].environment ?? {}) : {});
-  const isKept = (name: string, value: string) => {
-    if (name.startsWith('K6_')) return false;
-    if (!value.includes('://')) return value.startsWith('/') || !(isAddressName(name) || name.endsWith('PORT'));
-    const service = endpointAt(project, value)?.service ?? '';
-    return started.includes(service) && service !== entry.service;
-  };
-  return Object.fromEntries(
-    variables.flatMap(([name, value]) => (value && isKept(name, value) ? [[name, value.replaceAll('$$', '$')]] : [])),
-  );
 }
 
 export class Addresses {
@@ -88,20 +62,6 @@ export class Addresses {
     return Object.fromEntries(others.map((each) => [String(each.port), each.published]));
   }
 
-  front(): Front {
-    const { project, entry, started } = this.#layout;
-    const urls = replicaPorts(project, entry).map((place) => `http://${this.of(place)}${entry.path}`);
-    // If the run leaves a proxy out, the script must not reach the user's own proxy at those ports.
-    const leftOut = Object.entries(project.services)
-      .flatMap(([service, described]) => tcpPorts(described).map(({ target }) => ({ service, port: target })))
-      .filter(({ service }) => !started.includes(service))
-      .flatMap((endpoint) => this.#usualAddresses(endpoint))
-      .map((address) => [address, this.of({ ...entry, replica: 0 })]);
-    const first = this.#publications.filter(({ replica }) => replica === 0);
-    const hosts = first.flatMap((place) => this.#usualAddresses(place).map((address) => [address, this.of(place)]));
-    return { urls, hosts: Object.fromEntries([...leftOut, ...hosts]) };
-  }
-
   scrapeTargets(metrics: SystemMetrics | undefined): TargetGroup[] {
     const { intervalMs, timeoutMs } = scrapeTimes(metrics);
     return this.#layout.scrapes.map((scrape) => {
@@ -119,18 +79,5 @@ export class Addresses {
         },
       };
     });
-  }
-
-  /** The addresses at which a script would reach this port in the user's own project. */
-  #usualAddresses({ service, port }: Endpoint): string[] {
-    const { project } = this.#layout;
-    const published = tcpPorts(project.services[service]!).flatMap((each) =>
-      each.target === port ? publishedAs(each) : [],
-    );
-    const names = hostNamesOf(project, service).filter((name) => K6_HOST.test(name));
-    return [
-      ...published.flatMap((number) => HOST_NAMES.map((host) => `${host}:${number}`)),
-      ...names.map((name) => `${name}:${port}`),
-    ];
   }
 }

@@ -16,14 +16,16 @@ import type { WithContainers } from '../../model/index.ts';
 import { reservePorts } from '../../programs/index.ts';
 import type { Cluster, ClusterDriver, ClusterOptions, RunContext } from '../../run/index.ts';
 import { hookDriver } from '../elsewhere/source.ts';
-import { Addresses, portsToPublish, scriptVariables } from './addresses.ts';
+import { Addresses, portsToPublish } from './addresses.ts';
 import { containerCluster } from './container_cluster.ts';
 import { assertLocalDocker } from './engine.ts';
+import { callsOf, openFront, readScript } from './front.ts';
 import { OwnMounts } from './mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
 import { answers, expectationsOf, type Needed, succeeds, untilContainersReady } from './readiness.ts';
 import { claimCopy, removeCopy } from './removal.ts';
 import { type ContainerState, RunningCopy } from './running_copy.ts';
+import { scriptVariables } from './script_address.ts';
 import { withSecret } from './secret.ts';
 
 /** Images start their databases and run their migrations, and a health check may first run after 30 s. */
@@ -78,7 +80,9 @@ async function startCopy(
   run: RunContext,
 ): Promise<Cluster> {
   const say = (text: string) => run.options.emit({ type: 'backend', label: 'compose', text });
-  const wanted = portsToPublish(layout);
+  const script = await readScript(layout, run);
+  const called = callsOf(layout, script).map(({ place }) => place);
+  const wanted = portsToPublish(layout, called);
   const reservation = await reservePorts(wanted.length);
   const publications = wanted.map((each, index) => ({ ...each, published: reservation.ports[index]! }));
   const place = claimCopy(run.journal.directory.path);
@@ -105,7 +109,8 @@ async function startCopy(
     await reservation.release();
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
     const cluster = await readyCluster(layout, copy, new Addresses(layout, publications), options, run);
-    return { ...cluster, stop: (graceMs) => cluster.stop(graceMs).finally(remove) };
+    const front = await openFront(layout, script, publications, copy, run);
+    return { ...cluster, front, stop: (graceMs) => cluster.stop(graceMs).finally(remove) };
   } catch (error) {
     await reservation.release();
     await remove();
@@ -149,7 +154,7 @@ async function readyCluster(
     proxies.map((place) => `http://${addresses.of(place)}`),
   );
   const cluster = await containerCluster({ layout, copy, targets, needed }, options, run);
-  return { ...cluster, front: addresses.front(), scrapeTargets: addresses.scrapeTargets(manifest.metrics) };
+  return { ...cluster, scrapeTargets: addresses.scrapeTargets(manifest.metrics) };
 }
 
 /** Probes the manifest's path, or else the health check's URL, or else the metrics. The node may count other requests as errors. */

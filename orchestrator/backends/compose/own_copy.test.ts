@@ -5,7 +5,7 @@ import { afterAll, expect, test } from '@jest/globals';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
 import { readScrapeJobs } from '../../inputs/compose/scrape_jobs.ts';
-import { Addresses, portsToPublish, scriptVariables } from './addresses.ts';
+import { Addresses, portsToPublish } from './addresses.ts';
 import { OwnMounts } from './mounts.ts';
 import { ownCopy } from './own_copy.ts';
 import { claimCopy, copyLeftBy } from './removal.ts';
@@ -58,16 +58,6 @@ const services = {
     volumes: [{ type: 'bind', source: '/var/run/docker.sock', target: '/var/run/docker.sock' }],
   },
   tests: { image: 'cypress', profiles: ['test'] },
-  load: {
-    image: 'grafana/k6',
-    environment: {
-      BASE_URL: 'https://staging',
-      API_URL: 'staging',
-      JOBS_URL: 'http://worker:81',
-      USERS: '5',
-      K6_OUT: 'x',
-    },
-  },
 };
 const project = {
   name: 'shop',
@@ -123,14 +113,6 @@ test('targets get the labels of prometheus.yml, and nodes their numbers', () => 
     { targets: ['127.0.0.1:29101'], labels: { job: 'shop', instance: 'shop-api-2:9100', node: '1' } },
     { targets: ['127.0.0.1:25432'], labels: { job: 'db', tier: 'data', node: '', __metrics_path__: '/metrics' } },
   ]);
-});
-
-test("the addresses of the user's project lead into the copy", () => {
-  expect(addresses.front()).toMatchObject({
-    urls: ['http://127.0.0.1:23000', 'http://127.0.0.1:23001'],
-    hosts: { 'localhost:5432': '127.0.0.1:25432', 'localhost:80': '127.0.0.1:23000', 'worker:81': '127.0.0.1:20081' },
-  });
-  expect(scriptVariables(layout)).toEqual({ JOBS_URL: 'http://worker:81', USERS: '5' });
 });
 
 test.each<[string[], object, string]>([

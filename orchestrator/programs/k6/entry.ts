@@ -20,7 +20,7 @@ const DEFAULT_EXPORT = "export default typeof script.default === 'object' ? scri
 export interface ScriptChanges {
   /** Whether each virtual user gets one of the addresses in `GAMEDAY_ADDRESSES`. */
   readonly isSpread?: boolean;
-  /** Additions to k6's option `hosts`. */
+  /** Additions to k6's option `hosts`. The requests are then counted under the addresses that the script wrote. */
   readonly hosts?: Readonly<Record<string, string>> | undefined;
   /** Hosts to which k6 refuses to connect. */
   readonly blocked?: readonly string[];
@@ -47,11 +47,11 @@ export function entryFor(
   const spreader = changes.isSpread ? `import ${importSpecifier(join(own, 'spread.ts'))};\n` : '';
   const tagger = importSpecifier(join(own, 'addresses.ts'));
   const itself = importSpecifier(script);
-  return `${spreader}import { keepOutcomeTags } from ${tagger};
+  return `${spreader}import { keepOutcomeTags, tagAsWritten } from ${tagger};
 import * as script from ${itself};
 
 keepOutcomeTags(script.options);
-${changedOptions(changes)}
+${changes.hosts ? 'tagAsWritten();\n' : ''}${changedOptions(changes)}
 export * from ${itself};
 ${DEFAULT_EXPORT}
 

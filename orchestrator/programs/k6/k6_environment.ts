@@ -48,7 +48,7 @@ function proxyBypass(
   shell: NodeJS.ProcessEnv,
   { GAMEDAY_LOAD = '{}', GAMEDAY_DIRECT_HOSTS }: Readonly<Record<string, string>>,
 ): Record<string, string> {
-  if (shell.NODE_USE_ENV_PROXY) return {};
+  if (shell.NODE_USE_ENV_PROXY) return GAMEDAY_DIRECT_HOSTS ? { NO_PROXY: GAMEDAY_DIRECT_HOSTS } : {};
   const { targets = [] } = JSON.parse(GAMEDAY_LOAD) as Partial<LoadInput>;
   const hosts = targets.map((url) => new URL(url).hostname.replace(/^\[|\]$/g, ''));
   return { NO_PROXY: [...new Set(hosts), ...(GAMEDAY_DIRECT_HOSTS?.split(',') ?? [])].join(',') };

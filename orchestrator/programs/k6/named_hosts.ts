@@ -1,11 +1,14 @@
 /** Finds the hosts that a script names, in its text or through its variables, so that a run can keep its load from them. */
 
-import { isIPv4 } from 'node:net';
+import { isIP, isIPv4 } from 'node:net';
 import { isAddressName, variablesIn } from './address_variables.ts';
 
 /** Matches a URL that is no import, or a text such as `'orders.example.org:443'`, and captures the host. */
 const WRITTEN =
   /(?<!\b(?:from|import|require\()\s*['"])\b(?:https?|wss?):\/\/(?:[^\s/@'"`]*@)?([\w.-]+)|['"`]([\w-]+(?:\.[\w-]+)+):\d+['"`]/g;
+/** Matches the scheme, host and port of a URL that is no import, or captures a text such as `'orders:50051'`. */
+const ORIGIN =
+  /(?<!\b(?:from|import|require\()\s*['"])\b(?:https?|wss?):\/\/(?:[^\s/@'"`]*@)?(?:[\w.-]+|\[[\da-f:]+\])(?::\d+|(?![\w.:-]))|['"`]([\w.-]+:\d+)['"`]/g;
 /** The names that k6 accepts in its options. */
 const HOST = /^(?!-)[a-z0-9-]+(?<!-)(\.(?!-)[a-z0-9-]+(?<!-))*$/;
 const THIS_MACHINE = /^(localhost|.+\.localhost|127\.0\.0\.1|0\.0\.0\.0)$/;
@@ -34,11 +37,34 @@ export function namedHosts(source: string, given: Readonly<Record<string, string
   return [...new Set(hosts)].filter((host) => !THIS_MACHINE.test(host) && !LOGIN.test(host) && !logins.includes(host));
 }
 
+/** Returns the addresses that the script names: those of its variables first, and then the origins in its text. */
+export function namedAddresses(source: string, given: Readonly<Record<string, string | undefined>>): string[] {
+  const read = [...variablesIn(source)];
+  const values = Object.fromEntries(read.map(([name, fallback = '']) => [name, given[name] || fallback]));
+  const ofVariables = read.flatMap(([name]) => variableAddress(source, name, values) ?? []);
+  return [...ofVariables, ...[...source.matchAll(ORIGIN)].map(([url, bare]) => bare ?? url)];
+}
+
+/** Returns the URL in a variable. A host name alone gets the scheme and the port that the script puts around it. */
+export function variableAddress(
+  source: string,
+  name: string,
+  values: Readonly<Record<string, string>>,
+): string | undefined {
+  const value = values[name] ?? '';
+  if (value.includes('://')) return value;
+  const hasPort = /^[^/\s]+:\d+(\/|$)/.test(value);
+  if (!hasPort && !(isAddressName(name) && /^\w/.test(value))) return undefined;
+  const scheme = /\b(https|wss):\/\/(\$\{|['"])/.test(source) ? 'https' : 'http';
+  const port = values[name.replace(/[A-Z]+$/, 'PORT')] || values.PORT || /\}:(\d+)/.exec(source)?.[1];
+  return `${scheme}://${value}${hasPort || !/^\d+$/.test(port ?? '') ? '' : `:${port}`}`;
+}
+
 /** Returns the source of the options with which k6 refuses these hosts, in addition to those that the module `script` refuses. */
 export function blockingOptions(hosts: readonly string[] = []): string[] {
   const added = (option: string, values: readonly string[]) =>
     values.length === 0 ? [] : [`${option}: [...(script.options?.${option} ?? []), ...${JSON.stringify(values)}]`];
-  const names = hosts.filter((host) => !isIPv4(host));
-  const ranges = hosts.filter((host) => isIPv4(host)).map((address) => `${address}/32`);
+  const names = hosts.filter((host) => !isIP(host));
+  const ranges = hosts.filter(isIP).map((address) => `${address}/${isIPv4(address) ? 32 : 128}`);
   return [...added('blockHostnames', names), ...added('blacklistIPs', ranges)];
 }

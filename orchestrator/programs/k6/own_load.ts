@@ -23,6 +23,7 @@ export interface Inspection {
   readonly scenarios: Readonly<Record<string, Executor>>;
   /** The longest that k6 lets the load last. */
   readonly totalDuration: string;
+  readonly hosts?: Readonly<Record<string, string>>;
   /** Whether these executors must be passed to k6, because it would otherwise run different ones. */
   readonly isOverridden?: boolean;
 }

@@ -4,6 +4,7 @@ import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } f
 import type { DialledLink, ExitRecord, GamedayError } from '../../model/index.ts';
 import type { Disk, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
 import type { Bridge } from '../bridge/bridge.ts';
+import type { Front } from '../load/front.ts';
 import type { TargetGroup } from '../prometheus/files.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
@@ -78,13 +79,6 @@ export interface ClusterNode {
   rejoin?(): Promise<void>;
   /** Replaces the node's active faults, and returns the set that the node then reports. */
   applyFaults(set: NodeFaultSet): Promise<NodeFaultSet>;
-}
-
-export interface Front {
-  /** The base URLs for the script's variable, such as that of a proxy before the nodes. */
-  readonly urls: readonly string[];
-  /** Maps addresses that may be written in the script to the cluster's own: `{ 'localhost:8080': '127.0.0.1:20480' }`. */
-  readonly hosts: Readonly<Record<string, string>>;
 }
 
 export interface Cluster {

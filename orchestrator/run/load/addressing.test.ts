@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import type { RunRecord } from '../../model/record.ts';
+import { LOCAL_DOMAINS } from '../../model/routes.ts';
 import { k6Environment } from '../../programs/k6/k6_environment.ts';
 import { addressing } from './addressing.ts';
 
@@ -20,10 +21,17 @@ test('the virtual users are spread over the nodes', () => {
   });
 });
 
+const front = {
+  values: [{ BASE_URL: 'http://localhost' }],
+  hosts: { 'api:80': '127.0.0.1:3' },
+  named: [],
+  refused: [],
+  warnings: [],
+};
+
 test('a proxy before the nodes gets all of them', () => {
-  const front = { urls: ['http://127.0.0.1:3'], hosts: { 'localhost:80': '127.0.0.1:3' } };
   expect(addressing(script, {}, {}, { targets, front }, {})).toMatchObject({
-    environment: { BASE_URL: 'http://127.0.0.1:3' },
+    environment: { BASE_URL: 'http://localhost' },
     changes: { isSpread: false, hosts: front.hosts },
   });
 });
@@ -76,7 +84,6 @@ test.each<[string, string[]]>([
 ])('beside its address, %s has the blocked hosts %j', (source, hosts) => {
   const other = scriptWith(`__ENV.BASE_URL || 'https://staging.test'; ${source}`);
   const manifest = { environment: { MINE: 'https://allowed.test' } };
-  const front = { urls: ['http://127.0.0.1:3'], hosts: { 'api:80': '127.0.0.1:3' } };
   const { environment, changes, warnings } = addressing(
     other,
     manifest,
@@ -85,6 +92,6 @@ test.each<[string, string[]]>([
     { CART: 'http://cart.test' },
   );
   expect(changes.blocked).toEqual(['staging.test', ...hosts]);
-  expect(k6Environment({}, environment).NO_PROXY).toBe(['staging.test', ...hosts, 'api:80'].join());
+  expect(k6Environment({}, environment).NO_PROXY).toBe(['staging.test', ...hosts, ...LOCAL_DOMAINS, 'api:80'].join());
   expect(warnings).toEqual(hosts.length === 0 ? [] : [expect.stringContaining(`also names ${hosts.join(' and ')},`)]);
 });

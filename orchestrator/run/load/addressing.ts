@@ -3,7 +3,7 @@
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { LoadPlan, RunRecord } from '../../model/index.ts';
-import { nodeFinder } from '../../model/index.ts';
+import { LOCAL_DOMAINS, nodeFinder } from '../../model/index.ts';
 import type { ScriptChanges } from '../../programs/index.ts';
 import {
   addressValues,
@@ -13,7 +13,7 @@ import {
   sourcesOf,
   writtenAddresses,
 } from '../../programs/index.ts';
-import type { Front } from '../cluster/types.ts';
+import type { Front } from './front.ts';
 
 export interface Addressing {
   /** Variables for k6. */
@@ -33,7 +33,7 @@ interface Destination {
  * Decides which address variables to set, and which hosts to block. A variable that the manifest sets is never replaced, nor is
  * any variable of a load with `load.via`. A script that was written for Gameday (it is in `loadtests/` and has a `rate`) also
  * keeps an address that the shell gives it or that leads to a node. Any other script, and the shell's variables for it, may have
- * been meant for another system, so its addresses are replaced.
+ * been meant for another system, so its addresses are replaced. With a `front`, the backend has chosen the values.
  */
 export function addressing(
   script: string,
@@ -43,24 +43,30 @@ export function addressing(
   shell: NodeJS.ProcessEnv = process.env,
 ): Addressing {
   const source = sourcesOf(script).join('\n');
-  const urls = front?.urls ?? (via === undefined ? targets : []);
-  const variables = addressVariablesIn(source).filter(({ name }) => urls.length > 0 && environment[name] === undefined);
-  const ofShell = variables.map(({ name }) => name).filter((name) => shell[name]);
+  const urls = via === undefined ? targets : [];
+  const isSet = (name: string) =>
+    front === undefined ? urls.length > 0 && environment[name] === undefined : name in front.values[0]!;
+  const variables = addressVariablesIn(source).filter(({ name }) => isSet(name));
+  const ofShell = variables
+    .map(({ name }) => name)
+    .filter((name) => shell[name] && shell[name] !== front?.values[0]?.[name]);
   const isForGameday = own === undefined && scriptPath === undefined && front === undefined;
   const namesNode = () => journal !== undefined && writtenAddresses(script).some(nodeFinder(journal.record));
   if (isForGameday && (variables.length === 0 || ofShell.length > 0 || namesNode()))
     return { environment: {}, changes: {}, warnings: ofShell.map(keptWarning) };
 
-  const values = variables.length === 0 ? [] : urls.map((url) => addressValues(variables, url));
+  const values = front?.values ?? (variables.length === 0 ? [] : urls.map((url) => addressValues(variables, url)));
   const isSpread = values.length > 1;
-  const redirected = Object.keys(front?.hosts ?? {});
+  const redirected = front === undefined ? [] : [...front.named, ...Object.keys(front.hosts)];
   const allowed = [...targets, ...redirected, ...(via ?? []), ...Object.values(environment)].map(hostOf);
   const foreignIn = (text: string) =>
-    namedHosts(text, { ...shell, ...values[0], ...environment }).filter((host) => !allowed.includes(host));
-  const blocked = isForGameday ? [] : foreignIn(source);
+    namedHosts(text, { ...shell, ...environment, ...values[0] }).filter((host) => !allowed.includes(host));
+  const foreign = isForGameday ? [] : foreignIn(source);
   // A blocked host needs no warning if it is only the default of a variable that was replaced.
   const lost = foreignIn(variables.reduce((text, { fallback = '' }) => text.replace(fallback, ''), source));
-  const direct = [...blocked, ...redirected];
+  const blocked = [...foreign, ...(front?.refused ?? [])];
+  // NO_PROXY has no pattern for a port, but it takes a domain for all its names.
+  const direct = [...foreign, ...(front ? LOCAL_DOMAINS : []), ...redirected.filter((key) => !key.startsWith('*:'))];
   return {
     environment: {
       ...values[0],
@@ -68,7 +74,11 @@ export function addressing(
       ...(direct.length > 0 && { GAMEDAY_DIRECT_HOSTS: direct.join(',') }),
     },
     changes: { isSpread, hosts: front?.hosts, scenarios: own?.scenarios, ...(blocked.length > 0 && { blocked }) },
-    warnings: [...ofShell.map(replacedWarning), ...blockedWarning(blocked.filter((host) => lost.includes(host)))],
+    warnings: [
+      ...(front?.warnings ?? []),
+      ...ofShell.map(replacedWarning),
+      ...blockedWarning(foreign.filter((host) => lost.includes(host))),
+    ],
   };
 }
 

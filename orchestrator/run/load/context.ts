@@ -1,7 +1,7 @@
 import type { ProcessRegistry } from '../../programs/index.ts';
-import type { Front } from '../cluster/types.ts';
 import type { Journal } from '../journal.ts';
 import type { RunOptions, Tools } from '../options.ts';
+import type { Front } from './front.ts';
 
 /** The parts of a run that the load and the search for the peak need. */
 export interface LoadContext {

@@ -22,7 +22,7 @@ export function k6Options(
     hasOwnCore: scenario.load.hasOwnCore,
     script,
     entry: entryFor(script, options.root, home, changes),
-    environment: { ...environment, ...manifest.environment, ...variables },
+    environment: { ...manifest.environment, ...environment, ...variables },
     workingDirectory: home,
   };
 }

@@ -12,6 +12,7 @@ import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { thresholdsWithoutSamples } from '../thresholds.ts';
 import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
 import { type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
+import { intakeFindings } from './intake.ts';
 import { peakFindings } from './peak.ts';
 import { addressFindings, placesText, requestFindings, unpushed } from './requests.ts';
 import { streamFindings } from './streams.ts';
@@ -28,6 +29,7 @@ export function loadFindings(input: EvidenceInput): Finding[] {
   if (load === null) return [missing(whyUnknown(record))];
   return [
     ...(usesLibrary(load.summary) ? operationFindings(record, load) : plainFindings(record, load)),
+    ...intakeFindings(record, load.traffic),
     ...peakFindings(record, load),
     ...exceptionFindings(load),
     ...loopFindings(load),

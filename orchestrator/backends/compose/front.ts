@@ -1,0 +1,214 @@
+/** Leads a script into the run's copy of a project. The script keeps its URLs, and k6's option `hosts` changes where it connects. */
+
+import { textOrEmpty } from '../../files/index.ts';
+import {
+  isBacking,
+  isJob,
+  isProxy,
+  type Layout,
+  type ReplicaPort,
+  replicaPorts,
+  scriptFile,
+} from '../../inputs/index.ts';
+import { type HostPort, hostPortOf, isLoopbackName, type RoutesRecord } from '../../model/index.ts';
+import {
+  hostOf,
+  inspect,
+  namedAddresses,
+  namedHosts,
+  sourcesOf,
+  variableAddress,
+  variablesIn,
+} from '../../programs/index.ts';
+import type { Front, RunContext } from '../../run/index.ts';
+import { type Call, hostMap, K6_HOST, keyOf, localAliases } from './host_map.ts';
+import type { Publication } from './own_copy.ts';
+import { followReception } from './received_bytes.ts';
+import type { RunningCopy } from './running_copy.ts';
+import {
+  callOf,
+  entryOrigin,
+  isEntry,
+  type MainAddress,
+  mainAddress,
+  type Script,
+  type Values,
+  valuesAt,
+} from './script_address.ts';
+
+/** An address on loopback to which k6 is told never to connect. */
+const NOWHERE = '127.0.0.254';
+const PROXY_VARIABLES = ['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'];
+/** Matches the import of an extension in a script without k6's own protocols. An extension need not follow `hosts`. */
+const ONLY_EXTENSIONS = /^(?!.*['"]k6\/(http|ws|net\/grpc|(experimental\/)?websockets)['"]).*['"]k6\/x\//s;
+
+/** Reads the script of the run. Throws LOAD_FAILED. */
+export async function readScript(layout: Layout, { options, tools }: RunContext): Promise<Script> {
+  const { home, manifest, scenario } = options.loaded;
+  const file = scriptFile(home, scenario.load);
+  const { environment = {} } = manifest;
+  const aliases = localAliases(textOrEmpty('/etc/hosts'));
+  const script = { source: sourcesOf(file).join('\n'), environment, shell: process.env, ownHosts: {}, aliases };
+  if (!/\bhosts\b/.test(script.source) || script.source.includes('GAMEDAY_LOAD')) return script;
+  // The script may throw if a variable without a default is empty.
+  const main = mainAddress(layout, script);
+  const empty = Object.entries(valuesAt(main, entryOrigin(layout, script, 80))).filter(([name]) => !main.values[name]);
+  const given = { ...environment, ...Object.fromEntries(empty) };
+  const { hosts = {} } = await inspect({
+    binary: tools.get('k6')!.path,
+    script: file,
+    environment: given,
+    workingDirectory: home,
+  });
+  return { ...script, ownHosts: hosts, aliases: { ...aliases, ...hosts } };
+}
+
+/** Returns the addresses in the project that the script names, in its text or through its variables. */
+export function callsOf(layout: Layout, script: Script): Call[] {
+  const { source, shell, environment } = script;
+  const named = [...namedAddresses(source, { ...shell, ...environment }), ...namedAddresses(source, {})];
+  const { kept } = mainAddress(layout, script);
+  return [...named.flatMap((address) => callOf(layout, script, address) ?? []), ...(kept ? [kept] : [])];
+}
+
+/** Records the routes of the script into the running copy, and starts to watch what arrives behind a proxy. */
+export async function openFront(
+  layout: Layout,
+  script: Script,
+  publications: readonly Publication[],
+  copy: Pick<RunningCopy, 'containerOf'>,
+  { journal }: RunContext,
+): Promise<Front> {
+  const { front, routes } = planFront(layout, script, publications);
+  journal.update({ routes });
+  const places = [layout.entry, ...layout.nodes, ...callsOf(layout, script).map(({ place }) => place)];
+  const called = places.map(({ service }) => service).filter((service) => layout.started.includes(service));
+  return {
+    ...front,
+    reception: await followReception(layout, called, routes.tested, (name) => copy.containerOf(name)),
+  };
+}
+
+/** @returns what k6 needs, and what the verdict needs to count the requests */
+export function planFront(
+  layout: Layout,
+  script: Script,
+  publications: readonly Publication[],
+): { readonly front: Front; readonly routes: RoutesRecord } {
+  const portOf = ({ service, replica, port }: ReplicaPort) =>
+    publications.find((each) => each.service === service && each.replica === replica && each.port === port)!.published;
+  const main = mainAddress(layout, script);
+  const calls = callsOf(layout, script);
+  // k6 cannot tell these hosts apart, so their variables get the ports of the copy.
+  const unmapped = calls.filter((call) => !isLoopbackName(call.host) && keyOf(call, calls) === undefined);
+  const moved = movedVariables(layout, script, unmapped, portOf);
+  const values = mainValues(layout, script, main, calls, portOf).map((each) => ({ ...moved, ...each }));
+  const sharedPorts = [...outsideAddresses(layout, script, calls), ...unmapped].map(({ port }) => port);
+  const map = hostMap(layout, { places: publications, calls, ownHosts: script.ownHosts, sharedPorts });
+  for (const place of publications) map.set(`*:${place.published}`, place);
+  const named = [...new Set(calls.map(({ host }) => host))];
+  // On a port that the project lacks, a site's name would lead to the real site.
+  const closed = named.filter((host) => K6_HOST.test(host) && !isLoopbackName(host) && !(host in script.ownHosts));
+  const hosts = Object.fromEntries([
+    ...closed.map((host) => [host, NOWHERE]),
+    ...[...map].map(([key, place]) => [key, `127.0.0.1:${portOf(place)}`]),
+  ]);
+  const refused = [
+    NOWHERE,
+    ...(calls.some(({ host, port }) => host === '[::1]' && sharedPorts.includes(port)) ? ['::1'] : []),
+  ];
+  const all = [...map].map(([address, place]) => ({ address, service: place.service, ...nodeOf(layout, place) }));
+  return {
+    front: { values, hosts, named, refused, warnings: warningsOf(layout, script, main) },
+    routes: { all, tested: testedServices(layout) },
+  };
+}
+
+/** Returns the values of the script's address: one set, or one for each replica of the entry if the users are spread. */
+function mainValues(
+  layout: Layout,
+  script: Script,
+  main: MainAddress,
+  calls: readonly Call[],
+  portOf: (place: ReplicaPort) => number,
+): Values[] {
+  const { source } = script;
+  const { kept, variables } = main;
+  if (variables.length === 0) return [{}];
+  const place = kept?.place ?? { ...layout.entry, replica: 0 };
+  const value = main.values[variables[0]!.name]!;
+  const scheme = /^(https|wss):/.test(variableAddress(source, variables[0]!.name, main.values) ?? '')
+    ? 'https'
+    : 'http';
+  const origin = new URL(kept ? `${scheme}://${kept.host}:${kept.port}` : entryOrigin(layout, script, portOf(place)));
+  const path = isEntry(layout, place) ? layout.entry.path : '';
+  const atPort = (each: ReplicaPort, host = origin.hostname) =>
+    valuesAt(main, `${origin.protocol}//${host}:${portOf(each)}${path}`);
+  const replicas = isEntry(layout, place) ? replicaPorts(layout.project, place) : [place];
+  if (ONLY_EXTENSIONS.test(source)) return replicas.map((each) => atPort(each, '127.0.0.1'));
+  if (kept && !isLoopbackName(kept.host) && keyOf(kept, calls) === undefined)
+    return replicas.map((each) => atPort(each, 'localhost'));
+  const first = kept && value.replace(/\/+$/, '').endsWith(path) ? main.values : valuesAt(main, origin.origin + path);
+  // `hosts` is the same for all virtual users, so the other replicas differ by their ports.
+  const choosesReplicas = calls.some((call) => call.place.service === place.service && call.place.replica > 0);
+  const hasFixedPort = variables[0]!.form === 'address' && !value.includes(':') && /\}:\d/.test(source);
+  return [first, ...(choosesReplicas || hasFixedPort ? [] : replicas.slice(1).map((each) => atPort(each)))];
+}
+
+function movedVariables(
+  layout: Layout,
+  script: Script,
+  unmapped: readonly Call[],
+  portOf: (place: ReplicaPort) => number,
+): Values {
+  const pairs = [...variablesIn(script.source)].flatMap(([name, fallback = '']) => {
+    const value = script.environment[name] || script.shell[name] || fallback;
+    const call = callOf(layout, script, value);
+    if (call === undefined || !layout.started.includes(call.place.service)) return [];
+    const isUnmapped = unmapped.some(({ host, port }) => host === call.host && port === call.port);
+    return isUnmapped
+      ? [[name, value.replace(new RegExp(`${call.host}(:\\d+)?`, 'i'), `localhost:${portOf(call.place)}`)]]
+      : [];
+  });
+  return Object.fromEntries(pairs);
+}
+
+/** Returns the addresses on other machines that k6 may use: login servers, what the manifest allows, and the shell's proxy. */
+function outsideAddresses(layout: Layout, script: Script, calls: readonly Call[]): HostPort[] {
+  const { source, shell, environment } = script;
+  const given = { ...shell, ...environment };
+  const allowed = Object.values(environment).filter((value) => value.includes('://'));
+  const blocked = namedHosts(source, given).filter((host) => !Object.values(environment).map(hostOf).includes(host));
+  const outside = [...namedAddresses(source, given), ...allowed]
+    .filter((address) => callOf(layout, script, address) === undefined)
+    .flatMap((address) => hostPortOf(address) ?? [])
+    .filter(({ host }) => host.includes('.') && !blocked.includes(host) && !calls.some((call) => call.host === host));
+  return [...outside, ...PROXY_VARIABLES.flatMap((name) => hostPortOf(shell[name] ?? '') ?? [])];
+}
+
+function warningsOf(layout: Layout, script: Script, { variables, values, kept }: MainAddress): string[] {
+  const name = variables[0]?.name ?? '';
+  const address = kept ? undefined : variableAddress(script.source, name, values);
+  const service = callOf(layout, script, address ?? '')?.place.service;
+  if (service === undefined) return [];
+  const next = layout.started.includes(service)
+    ? `name ${service} there to keep the address`
+    : `a run does not start ${service}`;
+  return [
+    `${name} leads to ${service} (${address}), and is set to ${layout.entry.service}, the manifest's \`compose.entry\`: ${next}`,
+  ];
+}
+
+function nodeOf({ nodes }: Layout, { service, replica }: ReplicaPort): { node?: number } {
+  if (nodes.filter((node) => node.service === service).length < 2) return {};
+  return { node: nodes.findIndex((node) => node.service === service && node.replica === replica) };
+}
+
+/** Returns the nodes' services without proxies. If all nodes are proxies, it returns the team's other services, if it has any. */
+function testedServices(layout: Layout): string[] {
+  const { project, nodes, started } = layout;
+  const ofNodes = [...new Set(nodes.map(({ service }) => service))];
+  const isBehind = (name: string) => !isProxy(name, project.services[name]!);
+  const own = started.filter((name) => !isBacking(project.services[name]!) && !isJob(name, layout));
+  return [ofNodes.filter(isBehind), own.filter(isBehind)].find((some) => some.length > 0) ?? ofNodes;
+}

@@ -1,0 +1,73 @@
+/**
+ * Follows the bytes that containers receive, through Docker's API. `docker stats` rounds them to three digits, and the
+ * containers' own files are out of reach with Docker Desktop.
+ */
+
+import { get, type RequestOptions } from 'node:http';
+import { createInterface } from 'node:readline';
+import { orUndefined } from '../../files/index.ts';
+import type { Layout } from '../../inputs/index.ts';
+import { replicasOf } from '../../inputs/index.ts';
+import { docker } from '../../programs/index.ts';
+import type { Reception, Step } from '../../run/index.ts';
+import { networkOwner, serviceOfReplica } from './own_copy.ts';
+
+/** The fields that are read from `GET /containers/{id}/stats`. A stopped container has no `networks`. */
+interface Stats {
+  readonly read: string;
+  readonly networks?: Readonly<Record<string, { readonly rx_bytes: number }>>;
+}
+
+/**
+ * Starts to follow the tested services, and the others that the script calls. Docker ends the streams when it removes the containers.
+ * @returns undefined if the script calls only tested services
+ */
+export async function followReception(
+  { project }: Layout,
+  called: readonly string[],
+  tested: readonly string[],
+  containerOf: (service: string) => string,
+): Promise<Reception | undefined> {
+  const before = [...new Set(called)].filter((service) => !tested.includes(service));
+  if (before.length === 0) return undefined;
+  const engine = await engineAddress();
+  const follow = (service: string) =>
+    Array.from({ length: replicasOf(project.services[service]!) }, (_, replica) =>
+      followContainer(engine, containerOf(serviceOfReplica({ service, replica }))),
+    );
+  // A container in the network namespace of its proxy would be credited with all that the proxy receives.
+  const owners = before.map((service) => networkOwner(project, service));
+  const apart = tested.filter((service) => !owners.includes(networkOwner(project, service)));
+  return { before: before.flatMap(follow), tested: new Map(apart.map((service) => [service, follow(service)])) };
+}
+
+async function engineAddress(): Promise<RequestOptions> {
+  const named = await docker(['context', 'inspect', '--format', '{{.Endpoints.docker.Host}}']).catch(() => '');
+  const endpoint = named.trim() || process.env.DOCKER_HOST || 'unix:///var/run/docker.sock';
+  if (endpoint.startsWith('unix://')) return { socketPath: endpoint.slice('unix://'.length) };
+  const { hostname, port } = new URL(endpoint);
+  return { hostname: hostname.replace(/^\[|\]$/g, ''), port };
+}
+
+/** Returns a list that grows by a step each second. It stays empty if Docker does not answer, and the verdict then says so. */
+function followContainer(engine: RequestOptions, id: string): Step[] {
+  const steps: Step[] = [];
+  let last: { readonly at: number; readonly readAt: number; readonly bytes: number } | undefined;
+  const note = (line: string) => {
+    const { read = '', networks = {} } = orUndefined(() => JSON.parse(line) as Stats) ?? {};
+    const bytes = Object.values(networks).reduce((total, network) => total + network.rx_bytes, 0);
+    // Docker's clock may be that of a virtual machine, so it gives only the length of a step.
+    const now = { at: Date.now(), readAt: Date.parse(read), bytes };
+    if (last !== undefined && now.bytes >= last.bytes && now.readAt > last.readAt)
+      steps.push({ from: last.at, to: now.at, rate: ((now.bytes - last.bytes) * 1000) / (now.readAt - last.readAt) });
+    last = bytes > 0 ? now : undefined;
+  };
+  get({ ...engine, path: `/containers/${id}/stats`, agent: false }, (response) =>
+    createInterface(response)
+      .on('line', note)
+      .on('error', () => undefined),
+  )
+    .on('socket', (socket) => socket.unref())
+    .on('error', () => undefined);
+  return steps;
+}

@@ -1,0 +1,30 @@
+/** What a backend with addresses of its own, such as Compose, tells the load. */
+
+import type { Span } from '../../model/index.ts';
+
+export interface Front {
+  /** The values of the script's address variables. With several sets, the virtual users are spread over them. */
+  readonly values: readonly Readonly<Record<string, string>>[];
+  /** Additions to k6's option `hosts`: `{ '*:8080': '127.0.0.1:20480' }`. */
+  readonly hosts: Readonly<Record<string, string>>;
+  /** The host names in the script that lead to the cluster. */
+  readonly named: readonly string[];
+  /** The IP addresses to which k6 must not connect. */
+  readonly refused: readonly string[];
+  readonly warnings: readonly string[];
+  /** Present if the script calls a service, such as a proxy, that may answer without the services under test. */
+  readonly reception?: Reception | undefined;
+}
+
+/** The growth of a counter between two readings, per second. */
+export interface Step extends Span {
+  readonly rate: number;
+}
+
+/** The bytes that each container has received so far. The lists grow during the run. */
+export interface Reception {
+  /** The containers that the script calls in place of the tested ones. */
+  readonly before: readonly (readonly Step[])[];
+  /** The replicas of each tested service. */
+  readonly tested: ReadonlyMap<string, readonly (readonly Step[])[]>;
+}

@@ -1,0 +1,55 @@
+/** Evidence that a service behind a proxy got load. A proxy may answer every request by itself. */
+import { grouped } from '../../../basics/counted.ts';
+import { listText } from '../../../basics/list_text.ts';
+import type { Finding, Intake, RunRecord } from '../../model/index.ts';
+import { routeOf } from '../../model/index.ts';
+import type { Traffic } from '../traffic.ts';
+import { missing, shown } from './inputs.ts';
+import { sum } from './requests.ts';
+
+/** If this share of the requests went straight to the tested services, k6's own counts are the evidence. */
+const DIRECT_MIN = 0.1;
+/** The least growth per second that counts. It is about one request in five seconds, or this share of the idle rate. */
+const GROWTH_MIN = { bytes: 50, requests: 0.2, share: 0.05 };
+
+export function intakeFindings({ routes }: RunRecord, { requests }: Traffic): Finding[] {
+  if (routes === undefined) return [];
+  const { tested, intakes } = routes;
+  const rows = requests.flatMap(({ address = '', all }) => {
+    const service = routeOf(routes, address)?.service;
+    return service === undefined ? [] : [{ service, all }];
+  });
+  const before = rows.filter(({ service }) => !tested.includes(service));
+  const direct = sum(rows) - sum(before);
+  if (direct >= sum(rows) * DIRECT_MIN || (direct > 0 && intakes === undefined)) return [];
+  const proxies = listText([...new Set(before.map(({ service }) => service))]);
+  const signs = tested.flatMap((name) => intakes?.find((each) => each.service === name && hasGrown(each)) ?? []);
+  const idle = tested.filter((name) => !signs.some(({ service }) => service === name));
+  if (signs.length > 0) {
+    const rest = idle.length === 0 ? '' : `; there is no sign of load on ${listText(idle)}`;
+    return [shown(`behind ${proxies}, ${listText(signs.map(intakeText))}${rest}`)];
+  }
+  const measured = tested.flatMap((name) => intakes?.findLast(({ service }) => service === name) ?? []);
+  if (measured.length === 0)
+    return [
+      missing(
+        `the requests went to ${proxies}, and nothing shows whether they reached ${listText(tested)}: name the service that ` +
+          'the script calls in `compose.entry`, leave some seconds of load and of `settle` without a fault, or let the service count its requests',
+      ),
+    ];
+  return [
+    missing(
+      `${proxies} answered, but there is no sign that the load reached ${listText(tested)} (${listText(measured.map(intakeText))}): ` +
+        `let the script use a host name and a path that ${proxies} passes on and does not cache, or name the service that it tests in \`compose.services\``,
+    ),
+  ];
+}
+
+function hasGrown({ unit, loaded, idle, noise }: Intake): boolean {
+  return loaded - idle > noise + GROWTH_MIN[unit] + idle * GROWTH_MIN.share;
+}
+
+function intakeText({ service, unit, loaded, idle }: Intake): string {
+  const rate = (value: number) => grouped(Number(value.toPrecision(2)));
+  return `${service} ${unit === 'bytes' ? 'received' : 'counted'} ${rate(loaded)} ${unit}/s under load and ${rate(idle)} when idle`;
+}
