@@ -11,6 +11,7 @@ export {
 } from './checkers/list.ts';
 export type { OwnInput } from './checkers/own/checker.ts';
 export { states } from './checkers/replicas.ts';
+export { type Dependencies, dependenciesOf } from './compose/dependencies.ts';
 export { type Layout, layoutOf, namedEndpoint, type ReplicaPort, readLayout, replicaPorts } from './compose/layout.ts';
 export { containersOf, isAwaitedJob, isJob, isMeantToLast } from './compose/members.ts';
 export type { ComposeProject, Mount, Service } from './compose/project.ts';
@@ -118,7 +119,7 @@ export { decoded, isRelative, type RelativeLink, withLinkTargets } from './runbo
 export { type CatalogueEntry, folderOf, isDrill, type LoadLength, ScenarioCatalogue } from './scenario/catalogue.ts';
 export { plannedSchedule } from './scenario/check_criteria_stretch.ts';
 export { serviceTargets } from './scenario/check_services.ts';
-export type { LoadSource } from './scenario/document.ts';
+export type { LoadSource, ScenarioSource } from './scenario/document.ts';
 export { missingFor, supportedFaults } from './scenario/fault_support.ts';
 export { type LoadedScenario, ScenarioLoader } from './scenario/load.ts';
 export { loadTimeMaxMs } from './scenario/load_plan.ts';
