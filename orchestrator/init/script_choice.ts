@@ -22,6 +22,7 @@ export interface RankedScript {
 
 /** Patterns for the names of scripts, from the likeliest first test to the least likely. */
 const NAME_RANKS = [
+  /^load([-_.]?test)?\.\w+$/i,
   /^(?!.*(stress|soak|spike|break|endurance|seed)).*(?<!up|down|pay|over)load/i,
   /smoke/i,
   /^(?!.*(stress|soak|spike|break|endurance|seed|setup|clean))/i,
