@@ -10,6 +10,7 @@ import { formatDuration, intersect, lengthOf } from '../../model/index.ts';
 import { operationsOf, totalOf, usesLibrary } from '../../programs/index.ts';
 import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { thresholdsWithoutSamples } from '../thresholds.ts';
+import { clientFindings } from './clients.ts';
 import { checksOfLoad, exceptionFindings, failureFindings, loopFindings } from './failures.ts';
 import { type EvidenceInput, isDrill, type Load, missing, shown } from './inputs.ts';
 import { intakeFindings } from './intake.ts';
@@ -33,13 +34,20 @@ export function loadFindings(input: EvidenceInput): Finding[] {
     ...peakFindings(record, load),
     ...exceptionFindings(load),
     ...loopFindings(load),
+    ...(record.scenario.judge === 'recovery' ? clientFindings(input) : wholeLoadFindings(input, load)),
+  ];
+}
+
+/** Findings for a load that runs to its planned end, with its thresholds. */
+function wholeLoadFindings(input: EvidenceInput, load: Load): Finding[] {
+  return [
     ...failureFindings(input, load),
     ...thresholdsWithoutSamples(load.summary).map((threshold) =>
       missing(
         `k6 had nothing to compare with the threshold ${threshold}: correct its tags, or let the script add to the metric`,
       ),
     ),
-    ...difference(load, record).map(missing),
+    ...difference(load, input.record).map(missing),
   ];
 }
 
