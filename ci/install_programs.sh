@@ -10,6 +10,11 @@ command -v ss >/dev/null || missing="$missing iproute2"
 [ -x /sbin/mkfs.ext4 ] || missing="$missing e2fsprogs"
 [ -x /sbin/losetup ] || missing="$missing mount"
 command -v strace >/dev/null || missing="$missing strace"
+# The images for examples/shop are made of these three.
+[ -x /usr/sbin/nginx ] || missing="$missing nginx"
+[ -x /usr/bin/redis-check-rdb ] || missing="$missing redis-tools"
+ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || missing="$missing postgresql"
+command -v patch >/dev/null || missing="$missing patch"
 [ "${1:-}" != --docker ] || [ -x /usr/sbin/dockerd ] || missing="$missing docker.io"
 [ -n "$missing" ] || exit 0
 [ "$(id -u)" -eq 0 ] || exec "$(dirname "$0")/as_root.sh" "$0" "$@"

@@ -28,6 +28,7 @@ const COPIED = [
   'examples/nats',
   'examples/postgres',
   'examples/redis',
+  'examples/shop',
   'grafana/dashboards',
   'grafana/kustomization.yaml',
   'grafana/provisioning',

@@ -1,5 +1,5 @@
-/** The examples that `init --from` copies: the folders of `examples/` that have a `package.json`, and so stand alone. */
-import { readFileSync } from 'node:fs';
+/** The examples that `init --from` copies: the folders of `examples/` that stand alone, by a `package.json` or a Compose file. */
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { DATA_FOLDER } from '../files/index.ts';
@@ -7,9 +7,18 @@ import type { HomeFile } from './home.ts';
 
 const EXAMPLES = join(import.meta.dirname, '../../examples');
 export const PACKAGE_FILE = 'package.json';
+const COMPOSE_FILE = 'compose.yaml';
 
 export function exampleNames(): string[] {
-  return globSync(`*/${PACKAGE_FILE}`, { cwd: EXAMPLES }).map(dirname).sort();
+  return globSync(`*/{${PACKAGE_FILE},${COMPOSE_FILE}}`, { cwd: EXAMPLES }).map(dirname).sort();
+}
+
+/** Returns all files of an example that is a team's repository, and so has no manifest. Undefined for the others. */
+export function repositoryFiles(example: string): HomeFile[] | undefined {
+  const folder = join(EXAMPLES, example);
+  if (!existsSync(join(folder, COMPOSE_FILE))) return undefined;
+  const paths = globSync('**/*', { cwd: folder, ignore: ['**/node_modules/**', 'system.ts', 'scenarios/**'] });
+  return paths.sort().map((path) => ({ path, text: readFileSync(join(folder, path), 'utf8') }));
 }
 
 /** Returns the files of an example, for a system called `name`. None of them refers to a path outside the home. */

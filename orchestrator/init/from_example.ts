@@ -5,8 +5,10 @@ import { dirname, join } from 'node:path';
 import { suggestion } from '../../basics/suggestion.ts';
 import { writeHomeLibrary } from '../files/index.ts';
 import { GamedayError, shellWord } from '../model/index.ts';
-import { exampleFiles, exampleNames, examplePackages, PACKAGE_FILE } from './examples.ts';
+import { exampleFiles, exampleNames, examplePackages, PACKAGE_FILE, repositoryFiles } from './examples.ts';
+import { initFromRepository } from './from_repository.ts';
 import { checkedName, type Destination, type InitOptions, pathWord } from './options.ts';
+import { Repository } from './repository.ts';
 import { type CreatedHome, writeFiles } from './writing.ts';
 
 const NPM = {
@@ -29,12 +31,22 @@ function installerFor(folder: string): typeof NPM {
   return found ?? (isTop ? NPM : installerFor(dirname(folder)));
 }
 
-export function initFromExample(destination: Destination, example: string, flags: InitOptions): CreatedHome {
+export async function initFromExample(
+  destination: Destination,
+  example: string,
+  flags: InitOptions,
+): Promise<CreatedHome> {
   const known = exampleNames();
   if (!known.includes(example))
     throw new GamedayError('USAGE', `--from "${example}": expected ${known.join(', ')}${suggestion(example, known)}`);
   const { directory } = destination;
   const name = checkedName(flags.name ?? example, false, destination.takenNames);
+  const ofTeam = repositoryFiles(example);
+  if (ofTeam !== undefined) {
+    const { paths } = writeFiles(destination, name, ofTeam);
+    const adopted = await initFromRepository(destination, { name }, new Repository(directory));
+    return { ...adopted, paths: [...paths, ...adopted.paths], commands: ['run', 'run --dependencies'] };
+  }
   const hasPackageFile = existsSync(join(directory, PACKAGE_FILE));
   const files = exampleFiles(example, name).filter(({ path }) => !(hasPackageFile && path === PACKAGE_FILE));
   const written = writeFiles(destination, name, files);

@@ -11,7 +11,7 @@ export function declareInit(command: Command, cli: Cli): void {
     .argument('[directory]', 'Where to create the files (default: here); a new one gets a template')
     .option('--name <name>', 'Name of the system (default: that of the directory, or of the example)')
     .addOption(
-      new Option('--from <example>', 'Copy an example: nats, postgres or redis').conflicts([
+      new Option('--from <example>', 'Copy an example: nats, postgres, redis or shop').conflicts([
         'compose',
         'script',
         'rules',
