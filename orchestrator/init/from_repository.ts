@@ -2,14 +2,14 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { isBelow } from '../inputs/index.ts';
+import { dependenciesOf, isBelow } from '../inputs/index.ts';
 import { GamedayError } from '../model/index.ts';
 import { adoptedFiles } from './adopted_files.ts';
 import { type Adoption, adopt } from './adoption.ts';
 import { nearestName } from './home.ts';
 import { checkedName, checkedNodeOptions, type Destination, type InitOptions, pathWord } from './options.ts';
 import { Repository } from './repository.ts';
-import { dependenciesOf, summarize } from './summary.ts';
+import { summarize } from './summary.ts';
 import { jobsNamedBy } from './team_rules.ts';
 import { type CreatedHome, writeFiles } from './writing.ts';
 
@@ -82,7 +82,7 @@ export async function initFromRepository(
   const written = writeFiles(destination, name, adoptedFiles(name, home, adoption), remedy);
   const others = adoption.otherScripts.slice(0, 3).map((other) => `run ${pathWord(destination, other)}`);
   const sweep =
-    adoption.layout !== undefined && dependenciesOf(adoption.layout).length > 0 ? ['run --dependencies'] : [];
+    adoption.layout !== undefined && dependenciesOf(adoption.layout).names.length > 0 ? ['run --dependencies'] : [];
   return { ...written, summary: summarize(destination, adoption), commands: ['run', ...sweep, ...others] };
 }
 

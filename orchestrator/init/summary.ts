@@ -2,7 +2,7 @@
 
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { isJob, type Layout } from '../inputs/index.ts';
+import { isJob } from '../inputs/index.ts';
 import { addressVariables } from '../programs/index.ts';
 import type { Adoption } from './adoption.ts';
 import { calledEntries } from './entry_choice.ts';
@@ -24,7 +24,8 @@ export function summarize(surroundings: Surroundings, adoption: Adoption): Summa
     rows.push(['metrics', `${listText(jobs)}${compose?.prometheus ? `, from ${paths([compose.prometheus])}` : ''}`]);
   const alerts = `${counted(rules.filter(({ alert }) => alert).length, 'alert')} in ${paths(ruleFiles)}`;
   rows.push(['rules', ruleFiles.length === 0 ? 'none were found: k6 alone judges the load' : alerts]);
-  if (layout !== undefined) rows.push(['faults', `can strike ${listText(breakable(layout))}`]);
+  const breakable = layout?.started.filter((name) => !isJob(name, layout));
+  if (breakable !== undefined) rows.push(['faults', `can strike ${listText(breakable)}`]);
   return { rows, notes };
 }
 
@@ -40,13 +41,4 @@ function loadText({ layout, script, targets }: Adoption): string {
   const to = listText([...new Set(places.map(({ service, port, path }) => `${service}:${port}${path}`))]);
   const keepsAddress = variables[0]?.fallback !== undefined && called.some(({ service }) => service === entry.service);
   return ` to ${to}${keepsAddress ? '' : by}`;
-}
-
-function breakable(layout: Layout): string[] {
-  return layout.started.filter((name) => !isJob(name, layout));
-}
-
-export function dependenciesOf(layout: Layout): string[] {
-  const tested = [layout.entry, ...layout.nodes].map(({ service }) => service);
-  return breakable(layout).filter((name) => !tested.includes(name));
 }

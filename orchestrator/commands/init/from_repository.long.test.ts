@@ -272,6 +272,11 @@ test('without a manifest, `check` checks a script, and does not pass for nothing
   expect(entries()).toEqual(before);
 });
 
+test('`check` says what to do about an import that cannot be fetched', async () => {
+  await manifestFor({ 'k6/load.js': `import 'https://127.0.0.1:1/more.js';\n${SCRIPT}` });
+  expect((await gameday('check')).stdout).toContain('k6 fetches https://127.0.0.1:1/more.js at each start');
+});
+
 test('scenarios and scripts may lie in any folder, and faults must fit into the load of the script', async () => {
   const faults = 'faults: [{ name: crash, at: 30s, kill: any, heal_after: 1s }]';
   writeRepository(shop, {

@@ -159,7 +159,12 @@ describeWith('compose', spawnSync('docker', ['compose', 'version'], { env: proce
     test('a missing variable leads to the sample of .env', async () => {
       // biome-ignore lint/suspicious/noTemplateCurlyInString: This is a variable of Compose.
       write({ 'compose.yaml': servicesOf('api: { image: "${SHOP_IMAGE:?}" }'), '.env.example': 'SHOP_IMAGE=shop' });
-      await expect(layoutFor()).rejects.toThrow(/SHOP_IMAGE.*\nCopy \S+\.env\.example to \S+\.env, and try again/);
+      await expect(layoutFor()).rejects.toThrow(/SHOP_IMAGE.*\nCopy \S+\.env\.example to \S+\.env, fill in/);
+    });
+
+    test('a service gets the build of one that exists only to build its image', async () => {
+      write({ 'compose.yaml': servicesOf(API, 'base: { image: shop, build: src, scale: 0 }') });
+      expect((await layoutFor()).project.services.api?.build?.context).toBe(join(folder, 'src'));
     });
 
     test('a mistake in the YAML has its place', async () => {

@@ -6,6 +6,7 @@ import { COMPOSE_SECRET, GamedayError, hasCode } from '../../model/index.ts';
 import { docker, NOT_INSTALLED } from '../../programs/index.ts';
 import { type Reading, readPlainly, variablesOf } from './plain_reading.ts';
 import type { ComposeProject, Service } from './project.ts';
+import { replicasOf } from './services.ts';
 
 /** The names under which Compose finds its file and its override, in the order in which it tries them. */
 export const DEFAULT_FILES = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
@@ -32,7 +33,7 @@ interface Call {
 export async function readProject(files: readonly string[], needed: readonly string[] = []): Promise<Reading> {
   const call = callFor(files);
   try {
-    return await askCompose(call, needed);
+    return withSharedBuilds(await askCompose(call, needed));
   } catch (error) {
     if (!hasCode(error, 'COMPOSE')) throw error;
     if (error.details.reason === NOT_INSTALLED) return readPlainly(call.files, call.folder);
@@ -96,6 +97,18 @@ function combined(usual: ComposeProject, others: readonly (ComposeProject | unde
   return { ...usual, ...Object.fromEntries(sections) };
 }
 
+/** Compose also builds a service without replicas. A run leaves that out, so the services with its image get its build. */
+function withSharedBuilds(project: ComposeProject): ComposeProject {
+  const builders = Object.values(project.services).filter(
+    (service) => service.build && service.image && replicasOf(service) === 0 && !service.profiles?.length,
+  );
+  const services = Object.entries(project.services).map(([name, service]) => {
+    const build = service.build ?? builders.find(({ image }) => image === service.image)?.build;
+    return [name, { ...service, build }];
+  });
+  return { ...project, services: Object.fromEntries(services) };
+}
+
 async function configuration(call: Call, before: string[] = [], after: string[] = []): Promise<ComposeProject> {
   return { services: {}, ...JSON.parse(await compose(call, [...before, 'config', '--format', 'json', ...after])) };
 }
@@ -118,6 +131,7 @@ function refusal({ files, folder }: Call, message: string): GamedayError {
   const refused = `Compose refuses ${files.join(', ')}: ${reason}`;
   if (lost === undefined) return new GamedayError('USAGE', refused);
   const sample = existsSync(lost) ? undefined : SAMPLES.map((ending) => lost + ending).find((file) => existsSync(file));
-  const step = sample === undefined ? `Write the variables into ${lost}` : `Copy ${sample} to ${lost}`;
+  const step =
+    sample === undefined ? `Write the variables into ${lost}` : `Copy ${sample} to ${lost}, fill in its values`;
   return new GamedayError('USAGE', `${refused}\n${step}, and try again.`);
 }

@@ -55,7 +55,9 @@ export async function readScript(
     return { load: await withOwnLength(home, manifest, load, options), problems };
   } catch (error) {
     if (!hasCode(error, 'LOAD_FAILED')) throw error;
-    return refusal(`k6 cannot load ${load.script}: ${error.message}`);
+    const url = /Get "(https:[^"]+)"/.exec(error.message)?.[1];
+    const step = `\nk6 fetches ${url} at each start: let it reach that host, or save the file and import it by its path`;
+    return refusal(`k6 cannot load ${load.script}: ${error.message}${url === undefined ? '' : step}`);
   }
 }
 
