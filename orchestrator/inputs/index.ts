@@ -12,6 +12,13 @@ export {
 export type { OwnInput } from './checkers/own/checker.ts';
 export { states } from './checkers/replicas.ts';
 export { type Dependencies, dependenciesOf } from './compose/dependencies.ts';
+export {
+  LABELLED_FILE,
+  LABELLED_PROJECT,
+  labelledCompose,
+  labelledTargets,
+  readLabelledLayout,
+} from './compose/labels.ts';
 export { type Layout, layoutOf, namedEndpoint, type ReplicaPort, readLayout, replicaPorts } from './compose/layout.ts';
 export { containersOf, isAwaitedJob, isJob, isMeantToLast } from './compose/members.ts';
 export type { ComposeProject, Mount, Service } from './compose/project.ts';

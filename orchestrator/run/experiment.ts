@@ -16,7 +16,7 @@ import {
   segmentFiles,
   withCredentials,
 } from '../model/index.ts';
-import { namedStatuses } from '../programs/index.ts';
+import { namedStatuses, type PromApi } from '../programs/index.ts';
 import type { ClusterDriver, RunContext } from './backend.ts';
 import { assertMethods } from './bridge/in_run.ts';
 import type { CheckerMetrics } from './checkers/metrics.ts';
@@ -27,7 +27,9 @@ import { nodeRecords } from './cluster/node_records.ts';
 import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
 import { faultStep } from './events.ts';
+import { unreadyOf, withComeback } from './faults/comeback.ts';
 import { RunFaults } from './faults/run_faults.ts';
+import { readTallies } from './faults/tallies.ts';
 import type { Heal } from './faults/types.ts';
 import { LoadChain } from './load/chain.ts';
 import { optionWarnings } from './load/option_warnings.ts';
@@ -165,6 +167,20 @@ export class Experiment {
     this.enter('settling', this.#context.options.loaded.scenario.settleMs);
     await this.#faults.finish();
     this.#faults.assertLinked();
+  }
+
+  /** Records whether and when a Compose project came back from its faults. Call it after `recover`. */
+  async noteComeback(api: PromApi): Promise<void> {
+    const { options, journal } = this.#context;
+    const { scenario, manifest } = options.loaded;
+    if (manifest.compose === undefined || scenario.judge !== undefined || scenario.faults.length === 0) return;
+    // Other backends may run the nodes of a manifest with `compose`.
+    if (this.cluster.nodes[0]!.containerName === undefined) return;
+    const [tallies, unready] = await Promise.all([readTallies(api, journal.record.load!), unreadyOf(this.cluster.all)]);
+    for (const outcome of withComeback(journal.record, tallies, unready)) {
+      journal.fault(outcome);
+      this.#watcher.fault?.(outcome);
+    }
   }
 
   /** Runs the checkers, and records their results. */

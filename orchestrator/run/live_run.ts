@@ -236,6 +236,7 @@ class LiveRun {
     const judgesOnlyCheckers = judge === 'safety' && criteria.every(({ byDefault }) => byDefault);
     const settledAt = Date.now() + (judgesOnlyCheckers ? 0 : settleMs);
     await experiment.recover();
+    if (!this.#prometheus!.hasEnded()) await experiment.noteComeback(this.#prometheus!.api);
     const broken: string[] = [];
     if (!judgesOnlyCheckers) await noteStrain(experiment.cluster, this.#journal);
     // Only the checkers' results matter for safety, so a snapshot of the metrics may stand in for any length of time.

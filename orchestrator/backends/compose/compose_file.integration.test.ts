@@ -10,8 +10,8 @@ import { parse } from 'yaml';
 import { testWith } from '../../../basics/testing/needs.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
 import { obtain } from '../../../tools/obtain.ts';
+import { LABELLED_FILE } from '../../inputs/index.ts';
 import { root } from '../../testing/cli.ts';
-import { COMPOSE_FILE } from './containers.ts';
 
 type Service = {
   image: string;
@@ -25,7 +25,7 @@ type Service = {
   environment: Record<string, string>;
 };
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
-const services: Record<string, Service> = parse(read(COMPOSE_FILE), { merge: true, maxAliasCount: -1 }).services;
+const services: Record<string, Service> = parse(read(LABELLED_FILE), { merge: true, maxAliasCount: -1 }).services;
 const SYSTEMS = ['kv', 'counter', 'graph', 'avalanche'];
 const options = { cwd: root, env: process.env, encoding: 'utf8' } as const;
 
@@ -34,7 +34,7 @@ const hasCompose = spawnSync('docker', ['compose', 'version'], options).status =
 testWith('compose', hasCompose).each([...SYSTEMS, 'all'])('docker compose config takes the profile %s', (profile) => {
   const names = execFileSync(
     'docker',
-    ['compose', '-f', COMPOSE_FILE, '--profile', profile, 'config', '--services'],
+    ['compose', '-f', LABELLED_FILE, '--profile', profile, 'config', '--services'],
     options,
   ).split('\n');
   expect(names).toEqual(expect.arrayContaining(['prometheus', 'alertmanager', 'grafana', 'collector', 'jaeger']));

@@ -1,16 +1,17 @@
-/** Makes a cluster of the ready containers of a copy: the nodes, and then all other containers. */
+/** Makes a cluster of the ready containers of a copy: the nodes, the backing servers, and then all other containers. */
 
 import type { ElsewhereTarget } from '../../../api/system.ts';
-import { containersOf, isJob, isMeantToLast, type Layout } from '../../inputs/index.ts';
+import { containersOf, isJob, isMeantToLast, type Layout, labelledTargets } from '../../inputs/index.ts';
 import { baseUrl, type ContainerName, mayExit, urlOf } from '../../model/index.ts';
 import type { Cluster, ClusterOptions, RunContext } from '../../run/index.ts';
 import { NodeClient, untilWritable, waitUntilReady } from '../../run/index.ts';
 import { placeOf } from '../elsewhere/cluster.ts';
 import { startBridge } from '../elsewhere/source.ts';
+import { manifestOfServers } from '../processes/node.ts';
 import { ContainerExits } from './container_exits.ts';
 import { type Access, ContainerNode } from './container_node.ts';
 import { serviceOfReplica } from './own_copy.ts';
-import { type Needed, ProbedClient } from './readiness.ts';
+import { expectationsOf, type Needed, ProbedClient, untilContainersReady } from './readiness.ts';
 import type { RunningCopy } from './running_copy.ts';
 
 export interface ReadyCopy {
@@ -18,13 +19,29 @@ export interface ReadyCopy {
   readonly copy: RunningCopy;
   /** The published addresses of the nodes. */
   readonly targets: readonly ElsewhereTarget[];
+  /** Those of the backing servers. */
+  readonly backing?: readonly ElsewhereTarget[];
   /** How the nodes and the proxies before them show that they are ready. */
   readonly needed: readonly Needed[];
 }
 
+/** Waits for a project with labels. Its manifest says when a node is ready, and what is loaded and scraped. */
+export async function labelledCluster(
+  layout: Layout,
+  copy: RunningCopy,
+  options: ClusterOptions,
+  run: RunContext,
+): Promise<Cluster> {
+  const needed = [...layout.nodes, ...layout.labelled!.backing].map(
+    ({ service }): Needed => ({ service, probe: async () => true, isHealthCheck: false }),
+  );
+  await untilContainersReady(copy, needed, options, expectationsOf(layout, run.options.loaded));
+  return containerCluster({ layout, copy, ...labelledTargets(layout), needed: [] }, options, run);
+}
+
 export async function containerCluster(ready: ReadyCopy, given: ClusterOptions, run: RunContext): Promise<Cluster> {
-  const { layout, copy, targets, needed } = ready;
-  const manifest = { ...given.manifest, elsewhere: { targets } };
+  const { layout, copy, targets, backing = [], needed } = ready;
+  const manifest = { ...given.manifest, elsewhere: { targets, backing } };
   const options = { ...given, manifest };
   const places = targets.map((target, index) => placeOf(target, index, manifest));
   const nodeUrls = targets.map((target) => baseUrl(urlOf(target)));
@@ -35,6 +52,17 @@ export async function containerCluster(ready: ReadyCopy, given: ClusterOptions, 
     const client = probe ? new ProbedClient(manifest, url, probe) : new NodeClient(manifest, url, bridgeUrl);
     return { url, bridgeUrl, place: places[index]!, client, roles: Object.keys(manifest.roles ?? {}), nodeUrls };
   };
+  const servers = backing.map((target, index): Access => {
+    const ofServers = manifestOfServers(manifest, manifest.backing!);
+    const url = baseUrl(urlOf(target));
+    return {
+      url,
+      place: placeOf(target, index, ofServers),
+      client: new NodeClient(ofServers, url),
+      roles: [],
+      nodeUrls,
+    };
+  });
   const exits = new ContainerExits(options.onUnexpectedExit);
   const stop = async () => void (await Promise.all([exits.flush(), bridge?.stop()]));
   try {
@@ -46,17 +74,22 @@ export async function containerCluster(ready: ReadyCopy, given: ClusterOptions, 
       const own = needed.find((each) => each.service === initial.service);
       const isNode = index < targets.length;
       const containerName = nameOf(container, members);
-      const name = isNode ? `node ${index}` : containerName;
-      const hasOwnTest = isNode && (own === undefined || own.isHealthCheck || manifest.paths?.ready !== undefined);
+      const server = servers[index - targets.length];
+      const group = server === undefined ? service : manifest.backing!.name;
+      const name = isNode ? `node ${index}` : server === undefined ? containerName : `${group} ${server.place.index}`;
+      const access = isNode ? accessOf(index, own?.probe) : server;
+      const hasOwnTest =
+        access !== undefined && (own === undefined || own.isHealthCheck || manifest.paths?.ready !== undefined);
       const node = new ContainerNode({
         index,
         name,
         container,
         containerName,
-        service: isNode ? undefined : service,
+        service: isNode ? undefined : group,
         initial,
-        copy,
-        access: isNode ? accessOf(index, own?.probe) : undefined,
+        setConnected: (isConnected) =>
+          copy.setConnected(initial.service, isConnected, layout.labelled && 'gameday.partition'),
+        access,
         needsHealth: initial.health === 'healthy' && initial.healthCheck !== undefined && !hasOwnTest,
         // A service that shows nothing of its purpose is taken for a job if it ends before the load, and else for a worker.
         isJobNow: () => isJob(service, layout) || (!isMeantToLast(service, layout) && run.journal.record.load === null),
@@ -78,7 +111,7 @@ export async function containerCluster(ready: ReadyCopy, given: ClusterOptions, 
           text: `${name} has ended with code 0, and counts as a job`,
         });
     const nodes = all.slice(0, targets.length);
-    await waitUntilReady(nodes, bridge?.guard(options) ?? options);
+    await waitUntilReady(all.slice(0, nodes.length + servers.length), bridge?.guard(options) ?? options);
     await untilWritable(bridge, nodes, options);
     return { nodes, all, bridge, stop };
   } catch (error) {

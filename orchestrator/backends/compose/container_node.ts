@@ -6,7 +6,7 @@ import type { ContainerName } from '../../model/index.ts';
 import { docker, type Ending, type ExitStatus, stopContainer } from '../../programs/index.ts';
 import type { ClusterNode, NodeClient, NodeState } from '../../run/index.ts';
 import type { ContainerEvent } from './container_events.ts';
-import type { ContainerState, RunningCopy } from './running_copy.ts';
+import type { ContainerState } from './running_copy.ts';
 
 const COMMAND_MS = 30_000;
 /** After an interruption, one injection, one heal and the removal of the containers must fit into seven seconds. */
@@ -24,7 +24,8 @@ export interface ContainerOptions {
   readonly service: string | undefined;
   /** The container as it was when all were ready. */
   readonly initial: ContainerState;
-  readonly copy: Pick<RunningCopy, 'setConnected'>;
+  /** Takes the container off the networks that a partition cuts, or puts it back. */
+  readonly setConnected: (isConnected: boolean) => Promise<void>;
   /** How Gameday reaches a node or a backing server. Other containers need no port. */
   readonly access?: Access | undefined;
   /** Whether the container is ready only if its health check passes. */
@@ -53,6 +54,7 @@ export class ContainerNode implements ClusterNode {
   /** The service and the replica in the user's project, and Docker's id. */
   readonly container: ContainerName & { readonly id: string };
   readonly containerName: string;
+  readonly startMs: number;
   readonly #options: ContainerOptions;
   /** The state in which a fault holds the container. */
   #held: 'stopped' | 'paused' | undefined;
@@ -75,6 +77,7 @@ export class ContainerNode implements ClusterNode {
     this.bridgeUrl = access?.bridgeUrl;
     this.place = access?.place ?? { index: container.replica, host: container.service, ports: {}, dataDirectory: '' };
     this.container = { ...container, id: initial.id };
+    this.startMs = Math.max(0, Date.now() - initial.startedAt);
     this.containerName = options.containerName;
   }
 
@@ -183,11 +186,11 @@ export class ContainerNode implements ClusterNode {
   }
 
   disconnect(): Promise<void> {
-    return this.#options.copy.setConnected(this.#options.initial.service, false);
+    return this.#options.setConnected(false);
   }
 
   connect(): Promise<void> {
-    return this.#options.copy.setConnected(this.#options.initial.service, true);
+    return this.#options.setConnected(true);
   }
 
   async readiness(): Promise<true | string> {

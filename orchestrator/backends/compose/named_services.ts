@@ -1,14 +1,17 @@
-/** Nodes that are the services which the manifest's `compose` names. They run in the run's own copy of the project. */
+/** Nodes that are the services which the manifest's `compose` names, or which labels mark. They run in the run's own copy of the project. */
 
 import { dirname, resolve } from 'node:path';
-import type { ComposeNodes, Elsewhere, SystemManifest } from '../../../api/system.ts';
+import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { within } from '../../../basics/within.ts';
 import {
   containersOf,
   healthRequest,
+  LABELLED_FILE,
   type Layout,
+  labelledTargets,
   type ReplicaPort,
+  readLabelledLayout,
   readLayout,
   replicaPorts,
 } from '../../inputs/index.ts';
@@ -17,7 +20,7 @@ import { reservePorts } from '../../programs/index.ts';
 import type { Cluster, ClusterDriver, ClusterOptions, RunContext } from '../../run/index.ts';
 import { hookDriver } from '../elsewhere/source.ts';
 import { Addresses, portsToPublish } from './addresses.ts';
-import { containerCluster } from './container_cluster.ts';
+import { containerCluster, labelledCluster } from './container_cluster.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
 import { OwnMounts } from './mounts.ts';
@@ -40,15 +43,12 @@ const HOOKS = ['up', 'kill', 'stop', 'start', 'pause', 'resume', 'disconnect', '
  * to them; addresses and containers exist only in a run.
  * @throws USAGE
  */
-export async function withNamedServices(
-  manifest: SystemManifest,
-  compose: ComposeNodes,
-  home: string,
-): Promise<WithContainers> {
-  const layout = await readLayout({ compose, metrics: manifest.metrics }, home);
+export async function withContainers(manifest: SystemManifest, home: string): Promise<WithContainers> {
+  const layout = await layoutFor(manifest, home);
   const notStarted = () => Promise.reject(new Error('the containers have not been started'));
   const elsewhere: Elsewhere = {
     targets: layout.nodes.map((node) => `http://${serviceOfReplica(node)}:${node.port}`),
+    ...(layout.labelled && labelledTargets(layout)),
     ...Object.fromEntries(HOOKS.map((hook) => [hook, notStarted])),
   };
   const { start: _, ...rest } = manifest;
@@ -57,20 +57,21 @@ export async function withNamedServices(
     elsewhere,
     containers: containersOf(layout),
     readyWithinSeconds: manifest.readyWithinSeconds ?? READY_SECONDS,
-    environment: { ...scriptVariables(layout), ...manifest.environment },
+    environment: { ...(layout.labelled ? {} : scriptVariables(layout)), ...manifest.environment },
   };
 }
 
 /** @throws COMPOSE if Docker cannot be used */
-export async function namedServicesDriver(
-  manifest: SystemManifest,
-  compose: ComposeNodes,
-  home: string,
-): Promise<ClusterDriver> {
+export async function copyDriver(manifest: SystemManifest, home: string): Promise<ClusterDriver> {
   await assertLocalDocker();
-  const layout = await readLayout({ compose, metrics: manifest.metrics }, home);
-  const projectDirectory = dirname(resolve(home, [compose.file].flat()[0]!));
+  const layout = await layoutFor(manifest, home);
+  const projectDirectory = dirname(resolve(home, [manifest.compose?.file ?? LABELLED_FILE].flat()[0]!));
   return { ...hookDriver(manifest), start: (options, run) => startCopy(layout, projectDirectory, options, run) };
+}
+
+function layoutFor(manifest: SystemManifest, home: string): Promise<Layout> {
+  const { compose, metrics } = manifest;
+  return compose === undefined ? readLabelledLayout(manifest, home) : readLayout({ compose, metrics }, home);
 }
 
 async function startCopy(
@@ -80,9 +81,10 @@ async function startCopy(
   run: RunContext,
 ): Promise<Cluster> {
   const say = (text: string) => run.options.emit({ type: 'backend', label: 'compose', text });
-  const script = await readScript(layout, run);
-  const called = callsOf(layout, script).map(({ place }) => place);
-  const wanted = portsToPublish(layout, called);
+  // A project with labels keeps its published ports, and its load goes to those of the nodes.
+  const script = layout.labelled ? undefined : await readScript(layout, run);
+  const called = script && callsOf(layout, script).map(({ place }) => place);
+  const wanted = called ? portsToPublish(layout, called) : [];
   const reservation = await reservePorts(wanted.length);
   const publications = wanted.map((each, index) => ({ ...each, published: reservation.ports[index]! }));
   const place = claimCopy(run.journal.directory.path);
@@ -108,8 +110,10 @@ async function startCopy(
     await fillMounts(copy, mounts, options.signal);
     await reservation.release();
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
-    const cluster = await readyCluster(layout, copy, new Addresses(layout, publications), options, run);
-    const front = await openFront(layout, script, publications, copy, run);
+    const cluster = layout.labelled
+      ? await labelledCluster(layout, copy, options, run)
+      : await readyCluster(layout, copy, new Addresses(layout, publications), options, run);
+    const front = script && (await openFront(layout, script, publications, copy, run));
     return { ...cluster, front, stop: (graceMs) => cluster.stop(graceMs).finally(remove) };
   } catch (error) {
     await reservation.release();

@@ -1,6 +1,7 @@
 /**
  * Derives the run's own copy of a user's Compose project. The copy shares no name, port, network, volume, image tag or
- * writable file with the original, so both can run at the same time.
+ * writable file with the original, so both can run at the same time. Only a project with Gameday's labels keeps its
+ * ports and addresses.
  */
 
 import type { ComposeProject, Layout, ReplicaPort, Service } from '../../inputs/index.ts';
@@ -24,7 +25,7 @@ export interface CopyOptions {
 export interface OwnCopy {
   readonly name: string;
   readonly services: Readonly<Record<string, Service>>;
-  readonly networks: Readonly<Record<string, object>>;
+  readonly networks: NonNullable<ComposeProject['networks']>;
   readonly volumes: Readonly<Record<string, object>>;
 }
 
@@ -55,10 +56,16 @@ export function ownCopy(options: CopyOptions): OwnCopy {
     ...project,
     name: options.name,
     services,
-    // Names, drivers and subnets are dropped, so that Docker creates new objects for the copy.
-    networks: Object.fromEntries(networks.map((key) => [key, { internal: project.networks?.[key]?.internal }])),
+    networks: Object.fromEntries(networks.map((key) => [key, copyOfNetwork(key, options.layout)])),
     volumes: Object.fromEntries(volumes.map(({ source }) => [source, {}])),
   };
+}
+
+/** Names, drivers and subnets are dropped, so that Docker creates new objects for the copy. */
+function copyOfNetwork(key: string, { project, labelled }: Layout): OwnCopy['networks'][string] {
+  const network = project.networks?.[key];
+  if (labelled === undefined) return { internal: network?.internal };
+  return network?.external ? network : { ...network, name: undefined };
 }
 
 function copyOfService(name: string, replica: number, options: CopyOptions): Service {
@@ -72,7 +79,7 @@ function copyOfService(name: string, replica: number, options: CopyOptions): Ser
     ...imageOf(name, replica, options),
     deploy: service.deploy && without(service.deploy, ['replicas']),
     labels: Object.fromEntries(Object.entries(service.labels ?? {}).filter(([key]) => !FOREIGN_LABEL.test(key))),
-    ports,
+    ports: layout.labelled === undefined ? ports : service.ports,
     volumes: service.volumes?.map((mount) => mounts.replace(mount)),
     networks: service.network_mode === undefined ? networksOf(name, replica, ports.length > 0, layout) : undefined,
     depends_on: dependenciesOf(service, layout),
@@ -99,12 +106,17 @@ function imageOf(name: string, replica: number, { layout, name: copy }: CopyOpti
   return { image: tag, build: without(build!, ['tags', 'cache_to']) };
 }
 
-function networksOf(name: string, replica: number, isPublished: boolean, { project }: Layout): Service['networks'] {
+function networksOf(
+  name: string,
+  replica: number,
+  isPublished: boolean,
+  { project, labelled }: Layout,
+): Service['networks'] {
   const own = Object.entries(project.services[name]!.networks ?? { default: null });
   const names = [name, ...replicaNames(project, name, replica)];
   const networks = own.map(([key, settings]) => [
     key,
-    { aliases: [...new Set([...names, ...(settings?.aliases ?? [])])] },
+    { ...(labelled && settings), aliases: [...new Set([...names, ...(settings?.aliases ?? [])])] },
   ]);
   // Docker publishes no port of a container that is only on internal networks.
   const needsDoor = isPublished && own.every(([key]) => project.networks?.[key]?.internal);

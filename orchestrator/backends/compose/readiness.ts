@@ -63,6 +63,7 @@ export interface Needed {
 /** What is expected of the services of the copy, by their names there. */
 export interface Expectations {
   mayExit(service: string): boolean;
+  isNode(service: string): boolean;
   /** Whether another service waits for its end. That one may be k6, whose place the run takes. */
   isAwaitedJob(service: string): boolean;
 }
@@ -72,6 +73,7 @@ export function expectationsOf(layout: Layout, { scenario, manifest }: LoadedSce
   const positionOf = (service: string) => members.findIndex((member) => serviceOfReplica(member) === service);
   return {
     mayExit: (name) => mayExit({ index: positionOf(name), name }, scenario, manifest),
+    isNode: (name) => positionOf(name) < layout.nodes.length,
     isAwaitedJob: (name) => isAwaitedJob(members[positionOf(name)]!.service, layout),
   };
 }
@@ -106,7 +108,11 @@ export async function untilContainersReady(
     const states = await copy.states();
     const ended = states.find((state) => state.status === 'exited' && neededAs(state).length > 0);
     if (ended !== undefined) throw await copy.endedError(ended);
-    const lacks = await Promise.all(states.map(lackOf));
+    // A proxy that is asked before the nodes listen marks them as failed, which nginx remembers for 10 s.
+    const isProxy = (state: ContainerState) => neededAs(state).length > 0 && !expected.isNode(state.service);
+    let lacks = await Promise.all(states.map((state) => (isProxy(state) ? undefined : lackOf(state))));
+    if (lacks.every((lack) => lack === undefined))
+      lacks = await Promise.all(states.map((state) => (isProxy(state) ? lackOf(state) : undefined)));
     if (lacks.every((lack) => lack === undefined)) return states;
     if (performance.now() > deadline) {
       const lines = states.flatMap(({ service }, place) =>

@@ -20,6 +20,8 @@ export interface ContainerState {
   /** Such as `running`, `restarting` or `exited`. */
   readonly status: string;
   readonly exitCode: number;
+  /** The time of its last start, by Docker's clock. */
+  readonly startedAt: number;
   /** `starting`, `healthy` or `unhealthy`; absent without a health check. */
   readonly health: string | undefined;
   /** The health check, from the Compose file or from the image. */
@@ -34,7 +36,12 @@ interface Inspected {
     readonly Healthcheck?: { readonly Test?: readonly string[]; readonly Timeout?: number };
     readonly Shell?: readonly string[];
   };
-  readonly State: { readonly Status: string; readonly ExitCode: number; readonly Health?: { readonly Status: string } };
+  readonly State: {
+    readonly Status: string;
+    readonly ExitCode: number;
+    readonly StartedAt: string;
+    readonly Health?: { readonly Status: string };
+  };
 }
 
 type Options = Pick<ClusterOptions, 'registry' | 'logDirectory' | 'signal'> & {
@@ -95,6 +102,7 @@ export class RunningCopy {
       id: Id,
       status: State.Status,
       exitCode: State.ExitCode,
+      startedAt: Date.parse(State.StartedAt),
       health: State.Health?.Status,
       healthCheck: healthCheckOf(Config),
     }));
@@ -124,15 +132,21 @@ export class RunningCopy {
     await Promise.all(saved);
   }
 
-  /** Takes a container off its networks, or puts it back. */
-  async setConnected(service: string, isConnected: boolean): Promise<void> {
-    const { networks } = this.#copy.services[service]!;
-    if (networks === undefined)
-      throw new GamedayError('COMPOSE', `the service ${service} has a \`network_mode\`, so it cannot be cut off`);
-    for (const [key, settings] of Object.entries(networks)) {
+  /**
+   * Takes a container off its networks, or puts it back.
+   * @param label restricts that to the networks on which this label is "true"
+   */
+  async setConnected(service: string, isConnected: boolean, label?: string): Promise<void> {
+    const { name, services, networks } = this.#copy;
+    const cut = Object.entries(services[service]!.networks ?? {}).filter(
+      ([key]) => label === undefined || networks[key]?.labels?.[label] === 'true',
+    );
+    const why = label === undefined ? 'has a `network_mode`' : `is on no network with the label \`${label}: "true"\``;
+    if (cut.length === 0) throw new GamedayError('COMPOSE', `the service ${service} ${why}, so it cannot be cut off`);
+    for (const [key, settings] of cut) {
       const aliases = (settings?.aliases ?? []).flatMap((alias) => ['--alias', alias]);
       const words = isConnected ? ['connect', ...aliases] : ['disconnect'];
-      await docker(['network', ...words, `${this.#copy.name}_${key}`, this.containerOf(service)]);
+      await docker(['network', ...words, networks[key]?.name ?? `${name}_${key}`, this.containerOf(service)]);
     }
   }
 

@@ -27,6 +27,8 @@ export interface Layout {
   readonly nodes: readonly ReplicaPort[];
   /** Where the load goes, with the path of its base URL. */
   readonly entry: Endpoint & { readonly path: string };
+  /** Set if labels mark the nodes, as `labels.ts` says. It has the servers of the manifest's backing service. */
+  readonly labelled?: { readonly backing: readonly ReplicaPort[] };
   readonly scrapes: readonly Scrape[];
 }
 

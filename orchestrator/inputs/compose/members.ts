@@ -9,15 +9,16 @@ import { hostNamesOf, replicasOf, whyLeftOut } from './services.ts';
 const JOB_NAME =
   /(^|[-_.])(migrat[a-z]+|seed(s|er|ing)?|init(db)?|setup|bootstrap|fixtures|flyway|liquibase)$|^(migrate|init|setup)[-_.]/i;
 
-/** Lists the nodes, and then all other containers. */
+/** Lists the nodes, the backing servers, and then all other containers. */
 export function containersOf(layout: Layout): Containers {
-  const { project, started, nodes } = layout;
+  const { project, started } = layout;
+  const named = [...layout.nodes, ...(layout.labelled?.backing ?? [])];
   const others = started
-    .filter((name) => !nodes.some(({ service }) => service === name))
+    .filter((name) => !named.some(({ service }) => service === name))
     .flatMap((service) =>
       Array.from({ length: replicasOf(project.services[service]!) }, (_, replica) => ({ service, replica })),
     );
-  const members: ContainerName[] = [...nodes.map(({ service, replica }) => ({ service, replica })), ...others];
+  const members: ContainerName[] = [...named.map(({ service, replica }) => ({ service, replica })), ...others];
   const refusals = new Map<string, string>();
   for (const name of started)
     for (const alias of hostNamesOf(project, name))

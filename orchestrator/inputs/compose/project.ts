@@ -5,8 +5,15 @@ type Texts = Readonly<Record<string, string>>;
 export interface ComposeProject {
   readonly name: string;
   readonly services: Readonly<Record<string, Service>>;
-  readonly networks?: Readonly<Record<string, { readonly internal?: boolean } | null>>;
+  readonly networks?: Readonly<Record<string, Network | null>>;
   readonly volumes?: Readonly<Record<string, { readonly external?: boolean } | null>>;
+}
+
+export interface Network {
+  readonly name?: string | undefined;
+  readonly internal?: boolean | undefined;
+  readonly external?: boolean;
+  readonly labels?: Texts;
 }
 
 export interface Service {

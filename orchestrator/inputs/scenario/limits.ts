@@ -82,7 +82,7 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
       'no `paths.ready` and no `paths.health`: a node counts as ready when it accepts a TCP connection',
     ],
     [
-      hasOnlyHttp && paths?.probe === undefined,
+      hasOnlyHttp && paths?.probe === undefined && compose === undefined,
       'no `paths.probe`: how long clients get no answer during a fault is not measured, only when all nodes are ready again',
     ],
     [
@@ -94,7 +94,10 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
       hasOnlyHttp,
       `no \`checkers.${checker.requires?.hook}\`: ${checker.requires?.question} is not checked${alertsNeeding((metric) => checkerExporting(metric) === checker)}`,
     ]),
-    [hasOnlyHttp && roles === undefined, 'no `roles`: faults can only target `any`, `all` and `node:N`'],
+    [
+      hasOnlyHttp && roles === undefined && compose === undefined,
+      'no `roles`: faults can only target `any`, `all` and `node:N`',
+    ],
     [(faults ?? []).length === 0, 'no `faults`: nodes cannot be killed, paused or restarted'],
   ];
   return limits.flatMap(([applies, text]) => (applies ? [text] : []));

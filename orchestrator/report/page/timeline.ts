@@ -212,7 +212,7 @@ function faultRow(fault: FaultRecord, origin: number, end: number, zoomable: boo
     describeFaultRecord(fault),
     html`${at(injectedAt)}${late}`,
     fault.isPermanent ? 'never' : at(fault.healedAt),
-    tookText(injectedAt, fault.serviceRecoveredAt),
+    tookText(injectedAt, fault.serviceRecoveredAt ?? fault.clientsServedAt),
     tookText(recoveryStart(fault), fault.recoveredAt),
     html`${fault.healthBefore ?? '–'} / ${fault.healthAfter ?? '–'}${fault.error !== undefined && html`<p class="error">${fault.error}</p>`}`,
   ];

@@ -17,6 +17,8 @@ export interface ClusterNode {
   readonly service?: string | undefined;
   /** The name of its container as a scenario writes it, such as `db` or `api:1`. */
   readonly containerName?: string;
+  /** For a container: the time from its first start until all were ready. */
+  readonly startMs?: number;
   /** Whether it is a container that is neither a node nor a backing server. Gameday has no address of it. */
   readonly isOtherContainer?: boolean;
   /** Whether it is a container that has ended and may do so, such as a migration. Nobody waits for it. */
