@@ -94,9 +94,13 @@ export function describeFault({
 }
 
 function firingTimes(
-  { firing, window, stretch = 1 }: CriterionResult,
+  { firing, window, stretch = 1, ifLasted }: CriterionResult,
   cause: Span,
 ): Pick<DrillOutcome, 'detectMs' | 'resolveMs' | 'stays'> {
+  if (ifLasted !== undefined) {
+    const { firesAfterMs, resolvedAfterMs = null } = ifLasted;
+    return { detectMs: firesAfterMs, resolveMs: resolvedAfterMs, stays: resolvedAfterMs === null };
+  }
   const seen = firing.filter(({ to }) => to > cause.from);
   if (seen.length === 0) return { detectMs: null, resolveMs: null, stays: false };
   const first = Math.min(...seen.map(({ from }) => from));

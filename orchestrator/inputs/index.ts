@@ -104,13 +104,13 @@ export {
   reactionTime,
   readRuleSources,
   recordingLag,
+  ruleSpan,
 } from './rules/rule_set.ts';
 export { SERIES_FILE, seriesRules } from './rules/series_rules.ts';
 export { shortRange, shortRangeOfNodes } from './rules/short_range.ts';
 export { partsIn, partsOf } from './rules/stretch/parts.ts';
-export { planStretch, type StretchPlan } from './rules/stretch/plan.ts';
-export { type Pace, paceOf, type Reading, rewritten, shortened, variantOf } from './rules/stretch/shorten.ts';
-export type { Traits } from './rules/stretch/traits.ts';
+export { faultSituation, listSituations, SCRAPES_MIN, type Schedule, type Situation } from './rules/stretch/plan.ts';
+export { findTraits, fitsInto, type Traits } from './rules/stretch/traits.ts';
 export {
   expandTemplate,
   formatApart,
@@ -124,7 +124,6 @@ export {
 export { type Unit, unitOf } from './rules/unit.ts';
 export { decoded, isRelative, type RelativeLink, withLinkTargets } from './runbook_links.ts';
 export { type CatalogueEntry, folderOf, isDrill, type LoadLength, ScenarioCatalogue } from './scenario/catalogue.ts';
-export { plannedSchedule } from './scenario/check_criteria_stretch.ts';
 export { serviceTargets } from './scenario/check_services.ts';
 export type { LoadSource, ScenarioSource } from './scenario/document.ts';
 export { missingFor, supportedFaults } from './scenario/fault_support.ts';

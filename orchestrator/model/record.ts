@@ -145,6 +145,11 @@ export interface RunRecord {
   readonly scrapeIntervalMs?: number;
   /** Absent if the manifest names no `prometheus.yml`, and in older records. */
   readonly teamIntervals?: TeamIntervals;
+  /**
+   * With `stretch: auto`: for each metric that a rule reads and that was scraped with a `# TYPE`, whether it only counts
+   * up. Absent in older records.
+   */
+  readonly isCounter?: Readonly<Record<string, boolean>>;
   /** A sentence for each node whose scrapes timed out outside faults; absent if there is none. */
   readonly slowPages?: readonly string[];
   /** The version that all nodes reported, if the manifest has `release`. */

@@ -90,12 +90,17 @@ export interface CriterionResult {
   readonly outside?: string;
   readonly withinMs?: number;
   /**
-   * The factor by which time was stretched. Times here are the run's own. Durations in `reason` are virtual if the
-   * scenario gave the factor.
+   * The factor by which time was stretched, or with `stretch: auto` by which the data were lengthened. Times here are
+   * the run's own, and durations in `reason` are virtual.
    */
   readonly stretch?: number;
-  /** With `stretch: auto`: each rule of the alert that was stretched. */
+  /** With `stretch: auto`: each rule of the alert that was judged on lengthened data. */
   readonly stretched?: readonly StretchedRule[];
+  /**
+   * Set if the alert fired only on lengthened data. `firing` is then the part of the run that would make it fire. The
+   * times count from the beginning of the cause, and from the healing; the second is absent if the firing did not end.
+   */
+  readonly ifLasted?: { readonly firesAfterMs: number; readonly resolvedAfterMs?: number };
   /** Set if the scenario does not name the alert. */
   readonly byDefault?: true;
   /** False for an inconclusive criterion whose rule could not have fired in this run. */
@@ -126,14 +131,14 @@ export interface CriterionResult {
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** A rule as it was evaluated in stretched time. */
+/** A rule as `stretch: auto` evaluated it: as it is written, or shortened in the records of older versions. */
 export interface StretchedRule {
+  /** How many times longer than in the run the measured behaviour lasted. */
   readonly factor: number;
   /** The rule's labels, which tell it from others of its name. */
   readonly labels: Readonly<Record<string, string>>;
-  /** The expression, with shortened ranges and offsets. */
   readonly expr: string;
-  /** The shortened `for`, in milliseconds. */
+  /** The rule's `for`, in milliseconds. */
   readonly for: number;
 }
 

@@ -91,6 +91,7 @@ export { ProcessRegistry, type RegisteredProcess, readRegistry } from './process
 export { isReady, type ServerPlace, type ServerProgram, startServer } from './process/server.ts';
 export {
   type ActiveAlert,
+  type HistogramBucket,
   type MatrixSeries,
   type NativeHistogram,
   PromApi,

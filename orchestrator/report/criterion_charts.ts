@@ -1,24 +1,19 @@
 /** Queries the series behind each criterion that was not met: the values that its rule compares, and their limits. */
 
 import { join } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '../../basics/message_of.ts';
 import {
   type Condition,
   conditionsOf,
   dependencies,
-  type Expression,
   forRangeQuery,
-  paceOf,
   type RecordingRule,
   type RuleSet,
   readConfiguredRules,
   readExpression,
-  shortened,
-  variantOf,
 } from '../inputs/index.ts';
 import type { CriterionResult } from '../model/index.ts';
-import { RUN_FILES, type RunRecord, SCRAPE_MS } from '../model/index.ts';
+import { RUN_FILES, type RunRecord } from '../model/index.ts';
 import { keyOf, type MatrixSeries, PromApi, piecesOf } from '../programs/index.ts';
 import { judgedExpression, materialise } from '../verdict/index.ts';
 import { reportWindow } from './input.ts';
@@ -76,8 +71,6 @@ class RuleQueries {
   readonly #record: RunRecord;
   readonly #rules: RuleSet | undefined;
   readonly #computed = new Set<RecordingRule>();
-  /** The shortened rules of `stretch: auto`, by their factor. */
-  readonly #byFactor = new Map<number, RuleSet>();
 
   constructor(api: RangeQueries, record: RunRecord, rules: RuleSet | undefined) {
     this.#api = api;
@@ -87,27 +80,19 @@ class RuleQueries {
 
   async queryCharts(criterion: CriterionResult): Promise<CriterionCharts> {
     const rule = this.#rules?.alerts.get(criterion.alert)?.find(({ expression }) => expression.text === criterion.expr);
-    const stretched = criterion.stretched?.find(({ labels }) => isDeepStrictEqual(labels, criterion.labels));
     if (criterion.stretched === undefined && (criterion.stretch ?? 1) !== 1)
       return { because: `the rule was judged with time × ${criterion.stretch}, and the stored series have real time` };
-    const computed = this.#computedRules(stretched?.factor);
+    const computed = this.#computedRules(criterion);
     if (rule !== undefined && computed !== undefined) await this.#compute(dependencies(rule, computed), computed);
-    const window = this.#windowOf(criterion, (stretched === undefined && rule?.group.intervalMs) || 1000);
-    const conditions = conditionsOf(readExpression(stretched?.expr ?? criterion.expr));
+    const window = this.#windowOf(criterion, (criterion.stretched === undefined && rule?.group.intervalMs) || 1000);
+    const conditions = conditionsOf(readExpression(criterion.expr));
     return Promise.all(conditions.map((condition) => this.#queryChart(condition, window, computed)));
   }
 
   /** The rules whose recordings a chart has to compute; undefined if a Prometheus recorded them during the run. */
-  #computedRules(factor: number | undefined): RuleSet | undefined {
-    const { simulated, observed, scrapeIntervalMs = SCRAPE_MS } = this.#record;
-    if (this.#rules === undefined) return undefined;
-    if (factor === undefined) return simulated === undefined && observed === undefined ? undefined : this.#rules;
-    if (!this.#byFactor.has(factor)) {
-      const pace = paceOf(factor, scrapeIntervalMs, this.#rules);
-      const rewrite = (expression: Expression) => shortened(expression, pace, 'paced');
-      this.#byFactor.set(factor, variantOf(this.#rules, `chart${factor}`, rewrite, pace));
-    }
-    return this.#byFactor.get(factor);
+  #computedRules({ stretched }: CriterionResult): RuleSet | undefined {
+    const { simulated, observed } = this.#record;
+    return simulated === undefined && observed === undefined && stretched === undefined ? undefined : this.#rules;
   }
 
   async #compute(recordings: readonly RecordingRule[], rules: RuleSet): Promise<void> {

@@ -96,7 +96,7 @@ function conclude({ expect }: Criterion, rules: readonly QueriedRule[], judgemen
 }
 
 /** The labels that distinguish the rule from others of the same name, such as `severity="critical"`. */
-function distinguishingLabels(rule: RuleFacts, rules: readonly QueriedRule[]): string {
+export function distinguishingLabels(rule: RuleFacts, rules: readonly QueriedRule[]): string {
   return Object.entries(rule.labels)
     .filter(([name, value]) => rules.some((other) => other.rule?.labels[name] !== value))
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
@@ -155,11 +155,9 @@ class Judgement {
     const fired = this.#firings.in(this.#scope.forbidden());
     const own = fired.find((each) => this.#machineReason(each) === null);
     if (fired.length > 0) return this.#blamed(own ?? fired[0]!, fired);
-    const tested = this.data.tested?.(scope) ?? scope;
-    const unable = this.#missing() ?? this.#tooShort(tested) ?? this.#undecidable(tested);
+    const unable = this.#missing() ?? this.#tooShort(scope) ?? this.#undecidable(scope);
     const objection =
       this.#faultNotInjected() ??
-      this.#doubt(scope) ??
       // A rule that had no time to fire may still have been pending, which is the more useful reason.
       (unable && (this.#pendingAtEnd(scope) ?? this.#pendingUnderLoad(scope) ?? unable)) ??
       this.#inputGap(scope) ??
@@ -225,7 +223,7 @@ class Judgement {
       .map((fault) => this.#scope.allowed(fault))
       .map(({ from, to }) => ({ from: from - early, to }));
     const elsewhere = subtract([this.#run.window], shown);
-    return this.#doubt(elsewhere) ?? this.#monitoringGap(elsewhere) ?? this.#pendingAtEnd([this.#run.window]);
+    return this.#monitoringGap(elsewhere) ?? this.#pendingAtEnd([this.#run.window]);
   }
 
   /** Explains why the alert did not fire in the target window in time; null if it did. */
@@ -241,7 +239,6 @@ class Judgement {
       };
     }
     const objection =
-      this.#doubt([allowed]) ??
       this.#missing() ??
       this.#faultTooShort(target) ??
       this.#undecidable([allowed]) ??
@@ -309,11 +306,6 @@ class Judgement {
     return during !== undefined && this.#scope.namedFaults.length === 0
       ? inconclusive(`the fault "${during}" was never injected`)
       : null;
-  }
-
-  #doubt(scope: readonly Span[]): Conclusion | null {
-    const doubt = this.data.doubts?.find((each) => intersect([each], scope).length > 0);
-    return doubt === undefined ? null : inconclusive(doubt.reason);
   }
 
   #missing(): Conclusion | null {

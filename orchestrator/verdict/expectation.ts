@@ -1,5 +1,5 @@
 /** Says, while a run is under way, whether its scenario lets an alert fire. It asks the judge's own `Scope`. Pure. */
-import { judgedSpan, plannedSchedule, planStretch, type RuleSet, whyUnjudged } from '../inputs/index.ts';
+import { fitsInto, judgedSpan, type RuleSet, whyUnjudged } from '../inputs/index.ts';
 import type { Criterion, RunRecord } from '../model/index.ts';
 import { isAutomatic, isOwnRule, SCRAPE_MS } from '../model/index.ts';
 import { faultWindows } from './facts.ts';
@@ -67,14 +67,13 @@ function byCriterion(criterion: Criterion, record: RunRecord, rules: RuleSet, sa
   return { kind: 'allowed', because: `it may fire ${excuse ? `during ${excuse.name}` : `outside ${during}`}` };
 }
 
-/** Whether `stretch: auto` will judge other rules than the written ones, which are those that fire during the run. */
+/** Whether the run is too short for a rule with `stretch: auto`, so that it may fire on a range that is not full. */
 function isStretchedLater(criterion: Criterion, { scenario, scrapeIntervalMs }: RunRecord, rules: RuleSet): boolean {
   const named = rules.alerts.get(criterion.alert) ?? [];
   return (
     isAutomatic(criterion, named.some(isOwnRule)) &&
     named
       .filter((rule) => whyUnjudged(rule, rules) === null)
-      .map((rule) => planStretch(rule, rules, criterion, plannedSchedule(scenario, scrapeIntervalMs ?? SCRAPE_MS)))
-      .some(({ kind }) => kind === 'stretched' || kind === 'refused')
+      .some((rule) => !fitsInto(scenario.load.durationMs, rule, rules, scrapeIntervalMs ?? SCRAPE_MS))
   );
 }

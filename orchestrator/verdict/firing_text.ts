@@ -48,12 +48,16 @@ export function describeFirings(
   const parts = [
     `fired for ${formatDuration(lengthOf(episode))} (${spanText(episode, run)})${underFault(episode, run.faults)}`,
     since < episode.from ? `, as it had since ${at(since, run.loading)}` : '',
-    valueText(told, rule, run),
-    placeText(told),
+    describeValue(told, rule, run),
     otherTimes(others, run),
   ];
   const subjects = new Map([...told, ...others].map(({ labels }) => [JSON.stringify(labels), labels]));
   return { reason: parts.join(''), subjects: [...subjects.values()] };
+}
+
+/** Returns a text such as `; highest value 249 ms, limit 125 ms, at node 0`. */
+export function describeValue(firings: readonly Firing[], rule: QuotedRule, run: Circumstances): string {
+  return valueText(firings, rule, run) + placeText(firings);
 }
 
 function spanText({ from, to }: Span, { loading }: Circumstances): string {

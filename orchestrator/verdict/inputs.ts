@@ -68,21 +68,11 @@ export interface RuleData {
   readonly evidence: readonly (readonly Span[])[];
   /** The time ranges in which the rule might have fired with larger histogram buckets; see capped.ts. */
   readonly capped?: readonly Span[];
-  /** Only in stretched time: where the run cannot tell whether the rule would fire; see stretch_doubts.ts. */
-  readonly doubts?: readonly Doubt[];
-  /**
-   * Only in stretched time: returns the times at which a cause would have made the rule fire within the given spans.
-   */
-  readonly tested?: (scope: readonly Span[]) => readonly Span[];
   readonly missedEvaluations: readonly Span[];
   /** Only for an existing system: the selectors, required or not, that matched no series in the window. */
   readonly unmatched?: readonly string[];
   /** Whether `unmatched` has all of the rule's selectors. */
   readonly matchesNothing?: boolean;
-}
-
-export interface Doubt extends Span {
-  readonly reason: string;
 }
 
 /** The reason why a rule has no query results: it is unknown, or its expression fails. */

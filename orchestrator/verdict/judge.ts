@@ -5,6 +5,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { groupBy } from '../../basics/group_by.ts';
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import {
   needs,
@@ -35,13 +36,14 @@ import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
 import { readHeartbeats } from './heartbeat.ts';
 import type { MachineSeries, RunFacts } from './inputs.ts';
 import { readK6Output } from './k6_output.ts';
+import { ASSUMED_INTERVAL_MS } from './lengthen/forecast.ts';
+import { Lengthened } from './lengthen/lengthened.ts';
 import { machineSeries } from './machine.ts';
 import { inOrder } from './order.ts';
 import { RULES_AT_ONCE, RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
 import { scrapeGaps } from './scrapes.ts';
 import { withSlowPages } from './slow_pages.ts';
 import { Stretch, stretchableSelectors, withStretchedSeries } from './stretch.ts';
-import { AutoStretch } from './stretch_auto.ts';
 import { slowTraces } from './traces/slowest.ts';
 import { eachSpan } from './traces/stored.ts';
 import { readTraffic } from './traffic.ts';
@@ -90,20 +92,21 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   const configuration = await readConfiguration(join(runDirectory, RUN_FILES.prometheus, 'prometheus.yml'));
   const stored = await readRuleSources(configuration.ruleFiles, { isStored: true });
   const liveRules = parseRules(stored, configuration.evaluationIntervalMs, { tolerant: true });
-  const rules =
-    options.rulesFiles === undefined
-      ? liveRules
-      : parseRules(await readRuleSources(options.rulesFiles), configuration.evaluationIntervalMs);
+  const given = options.rulesFiles && (await readRuleSources(options.rulesFiles));
+  const rules = given === undefined ? liveRules : parseRules(given, configuration.evaluationIntervalMs);
+  const teamRules = () =>
+    parseRules(given ?? stored, record.teamIntervals?.evaluationMs ?? ASSUMED_INTERVAL_MS, { tolerant: true });
   const phases = judgedPhases(record, configuration.queryOffsetMs);
   if (phases === null) return unjudged(record);
   const { criteria: asked } = withOthers(record.scenario, rules.alerts.keys());
-  const context = { options, asked, configuration, rules, liveRules, phases };
-  const { criteria, machine, load } = await onStoredSeries(options, async (api) => ({
+  const context = { options, asked, configuration, rules, liveRules, teamRules, phases };
+  const { criteria, machine, load, ifFaultsLasted } = await onStoredSeries(options, async (api) => ({
     ...(await judgeAll(api, context)),
     load: await readLoad(api, options),
   }));
   const results = withSlowPages(record, withCheckerReasons(record, criteria));
-  return concludeRun({ record, results, alerts: await alertFacts(rules), load, machine });
+  const verdict = concludeRun({ record, results, alerts: await alertFacts(rules), load, machine });
+  return ifFaultsLasted === undefined ? verdict : { ...verdict, ifFaultsLasted };
 }
 
 /** Reads k6's results; null if k6 did not run to its end or left no summary. */
@@ -171,24 +174,43 @@ interface JudgeContext {
   readonly configuration: RunConfiguration;
   readonly rules: RuleSet;
   readonly liveRules: RuleSet;
+  /** Parses `rules` again, with the evaluation interval of the team's Prometheus. */
+  readonly teamRules: () => RuleSet;
   readonly phases: Pick<RunFacts, 'loading' | 'window'>;
 }
 
-/** Judges the criteria in real time, and those with a factor for `stretch` in one more Prometheus for each factor. */
-async function judgeAll(
-  api: PromApi,
-  context: JudgeContext,
-): Promise<{ readonly criteria: readonly CriterionResult[]; readonly machine: MachineSeries | undefined }> {
-  const { asked: criteria } = context;
+interface Judged extends Pick<Verdict, 'criteria' | 'ifFaultsLasted'> {
+  readonly machine: MachineSeries | undefined;
+}
+
+/**
+ * Judges the criteria in real time, those with `stretch: auto` on lengthened data, and those with a factor in one more
+ * Prometheus for each factor.
+ */
+async function judgeAll(api: PromApi, context: JudgeContext): Promise<Judged> {
+  const { asked: criteria, rules, options } = context;
   const realTime = await realTimeOptions(api, context);
+  const reader = new RuleReader(realTime);
   const results = new Map<Criterion, CriterionResult>();
+  const rulesOf = ({ alert }: Criterion) => rules.alerts.get(alert) ?? [];
+  const automatic = criteria.filter((each) => rulesOf(each)[0] && isAutomatic(each, rulesOf(each).some(isOwnRule)));
   const factorOf = ({ stretch }: Criterion) => (typeof stretch === 'number' ? stretch : 1);
-  for (const factor of new Set(criteria.map(factorOf))) {
-    const some = criteria.filter((criterion) => factorOf(criterion) === factor);
-    const judged = factor === 1 ? await judgeOn(realTime, some) : await judgeStretched(realTime, context, factor, some);
+  const rest = criteria.filter((criterion) => !automatic.includes(criterion));
+  for (const [factor, some] of groupBy(rest, factorOf)) {
+    const judged = factor === 1 ? await judgeOn(reader, some) : await judgeStretched(realTime, context, factor, some);
     for (const [i, criterion] of some.entries()) results.set(criterion, judged[i]!);
   }
-  return { criteria: criteria.map((criterion) => results.get(criterion)!), machine: realTime.run.machine };
+  const asksFaults = options.record.scenario.others?.stretch === 'auto' && realTime.run.faults.length > 0;
+  let ifFaultsLasted: Verdict['ifFaultsLasted'];
+  if (automatic.length > 0 || asksFaults) {
+    const own = asksFaults ? [...rules.alerts.values()].filter((named) => named.some(isOwnRule)).flat() : [];
+    await reader.prepare([...automatic.flatMap(rulesOf), ...own]);
+    options.onProgress?.('continuing what was measured');
+    const lengthened = await Lengthened.open(reader, context.teamRules(), options.record);
+    await mapConcurrently(automatic, RULES_AT_ONCE, async (each) => results.set(each, await lengthened.judge(each)));
+    if (asksFaults) ifFaultsLasted = await lengthened.ifFaultsLasted();
+  }
+  return { criteria: criteria.map((each) => results.get(each)!), ifFaultsLasted, machine: realTime.run.machine };
 }
 
 async function realTimeOptions(
@@ -271,7 +293,7 @@ async function judgeStretched(
   return withStretchedSeries(realTime.api, realTime.data, selectors, stretch, stored, async (api) => {
     // The run's Prometheus evaluated in real time, so its `ALERTS` cannot be compared.
     const options = { ...realTime, api, live: null, data: stretch.span(realTime.data), run: virtual };
-    const results = await judgeOn(options, rest);
+    const results = await judgeOn(new RuleReader(options), rest);
     return criteria.map((each) => refused.get(each) ?? stretch.result(results[rest.indexOf(each)]!, run.window));
   });
 }
@@ -281,25 +303,16 @@ function unjudgeable(criterion: Criterion, because: string, run: RunFacts): Crit
 }
 
 /** Judges criteria against the series of one Prometheus. */
-async function judgeOn(options: RuleReaderOptions, criteria: readonly Criterion[]): Promise<CriterionResult[]> {
-  const { rules, run, onProgress } = options;
+async function judgeOn(reader: RuleReader, criteria: readonly Criterion[]): Promise<CriterionResult[]> {
+  const { rules, run, onProgress } = reader.options;
   const rulesOf = ({ alert }: Criterion) => rules.alerts.get(alert) ?? [];
-  const reader = new RuleReader(options);
   await reader.prepare(criteria.flatMap(rulesOf));
   onProgress?.(`judging ${criteria.length} criteria`);
-  const results = new Map<Criterion, CriterionResult>();
-  const automatic = criteria.filter((criterion) => isAutomatic(criterion, rulesOf(criterion).some(isOwnRule)));
-  const known = automatic.filter((criterion) => rulesOf(criterion).length > 0);
-  if (known.length > 0) {
-    const stretch = await AutoStretch.open(reader, known.flatMap(rulesOf));
-    for (const criterion of known) results.set(criterion, await stretch.judge(criterion));
-  }
-  const asWritten = async (criterion: Criterion) => {
+  return mapConcurrently(criteria, RULES_AT_ONCE, async (criterion) => {
     const named = rulesOf(criterion);
     if (named.length === 0) return unjudgeable(criterion, `no rule file defines the alert ${criterion.alert}`, run);
     return judgeAlert(criterion, await mapConcurrently(named, RULES_AT_ONCE, (rule) => reader.queried(rule)));
-  };
-  return mapConcurrently(criteria, RULES_AT_ONCE, async (criterion) => results.get(criterion) ?? asWritten(criterion));
+  });
 }
 
 function unjudged(record: RunRecord): Verdict {

@@ -13,7 +13,7 @@ import { exponentialHistogram, keyOf, piecesOf, store } from '../programs/index.
 const PREFIX = 'judged:';
 
 function prefixOf({ variant }: RuleSet): string {
-  return variant === undefined ? PREFIX : `judged_${variant}:`;
+  return variant?.recorded ?? PREFIX;
 }
 
 /** The rule's expression with every recorded name replaced by the judge's. */
@@ -22,9 +22,11 @@ export function judgedExpression(expression: Expression, rules: RuleSet): string
   return forRangeQuery(expression, { rename, subqueryStepMs: rules.evaluationIntervalMs });
 }
 
-/** The judge's name for a recorded metric, null for any other. */
+/** The judge's name for a recorded metric, and for any metric of a variant; null if the name stays. */
 export function judgedName(name: string, rules: RuleSet): string | null {
-  return rules.recordings.has(name) ? prefixOf(rules) + name : null;
+  if (rules.recordings.has(name)) return prefixOf(rules) + name;
+  const { variant } = rules;
+  return variant === undefined || name.startsWith(variant.raw) ? null : variant.raw + name;
 }
 
 /** Evaluates and stores one recording rule at the times of the grid. The rules that it reads must be stored first. */

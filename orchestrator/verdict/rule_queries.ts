@@ -221,7 +221,7 @@ export class RuleQuerier {
     const { window, rules } = this.#options;
     // Recorded names are not in the cached list of metrics, since the judge stores them later.
     const isRaw = name !== null && PLAIN_METRIC.test(name) && !rules.recordings.has(name);
-    if (isRaw && !(await this.#presence.isKnown(name))) return false;
+    if (isRaw && rules.variant === undefined && !(await this.#presence.isKnown(name))) return false;
     const judged = this.#judged(text);
     const expr = range === '' ? judged + offset : `last_over_time(${judged}${range}${offset})`;
     if (await this.#presence.holdsMidLoad(expr, grid)) return true;

@@ -14,10 +14,11 @@ import {
 import type { Span } from '../model/index.ts';
 import { type ErrorCode, GamedayError } from '../model/index.ts';
 import type { PromApi } from '../programs/index.ts';
+import { type AlertLife, alertLife } from './alert_state.ts';
 import type { QueriedRule } from './evaluate.ts';
 import type { ExistingSystem } from './existing_queries.ts';
 import type { NoRuleData, RunFacts } from './inputs.ts';
-import { materialise } from './materialise.ts';
+import { judgedExpression, materialise } from './materialise.ts';
 import { type LiveRun, RuleQuerier, ruleFacts } from './rule_queries.ts';
 
 /** The number of rules that are queried at once, which bounds the memory for their results. */
@@ -66,6 +67,13 @@ export class RuleReader {
         }
       });
     }
+  }
+
+  /** Returns when a prepared rule was pending and firing, without asking what its silence proves. */
+  async life(rule: AlertingRule): Promise<AlertLife> {
+    const { api, rules } = this.options;
+    const grid = this.#querier.grid(rule.group.key, rule.group.intervalMs);
+    return alertLife(await api.queryRange(judgedExpression(rule.expression, rules), grid), ruleFacts(rule, 0), grid);
   }
 
   /** @param during the time in which the rule is evaluated, if not during the whole run */

@@ -13,7 +13,7 @@ import {
   type RuleSet,
   readRuleSources,
 } from './rule_set.ts';
-import { planStretch } from './stretch/plan.ts';
+import { findTraits } from './stretch/traits.ts';
 
 /** Runs scrape and evaluate once a second (`prometheus/prometheus.yml`). */
 export const EVALUATION_INTERVAL_MS = 1000;
@@ -40,9 +40,8 @@ export function alertShapes(rules: RuleSet): AlertShape[] {
     const [unjudged] = shapes.flatMap((shape) => shape.unjudged ?? []);
     const metrics = [...new Set(shapes.flatMap((shape) => shape.metrics))];
     const shape = { name, ...quickest!, metrics, unjudged, isOwn: named.some(isOwnRule) };
-    const stretchPlans: AlertShape['stretchPlans'] = (criterion, schedule) =>
-      named.map((rule) => planStretch(rule, rules, criterion, schedule));
-    return unjudged === undefined ? { ...shape, stretchPlans } : shape;
+    const stretchObstacle = () => named.flatMap((rule) => findTraits(rule, rules).obstacle ?? [])[0];
+    return unjudged === undefined ? { ...shape, stretchObstacle } : shape;
   });
 }
 

@@ -50,8 +50,8 @@ export interface RuleSet {
   readonly recordings: ReadonlyMap<string, readonly RecordingRule[]>;
   /** The interval of groups that do not set their own. */
   readonly evaluationIntervalMs: number;
-  /** The name of a rewritten copy of the rules, which keeps its recorded series apart from those of the original. */
-  readonly variant?: string;
+  /** Set for rules that read a copy of the series: the prefixes of its scraped names and of its recorded ones. */
+  readonly variant?: { readonly raw: string; readonly recorded: string };
 }
 
 export async function readRuleSources(

@@ -3,8 +3,17 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { Criterion, Problem, Scenario } from '../../model/index.ts';
-import { durationLiteral, isAutomatic, OTHERS, SCRAPE_MS, scrapeTimes, withOthers } from '../../model/index.ts';
-import type { Schedule } from '../rules/stretch/plan.ts';
+import {
+  durationLiteral,
+  isAutomatic,
+  lengthOf,
+  noticeMs,
+  OTHERS,
+  SCRAPE_MS,
+  scrapeTimes,
+  withOthers,
+} from '../../model/index.ts';
+import { SCRAPES_MIN, type Schedule, tooShortSituation } from '../rules/stretch/plan.ts';
 import type { AlertShape, CheckInput } from './check_input.ts';
 import { plannedWindows } from './planned_faults.ts';
 
@@ -15,15 +24,15 @@ const ALERTS_SHOWN = 5;
  * does.
  */
 export function stretchObstacle(alert: AlertShape, criterion: Criterion, input: CheckInput): string | undefined {
-  const scrapeMs = scrapeTimes(input.manifest.metrics).intervalMs;
-  const plans = alert.stretchPlans?.(criterion, plannedSchedule(input.scenario, scrapeMs)) ?? [];
-  const obstacles = plans.map((plan) => {
-    if (plan.kind === 'refused') return `cannot be stretched: ${plan.because}`;
-    if (plan.kind !== 'too short') return undefined;
-    const { neededMs, hadMs } = plan;
-    return `needs ${durationLiteral(neededMs)} ${describeWindow(criterion)} even in stretched time, but has ${durationLiteral(hadMs)}`;
-  });
-  return obstacles.find((obstacle) => obstacle !== undefined);
+  const schedule = plannedSchedule(input.scenario, scrapeTimes(input.manifest.metrics).intervalMs);
+  const obstacle = alert.stretchObstacle?.();
+  const reactionMs = alert.rangeMs + alert.forMs + noticeMs(input.evaluationIntervalMs, schedule.scrapeMs);
+  if (obstacle !== undefined && (reactionMs > schedule.loading.to || alert.metrics.length === 0))
+    return `cannot be stretched: ${obstacle}`;
+  const short = tooShortSituation(criterion, schedule);
+  if (short === undefined || reactionMs <= lengthOf(short.played)) return undefined;
+  const needed = durationLiteral(SCRAPES_MIN * schedule.scrapeMs);
+  return `needs ${needed} ${describeWindow(criterion)} even in stretched time, but has ${durationLiteral(lengthOf(short.played))}`;
 }
 
 function describeWindow({ during, outside }: Criterion): string {
@@ -34,7 +43,7 @@ function describeWindow({ during, outside }: Criterion): string {
 /** A load without a duration is assumed to last a minute. */
 const UNKNOWN_LOAD_MS = 60_000;
 
-export function plannedSchedule(scenario: Scenario, scrapeMs: number): Schedule {
+function plannedSchedule(scenario: Scenario, scrapeMs: number): Schedule {
   const faults = scenario.faults.flatMap((fault) =>
     plannedWindows(fault).map(({ atMs, healAfterMs }) => ({ name: fault.name, from: atMs, to: atMs + healAfterMs })),
   );

@@ -1,7 +1,6 @@
 /** The types that all checks of a scenario share. */
 import type { SystemManifest } from '../../../api/system.ts';
-import type { Criterion, Problem, Scenario } from '../../model/index.ts';
-import type { Schedule, StretchPlan } from '../rules/stretch/plan.ts';
+import type { Problem, Scenario } from '../../model/index.ts';
 import type { Locator, ScenarioSource } from './document.ts';
 
 /** The properties of an alerting rule that the checks of criteria need. */
@@ -16,8 +15,8 @@ export interface AlertShape {
   readonly rangeMs: number;
   /** The reason why the rule cannot be judged after a run, although Prometheus accepts it. */
   readonly unjudged?: string;
-  /** What `stretch: auto` does with each rule of the alert. Absent if it cannot be judged. */
-  readonly stretchPlans?: (criterion: Criterion, schedule: Schedule) => StretchPlan[];
+  /** Says why `stretch: auto` cannot judge a rule of the alert in any run. Absent if it cannot be judged at all. */
+  readonly stretchObstacle?: () => string | undefined;
 }
 
 export interface CheckContext {

@@ -2,7 +2,6 @@
  * Lists everything that Gameday changed or left out. A change that affects the meaning of a judged alert makes the run
  * inconclusive.
  */
-import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { CriterionResult, Finding } from '../../model/index.ts';
 import { ADDRESS_TAG, injectionName } from '../../model/index.ts';
@@ -16,7 +15,7 @@ export function changeFindings({ record, results, load }: EvidenceInput): Findin
     ...(record.observed?.renamed ?? []),
     ...(record.observed?.notJudged ?? []).map((criterion) => `${criterion} was left out: no fault was injected`),
     ...byFactor.map(({ alert, stretch }) => `${alert} was judged with time stretched ${stretch} times`),
-    ...automaticStretches(results),
+    ...lengthenedData(results, record.teamIntervals !== undefined),
     ...(load?.traffic.isTagged ? [`HTTP requests of the script got the tag \`${ADDRESS_TAG}\``] : []),
   ];
   const findings = [
@@ -26,14 +25,10 @@ export function changeFindings({ record, results, load }: EvidenceInput): Findin
   return findings.length > 0 ? findings : [shown('nothing')];
 }
 
-/** Returns one sentence for each factor that `stretch: auto` chose for a judged alert. */
-function automaticStretches(results: readonly CriterionResult[]): string[] {
-  const rules = results
-    .filter((result) => !isLeftOpen(result))
-    .flatMap(({ alert, stretched = [] }) => stretched.map(({ factor }) => ({ alert, factor })))
-    .sort((a, b) => a.factor - b.factor);
-  return [...groupBy(rules, ({ factor }) => factor)].map(
-    ([factor, some]) =>
-      `time was stretched ${factor} times for ${listText([...new Set(some.map(({ alert }) => alert))])}`,
-  );
+/** Returns one sentence for the alerts that `stretch: auto` judged on lengthened data. */
+function lengthenedData(results: readonly CriterionResult[], areIntervalsKnown: boolean): string[] {
+  const lengthened = results.filter((result) => !isLeftOpen(result) && result.stretched !== undefined);
+  const alerts = [...new Set(lengthened.map(({ alert }) => alert))];
+  const assumed = areIntervalsKnown ? '' : ', assuming that your Prometheus scrapes and evaluates every 15 s';
+  return alerts.length === 0 ? [] : [`what the run measured was continued for ${listText(alerts)}${assumed}`];
 }

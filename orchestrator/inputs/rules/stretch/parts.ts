@@ -1,8 +1,8 @@
-/** Recognises the parts of a PromQL expression that matter when time is stretched. */
+/** Recognises the parts of a PromQL expression that matter to `stretch: auto`. */
 import type { SyntaxNode } from '@lezer/common';
 import { parsePrometheusDuration } from '../../../model/index.ts';
 import { computedDuration } from '../computed_duration.ts';
-import { binaryOperands, calledFunction, operands, selectorsOf, textOf } from '../expression.ts';
+import { binaryOperands, operands, selectorsOf, textOf } from '../expression.ts';
 import { dependencies, type Rule, type RuleSet } from '../rule_set.ts';
 
 /** A node with the text of its whole expression. */
@@ -37,36 +37,10 @@ export function selectedMetric({ node, text }: Part): string {
   return node.name === 'VectorSelector' ? (selectorsOf({ root: node, text })[0]?.name ?? '') : '';
 }
 
-/** Returns the range of a range selector or a subquery, or 0 for any other part. */
-export function rangeLengthMs({ node, text }: Part): number {
-  const isRange = node.name === 'MatrixSelector' || node.name === 'SubqueryExpr';
-  const written = isRange ? node.getChild('DurationExpr') : null;
-  return written === null ? 0 : (computedDuration(written, text) ?? 0);
-}
-
 /** Returns the duration after `offset`, or 0 for any other part. */
 export function offsetLengthMs({ node, text }: Part): number {
   const written = node.name === 'OffsetExpr' ? node.getChild('OffsetDurationExpr') : null;
   return written === null ? 0 : (computedDuration(written, text) ?? 0);
-}
-
-const COUNTING = new Set(['increase', 'delta', 'changes', 'resets', 'count_over_time', 'sum_over_time']);
-
-/** Returns whether the part calls a function whose result grows with its range. */
-export function isCount({ node, text }: Part): boolean {
-  return COUNTING.has(calledFunction(node, text));
-}
-
-/** Returns the time between the two sides of `x - x offset 1h`, which is a count too, or 0 for any other part. */
-export function differenceSpanMs({ node, text }: Part): number {
-  if (node.getChild('Sub') === null || node.name !== 'BinaryExpr') return 0;
-  const sides = binaryOperands(node);
-  const [left, right] = sides.map((side) => textOf(side, text).replaceAll(/\soffset\s+\w+|[\s()]/gi, ''));
-  const inside = partsIn({ node, text });
-  // The difference of two rates or averages does not grow with the time between them.
-  if (left !== right || inside.some((part) => rangeLengthMs(part) > 0)) return 0;
-  const offsets = inside.map(offsetLengthMs).filter((ms) => ms > 0);
-  return new Set(offsets).size === 1 ? offsets[0]! : 0;
 }
 
 const ARITHMETIC: Readonly<Record<string, (a: number, b: number) => number>> = {

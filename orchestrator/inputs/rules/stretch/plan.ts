@@ -1,149 +1,91 @@
-/** Chooses the factor of `stretch: auto` for a rule. `check` does so with the planned times, the judge with the real ones. */
-import type { SyntaxNode } from '@lezer/common';
+/**
+ * Chooses the parts of a run that `stretch: auto` continues. `check` does so with the planned times, the judge with the
+ * real ones.
+ */
 import type { Span } from '../../../model/index.ts';
-import { type Criterion, formatDuration, isExcused, noticeMs } from '../../../model/index.ts';
-import { operands, selectorsOf } from '../expression.ts';
-import { type AlertingRule, dependencies, judgedSpan, type RuleSet, ruleSpan } from '../rule_set.ts';
-import { SAMPLES_IN_RANGE_MIN } from '../short_range.ts';
-import { offsetLengthMs, rangeLengthMs, selectedMetric } from './parts.ts';
-import { type Pace, shortenedMs, windowMs } from './shorten.ts';
-import { findTraits, type Traits } from './traits.ts';
+import { type Criterion, isExcused, lengthOf, longest, subtract } from '../../../model/index.ts';
 
 /** The times of a run, on any one clock. */
 export interface Schedule {
+  /** The time in which requests are sent. */
   readonly loading: Span;
-  readonly faults: readonly (Span & { readonly name: string })[];
+  /** Each injection lasts until the system has recovered, which may be after `healedAt`. */
+  readonly faults: readonly (Span & { readonly name: string; readonly healedAt?: number })[];
+  readonly pauses?: readonly Span[];
   readonly scrapeMs: number;
 }
 
-/** The durations of a rule in stretched time. */
-export interface Timing {
-  readonly pace: Pace;
-  /** How far back the rule looks, including any age that it waits for. */
-  readonly spanMs: number;
-  readonly forMs: number;
-  readonly keepFiringForMs: number;
-  /** The longest time from a cause to firing. */
-  readonly reactionMs: number;
+/** A state of the system that could have lasted: one fault, or a time without any. */
+export interface Situation {
+  /** The name of the fault; absent for a healthy time. */
+  readonly fault?: string;
+  /** The time that is played once, as it was. */
+  readonly played: Span;
+  /** The end of `played` that goes on. It is absent if the situation was too short to tell how it would go on. */
+  readonly measured?: Span;
+  /** For a fault: the healthy time that stands for its past, and the one that follows it. */
+  readonly before?: Span;
+  readonly after?: Span;
 }
 
-export type StretchPlan =
-  | { readonly kind: 'as written' }
-  | ({ readonly kind: 'stretched'; readonly traits: Traits } & Timing)
-  /** No factor is large enough: the rule needs `neededMs` without a break, and the criterion gives it only `hadMs`. */
-  | { readonly kind: 'too short'; readonly neededMs: number; readonly hadMs: number }
-  | { readonly kind: 'refused'; readonly because: string; readonly traits: Traits };
+/** The fewest scrapes in a situation that can be continued. */
+export const SCRAPES_MIN = 4;
+/** Of these, so many are continued. */
+const MEASURED_SCRAPES_MIN = 3;
+/** A shorter time before or between faults is mostly warm-up or aftermath, and is continued only if there is no other. */
+const AMPLE_SCRAPES_MIN = 10;
 
-/** The factors are round numbers, so that runs of about the same length get the same one. */
-const FACTORS = Array.from({ length: 8 }, (_, power) =>
-  [1, 1.5, 2, 3, 4, 5, 6, 8].map((digit) => digit * 10 ** power).filter(Number.isInteger),
-).flat();
-
-const HEARTBEAT = 'it reads no series, like a heartbeat that always fires, so it says nothing about the system';
-
-/** A rule with any `for` must see three samples in a row, so that one bad scrape does not make it fire. */
-const SCRAPES_IN_FOR_MIN = 2;
-
-/**
- * Plans how to judge a rule. A rule that fits into the run stays as it is. Any other gets the smallest factor with
- * which it reacts in half of the time that the criterion looks at, or else as quickly as the scrapes allow. The rule
- * must be judgeable.
- */
-export function planStretch(rule: AlertingRule, rules: RuleSet, criterion: Criterion, schedule: Schedule): StretchPlan {
-  const { scrapeMs } = schedule;
-  const traits = findTraits(rule, rules);
-  if (selectorsOf(rule.expression).length === 0) return { kind: 'refused', because: HEARTBEAT, traits };
-  const roomFor = (afterFaultMs: number) => Math.max(0, ...judgedWindowLengths(criterion, schedule, afterFaultMs));
-  const writtenMs = judgedSpan(rule, rules) + rule.forMs + noticeMs(rule.group.intervalMs, scrapeMs);
-  const ageMs = traits.age?.limitMs ?? 0;
-  const fits = writtenMs + ageMs <= roomFor(writtenMs + ageMs + rule.keepFiringForMs);
-  if (fits && traits.age === undefined) return { kind: 'as written' };
-  if (!fits && traits.obstacle !== undefined) return { kind: 'refused', because: traits.obstacle, traits };
-
-  const factorMax = fits ? 1 : (traits.comparedMs ?? Number.POSITIVE_INFINITY) / (SAMPLES_IN_RANGE_MIN * scrapeMs);
-  const writtenSpanMs = ruleSpan(rule, rules);
-  const timingAt = (factor: number) =>
-    stretchedTiming(rule, rules, { factor, scrapeMs, stepMs: rules.evaluationIntervalMs }, { writtenSpanMs, ageMs });
-  const factors = FACTORS.filter((factor) => factor === 1 || factor <= factorMax);
-  const quickest = timingAt(factors.at(-1)!);
-  // If the rule must fire, its cause has to last only as long as `for`, because a shorter fault stays visible in its
-  // ranges.
-  const neededMs = quickest.reactionMs - (criterion.expect === 'firing' ? quickest.spanMs - ageMs : 0);
-  // The judge counts the reaction from the end of a fault, and needs two evaluations after it.
-  const hadMs = roomFor(quickest.keepFiringForMs + 2 * quickest.pace.stepMs);
-  if (traits.age !== undefined && (ageMs > hadMs || neededMs > hadMs))
-    return { kind: 'refused', because: ageText(traits.age), traits };
-  if (neededMs > hadMs) return { kind: 'too short', neededMs, hadMs };
-
-  // After the last fault the rule should get the time to show that the system has recovered.
-  const pieces = judgedWindowLengths(criterion, schedule, 0);
-  const lastMs = criterion.outside === undefined ? 0 : pieces.at(-1)!;
-  const availableMs = lastMs >= quickest.reactionMs ? lastMs : Math.max(...pieces);
-  const totalMs = ({ reactionMs, keepFiringForMs }: Timing) => reactionMs + keepFiringForMs;
-  const aimMs = Math.max(availableMs / 2, totalMs(quickest));
-  const factor = factors.find((each) => totalMs(timingAt(each)) <= aimMs)!;
-  return { kind: 'stretched', traits, ...timingAt(factor) };
+/** Returns the situations that a criterion looks at, in the order of time within each kind. */
+export function listSituations({ expect, during, outside }: Criterion, schedule: Schedule): Situation[] {
+  const isAsked = (fault: Schedule['faults'][number]) =>
+    expect === 'firing' || (during === undefined ? !isExcused(outside, fault) : fault.name === during);
+  const faults = schedule.faults.filter(isAsked).map((fault) => faultSituation(fault, schedule));
+  return expect === 'silent' && during !== undefined ? faults : [...healthySituations(schedule), ...faults];
 }
 
-function ageText({ quoted, limitMs }: NonNullable<Traits['age']>): string {
-  const limit = Number.isFinite(limitMs) ? ` with ${formatDuration(limitMs)}` : '';
-  return `it compares the age ${quoted}${limit}, but no clock is stretched, and the processes of a run are new`;
-}
-
-/**
- * Returns the lengths of the pieces of the load that the criterion looks at, if each fault reaches `afterFaultMs`
- * beyond its end.
- */
-function judgedWindowLengths(
-  { during, outside }: Criterion,
-  { loading, faults }: Schedule,
-  afterFaultMs: number,
-): number[] {
-  const named = faults.filter(({ name }) => name === during);
-  // The rule has to fit into each injection.
-  if (named.length > 0) return [Math.min(...named.map(({ from, to }) => Math.min(to, loading.to) - from))];
-  const pieces: number[] = [];
-  let start = loading.from;
-  for (const { from, to } of faults.filter((fault) => isExcused(outside, fault)).sort((a, b) => a.from - b.from)) {
-    pieces.push(Math.min(from, loading.to) - start);
-    start = Math.max(start, to + afterFaultMs);
-  }
-  return [...pieces, loading.to - start];
-}
-
-function stretchedTiming(
-  rule: AlertingRule,
-  rules: RuleSet,
-  pace: Pace,
-  fixed: { writtenSpanMs: number; ageMs: number },
-): Timing {
-  const { writtenSpanMs, ageMs } = fixed;
-  const { scrapeMs, stepMs } = pace;
-  const spanMs = shortenedSpan(rule, rules, pace);
-  // If a range could not be shortened by the whole factor, `for` keeps its proportion to it, so that a single event is
-  // no more likely to fire the alert.
-  const share = Math.min(1, rule.forMs / Math.max(1, writtenSpanMs));
-  const leastMs = Math.max(SCRAPES_IN_FOR_MIN * scrapeMs, Math.round((share * spanMs) / stepMs) * stepMs);
-  const forMs = shortenedMs(rule.forMs, pace, leastMs);
+/** What happens at an injection, such as the loss of open requests, happens once: only the last two thirds go on. */
+export function faultSituation(fault: Schedule['faults'][number], schedule: Schedule): Situation {
+  const { name, from, to, healedAt = to } = fault;
+  const played = { from, to: Math.max(from, Math.min(healedAt, schedule.loading.to)) };
+  const pieces = healthyPieces(schedule);
+  const before = pieces.findLast((piece) => piece.to <= from);
+  const after = pieces.find((piece) => piece.from >= played.to);
   return {
-    pace,
-    spanMs: spanMs + ageMs,
-    forMs,
-    keepFiringForMs: shortenedMs(rule.keepFiringForMs, pace, stepMs),
-    reactionMs: spanMs + ageMs + forMs + noticeMs(shortenedMs(rule.group.intervalMs, pace, stepMs), scrapeMs),
+    fault: name,
+    played,
+    measured: lengthOf(played) < SCRAPES_MIN * schedule.scrapeMs ? undefined : laterPart(played, 1 / 3, schedule),
+    before: before && settled(before, schedule),
+    after: after && settled(after, schedule),
   };
 }
 
-/** Returns how far back the shortened rule looks, through its recording rules. */
-function shortenedSpan(rule: AlertingRule, rules: RuleSet, pace: Pace): number {
-  const recorded = new Map<string, number>();
-  const reach = (node: SyntaxNode, text: string): number => {
-    const part = { node, text };
-    const inner = operands(node).map((operand) => reach(operand, text));
-    const own = windowMs(rangeLengthMs(part), pace) + Math.max(0, windowMs(offsetLengthMs(part), pace));
-    return own + Math.max(recorded.get(selectedMetric(part)) ?? 0, ...inner);
-  };
-  for (const { name, expression } of dependencies(rule, rules))
-    recorded.set(name, Math.max(recorded.get(name) ?? 0, reach(expression.root, expression.text)));
-  return reach(rule.expression.root, rule.expression.text);
+function healthySituations(schedule: Schedule): Situation[] {
+  const pieces = healthyPieces(schedule);
+  const scrapes = (piece: Span) => lengthOf(piece) / schedule.scrapeMs;
+  const isLast = (piece: Span) => piece.to === schedule.loading.to;
+  const ample = pieces.filter((piece) => scrapes(piece) >= (isLast(piece) ? SCRAPES_MIN : AMPLE_SCRAPES_MIN));
+  return (ample.length > 0 ? ample : [longest(pieces)]).map((piece) => {
+    if (scrapes(piece) < SCRAPES_MIN) return { played: piece };
+    const measured = settled(piece, schedule);
+    return { played: measured, measured };
+  });
+}
+
+function healthyPieces({ loading, faults, pauses = [] }: Schedule): Span[] {
+  return subtract([loading], [...faults, ...pauses]);
+}
+
+/** The first half of the time after a fault may still show its effects. */
+function settled(piece: Span, schedule: Schedule): Span {
+  return piece.from === schedule.loading.from ? piece : laterPart(piece, 1 / 2, schedule);
+}
+
+function laterPart(span: Span, skippedShare: number, { scrapeMs }: Schedule): Span {
+  const skippedMs = Math.min(skippedShare * lengthOf(span), lengthOf(span) - MEASURED_SCRAPES_MIN * scrapeMs);
+  return { from: span.from + Math.max(0, skippedMs), to: span.to };
+}
+
+/** Returns the situation that a criterion cannot do without, if it is too short to be continued. */
+export function tooShortSituation(criterion: Criterion, schedule: Schedule): Situation | undefined {
+  return listSituations(criterion, schedule).find(({ fault, measured }) => fault === criterion.during && !measured);
 }

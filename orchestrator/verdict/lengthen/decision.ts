@@ -1,0 +1,231 @@
+/** Turns what the rules of an alert would do in each situation into the result of a criterion, and words it. Pure. */
+
+import { SCRAPES_MIN, type Situation } from '../../inputs/index.ts';
+import type { AlertIfFaultLasted, Criterion, CriterionResult, Interval, Result } from '../../model/index.ts';
+import { formatDuration, lengthOf, SCRAPE_MS } from '../../model/index.ts';
+import { describeValue } from '../firing_text.ts';
+import type { RuleFacts, RunFacts } from '../inputs.ts';
+import { machineReason } from '../machine.ts';
+import { activeFaults, at } from '../sentence.ts';
+import type { Forecast } from './forecast.ts';
+import type { Fires, Outlook } from './outlook.ts';
+
+/** What is known about one rule of an alert. */
+export interface Answer {
+  readonly rule: RuleFacts;
+  readonly outlooks: readonly { readonly situation: Situation; readonly outlook: Outlook }[];
+  readonly scrapeMs: number;
+  readonly remarks: readonly string[];
+  /** The result by the firings of the run itself that are certain. */
+  readonly certain?: CriterionResult;
+  /** An objection to a condition that began as the load ended. */
+  readonly late?: string;
+}
+
+export type Decision = { readonly rule: RuleFacts } & Pick<CriterionResult, 'result' | 'reason'> &
+  Partial<
+    Pick<CriterionResult, 'couldFire' | 'subjects' | 'firing' | 'faultsActive' | 'stretch' | 'stretched' | 'ifLasted'>
+  >;
+
+/** One rule in one situation. */
+interface Case<Kind extends Outlook = Outlook> {
+  readonly answer: Answer;
+  readonly situation: Situation;
+  readonly outlook: Kind;
+}
+
+export function answerFor(rule: RuleFacts, forecast: Forecast | undefined, outlooks: Answer['outlooks']): Answer {
+  return { rule, outlooks, scrapeMs: forecast?.subject.scrapeMs ?? 0, remarks: forecast?.remarks ?? [] };
+}
+
+export function decide(criterion: Criterion, answers: readonly Answer[], run: RunFacts): Decision {
+  const { expect, during } = criterion;
+  const cases = casesOf(answers);
+  if (during !== undefined && !run.faults.some(({ name }) => name === during))
+    return { rule: answers[0]!.rule, result: 'inconclusive', reason: `the fault "${during}" was never injected` };
+  const decision =
+    expect === 'silent' ? mustBeSilent(criterion, answers, cases, run) : mustFire(criterion, answers, cases, run);
+  return { ...stretchFields(cases, decision.rule), ...decision };
+}
+
+function casesOf(answers: readonly Answer[]): Case[] {
+  return answers.flatMap((answer) => answer.outlooks.map((each) => ({ answer, ...each })));
+}
+
+function mustBeSilent(
+  { during }: Criterion,
+  answers: readonly Answer[],
+  cases: readonly Case[],
+  run: RunFacts,
+): Decision {
+  const seen = certainly('fail', answers);
+  const fires = earliest(cases);
+  if (seen !== undefined) return seen;
+  if (fires !== undefined) return blamed(fires, run, '');
+  const late = answers.find((answer) => answer.late !== undefined);
+  const needed = cases.filter(({ situation }) => situation.fault === during);
+  const objection = doubt(cases) ?? (late && { rule: late.rule, result: 'inconclusive' as const, reason: late.late! });
+  const [last] = needed.slice(-1) as [Case];
+  const remarks = [basis(last, run), ...last.answer.remarks].join('; ');
+  const reason = `${supposing(last.situation)}, it would stay silent, and it could have fired (${remarks})`;
+  return objection ?? inability(needed, run) ?? { rule: last.answer.rule, result: 'pass', reason };
+}
+
+function mustFire({ during }: Criterion, answers: readonly Answer[], cases: readonly Case[], run: RunFacts): Decision {
+  const isTarget = ({ situation }: Case) => during === undefined || situation.fault === during;
+  // A rule that reports lasting damage may go on firing after its fault.
+  const isAftermath = ({ answer, situation }: Case) =>
+    answer.rule.annotations.stays !== undefined &&
+    run.faults.some(({ name, from }) => name === during && from < situation.played.from);
+  const elsewhere = cases.filter((each) => !isTarget(each) && !isAftermath(each));
+  const forbidden = earliest(elsewhere);
+  if (forbidden !== undefined) return blamed(forbidden, run, `must fire only during the fault "${during}", but `);
+  const targets = cases.filter(isTarget);
+  const starts = [...new Set(targets.map(({ situation }) => (during === undefined ? 0 : situation.played.from)))];
+  const injections = starts.map((from) => targets.filter(({ situation }) => !from || situation.played.from === from));
+  const unfired = injections.find((some) => earliest(some) === undefined);
+  if (unfired === undefined) return doubt(elsewhere) ?? fired(earliest(injections[0]!)!, 'pass', run);
+  const needed = unfired.filter(({ situation }) => situation.fault === during);
+  const [{ answer, situation }] = needed as [Case];
+  const reason = `must fire${during === undefined ? '' : ` during the fault "${during}"`}, but would stay silent even ${supposing(situation)} (${basis(needed[0]!, run)})`;
+  return (
+    certainly('pass', answers) ??
+    doubt(unfired) ??
+    inability(needed, run) ?? { rule: answer.rule, result: run.interrupted ? 'inconclusive' : 'fail', reason }
+  );
+}
+
+/** Returns what the alert would do if the one fault of the answers lasted. */
+export function ifFaultLasted(
+  answers: readonly Answer[],
+  run: RunFacts,
+  scrapeMs: number,
+): Omit<AlertIfFaultLasted, 'alert'> {
+  const cases = casesOf(answers);
+  const [{ situation }] = cases as [Case];
+  const fires = earliest(cases);
+  if (fires !== undefined && fires.outlook.afterMs < 0)
+    return { outcome: 'unknown', reason: 'it would fire without the fault, too' };
+  if (situation.measured === undefined) return { outcome: 'unknown', reason: tooShort(situation, scrapeMs) };
+  if (fires !== undefined && fires.outlook.afterMs <= fires.outlook.lastedMs)
+    return { outcome: 'fires', afterMs: fires.outlook.afterMs, reason: fired(fires, 'pass', run).reason };
+  const open = cases.flatMap(({ outlook }) => ('because' in outlook ? [outlook] : []));
+  const unknown = open.find((outlook) => !('isBlind' in outlook));
+  if (unknown !== undefined) return { outcome: 'unknown', reason: unknown.because };
+  const why =
+    fires !== undefined ? ' until the fault is over' : open.length > 0 ? ': its expression has no value then' : '';
+  return { outcome: 'silent', reason: `${supposing(situation)}, it would stay silent${why}` };
+}
+
+function certainly(result: Result, answers: readonly Answer[]): Decision | undefined {
+  const answer = answers.find(({ certain }) => certain?.result === result && certain.firing.length > 0);
+  if (answer === undefined) return undefined;
+  const { reason, subjects, firing, faultsActive } = answer.certain!;
+  const inRealTime = { stretch: undefined, stretched: undefined };
+  return { rule: answer.rule, result, reason, subjects, firing, faultsActive, ...inRealTime };
+}
+
+function earliest(cases: readonly Case[]): Case<Fires> | undefined {
+  return cases
+    .filter((each): each is Case<Fires> => each.outlook.kind === 'fires')
+    .sort((a, b) => a.situation.played.from - b.situation.played.from || a.outlook.afterMs - b.outlook.afterMs)[0];
+}
+
+function doubt(cases: readonly Case[]): Decision | undefined {
+  for (const { answer, outlook, situation } of cases) {
+    if (outlook.kind !== 'unknown') continue;
+    const where = situation.fault === undefined ? '' : `in the fault "${situation.fault}", `;
+    return { rule: answer.rule, result: 'inconclusive', reason: where + outlook.because };
+  }
+  return undefined;
+}
+
+function inability(cases: readonly Case[], run: RunFacts): Decision | undefined {
+  for (const { answer, outlook, situation } of cases) {
+    const isShort = situation.measured === undefined && (outlook.kind !== 'unable' || outlook.isBlind);
+    if (!isShort && outlook.kind !== 'unable') continue;
+    const scrapeMs = Math.max(SCRAPE_MS, run.scrapeIntervalMs);
+    const reason = !isShort && outlook.kind === 'unable' ? outlook.because : tooShort(situation, scrapeMs);
+    return { rule: answer.rule, result: 'inconclusive', couldFire: false, reason };
+  }
+  return undefined;
+}
+
+function tooShort({ fault, played }: Situation, scrapeMs: number): string {
+  const what = fault === undefined ? 'the load without a fault' : `the fault "${fault}"`;
+  return `${what} lasted ${formatDuration(lengthOf(played))}, and it takes ${formatDuration(SCRAPES_MIN * scrapeMs)} to tell how it would go on`;
+}
+
+/** Returns a failure, or inconclusive if the machine, not the system, explains the slowness that would go on. */
+function blamed(fires: Case<Fires>, run: RunFacts, expectation: string): Decision {
+  const decision = fired(fires, 'fail', run);
+  const measured = { ...decision.firing![0]!, ...(fires.situation.measured ?? fires.situation.played) };
+  const excuse = machineReason(run.machine, { ...fires.answer.rule, forMs: 0, spanMs: 0 }, measured, run.faults);
+  if (excuse === null) return { ...decision, reason: expectation + decision.reason };
+  return {
+    ...decision,
+    result: 'inconclusive',
+    reason: `${decision.reason}; but ${excuse}: repeat it on a quiet machine`,
+  };
+}
+
+function fired(fires: Case<Fires>, result: Result, run: RunFacts): Decision {
+  const { answer, situation, outlook } = fires;
+  const { afterMs, lastedMs, resolvedAfterMs } = outlook;
+  const firing = onRunClock(fires);
+  const when =
+    afterMs > lastedMs
+      ? `${formatDuration(afterMs - lastedMs)} after its end`
+      : afterMs <= 0
+        ? 'from the start'
+        : `after ${formatDuration(afterMs)}`;
+  const value = describeValue(
+    firing.map((each) => ({ ...each, since: each.from })),
+    answer.rule,
+    run,
+  );
+  return {
+    rule: answer.rule,
+    result,
+    reason: `${supposing(situation)}, it would fire ${when}${value} (${basis(fires, run)})`,
+    subjects: firing.map(({ labels }) => labels),
+    firing,
+    faultsActive: activeFaults(firing, run.faults),
+    ifLasted: { firesAfterMs: Math.max(0, afterMs > lastedMs ? afterMs - lastedMs : afterMs), resolvedAfterMs },
+  };
+}
+
+/** Returns one interval for each label set. It marks the part of the run that would make the alert fire. */
+function onRunClock({ answer, situation, outlook }: Case<Fires>): Interval[] {
+  const { from, to } = situation.measured ?? situation.played;
+  const badness = ({ peak }: Interval) => (peak ?? 0) * (answer.rule.lowIsBad ? -1 : 1);
+  const worstLast = outlook.firing.toSorted((a, b) => badness(a) - badness(b));
+  const byLabels = new Map(worstLast.map((each) => [JSON.stringify(each.labels), each]));
+  return [...byLabels.values()].map((each) => ({ ...each, from, to: Math.max(to, from + 1) }));
+}
+
+function supposing({ fault }: Situation): string {
+  return fault === undefined ? 'if this lasted' : `if the fault "${fault}" lasted`;
+}
+
+/** Says what was assumed: `+0 ms to +30 s of the run repeated, scraped every 15 s`. */
+function basis({ situation: { measured, played }, answer }: Case, { loading }: RunFacts): string {
+  const second = (ms: number) => loading.from + Math.round((ms - loading.from) / 1000) * 1000;
+  const [from, to] = [(measured ?? played).from, played.to].map((ms) =>
+    at(second(ms), loading).replace('+0 ms', '+0 s'),
+  );
+  const scraped = answer.scrapeMs === 0 ? '' : `, scraped every ${formatDuration(answer.scrapeMs)}`;
+  return `${from} to ${to} of the run ${measured ? 'continued' : 'played once'}${scraped}`;
+}
+
+/** For each rule that was continued, how many times longer than measured its situation was made to last. */
+function stretchFields(cases: readonly Case[], decisive: RuleFacts): Pick<Decision, 'stretch' | 'stretched'> {
+  const factors = new Map<RuleFacts, number>();
+  for (const { answer, situation, outlook } of cases) {
+    if (situation.measured === undefined || outlook.kind === 'unable') continue;
+    const lastedMs = 'lastedMs' in outlook ? outlook.lastedMs : answer.rule.spanMs + answer.rule.forMs;
+    factors.set(answer.rule, Math.max(2, Math.round(lastedMs / lengthOf(situation.played))));
+  }
+  const stretched = [...factors].map(([{ labels, expr, forMs }, factor]) => ({ factor, labels, expr, for: forMs }));
+  return stretched.length === 0 ? {} : { stretch: factors.get(decisive) ?? stretched[0]!.factor, stretched };
+}

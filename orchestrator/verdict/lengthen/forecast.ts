@@ -1,0 +1,201 @@
+/** Prepares the continuations of one alerting rule, and keeps what each situation gave. */
+
+import { listText } from '../../../basics/list_text.ts';
+import {
+  type AlertingRule,
+  dependencies,
+  findTraits,
+  fitsInto,
+  isAbsent,
+  partsOf,
+  type RuleSet,
+  type Situation,
+  selectorsOf,
+} from '../../inputs/index.ts';
+import type { Interval, RunRecord } from '../../model/index.ts';
+import { formatDuration, intersect, lengthOf } from '../../model/index.ts';
+import type { RuleReaderOptions } from '../rule_reader.ts';
+import { at } from '../sentence.ts';
+import { GROWTH_MS, type Subject } from './layout.ts';
+import { type ErrorsAbsent, type Measured, rawSelectors } from './measured.ts';
+import { findOutlook, type Outlook } from './outlook.ts';
+import { withoutOwnScrapes } from './own_scrapes.ts';
+import type { Track } from './tracks.ts';
+import { Trial } from './trial.ts';
+
+/** The interval of scrapes and evaluations that is assumed for a team without a `prometheus.yml`. */
+export const ASSUMED_INTERVAL_MS = 15_000;
+
+const WAIVE = 'or say `not_judged`';
+const WORD_UNPROVEN = "only a run with errors shows that the system uses the rule's word for them";
+
+/** What the forecasts of a run share. */
+export interface Surroundings {
+  readonly realTime: RuleReaderOptions;
+  /** The rules with the team's evaluation interval. */
+  readonly rules: RuleSet;
+  readonly intervals: RunRecord['teamIntervals'];
+  readonly measured: Measured;
+  /** Returns a name that no other trial has. */
+  readonly nextName: () => string;
+}
+
+export class Forecast {
+  readonly subject: Subject;
+  /** What a reason has to say about the series that the rule lacks. */
+  readonly remarks: readonly string[];
+  readonly #around: Surroundings;
+  readonly #errors: readonly ErrorsAbsent[];
+  readonly #scrapeMsOf: (track: Track) => number;
+  readonly #outlooks = new Map<string, Promise<Outlook>>();
+
+  private constructor(
+    parts: { subject: Subject; remarks: string[]; errors: ErrorsAbsent[] },
+    around: Surroundings,
+    scrapeMsOf: (track: Track) => number,
+  ) {
+    this.subject = parts.subject;
+    this.remarks = parts.remarks;
+    this.#errors = parts.errors;
+    this.#around = around;
+    this.#scrapeMsOf = scrapeMsOf;
+  }
+
+  /** @param written a judgeable rule of the reader in real time */
+  static async open(written: AlertingRule, around: Surroundings): Promise<Forecast> {
+    const { realTime, rules, measured } = around;
+    const rule = rules.alerts.get(written.name)![realTime.rules.alerts.get(written.name)!.indexOf(written)]!;
+    const traits = findTraits(rule, rules);
+    const errors = await measured.errorSelectors(written);
+    const raw = rawSelectors(rule, rules);
+    const isRaw = (selector: string) => raw.some(({ text }) => text === selector);
+    const standIns = errors.filter(({ selector }) => isRaw(selector)).map(({ anyOutcome }) => anyOutcome);
+    const tracks = await measured.tracks([...raw.map(({ text }) => text), ...standIns], traits.rated);
+    const scrapeMsOf = scrapeIntervals(written, around);
+    const unranged = raw.filter(({ range }) => range === '').map(({ name }) => name);
+    const isTotal = ({ kind, labels, totals }: Track) =>
+      kind === 'counter' && unranged.includes(labels.__name__!) && totals.at(-1)! > 0;
+    const subject: Subject = {
+      rule,
+      rules,
+      traits,
+      tracks,
+      ticks: measured.ticks,
+      scrapeMs: tracks.reduce((longest, track) => Math.max(longest, scrapeMsOf(track)), 0),
+      readsTotals: tracks.some(isTotal),
+    };
+    return new Forecast({ subject, remarks: await absentErrors(errors, measured), errors }, around, scrapeMsOf);
+  }
+
+  /** @param lostLabels says which alerts are about nodes that a fault took for good, and do not count */
+  outlook(situation: Situation, lostLabels?: (labels: Interval['labels']) => boolean): Promise<Outlook> {
+    if (lostLabels !== undefined) return this.#find(situation, (labels) => !lostLabels(labels));
+    const key = JSON.stringify(situation);
+    if (!this.#outlooks.has(key))
+      this.#outlooks.set(
+        key,
+        this.#find(situation, () => true),
+      );
+    return this.#outlooks.get(key)!;
+  }
+
+  async #find(situation: Situation, counts: (labels: Interval['labels']) => boolean): Promise<Outlook> {
+    const { subject } = this;
+    const { realTime, nextName, measured } = this.#around;
+    const { api, run } = realTime;
+    const obstacle = subject.traits.obstacle ?? ageObstacle(subject);
+    if (obstacle !== undefined) return { kind: 'unable', because: `it cannot be stretched: ${obstacle}` };
+    const scrapeMsOf = this.#scrapeMsOf;
+    const share = (track: Track) => Math.min(1, subject.ticks.grid.stepMs / scrapeMsOf(track));
+    const outlook = await findOutlook({
+      subject,
+      situation,
+      corrected: withoutOwnScrapes(subject.tracks, subject.ticks.at(run.loading.from), share),
+      errors: this.#errors,
+      counts,
+      store: (tried, layout) =>
+        Trial.store(tried, layout, { api, name: nextName(), objectives: run.objectives, scrapeMsOf }),
+    });
+    if (outlook.kind === 'unable' && outlook.missing !== undefined) {
+      const mismatches = await measured.mismatches(outlook.missing);
+      return mismatches.length === 0
+        ? outlook
+        : { ...outlook, because: `${outlook.because} (${mismatches.join('; ')})` };
+    }
+    const because =
+      outlook.kind === 'fires'
+        ? await this.#doubt(outlook.firing, situation, outlook.afterMs)
+        : outlook.kind === 'silent'
+          ? this.#scrapeGap(situation)
+          : undefined;
+    return because === undefined ? outlook : { kind: 'unknown', because };
+  }
+
+  /** A short run cannot show that something never comes: a series, or an event. */
+  async #doubt(firing: readonly Interval[], { fault }: Situation, afterMs: number): Promise<string | undefined> {
+    if (fault !== undefined && afterMs >= 0) return undefined;
+    const { rule, rules, traits, tracks } = this.subject;
+    const absent = partsOf(rule, rules)
+      .filter(({ node, text }) => isAbsent(node, text))
+      .flatMap(({ node, text }) => selectorsOf({ root: node, text }).map((selector) => selector.text));
+    for (const selector of absent)
+      if ((await this.#around.measured.labelSets(selector)).length === 0)
+        return `it would fire, because no series ever matched \`${selector}\`: check the labels, let the nodes export it, ${WAIVE}`;
+    const waits = traits.readsEvents && !traits.isRising && firing.every(({ peak }) => peak === 0);
+    const isStill = ({ values, bornAt }: Track) => values.subarray(bornAt).every((value) => value === values[bornAt]);
+    return waits && tracks.every(isStill)
+      ? `it would fire, because what it waits for did not happen in the run, but that may only be rare: let the load cause it, ${WAIVE}`
+      : undefined;
+  }
+
+  #scrapeGap({ played }: Situation): string | undefined {
+    const { scrapeGaps, loading } = this.#around.realTime.run;
+    const gap = scrapeGaps.find((each) => intersect([each], [played]).length > 0);
+    return (
+      gap &&
+      `no scrape of ${gap.target} from ${at(gap.from, loading)} to ${at(gap.to, loading)}: what happened then is unknown`
+    );
+  }
+}
+
+/**
+ * Returns the team's scrape interval for each track. A rule that was written for frequent scrapes gets those, unless the
+ * team's `prometheus.yml` says otherwise and the run is too short for the rule.
+ */
+function scrapeIntervals(
+  rule: AlertingRule,
+  { realTime, intervals, measured }: Surroundings,
+): (track: Track) => number {
+  const { rules, run } = realTime;
+  const tickMs = measured.ticks.grid.stepMs;
+  const ranges = [rule, ...dependencies(rule, rules)].flatMap(({ expression }) =>
+    selectorsOf(expression).flatMap(({ rangeMs }) => rangeMs ?? []),
+  );
+  const isBinding = intervals !== undefined && !fitsInto(lengthOf(run.loading), rule, rules, tickMs);
+  return ({ labels: { job = '' } }) => {
+    const statedMs = intervals === undefined ? ASSUMED_INTERVAL_MS : (intervals.byJob[job] ?? intervals.scrapeMs);
+    return isBinding || 2 * statedMs <= Math.min(...ranges) ? statedMs : tickMs;
+  };
+}
+
+/** An age that nothing renewed in the run grows without end, although a job that runs hourly may be well. */
+function ageObstacle({ traits: { age }, tracks }: Subject): string | undefined {
+  if (age === undefined) return undefined;
+  const limit = Number.isFinite(age.limitMs) ? ` with ${formatDuration(age.limitMs)}` : '';
+  if (age.isOfProcess)
+    return age.limitMs <= GROWTH_MS
+      ? undefined
+      : `it compares the age ${age.quoted}${limit}, and the processes of a run are new`;
+  return tracks.length === 0 || tracks.some(({ kind }) => kind === 'clock')
+    ? undefined
+    : `it compares the age ${age.quoted}${limit}, and nothing renewed it in the run: a periodic job may not have had its turn`;
+}
+
+async function absentErrors(errors: readonly ErrorsAbsent[], measured: Measured): Promise<string[]> {
+  const found = await Promise.all(errors.map(({ selector }) => measured.labelSets(selector)));
+  const absent = errors.filter((_, i) => found[i]!.length === 0);
+  if (absent.length === 0) return [];
+  const selectors = listText(absent.map(({ selector }) => `\`${selector}\``));
+  const unproven = absent.some(({ isPresumed }) => isPresumed) ? [WORD_UNPROVEN] : [];
+  return [`no errors: ${selectors} had no series, and other outcomes had`, ...unproven];
+}

@@ -1,0 +1,171 @@
+/**
+ * Judges criteria with `stretch: auto`: what the run measured goes on for as long as a rule needs, and the rule is evaluated
+ * on that as it is written. docs/guides/stretch.md says what that proves.
+ */
+
+import { groupBy } from '../../../basics/group_by.ts';
+import { mapConcurrently } from '../../../basics/map_concurrently.ts';
+import {
+  type AlertingRule,
+  faultSituation,
+  fitsInto,
+  listSituations,
+  type RuleSet,
+  type Schedule,
+} from '../../inputs/index.ts';
+import type { AlertIfFaultLasted, Criterion, CriterionResult, LastingFault, RunRecord } from '../../model/index.ts';
+import { isOwnRule, lengthOf, longest } from '../../model/index.ts';
+import { distinguishingLabels, judgeAlert, type QueriedRule } from '../evaluate.ts';
+import { losingFault, windowsFor } from '../permanent_faults.ts';
+import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
+import { type Answer, answerFor, type Decision, decide, ifFaultLasted } from './decision.ts';
+import { Forecast, type Surroundings } from './forecast.ts';
+import { Measured } from './measured.ts';
+import type { Outlook } from './outlook.ts';
+import { heldAsProcessWasNew, judgeCertainFirings, lateCondition, type Written } from './real_time.ts';
+
+/** A rule that fits into a load this long is judged by the run alone. */
+const AMPLE_LOAD_MS = 600_000;
+
+const NEW_PROCESS = 'it cannot be stretched: it compares an age, and holds because the processes of a run are new';
+
+/** One rule of an alert, as it ran in real time, and with its continuations if it can have any. */
+interface Prepared {
+  readonly queried: QueriedRule;
+  /** The rule in real time at each scrape. At a long interval of its own it sees one arbitrary moment of a short run. */
+  readonly stepwise?: QueriedRule;
+  readonly forecast?: Forecast;
+  /** Why there is no forecast. */
+  readonly failure?: Outlook;
+}
+
+export class Lengthened {
+  readonly #reader: RuleReader;
+  readonly #around: Surroundings;
+  readonly #schedule: Schedule;
+  readonly #prepared = new Map<AlertingRule, Promise<Prepared>>();
+
+  private constructor(reader: RuleReader, around: Surroundings, schedule: Schedule) {
+    this.#reader = reader;
+    this.#around = around;
+    this.#schedule = schedule;
+  }
+
+  /**
+   * @param reader reads in real time, and is prepared for every rule that will be asked for
+   * @param rules the same rules with the team's evaluation interval
+   */
+  static async open(reader: RuleReader, rules: RuleSet, record: RunRecord): Promise<Lengthened> {
+    const realTime = reader.options;
+    const measured = new Measured(realTime, record.isCounter ?? {});
+    let trials = 0;
+    const around = { realTime, rules, intervals: record.teamIntervals, measured, nextName: () => `longer${++trials}` };
+    const { faults, pauses } = realTime.run;
+    const schedule = { loading: await measured.busyTime(), faults, pauses, scrapeMs: measured.ticks.grid.stepMs };
+    return new Lengthened(reader, around, schedule);
+  }
+
+  /** Judges a criterion whose alert has a rule. */
+  async judge(criterion: Criterion): Promise<CriterionResult> {
+    const { rules, run } = this.#reader.options;
+    const named = rules.alerts.get(criterion.alert)!;
+    const all = await Promise.all(named.map((rule) => this.#prepare(rule)));
+    const queried = all.map((each) => each.queried);
+    const asWritten = judgeAlert(criterion, queried);
+    const isSeen = asWritten.result === (criterion.expect === 'silent' ? 'fail' : 'pass');
+    const isFitting =
+      all.every(({ forecast }) => forecast !== undefined) &&
+      named.every((rule) => fitsInto(lengthOf(run.loading), rule, rules, this.#schedule.scrapeMs));
+    const isAmple = lengthOf(run.loading) >= AMPLE_LOAD_MS && asWritten.result === 'pass';
+    if (isFitting && (isSeen || isAmple)) return asWritten;
+    const answers: Answer[] = [];
+    for (const each of all) answers.push(await this.#answer(criterion, each));
+    const decision = decide(criterion, answers, run);
+    // A rule that the run is long enough for keeps its result where there is nothing to continue.
+    if (isFitting && decision.couldFire === false && asWritten.couldFire !== false) return asWritten;
+    return toResult(asWritten, decision, queried);
+  }
+
+  /** Says for each injected fault what each of the system's own alerts would do if it lasted. */
+  async ifFaultsLasted(): Promise<LastingFault[]> {
+    const { rules, run } = this.#reader.options;
+    const own = [...rules.alerts].filter(([, named]) => named.some(isOwnRule));
+    const lasting: LastingFault[] = [];
+    for (const [name, injections] of groupBy(run.faults, (fault) => fault.name)) {
+      const situations = injections.map((fault) => faultSituation(fault, this.#schedule));
+      const fullest = longest(situations.map(({ played }) => played));
+      const situation = situations.find(({ played }) => played === fullest) ?? situations[0]!;
+      const alerts = await mapConcurrently(own, RULES_AT_ONCE, async ([alert, named]): Promise<AlertIfFaultLasted> => {
+        const answers: Answer[] = [];
+        for (const rule of named) {
+          const { queried, forecast, failure } = await this.#prepare(rule);
+          const outlook = failure ?? (await forecast!.outlook(situation));
+          answers.push(answerFor(queried.rule!, forecast, [{ situation, outlook }]));
+        }
+        return { alert, ...ifFaultLasted(answers, run, this.#schedule.scrapeMs) };
+      });
+      lasting.push({ fault: name, alerts });
+    }
+    return lasting;
+  }
+
+  #prepare(rule: AlertingRule): Promise<Prepared> {
+    const prepare = async (): Promise<Prepared> => {
+      const queried = await this.#reader.queried(rule);
+      const opened =
+        'because' in queried.data ? queried.data : await tolerated(() => Forecast.open(rule, this.#around));
+      if ('value' in opened) return { queried, stepwise: await this.#stepwise(rule, queried), forecast: opened.value };
+      return { queried, failure: { kind: opened.mayHaveFired ? 'unknown' : 'unable', because: opened.because } };
+    };
+    if (!this.#prepared.has(rule)) this.#prepared.set(rule, prepare());
+    return this.#prepared.get(rule)!;
+  }
+
+  async #stepwise(rule: AlertingRule, queried: QueriedRule): Promise<QueriedRule> {
+    const intervalMs = this.#schedule.scrapeMs;
+    if (rule.group.intervalMs <= intervalMs) return queried;
+    return this.#reader.queried({ ...rule, group: { ...rule.group, intervalMs } }, queried.run.window);
+  }
+
+  async #answer(criterion: Criterion, { queried, stepwise = queried, forecast, failure }: Prepared): Promise<Answer> {
+    const { data, run } = stepwise;
+    const rule = queried.rule!;
+    const stays = rule.annotations.stays !== undefined;
+    const schedule = { ...this.#schedule, faults: windowsFor(criterion, stays, run.faults) };
+    const permanent = run.faults.filter(({ lost }) => lost !== undefined);
+    const isLost = (labels: Readonly<Record<string, string>>) => !!losingFault(criterion, stays, permanent, labels);
+    const written: Written | undefined =
+      forecast && !('because' in data)
+        ? { rule: stepwise.rule!, data, run, traits: forecast.subject.traits, schedule }
+        : undefined;
+    const isNew = written !== undefined && heldAsProcessWasNew(written);
+    const outlooks: Answer['outlooks'][number][] = [];
+    for (const situation of listSituations(criterion, schedule)) {
+      const unable: Outlook | undefined = isNew ? { kind: 'unable', because: NEW_PROCESS } : failure;
+      outlooks.push({ situation, outlook: unable ?? (await forecast!.outlook(situation, permanent[0] && isLost)) });
+    }
+    return {
+      ...answerFor(rule, forecast, outlooks),
+      certain: written && judgeCertainFirings(criterion, written),
+      late: written && criterion.during === undefined ? lateCondition(criterion, written) : undefined,
+    };
+  }
+}
+
+function toResult(asWritten: CriterionResult, decision: Decision, queried: readonly QueriedRule[]): CriterionResult {
+  const { rule, reason, ...fields } = decision;
+  const differing = queried.length === 1 ? '' : distinguishingLabels(rule, queried);
+  return {
+    ...asWritten,
+    couldFire: undefined,
+    subjects: undefined,
+    firing: [],
+    faultsActive: [],
+    ...fields,
+    reason: `${differing && `${differing}: `}${reason}`,
+    expr: rule.expr,
+    for: rule.forMs,
+    annotations: rule.annotations,
+    labels: rule.labels,
+  };
+}

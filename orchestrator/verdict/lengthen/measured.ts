@@ -1,0 +1,102 @@
+/** Reads what a run measured for a rule: the raw series behind it, and which missing ones mean "no errors". */
+
+import { type AlertingRule, dependencies, parseExpression, type RuleSet, selectorsOf } from '../../inputs/index.ts';
+import type { Span } from '../../model/index.ts';
+import { keyOf, type MatrixSeries } from '../../programs/index.ts';
+import { errorSelector, mismatches, selectsErrors } from '../error_series.ts';
+import { judgedExpression } from '../materialise.ts';
+import { type RuleReaderOptions, tolerated } from '../rule_reader.ts';
+import { type KindHints, Ticks, type Track, toTracks } from './tracks.ts';
+
+/** The most scrapes before the load that are read. */
+const IDLE_TICKS = 6;
+/** The longest time without requests that is attributed to k6 starting or ending. */
+const IDLE_MS_MAX = 3000;
+
+/** A selector of errors that the series of other outcomes can stand in for. */
+export interface ErrorsAbsent {
+  readonly selector: string;
+  readonly anyOutcome: string;
+  /** Whether the label's value for a failure is a word that never appeared in the run. */
+  readonly isPresumed: boolean;
+}
+
+export class Measured {
+  readonly ticks: Ticks;
+  readonly #options: RuleReaderOptions;
+  readonly #isCounter: KindHints['isCounter'];
+  readonly #series = new Map<string, Promise<MatrixSeries[]>>();
+  readonly #labels = new Map<string, Promise<Record<string, string>[]>>();
+
+  /** @param options those of the reader in real time, whose recording rules are computed */
+  constructor(options: RuleReaderOptions, isCounter: KindHints['isCounter']) {
+    const { loading, window, scrapeIntervalMs } = options.run;
+    const stepMs = Math.max(scrapeIntervalMs, options.rules.evaluationIntervalMs);
+    this.ticks = new Ticks({ fromMs: loading.from - IDLE_TICKS * stepMs, toMs: window.to, stepMs });
+    this.#options = options;
+    this.#isCounter = isCounter;
+  }
+
+  /** The part of the load in which requests were sent. */
+  async busyTime(): Promise<Span> {
+    const { api, run } = this.#options;
+    const { from, to } = run.loading;
+    const iterations = await api.samples('k6_iterations_total', to, to - from);
+    const firsts = iterations.flatMap(({ points }) => points[0]?.[0] ?? []);
+    const lasts = iterations.flatMap(({ points }) => points.at(-1)?.[0] ?? []);
+    if (firsts.length === 0) return run.loading;
+    return { from: Math.min(from + IDLE_MS_MAX, ...firsts), to: Math.max(to - IDLE_MS_MAX, ...lasts) };
+  }
+
+  /** Returns the tracks of all series that the selectors match, each once. */
+  async tracks(selectors: readonly string[], rated: readonly string[]): Promise<Track[]> {
+    for (const selector of selectors.filter((each) => !this.#series.has(each)))
+      this.#series.set(selector, this.#options.api.queryRange(selector, this.ticks.grid));
+    const found = (await Promise.all(selectors.map((selector) => this.#series.get(selector)!))).flat();
+    const hints = { isCounter: this.#isCounter, rated: new Set(rated) };
+    const distinct = new Map(found.map((series) => [keyOf(series.labels), series]));
+    return [...distinct.values()].flatMap((series) => toTracks(series, this.ticks, hints));
+  }
+
+  /** Returns the rule's selectors of errors whose absence would mean "no errors"; see error_series.ts. */
+  async errorSelectors(rule: AlertingRule): Promise<ErrorsAbsent[]> {
+    const parts = [rule, ...dependencies(rule, this.#options.rules)];
+    const required = parts.flatMap(({ expression }) => selectorsOf(expression)).filter((each) => each.required);
+    const accepted: ErrorsAbsent[] = [];
+    for (const selector of new Set(required.map(({ text }) => text))) {
+      const found = errorSelector(selector);
+      if (found === null) continue;
+      const { matcher, anyOutcome } = found;
+      const values = (await this.labelSets(anyOutcome)).map((labels) => labels[matcher.label]!);
+      const selects = selectsErrors(matcher, [...new Set(values)]);
+      if (selects !== 'no') accepted.push({ selector, anyOutcome, isPresumed: selects === 'presumably' });
+    }
+    return accepted;
+  }
+
+  /** Says which labels of a selector fit no series of its metric. */
+  async mismatches(selector: string): Promise<string[]> {
+    const { name } = selectorsOf(parseExpression(selector))[0]!;
+    return mismatches(selector, await this.labelSets(`{${JSON.stringify(name)}}`));
+  }
+
+  /** The label sets that a selector matched at some time of the run. */
+  labelSets(selector: string): Promise<Record<string, string>[]> {
+    const { api, rules, data } = this.#options;
+    const ask = async () => {
+      const found = await tolerated(() =>
+        api.series([judgedExpression(parseExpression(selector), rules)], data.from, data.to),
+      );
+      return 'value' in found ? found.value : [];
+    };
+    if (!this.#labels.has(selector)) this.#labels.set(selector, ask());
+    return this.#labels.get(selector)!;
+  }
+}
+
+/** The selectors of the scraped series that a rule reads, itself or through recording rules. */
+export function rawSelectors(rule: AlertingRule, rules: RuleSet) {
+  return [rule, ...dependencies(rule, rules)]
+    .flatMap(({ expression }) => selectorsOf(expression))
+    .filter(({ name }) => name === null || !rules.recordings.has(name));
+}

@@ -1,0 +1,139 @@
+/** Finds what one rule would do if one situation lasted: it tries each reading, and compares the answers. */
+
+import type { Situation } from '../../inputs/index.ts';
+import type { Interval, Span } from '../../model/index.ts';
+import { formatDuration, lengthOf } from '../../model/index.ts';
+import { judgeCriterion, type QueriedRule } from '../evaluate.ts';
+import { tolerated } from '../rule_reader.ts';
+import { cycleTicks, GROWTH_MS, type Layout, layOut, type Subject, windowOf } from './layout.ts';
+import type { ErrorsAbsent } from './measured.ts';
+import type { WithoutOwnScrapes } from './own_scrapes.ts';
+import { listReadings, type Reading } from './readings.ts';
+import type { Trial } from './trial.ts';
+
+export interface Fires {
+  readonly kind: 'fires';
+  /** The time from the beginning of the situation to the first firing. It is negative if that came before a fault. */
+  readonly afterMs: number;
+  /** How long the situation was made to last. A later firing comes with the recovery. */
+  readonly lastedMs: number;
+  /** The time from the healing to the end of the last firing; absent if that did not end. */
+  readonly resolvedAfterMs?: number;
+  /** The firings, in stored time. */
+  readonly firing: readonly Interval[];
+}
+
+export type Outlook =
+  | Fires
+  | { readonly kind: 'silent'; readonly lastedMs: number }
+  /** The rule may or may not fire. */
+  | { readonly kind: 'unknown'; readonly because: string }
+  /** The rule could not have fired. With `isBlind` it has its series, but no value in this situation. */
+  | { readonly kind: 'unable'; readonly because: string; readonly missing?: string; readonly isBlind?: true };
+
+export interface Question {
+  readonly subject: Subject;
+  readonly situation: Situation;
+  /** The subject's tracks without the run's own scrapes, if any of them counts those. */
+  readonly corrected: WithoutOwnScrapes | null;
+  readonly errors: readonly ErrorsAbsent[];
+  /** Whether a firing with these labels counts. */
+  readonly counts: (labels: Interval['labels']) => boolean;
+  readonly store: (subject: Subject, layout: Layout) => Promise<Trial>;
+}
+
+export async function findOutlook(question: Question): Promise<Outlook> {
+  const found = await tolerated(() => compareReadings(question));
+  if ('value' in found) return found.value;
+  return { kind: found.mayHaveFired ? 'unknown' : 'unable', because: found.because };
+}
+
+async function compareReadings(question: Question): Promise<Outlook> {
+  const { situation, corrected, store } = question;
+  const subject = { ...question.subject, tracks: corrected?.tracks ?? question.subject.tracks };
+  const window = situation.measured && windowOf(situation.measured, subject.ticks);
+  const [likeliest, ...others] = window ? listReadings(subject.tracks, window, cycleTicks(subject)) : [];
+  const trial = await store(subject, layOut(subject, situation, likeliest));
+  const queried = await trial.queried();
+  if ('because' in queried.data)
+    return { kind: queried.data.mayHaveFired ? 'unknown' : 'unable', because: queried.data.because };
+  const first = toFires(queried.data.life.firing, trial.layout, question);
+  const tryOut = async (tried: Subject, reading: Reading | undefined) => {
+    const other = await store(tried, layOut(tried, situation, reading));
+    return toFires(await other.firings(), other.layout, question);
+  };
+  for (const reading of others) {
+    const fires = await tryOut(subject, reading);
+    if (firesInTime(fires) === firesInTime(first)) continue;
+    // What broke early and stayed broken has not been seen to mend, so repeating the healthy part would invent that.
+    if (fires && reading.isSettled && !first) return fires;
+    return { kind: 'unknown', because: disagreement(reading, firesInTime(fires), (fires ?? first)!, situation) };
+  }
+  if (corrected?.isCertain === false && firesInTime(await tryOut(question.subject, likeliest)) !== firesInTime(first))
+    return { kind: 'unknown', because: OWN_SCRAPES };
+  return first ?? silence(trial, queried, question);
+}
+
+const OWN_SCRAPES =
+  "it depends on whether what it counted in each second before the load were the run's own scrapes: send more load, or keep scrapes and probes out of the metric";
+
+function firesInTime(fires: Fires | undefined): boolean {
+  return fires !== undefined && fires.afterMs <= fires.lastedMs;
+}
+
+function toFires(all: readonly Interval[], layout: Layout, { counts }: Question): Fires | undefined {
+  const { lasting, countsFromMs, endMs } = layout;
+  const firing = all.filter(({ to, labels }) => to > countsFromMs && counts(labels));
+  if (firing.length === 0) return undefined;
+  const lastMs = firing.reduce((last, { to }) => Math.max(last, to), lasting.to);
+  const resolvedAfterMs = lastMs > endMs || endMs === lasting.to ? undefined : lastMs - lasting.to;
+  return {
+    kind: 'fires',
+    afterMs: firing[0]!.from - lasting.from,
+    lastedMs: lengthOf(lasting),
+    resolvedAfterMs,
+    firing,
+  };
+}
+
+/** Asks the judge of real time whether the rule could have fired. The series of other outcomes stand in for errors. */
+async function silence(trial: Trial, own: QueriedRule, { errors }: Question): Promise<Outlook> {
+  const { lasting } = trial.layout;
+  const instead = new Map(errors.map(({ selector, anyOutcome }) => [selector, anyOutcome]));
+  const { rule, data, run } = errors.length === 0 ? own : await trial.queried(instead);
+  if ('because' in data) return { kind: 'unable', because: data.because };
+  const capped = 'because' in own.data ? [] : own.data.capped?.filter(({ to }) => to > trial.layout.countsFromMs);
+  const { result, couldFire, reason } = judgeCriterion(
+    { alert: '', expect: 'silent' },
+    rule,
+    { ...data, life: { pending: [], firing: [] }, capped },
+    { ...run, window: lasting },
+  );
+  if (result === 'pass') return { kind: 'silent', lastedMs: lengthOf(lasting) };
+  if (couldFire !== false) return { kind: 'unknown', because: reason };
+  const [missing] = data.missing;
+  return { kind: 'unable', because: reason, ...(missing === undefined ? { isBlind: true } : { missing }) };
+}
+
+/** Says on what the answer depends, and which run would give one. */
+function disagreement(reading: Reading, doesFire: boolean, { afterMs }: Fires, situation: Situation): string {
+  const metric = `\`${reading.metric}\``;
+  const fires = `it would fire after ${formatDuration(Math.max(0, afterMs))}`;
+  const longer = (span: Span) => {
+    const length = formatDuration(Math.max(30_000, Math.ceil((3 * lengthOf(span)) / 10_000) * 10_000));
+    return situation.fault === undefined ? `${length} of load without a fault` : `a fault of ${length}`;
+  };
+  const run = longer(situation.played);
+  switch (reading.kind) {
+    case 'trend':
+      return `${fires} if ${metric} ${doesFire ? 'kept its trend' : 'stayed as it is'}, and not within ${formatDuration(GROWTH_MS)} otherwise: ${run} would show whether it levels off`;
+    case 'once':
+      return `${fires} ${doesFire ? 'unless' : 'if'} what ${metric} did once came again and again: ${run} would show whether it does`;
+    case 'last':
+      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed as it was at the end: ${run} would show whether it does`;
+    case 'phase':
+      return `${fires} or never, depending on the moments at which ${metric} is scraped, and no longer run can tell: let the rule read a range, or say \`not_judged\``;
+    default:
+      return `${fires} or never, since the run saw too little of ${metric} to tell its pace: ${run} would narrow it down`;
+  }
+}

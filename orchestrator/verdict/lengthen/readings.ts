@@ -1,0 +1,188 @@
+/**
+ * Lists the ways in which a measured stretch may go on. Each reading repeats one window of it, the same for all series of
+ * a rule, so that a histogram stays whole and a ratio keeps its value. A rule is decided if all readings agree. Pure.
+ */
+
+import { groupBy } from '../../../basics/group_by.ts';
+import {
+  commonPeriod,
+  isDrifting,
+  levelChanges,
+  mean,
+  meanBounds,
+  type Slice,
+  trendSlope,
+  unevenness,
+} from './shapes.ts';
+import { familyOf, increments, type Track } from './tracks.ts';
+
+/** The ticks after `from`, up to and including `to`. */
+export interface Window {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Reading {
+  /**
+   * `whole` repeats all that was measured, and `period` its whole periods. `phase` scrapes these at other moments. `bound`
+   * takes the lowest or highest pace that fits. `once` leaves out what happened only once, and `last` keeps the state
+   * that came last. `trend` lets gauges go on rising or falling.
+   */
+  readonly kind: 'whole' | 'period' | 'phase' | 'bound' | 'once' | 'last' | 'trend';
+  readonly window: Window;
+  /** A tick of the window that the team's Prometheus scrapes. */
+  readonly scrapedAt: number;
+  /** The gauges that do not repeat: each goes on from its last value, with this change in a tick. */
+  readonly slopes: ReadonlyMap<Track, number>;
+  /** Whether the window holds whole periods of a behaviour that was seen to repeat. */
+  readonly isPeriodic?: boolean;
+  /** The metric whose shape gave the reading. */
+  readonly metric?: string;
+  /** For `last`: whether the state held for half of the stretch or more, so that it does not look like a burst. */
+  readonly isSettled?: boolean;
+}
+
+/** What one series did in each tick of the window. */
+interface Signal {
+  readonly metric: string;
+  readonly numbers: readonly number[];
+  readonly isLevel: boolean;
+  readonly unevenness: number;
+}
+
+/** The increments of a counter that vary by less than this are the jitter of a steady load. */
+const JITTER_MAX = 0.1;
+/** A mean that differs by less than this needs no reading of its own. */
+const DISTANCE_MIN = 0.005;
+/** The most series that each give readings of their own, which bounds the time for a rule. */
+const SIGNALS_MAX = 3;
+/** The fewest ticks that show a state. */
+const STATE_TICKS_MIN = 2;
+
+/**
+ * Returns the readings, the likeliest first.
+ * @param cycleTicks the ticks after which the team's scrapes and evaluations repeat
+ */
+export function listReadings(tracks: readonly Track[], window: Window, cycleTicks: number): [Reading, ...Reading[]] {
+  const levels = (track: Track) => [...track.values.subarray(window.from + 1, window.to + 1)];
+  const gauges = tracks.filter(({ kind }) => kind === 'gauge');
+  const trends = new Map(gauges.map((track) => [track, trendSlope(levels(track))] as const).filter(([, by]) => by));
+  const held = gauges.filter((track) => trends.has(track) || isDrifting(levels(track)));
+  const slopes = new Map(held.map((track) => [track, 0]));
+  const whole: Reading = { kind: 'whole', window, scrapedAt: window.to, slopes };
+  const signals = signalsIn(tracks, window, slopes);
+  const uneven = signals.filter(({ isLevel, unevenness }) => isLevel || unevenness > JITTER_MAX);
+  const period = commonPeriod(uneven.map(({ numbers }) => numbers));
+  const [first, ...more] =
+    period === undefined ? [whole, ...bounds(signals, whole)] : periodic(uneven, period, whole, cycleTicks);
+  const single = period === undefined ? signals : signals.filter((signal) => !uneven.includes(signal));
+  const [rising] = trends.keys();
+  const others = [...episodes(single, whole), ...more];
+  const key = ({ window: { from, to }, scrapedAt }: Reading) => `${from} ${to} ${scrapedAt}`;
+  const distinct = [...groupBy([first!, ...others], key).values()].map(([reading]) => reading!).slice(1);
+  const trend: Reading[] = rising
+    ? [{ ...first!, kind: 'trend', slopes: new Map([...slopes, ...trends]), metric: rising.labels.__name__ }]
+    : [];
+  return [first!, ...distinct, ...trend];
+}
+
+/** Returns the signals that vary, the most uneven first. */
+function signalsIn(tracks: readonly Track[], { from, to }: Window, held: Reading['slopes']): Signal[] {
+  const infinite = new Map(tracks.filter(({ labels }) => labels.le === '+Inf').map((all) => [familyOf(all), all]));
+  const ticks = Array.from({ length: to - from }, (_, i) => from + i + 1);
+  const numbersOf = (track: Track): number[] => {
+    if (track.kind === 'gauge') return held.has(track) ? [] : ticks.map((tick) => finite(track.values[tick]!));
+    if (track.kind === 'clock') return ticks.map((tick) => Number(track.lastSetAt[tick] === tick));
+    const own = increments(track, from, to);
+    const all = track.labels.le === undefined ? undefined : infinite.get(familyOf(track));
+    // A slow request shows best as an observation above a bucket.
+    return all === undefined || all === track ? own : increments(all, from, to).map((each, i) => each - own[i]!);
+  };
+  const signals = tracks.flatMap((track) => {
+    const metric = track.labels.__name__ ?? '';
+    const presence = ticks.map((tick) => (tick < track.bornAt ? 1 : track.isPresent[tick]!));
+    const resets = track.kind === 'counter' ? ticks.map((tick) => Number(track.lastSetAt[tick] === tick)) : [];
+    return [
+      { metric, numbers: numbersOf(track).map(rounded), isLevel: track.kind === 'gauge' },
+      { metric, numbers: presence, isLevel: true },
+      { metric, numbers: resets, isLevel: false },
+    ].filter(({ numbers }) => numbers.some((each) => each !== numbers[0]));
+  });
+  return [...groupBy(signals, ({ numbers }) => numbers.join()).values()]
+    .map(([signal]) => ({ ...signal!, unevenness: unevenness(signal!.numbers) }))
+    .sort((a, b) => b.unevenness - a.unevenness);
+}
+
+function finite(value: number): number {
+  return Number.isFinite(value) ? value : 0;
+}
+
+/** Drops the digits in which differences of equal increments vary. */
+function rounded(value: number): number {
+  return Math.abs(value) < 1e-9 ? 0 : Number(value.toPrecision(8));
+}
+
+function within(whole: Reading, { from, to }: Slice, more: Partial<Reading>): Reading {
+  const window = { from: whole.window.from + from, to: whole.window.from + to };
+  return { ...whole, window, scrapedAt: window.to, ...more };
+}
+
+/** Repeats whole periods. Scrapes that keep in step with them see only some moments, so the extreme ones are tried. */
+function periodic(signals: readonly Signal[], period: number, whole: Reading, cycleTicks: number): Reading[] {
+  const length = whole.window.to - whole.window.from;
+  const skipped = length % period;
+  const { metric } = signals[0]!;
+  const repeated = within(whole, { from: skipped, to: length }, { kind: 'period', isPeriodic: true, metric });
+  const phases = greatestCommonDivisor(period, cycleTicks);
+  const extremes = signals.slice(0, SIGNALS_MAX).flatMap(({ numbers, metric }) => {
+    const seen = Array.from({ length: phases }, (_, phase) =>
+      mean(numbers.slice(skipped).filter((_, place) => place % phases === phase)),
+    );
+    return [Math.min(...seen), Math.max(...seen)].map(
+      (extreme): Reading => ({
+        ...repeated,
+        kind: 'phase',
+        scrapedAt: repeated.window.from + 1 + seen.indexOf(extreme),
+        metric,
+      }),
+    );
+  });
+  // Any two events fit a period that is longer than half of the window.
+  const unproven = 2 * period > length ? [{ ...whole, metric }] : [];
+  return [repeated, ...(phases > 1 ? extremes : []), ...unproven];
+}
+
+function greatestCommonDivisor(a: number, b: number): number {
+  return b === 0 ? a : greatestCommonDivisor(b, a % b);
+}
+
+function bounds(signals: readonly Signal[], whole: Reading): Reading[] {
+  return signals
+    .map(({ numbers, metric }) => ({ metric, both: meanBounds(numbers) }))
+    .sort((a, b) => b.both[0].distance + b.both[1].distance - a.both[0].distance - a.both[1].distance)
+    .slice(0, SIGNALS_MAX)
+    .flatMap(({ metric, both }) =>
+      both
+        .filter(({ distance }) => distance > DISTANCE_MIN)
+        .map((slice) => within(whole, slice, { kind: 'bound', metric })),
+    );
+}
+
+/** Returns the readings of the signals that left their level once: for a burst, for a warm-up, or for good. */
+function episodes(signals: readonly Signal[], whole: Reading): Reading[] {
+  const length = whole.window.to - whole.window.from;
+  return signals
+    .map(({ numbers, metric }) => ({ metric, changes: levelChanges(numbers) }))
+    .filter(({ changes }) => changes.length <= 2)
+    .slice(0, SIGNALS_MAX)
+    .flatMap(({ metric, changes: [begin = 0, end] }) => {
+      const before = { from: 0, to: begin };
+      const after = { from: end ?? begin, to: length };
+      const afterTicks = length - after.from;
+      const once = within(whole, begin > afterTicks ? before : after, { kind: 'once', metric });
+      if (end !== undefined) return Math.max(begin, afterTicks) < STATE_TICKS_MIN ? [] : [once];
+      if (begin <= STATE_TICKS_MIN && afterTicks >= begin) return [once];
+      const last = within(whole, after, { kind: 'last', metric, isSettled: afterTicks >= begin });
+      return [...(3 * afterTicks < length ? [once] : []), ...(afterTicks >= STATE_TICKS_MIN ? [last] : [])];
+    });
+}

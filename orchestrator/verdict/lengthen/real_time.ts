@@ -1,0 +1,81 @@
+/** Says what the run itself shows about a rule that is too slow for it. Pure. */
+
+import type { Schedule, Traits } from '../../inputs/index.ts';
+import type { Criterion, CriterionResult, Interval } from '../../model/index.ts';
+import { isExcused, lengthOf, noticeMs } from '../../model/index.ts';
+import type { AlertLife } from '../alert_state.ts';
+import { judgeCriterion } from '../evaluate.ts';
+import type { RuleData, RuleFacts, RunFacts } from '../inputs.ts';
+import { at } from '../sentence.ts';
+
+/** A rule as it was evaluated on the run's own samples. */
+export interface Written {
+  readonly rule: RuleFacts;
+  readonly data: RuleData;
+  readonly run: RunFacts;
+  readonly traits: Traits;
+  readonly schedule: Schedule;
+}
+
+/**
+ * Returns the criterion's result by the firings that a range of a few seconds does not explain. A count that is too high
+ * already can only grow, an age that began to fire under load is not the youth of a new process, and what began after the
+ * load is in no continuation.
+ */
+export function judgeCertainFirings(criterion: Criterion, written: Written): CriterionResult {
+  const { rule, data, run, traits } = written;
+  const isCount = traits.readsEvents && traits.isRising;
+  const isCertain = (from: number) =>
+    isCount || (traits.age !== undefined && from > settledAt(written)) || isLate(from, written);
+  const firing = data.life.firing.filter((fired) => {
+    const from = beginOf(fired, data.life);
+    return isCertain(from) && !isExcusedAt(from, criterion, written);
+  });
+  const facts = { ...data, life: { pending: [], firing }, disagreement: null };
+  return judgeCriterion({ ...criterion, outside: undefined }, rule, facts, run);
+}
+
+/** Objects to a condition that began as the load ended, and had no time to fire. */
+export function lateCondition(criterion: Criterion, written: Written): string | undefined {
+  const { data, run } = written;
+  const pending = data.life.pending.find(
+    (each) =>
+      isLate(each.from, written) &&
+      each.to > data.grid.toMs &&
+      lengthOf(each) > 0 &&
+      !isExcusedAt(each.from, criterion, written),
+  );
+  return (
+    pending &&
+    `its condition began at ${at(pending.from, run.loading)}, as the load ended, and held to the end: make the run longer, or say \`not_judged\``
+  );
+}
+
+/** Whether the rule's condition held from the start, as `time() - process_start_time_seconds < 60` does. */
+export function heldAsProcessWasNew(written: Written): boolean {
+  const { pending, firing } = written.data.life;
+  return (
+    written.traits.age?.isOfProcess === true && [...pending, ...firing].some(({ from }) => from <= settledAt(written))
+  );
+}
+
+function settledAt({ rule, data, schedule }: Written): number {
+  return Math.max(schedule.loading.from, data.grid.fromMs) + noticeMs(rule.intervalMs, schedule.scrapeMs);
+}
+
+/** A rule that asks for enough traffic holds on a healthy system once the load is over, so that time does not count. */
+function isLate(from: number, { traits, schedule }: Written): boolean {
+  return from > schedule.loading.to - schedule.scrapeMs && (traits.isRising || !traits.readsEvents);
+}
+
+/** A rule with a long range remembers a fault for the rest of the run, so only an instant one is judged after it. */
+function isExcusedAt(time: number, { outside }: Criterion, { rule, run, schedule }: Written): boolean {
+  const afterMs = rule.spanMs + noticeMs(rule.intervalMs, schedule.scrapeMs);
+  return run.faults.some((fault) => isExcused(outside, fault) && fault.from <= time && time <= fault.to + afterMs);
+}
+
+/** When the condition of a firing began to hold. */
+function beginOf(fired: Interval, { pending }: AlertLife): number {
+  const key = ({ labels }: Interval) => JSON.stringify(labels);
+  return pending.find((before) => before.to === fired.from && key(before) === key(fired))?.from ?? fired.from;
+}

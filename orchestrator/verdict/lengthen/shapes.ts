@@ -1,0 +1,136 @@
+/** Finds the shape of a few evenly spaced numbers: a period, a single episode, a trend, the bounds of a mean. Pure. */
+
+/** The places from `from` up to, but without, `to`. */
+export interface Slice {
+  readonly from: number;
+  readonly to: number;
+}
+
+export function mean(numbers: readonly number[]): number {
+  return numbers.reduce((sum, each) => sum + each, 0) / numbers.length;
+}
+
+export function median(numbers: readonly number[]): number {
+  return numbers.toSorted((a, b) => a - b)[Math.floor((numbers.length - 1) / 2)]!;
+}
+
+/** How far the numbers are from their median, as a share of their size: 0 if they are equal, 1 for rare events. */
+export function unevenness(numbers: readonly number[]): number {
+  const usual = median(numbers);
+  return mean(numbers.map((each) => Math.abs(each - usual))) / mean(numbers.map(Math.abs)) || 0;
+}
+
+/** The places at which the numbers go from the lowest third of their range to the highest, or back. */
+export function levelChanges(numbers: readonly number[]): number[] {
+  const low = numbers.reduce((a, b) => Math.min(a, b));
+  const third = (numbers.reduce((a, b) => Math.max(a, b)) - low) / 3;
+  const places: number[] = [];
+  let level: 'low' | 'high' | undefined;
+  for (const [place, each] of numbers.entries()) {
+    const now = each <= low + third ? 'low' : each >= low + 2 * third ? 'high' : level;
+    if (level !== undefined && now !== level) places.push(place);
+    level = now;
+  }
+  return places;
+}
+
+/** The share of their variation in which numbers may differ from those a period before. */
+const MISMATCH_MAX = 0.1;
+/** Longer periods are not looked for. A load that holds them cuts off little at its ends. */
+const PERIOD_MAX = 300;
+
+/** The period with which all rows, of one length, repeat; undefined if there is none or it was seen only once. */
+export function commonPeriod(rows: readonly (readonly number[])[]): number | undefined {
+  const length = rows[0]?.length ?? 0;
+  const fewestChanges = Math.min(...rows.map((row) => levelChanges(row).length));
+  if (fewestChanges < 2) return undefined;
+  const usual = rows.map(median);
+  let best: { period?: number; mismatch: number } = { mismatch: MISMATCH_MAX };
+  // One long burst differs little from itself a moment later, so a period must also fit the number of changes.
+  const shortest = Math.max(2, Math.ceil(length / (fewestChanges + 1)));
+  for (let period = shortest; period <= Math.min(PERIOD_MAX, length - 2); period++) {
+    let worst = 0;
+    for (let i = 0; i < rows.length && worst < best.mismatch; i++)
+      worst = Math.max(worst, mismatch(rows[i]!, usual[i]!, period));
+    if (worst < best.mismatch - 1e-9) best = { period, mismatch: worst };
+  }
+  return best.period;
+}
+
+function mismatch(numbers: readonly number[], usual: number, period: number): number {
+  let difference = 0;
+  let variation = 0;
+  for (let place = period; place < numbers.length; place++) {
+    const [now, before] = [numbers[place]!, numbers[place - period]!];
+    difference += Math.abs(now - before);
+    variation += Math.abs(now - usual) + Math.abs(before - usual);
+  }
+  return variation === 0 ? 1 : difference / variation;
+}
+
+export interface Bound extends Slice {
+  /** How far its mean is from that of all numbers, as a share of their size. */
+  readonly distance: number;
+}
+
+/**
+ * Returns the slices with the lowest and the highest mean that a repeating behaviour can have. If its period is no longer
+ * than the numbers, a multiple of it is longer than half of them. Over that length the first numbers and the last ones
+ * have the same mean, which is the true one.
+ */
+export function meanBounds(numbers: readonly number[]): [low: Bound, high: Bound] {
+  const { length } = numbers;
+  const sums = [0];
+  for (const each of numbers) sums.push(sums.at(-1)! + each);
+  const [whole, size] = [mean(numbers), mean(numbers.map(Math.abs))];
+  const bound = (from: number, to: number) => ({
+    from,
+    to,
+    distance: ((sums[to]! - sums[from]!) / (to - from) - whole) / size || 0,
+  });
+  let [low, high] = [bound(0, length), bound(0, length)];
+  for (let size = Math.floor(length / 2) + 1; size < length; size++) {
+    const [lower, higher] = [bound(0, size), bound(length - size, length)].sort((a, b) => a.distance - b.distance);
+    if (higher!.distance < low.distance) low = higher!;
+    if (lower!.distance > high.distance) high = lower!;
+  }
+  return [{ ...low, distance: -low.distance }, high];
+}
+
+/** Fewer changes than this are steps, and no drift. */
+const DRIFT_CHANGES_MIN = 3;
+
+/** Whether the numbers changed several times, and always in one direction. */
+export function isDrifting(numbers: readonly number[]): boolean {
+  const signs = numbers.slice(1).flatMap((each, i) => Math.sign(each - numbers[i]!) || []);
+  return signs.length >= DRIFT_CHANGES_MIN && signs.every((sign) => sign === signs[0]);
+}
+
+/** A rise counts if it is this many times the standard error that the noise gives it. */
+const TREND_ERRORS_MIN = 4;
+/** A rise that slows down to less than this share is a warm-up. */
+const TREND_KEPT_MIN = 0.7;
+/** The share of a rise that one step may be. */
+const JUMP_SHARE_MAX = 0.2;
+
+/** The change from one number to the next, if they rise or fall clearly and do not level off; otherwise 0. */
+export function trendSlope(numbers: readonly number[]): number {
+  const third = Math.floor(numbers.length / 3);
+  if (third < 2) return 0;
+  const recent = numbers.slice(-3 * third);
+  const [first, second, last] = [0, 1, 2].map((i) => mean(recent.slice(i * third, (i + 1) * third))) as [
+    number,
+    number,
+    number,
+  ];
+  const slope = (last - first) / (2 * third);
+  const middle = mean(recent);
+  const noise = Math.sqrt(mean(recent.map((each, i) => (each - middle - slope * (i - (recent.length - 1) / 2)) ** 2)));
+  const [early, late] = [(second - first) * Math.sign(slope), (last - second) * Math.sign(slope)];
+  const isClear = Math.min(early, late) > TREND_ERRORS_MIN * noise * Math.sqrt(2 / third);
+  const steps = recent.slice(1).map((each, i) => (each - recent[i]!) * Math.sign(slope));
+  // Memory grows in jumps of any size as a process warms up. Noise also jumps back, and a staircase repeats.
+  const jump = steps.reduce((a, b) => Math.max(a, b)) + steps.reduce((a, b) => Math.min(a, b));
+  const isJumpy = jump > Math.max(3, JUMP_SHARE_MAX * recent.length) * Math.abs(slope) && !commonPeriod([steps]);
+  return isClear && !isJumpy && late >= TREND_KEPT_MIN * early ? slope : 0;
+}

@@ -1,0 +1,123 @@
+/**
+ * Stores one continuation of a rule's series beside those of the run, under a prefix of its own, and evaluates the rule on
+ * it with the reader that judges in real time.
+ */
+
+import { groupBy } from '../../../basics/group_by.ts';
+import {
+  type AlertingRule,
+  calledFunction,
+  dependencies,
+  type Expression,
+  edited,
+  partsIn,
+  type Rule,
+  type RuleSet,
+  readExpression,
+} from '../../inputs/index.ts';
+import type { Interval } from '../../model/index.ts';
+import { GamedayError } from '../../model/index.ts';
+import { type PromApi, store } from '../../programs/index.ts';
+import { withSelectors } from '../error_series.ts';
+import type { QueriedRule } from '../evaluate.ts';
+import type { RunFacts } from '../inputs.ts';
+import { RuleReader } from '../rule_reader.ts';
+import { type Layout, type Subject, thinned } from './layout.ts';
+import { continuedSeries } from './timeline.ts';
+import type { Track } from './tracks.ts';
+
+/** The most samples of one continuation. They take a few seconds to write. */
+const SAMPLES_MAX = 3_000_000;
+
+export interface TrialOptions {
+  readonly api: PromApi;
+  /** A name that no other trial of the run has. */
+  readonly name: string;
+  readonly objectives: RunFacts['objectives'];
+  /** Gives the time between two scrapes of a series at home. */
+  readonly scrapeMsOf: (track: Track) => number;
+}
+
+export class Trial {
+  readonly layout: Layout;
+  readonly #subject: Subject;
+  readonly #options: TrialOptions;
+
+  private constructor(subject: Subject, layout: Layout, options: TrialOptions) {
+    this.layout = layout;
+    this.#subject = subject;
+    this.#options = options;
+  }
+
+  /** Throws EXPRESSION_UNSUPPORTED if the rule needs too many samples. */
+  static async store(subject: Subject, layout: Layout, options: TrialOptions): Promise<Trial> {
+    const intervalOf = (track: Track) => thinned(options.scrapeMsOf(track), layout.enoughMs);
+    const samples = subject.tracks.reduce((sum, track) => sum + (layout.endMs - layout.startMs) / intervalOf(track), 0);
+    if (samples > SAMPLES_MAX)
+      throw new GamedayError(
+        'EXPRESSION_UNSUPPORTED',
+        `its series would need ${Math.ceil(samples / 1e6)} million samples to last as long as it looks back, and the limit is ${SAMPLES_MAX / 1e6} million`,
+      );
+    await store(continuedSeries(subject.tracks, layout, `${options.name}:`, intervalOf), options.api);
+    return new Trial(subject, layout, options);
+  }
+
+  /** Evaluates the rule, and nothing else. */
+  async firings(): Promise<readonly Interval[]> {
+    const [reader, rule] = await this.#prepared(new Map());
+    return (await reader.life(rule)).firing;
+  }
+
+  /**
+   * Evaluates the rule, and asks whether it could have fired.
+   * @param instead selectors that take the place of others
+   */
+  async queried(instead: ReadonlyMap<string, string> = new Map()): Promise<QueriedRule> {
+    const [reader, rule] = await this.#prepared(instead);
+    return reader.queried(rule);
+  }
+
+  async #prepared(instead: ReadonlyMap<string, string>): Promise<[RuleReader, AlertingRule]> {
+    const { rule: written, rules: all, ticks } = this.#subject;
+    const { api, name, objectives } = this.#options;
+    const { startMs, endMs, clockAt, lasting, enoughMs, enoughForAlertMs } = this.layout;
+    const moved = <Kind extends Rule>(rule: Kind, enough: number): Kind => ({
+      ...rule,
+      expression: withClockAhead(withSelectors(rule.expression, instead), ticks.timeOf(clockAt) - startMs),
+      group: { ...rule.group, intervalMs: thinned(rule.group.intervalMs, enough) },
+    });
+    const recordings = dependencies(written, all).map((recording) => moved(recording, enoughMs));
+    const rules: RuleSet = {
+      alerts: new Map(),
+      recordings: groupBy(recordings, (recording) => recording.name),
+      evaluationIntervalMs: all.evaluationIntervalMs,
+      variant: { raw: `${name}:`, recorded: `${name}:${instead.size === 0 ? '' : 'any:'}judged:` },
+    };
+    const window = { from: startMs, to: endMs };
+    const run = {
+      window,
+      loading: lasting,
+      faults: [],
+      objectives,
+      scrapeGaps: [],
+      scrapeIntervalMs: 0,
+      interrupted: false,
+    };
+    const reader = new RuleReader({ api, rules, live: null, data: window, run });
+    const rule = moved(written, enoughForAlertMs);
+    await reader.prepare([rule]);
+    return [reader, rule];
+  }
+}
+
+/** A continuation is stored in the past, so the functions that read the clock get the difference added. */
+function withClockAhead(expression: Expression, aheadMs: number): Expression {
+  const { root, text } = expression;
+  const edits = partsIn({ node: root, text })
+    .filter(({ node }) => /^(time|timestamp|ts_of_\w+)$/.test(calledFunction(node, text)))
+    .flatMap(({ node: { from, to } }) => [
+      { from, to: from, text: '(' },
+      { from: to, to, text: ` + ${aheadMs / 1000})` },
+    ]);
+  return edits.length === 0 ? expression : readExpression(edited(text, edits));
+}
