@@ -21,6 +21,7 @@ import type { ClusterDriver, RunContext } from './backend.ts';
 import { assertMethods } from './bridge/in_run.ts';
 import type { CheckerMetrics } from './checkers/metrics.ts';
 import { runCheckers } from './checkers/stage.ts';
+import { ClientWatch } from './clients/watch.ts';
 import { ExitLog } from './cluster/exit_log.ts';
 import { checkFinalHealth } from './cluster/final_health.ts';
 import { nodeRecords } from './cluster/node_records.ts';
@@ -76,6 +77,7 @@ export class Experiment {
   readonly #clock = new ClockWatch();
   #cluster: Cluster | undefined;
   #load: LoadChain | undefined;
+  #clients: ClientWatch | undefined;
   #loadStartedAt = 0;
 
   constructor(context: RunContext, driver: ClusterDriver, watcher: Watcher) {
@@ -146,12 +148,16 @@ export class Experiment {
     const chain = this.#newChain();
     this.#load = chain;
     const leftMs = await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
+    using clients =
+      loaded.scenario.judge === 'recovery' ? new ClientWatch(this.#context.journal, chain.k6!) : undefined;
+    this.#clients = clients;
     this.#startFaults();
     this.#clock.start();
     const warnWhenBusy = watchProcessors();
     try {
       await chain.follow();
       await chain.finish(leftMs());
+      clients?.finish();
       const message = warnWhenBusy();
       if (message !== undefined) emit({ type: 'warning', message });
     } catch (error) {
@@ -299,6 +305,7 @@ export class Experiment {
       onTick: () => {
         this.#faults.assertLinked();
         cluster.bridge?.assertWorking();
+        this.#clients?.poll();
         assertInForeground(cluster.all);
         if (this.#clock.seen.length > clockSteps) this.#keepState();
         clockSteps = this.#clock.seen.length;

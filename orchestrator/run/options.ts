@@ -23,6 +23,11 @@ export interface StageInput {
   readonly program?: string;
 }
 
+/** The images that the runs of one command share. The first run that builds any sets `kept`, and the command removes them. */
+export interface SharedImages {
+  kept?: { readonly name: string; remove(): Promise<void> };
+}
+
 export interface RunOptions {
   /** The root of Gameday's own files. */
   readonly root: string;
@@ -35,6 +40,8 @@ export interface RunOptions {
   readonly routes?: Routes;
   /** The share of the operations that are traced; none when absent. */
   readonly traceShare?: number;
+  /** If set, the images of a Compose project are built only by the first run. */
+  readonly images?: SharedImages;
   /** If set, this run is continued, and no new one is started. */
   readonly killedRun?: KilledRun;
   /** Aborts the run. `interruptedBy` tells whether the cause was a signal to the process. */

@@ -8,6 +8,11 @@ import { pathToFileURL } from 'node:url';
 export const STATUS = { pausedBeforeRun: 4, setup: 6, running: 7, teardown: 8 } as const;
 /** The body of the request to `/v1/status` that starts a paused k6. */
 export const RESUME = JSON.stringify({ data: { type: 'status', id: 'default', attributes: { paused: false } } });
+/** The body of the request to `/v1/status` that ends the load, and the code with which k6 then exits. */
+export const END = {
+  body: JSON.stringify({ data: { type: 'status', id: 'default', attributes: { stopped: true } } }),
+  exitCode: 103,
+} as const;
 /** The exit codes (k6's `errext/exitcodes`) of a load that ran, but crossed a threshold or called `exec.test.fail()`. */
 export const FAILED_TEST = { threshold: 99, marked: 110 } as const;
 /** The variable that names the Prometheus for k6's metrics. Without it k6 writes only its summary. */

@@ -27,7 +27,10 @@ export function dependenciesOf({ project, started, entry, nodes }: Layout): Depe
   const isOwn = (name: string) => !isBacking(services[name]!) && !hasBackingName(name);
   const isNode = (name: string) => nodes.some(({ service }) => service === name);
   const isBehindProxy = (name: string) =>
-    name !== entry.service && isOwn(name) && isNode(name) && callersOf(name).every((each) => each === entry.service);
+    name !== entry.service &&
+    isOwn(name) &&
+    isNode(name) &&
+    !callersOf(name).some((each) => each !== entry.service && isNode(each));
   const behind = hasProxy || !isNode(entry.service) ? started.filter(isBehindProxy) : [];
   const tested = behind.length > 0 ? behind : [entry.service];
   const whyNot = (name: string): string | undefined => {

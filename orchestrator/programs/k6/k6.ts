@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import {
   CONFIG,
+  END,
   FAILED_TEST,
   REMOTE_WRITE_URL,
   RESUME,
@@ -96,6 +97,7 @@ export class K6 {
   readonly #api: string;
   readonly #logFile: string;
   readonly #start: StartOptions;
+  #wasEnded = false;
 
   constructor(child: K6Process, apiPort: number, logFile: string, start: StartOptions) {
     this.#start = start;
@@ -203,7 +205,15 @@ export class K6 {
   }
 
   get exited(): Promise<ExitStatus> {
-    return this.#child.exited;
+    return this.#child.exited.then((status) =>
+      this.#wasEnded && status.code === END.exitCode ? { ...status, code: 0 } : status,
+    );
+  }
+
+  /** Ends the load before its time. k6 drops the iterations under way, runs teardown(), and counts as having run to its end. */
+  async end(): Promise<void> {
+    this.#wasEnded = true;
+    await this.#ask('/v1/status', { method: 'PATCH', body: END.body });
   }
 
   /** Returns the operation counts so far, or undefined if k6 does not answer, as when it has ended. */

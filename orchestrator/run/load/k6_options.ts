@@ -1,6 +1,7 @@
 import { scriptFile } from '../../inputs/index.ts';
 import type { K6Options } from '../../programs/index.ts';
 import { entryFor } from '../../programs/index.ts';
+import { withClientWatch } from '../clients/watch.ts';
 import { addressing } from './addressing.ts';
 import type { LoadContext } from './context.ts';
 
@@ -16,7 +17,7 @@ export function k6Options(
   const { home, manifest, scenario } = options.loaded;
   const script = scriptFile(home, scenario.load);
   const { environment, changes } = addressing(script, manifest, scenario.load, context);
-  return {
+  const shared = {
     binary: tools.get('k6')!.path,
     registry,
     hasOwnCore: scenario.load.hasOwnCore,
@@ -25,4 +26,5 @@ export function k6Options(
     environment: { ...manifest.environment, ...environment, ...variables },
     workingDirectory: home,
   };
+  return withClientWatch(shared, scenario, context.journal);
 }

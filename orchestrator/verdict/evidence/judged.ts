@@ -45,6 +45,7 @@ function writtenCriteria(results: readonly CriterionResult[]): Finding[] {
 
 /** Whether a script that keeps its own executors could have failed the run, by a threshold or by `availability`. */
 function isJudgedByK6({ record: { scenario }, load }: EvidenceInput): boolean {
+  if (scenario.judge === 'recovery') return true;
   if (scenario.load.own === undefined || load === null) return false;
   return scenario.objectives.availability !== undefined || load.summary.thresholds.some(canFail);
 }
