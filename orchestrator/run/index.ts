@@ -73,7 +73,7 @@ export { serveRun } from './observe/finished_run.ts';
 export { RunObserver } from './observe/run_observer.ts';
 export { removeAbandonedServerFolders } from './observe/server_folder.ts';
 export { Viewer, type ViewerHost } from './observe/viewer.ts';
-export type { RunOptions, StageInput, Tools } from './options.ts';
+export type { RunOptions, SharedImages, StageInput, Tools } from './options.ts';
 export { backfill, writeRules } from './prometheus/backfill.ts';
 export { changesOfFiles } from './prometheus/changes.ts';
 export { commandRules, type Firing, firingRules } from './prometheus/command_rules.ts';

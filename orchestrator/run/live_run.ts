@@ -6,7 +6,14 @@
 import { join } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
 import { isProbed, type RuleSource, ruleFilesOfRun, seriesRules } from '../inputs/index.ts';
-import { processesOf, RESULTS_SEEN_MS, RUN_FILES, type ScrapeTimes, scrapeTimes } from '../model/index.ts';
+import {
+  processesOf,
+  QUERY_OFFSET_MS,
+  RESULTS_SEEN_MS,
+  RUN_FILES,
+  type ScrapeTimes,
+  scrapeTimes,
+} from '../model/index.ts';
 import type { ProcessRegistry } from '../programs/index.ts';
 import {
   type Prometheus,
@@ -234,7 +241,9 @@ class LiveRun {
     const { settleMs, judge, criteria } = loaded.scenario;
     // If only the checkers judge, no rule needs time to settle, and a slow bridge does not affect the result.
     const judgesOnlyCheckers = judge === 'safety' && criteria.every(({ byDefault }) => byDefault);
-    const settledAt = Date.now() + (judgesOnlyCheckers ? 0 : settleMs);
+    // A load that has waited for the recovery leaves nothing to settle: the rules only have to see its end.
+    const hasWaited = judge === 'recovery' && loaded.manifest.checkers === undefined;
+    const settledAt = Date.now() + (judgesOnlyCheckers || hasWaited ? 0 : settleMs);
     await experiment.recover();
     if (!this.#prometheus!.hasEnded()) await experiment.noteComeback(this.#prometheus!.api);
     const broken: string[] = [];
@@ -245,7 +254,7 @@ class LiveRun {
     await (isLong ? this.#server!.whileBlocked(() => experiment.check()) : experiment.check());
     await experiment.cluster.bridge?.verify();
     const times = scrapeTimes(loaded.manifest.metrics);
-    const endsAt = Math.max(settledAt, Date.now() + RESULTS_SEEN_MS + times.lateMs);
+    const endsAt = Math.max(settledAt, Date.now() + (hasWaited ? QUERY_OFFSET_MS : RESULTS_SEEN_MS) + times.lateMs);
     await systemClock.until(endsAt, signal);
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
