@@ -37,11 +37,10 @@ export function chooseNodes(
     port: behind.find((each) => each.service === service)?.port ?? mainPort(services[service]!) ?? port,
   }));
   const all = [
-    ...(onlyPassesOn(entry.service) ? [] : [entry]),
+    ...(onlyPassesOn(entry.service) && watched.length + behind.length > 0 ? [] : [entry]),
     ...(watched.length > 0 ? watched : [...behind, ...called.filter(isOwn)]),
   ];
-  const distinct = all.filter((one) => all.find(({ service }) => service === one.service) === one);
-  return distinct.length > 0 ? distinct : [entry];
+  return all.filter((one) => all.find(({ service }) => service === one.service) === one);
 }
 
 /** Returns the services that the proxy's configuration names, or else those that it depends on. */
@@ -56,14 +55,15 @@ function upstreams(project: ComposeProject, proxy: Service): Endpoint[] {
   );
   const text = files.map(readOrEmpty).join('\n');
   const addresses = text.replaceAll(NO_UPSTREAM, '').match(/\b[a-z][\w.-]*:\d+\b/gi) ?? [];
-  const named = addresses
-    .flatMap((address) => endpointAt(project, address) ?? [])
-    .filter(({ port }) => port !== FASTCGI_PORT || !text.includes('fastcgi'));
-  if (named.length > 0) return named;
-  return Object.keys(proxy.depends_on ?? {}).flatMap((service) => {
+  const named = addresses.flatMap((address) => endpointAt(project, address) ?? []);
+  const needed = Object.keys(proxy.depends_on ?? {}).flatMap((service) => {
     const port = mainPort(project.services[service] ?? {});
     return port === undefined ? [] : [{ service, port }];
   });
+  // A node has to answer HTTP, which PHP-FPM does not.
+  const speaksHttp = ({ service, port }: Endpoint) =>
+    port !== FASTCGI_PORT || !(text.includes('fastcgi') || /php|fpm/.test(service));
+  return (named.length > 0 ? named : needed).filter(speaksHttp);
 }
 
 /** Returns a name such as `api`, with the port and the path if the Compose file does not imply them. */

@@ -143,6 +143,17 @@ test.each<[string, Files, string]>([
     "services: ['one:3000', 'two:3000'], entry: 'lb'",
   ],
   [
+    'a proxy itself, if what is behind it speaks no HTTP',
+    {
+      ...UNWATCHED,
+      'compose.yaml': composeFile(
+        "web: { image: nginx, ports: ['8080:80'], depends_on: [php] }",
+        'php: { build: ., expose: [9000] }',
+      ),
+    },
+    "services: ['web'] }",
+  ],
+  [
     'each service that the script calls',
     {
       ...UNWATCHED,
