@@ -153,13 +153,18 @@ describeWith('compose', spawnSync('docker', ['compose', 'version'], { env: proce
 
     test('a named service of such a profile is refused for what it lacks', async () => {
       write({ 'compose.yaml': UNUSED });
-      await expect(layoutFor(['dump:80'])).rejects.toThrow(`Write the variables into ${join(folder, 'live.env')}`);
+      await expect(layoutFor(['dump:80'])).rejects.toThrow(`Set the variables in ${join(folder, 'live.env')}`);
     });
 
     test('a missing variable leads to the sample of .env', async () => {
       // biome-ignore lint/suspicious/noTemplateCurlyInString: This is a variable of Compose.
-      write({ 'compose.yaml': servicesOf('api: { image: "${SHOP_IMAGE:?}" }'), '.env.example': 'SHOP_IMAGE=shop' });
-      await expect(layoutFor()).rejects.toThrow(/SHOP_IMAGE.*\nCopy \S+\.env\.example to \S+\.env, fill in/);
+      write({
+        'compose.yaml': servicesOf('api: { image: "${SHOP_IMAGE:?}:${SHOP_TAG:?}" }'),
+        '.env.example': 'SHOP_IMAGE=shop',
+      });
+      await expect(layoutFor()).rejects.toThrow(
+        /Copy \S+\.env\.example to \S+\.env, set SHOP_IMAGE and SHOP_TAG there/,
+      );
     });
 
     test('a service gets the build of one that exists only to build its image', async () => {

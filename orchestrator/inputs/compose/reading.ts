@@ -2,6 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { listText } from '../../../basics/list_text.ts';
+import { readText } from '../../files/index.ts';
 import { COMPOSE_SECRET, GamedayError, hasCode } from '../../model/index.ts';
 import { docker, NOT_INSTALLED } from '../../programs/index.ts';
 import { type Reading, readPlainly, variablesOf } from './plain_reading.ts';
@@ -123,15 +125,23 @@ function ifRefused(error: unknown): undefined {
   return undefined;
 }
 
-/** Passes on what Compose has said, and names the sample of a file of variables that is missing. */
-function refusal({ files, folder }: Call, message: string): GamedayError {
+/** Passes on what Compose has said, with the next step if variables or a file of variables are missing. */
+function refusal(call: Call, message: string): GamedayError {
   const lines = message.replace(/^`.*?` failed: /, '').split('\n');
   const reason = lines.filter((line) => !line.includes('level=warning')).join('\n');
-  const lost = /required variable/.test(reason) ? join(folder, '.env') : /env file (.+?) not found/.exec(reason)?.[1];
-  const refused = `Compose refuses ${files.join(', ')}: ${reason}`;
-  if (lost === undefined) return new GamedayError('USAGE', refused);
-  const sample = existsSync(lost) ? undefined : SAMPLES.map((ending) => lost + ending).find((file) => existsSync(file));
-  const step =
-    sample === undefined ? `Write the variables into ${lost}` : `Copy ${sample} to ${lost}, fill in its values`;
+  const refused = `Compose refuses ${call.files.join(', ')}: ${reason}`;
+  const variable = /required variable (\w+)/.exec(reason)?.[1];
+  const file = variable === undefined ? /env file (.+?) not found/.exec(reason)?.[1] : join(call.folder, '.env');
+  if (file === undefined) return new GamedayError('USAGE', refused);
+  const sample = existsSync(file) ? undefined : SAMPLES.map((ending) => file + ending).find((each) => existsSync(each));
+  const names = variable === undefined ? 'the variables' : listText([...new Set([variable, ...unsetVariables(call)])]);
+  const step = sample === undefined ? `Set ${names} in ${file}` : `Copy ${sample} to ${file}, set ${names} there`;
   return new GamedayError('USAGE', `${refused}\n${step}, and try again.`);
+}
+
+/** Returns the required variables that have no value. Compose names only the first. */
+function unsetVariables({ files, folder }: Call): string[] {
+  const variables = variablesOf(folder);
+  const required = files.flatMap((file) => readText(file).match(/(?<=(?<!\$)\$\{)\w+(?=:?\?)/g) ?? []);
+  return required.filter((name) => !variables[name]);
 }
