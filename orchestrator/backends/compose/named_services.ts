@@ -30,6 +30,7 @@ import { claimCopy, removeCopy } from './removal.ts';
 import { type ContainerState, RunningCopy } from './running_copy.ts';
 import { scriptVariables } from './script_address.ts';
 import { withSecret } from './secret.ts';
+import { obtainImages } from './shared_images.ts';
 
 /** Images start their databases and run their migrations, and a health check may first run after 30 s. */
 const READY_SECONDS = 120;
@@ -94,7 +95,7 @@ async function startCopy(
     // A container whose log cannot be read must be removed all the same.
     const limitMs = options.signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
     await within(limitMs, 'saving the logs', async () => copy?.saveLogs()).catch(() => undefined);
-    await removeCopy(place);
+    await removeCopy(place, { keepsImages: run.options.images?.kept?.name === place.name });
   };
   try {
     const mounts = new OwnMounts(layout, place.folder);
@@ -102,10 +103,11 @@ async function startCopy(
     const onEventsLost = () => run.journal.update({ inconclusive: [...run.journal.record.inconclusive, EVENTS_LOST] });
     copy = new RunningCopy(project, place, { ...options, projectDirectory, onEventsLost });
     const built = layout.started.filter((name) => layout.project.services[name]!.build !== undefined);
-    if (built.length > 0) {
-      say(`building ${listText(built)}`);
-      await copy.compose('build');
-    }
+    if (built.length > 0)
+      await obtainImages(place, run.options.images, () => {
+        say(`building ${listText(built)}`);
+        return copy!.compose('build');
+      });
     say(`starting ${listText(layout.started)} as the project ${place.name}`);
     await fillMounts(copy, mounts, options.signal);
     await reservation.release();

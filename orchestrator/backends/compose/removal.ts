@@ -49,27 +49,32 @@ export function helperLabel(name: string): string {
   return `gameday.helper=${name}`;
 }
 
+type Kind = readonly [listing: readonly string[], removal: string];
+
 /** For each kind of Docker's objects, the words that list those of the copy, and those that remove them. */
-function kindsOf(name: string): (readonly [listing: readonly string[], removal: string])[] {
-  return [
+function kindsOf(name: string, keepsImages: boolean): Kind[] {
+  const kinds: Kind[] = [
     [['ps', '--all', '--quiet', '--filter', `label=${helperLabel(name)}`], 'rm --force'],
     [['ps', '--all', '--quiet', ...ofCopy(name)], 'rm --force --volumes'],
     [['network', 'ls', '--quiet', ...ofCopy(name)], 'network rm'],
     [['volume', 'ls', '--quiet', ...ofCopy(name)], 'volume rm'],
     [['image', 'ls', '--format', '{{.Repository}}:{{.Tag}}', '--filter', `reference=${name}-*`], 'rmi'],
   ];
+  return kinds.filter(([, removal]) => !(keepsImages && removal === 'rmi'));
 }
 
 /**
- * Removes containers, networks, volumes and built images. If that fails, the folder stays for `down --all`.
+ * Removes containers, networks, volumes and built images. If that fails, or the images are kept, the folder stays for
+ * `down --all`.
  * @throws COMPOSE
  */
-export async function removeCopy({ name, folder }: CopyPlace): Promise<void> {
+export async function removeCopy({ name, folder }: CopyPlace, { keepsImages = false } = {}): Promise<void> {
+  const kinds = kindsOf(name, keepsImages);
   let complaints = '';
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
-    complaints = await removeDetached(name);
-    const left = await Promise.all(kindsOf(name).map(([listing]) => docker(listing)));
-    if (left.join('').trim() === '') return rmSync(folder, { recursive: true });
+    complaints = await removeDetached(kinds);
+    const left = await Promise.all(kinds.map(([listing]) => docker(listing)));
+    if (left.join('').trim() === '') return keepsImages ? undefined : rmSync(folder, { recursive: true, force: true });
   }
   const hint = 'try again with `gameday down --all`';
   throw new GamedayError('COMPOSE', `could not remove all of the Compose project ${name}: ${complaints}`, { hint });
@@ -79,8 +84,8 @@ export async function removeCopy({ name, folder }: CopyPlace): Promise<void> {
  * Removes everything from a shell of its own. The shell outlives an interrupted run if Docker needs more than a few seconds.
  * @returns what Docker wrote to stderr
  */
-async function removeDetached(name: string): Promise<string> {
-  const steps = kindsOf(name).map(
+async function removeDetached(kinds: readonly Kind[]): Promise<string> {
+  const steps = kinds.map(
     ([listing, removal]) =>
       `found=$(docker ${listing.map(shellWord).join(' ')}); [ -z "$found" ] || docker ${removal} $found`,
   );

@@ -1,0 +1,18 @@
+/** Lets the runs of one command build their images once. The first run's images stay, and the others give them their own tags. */
+
+import { docker } from '../../programs/index.ts';
+import type { SharedImages } from '../../run/index.ts';
+import { type CopyPlace, removeCopy } from './removal.ts';
+
+/** @param build builds the images of the copy */
+export async function obtainImages(place: CopyPlace, shared: SharedImages | undefined, build: () => Promise<void>) {
+  const from = shared?.kept?.name;
+  if (from === undefined) {
+    await build();
+    // The first run's folder keeps naming its copy, so `down --all` finds the images if the command is killed.
+    if (shared !== undefined) shared.kept = { name: place.name, remove: () => removeCopy(place) };
+    return;
+  }
+  const tags = await docker(['image', 'ls', '--format', '{{.Repository}}', '--filter', `reference=${from}-*`]);
+  for (const tag of tags.split('\n').filter(Boolean)) await docker(['tag', tag, tag.replace(from, place.name)]);
+}
