@@ -63,7 +63,7 @@ export function faultsPage(): string {
   const needs = [...new Set(FAULT_KINDS.map(manifestNeeds))];
   const kinds = (has: (kind: FaultKind) => boolean) => listText(FAULT_KINDS.filter(has).map(code));
   return page('Kinds of faults', 'orchestrator/model/fault_kinds.ts', [
-    '[Write a scenario](../../scenarios/README.md#faults) has the syntax, and [Backends](backends.md#faults) says where each kind can be injected. Parameters in brackets are optional.',
+    '[Write a scenario](../../scenarios/README.md#faults) has the syntax, and [Backends](backends.md#faults) says where each kind can be injected. Parameters in brackets are optional. A manifest with `compose` needs nothing more for `partition` and `latency`.',
     ...needs.flatMap((need) => [
       `## The manifest needs ${need}`,
       table(
@@ -89,6 +89,8 @@ function faultRow(kind: FaultKind): string[] {
   return [
     code(kind),
     alsoNeeds === undefined ? description : `${description} The manifest also needs ${code(alsoNeeds)}.`,
-    takesGroups ? `${parameters}; the target may be groups` : parameters,
+    takesGroups
+      ? `${parameters}; the target may be groups, or with \`compose\` [two services](../guides/network.md#between-containers)`
+      : parameters,
   ];
 }

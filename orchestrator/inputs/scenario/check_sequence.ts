@@ -131,8 +131,8 @@ function hasOverlap({ groups = [] }: FaultPlan): boolean {
 }
 
 function targetsAll(fault: FaultPlan, processes: number): boolean {
-  const { target, groups } = fault;
-  if (groups !== undefined) return false;
+  const { target, groups, peers } = fault;
+  if (groups !== undefined || peers !== undefined) return false;
   if (fault.containers !== undefined)
     return fault.containers.filter((position) => position < processes).length === processes;
   const quorum = quorumOf(fault);

@@ -6,8 +6,8 @@
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { describeWith } from '../../../../basics/testing/needs.ts';
 import { writeRepository } from '../../../init/testing/repository.ts';
@@ -207,6 +207,24 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
       expect((await interrupted.ended).code).toBe(130);
       expect(leftBy(interrupted.said)).toBe('');
       expect(playground.processes()).toEqual([]);
+    });
+
+    test('a Docker that gives the helpers no TUN device ends the run before the load', async () => {
+      const real = execFileSync('sh', ['-c', 'command -v docker'], { env: process.env, encoding: 'utf8' }).trim();
+      const withoutDevice = `#!/bin/sh
+for word; do shift; case $word in --device | /dev/net/tun) ;; *) set -- "$@" "$word" ;; esac; done
+exec '${real}' "$@"
+`;
+      const folder = join(playground.directory, 'bin');
+      mkdirSync(folder);
+      writeFileSync(join(folder, 'docker'), withoutDevice, { mode: 0o755 });
+      playground.environment.PATH = folder + delimiter + process.env.PATH;
+      const { code, stdout, stderr } = await playground.run(...run);
+      expect(stdout + stderr).toMatch(/the fault "pair" \(latency\) needs helpers .* cannot open \/dev\/net\/tun/);
+      expect(stdout + stderr).toContain('use `pause` or `kill`');
+      expect(code).toBe(4);
+      expect(playground.record().load).toBeUndefined();
+      expect(leftBy(stderr)).toBe('');
     });
   },
 );

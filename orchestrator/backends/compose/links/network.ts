@@ -58,7 +58,7 @@ export class ContainerNetwork {
   readonly #helpers = new Map<Member, { readonly helper: LinkHelper; readonly start: string }>();
   /** All helpers, also those that have ended, since their counts remain. */
   readonly #everStarted: LinkHelper[] = [];
-  /** When Docker last reported the start of each member. */
+  /** When Docker reported the start of each member that runs. */
   readonly #startedAt = new Map<Member, number>();
   #places: readonly Place[] = [];
   #lastUpdate: Promise<unknown> = Promise.resolve();
@@ -74,6 +74,7 @@ export class ContainerNetwork {
     for (const member of members)
       this.#events.listen(member.id, ({ action }) => {
         if (action === 'start') this.#startedAt.set(member, performance.now());
+        if (action === 'die') this.#startedAt.delete(member);
         // The faults in force have noted the error.
         if (action === 'start' || action === 'die') this.update().catch(() => undefined);
       });
@@ -137,6 +138,7 @@ export class ContainerNetwork {
 
   async #instruct(sender: Member): Promise<void> {
     const { start, addresses } = this.#places[sender.index]!;
+    const begunAt = performance.now();
     const earlier = this.#helpers.get(sender);
     if (earlier !== undefined && earlier.start !== start) await this.#dismiss(sender);
     const isNew = !this.#helpers.has(sender);
@@ -155,7 +157,7 @@ export class ContainerNetwork {
       if ((await inspect([sender]))[0]!.start !== start) return;
       throw new GamedayError('COMPOSE', `the helper in the network of ${sender.name} failed: ${messageOf(error)}`);
     }
-    if (isNew) this.#noteGap(sender);
+    if (isNew) this.#noteGap(sender, performance.now() - (this.#startedAt.get(sender) ?? begunAt));
   }
 
   /** Takes the last counts of a sender's helper, and ends it. */
@@ -173,8 +175,7 @@ export class ContainerNetwork {
     });
   }
 
-  #noteGap(sender: Member): void {
-    const ms = performance.now() - (this.#startedAt.get(sender) ?? performance.now());
+  #noteGap(sender: Member, ms: number): void {
     for (const { links, gaps } of this.#inForce)
       if (links.some(({ from }) => from === sender.index)) gaps.push({ name: sender.name, ms });
   }
