@@ -41,7 +41,7 @@ export function scriptVariables(layout: Layout): Record<string, string> {
   const variables = Object.entries(loaders.length === 1 ? (loaders[0]![1].environment ?? {}) : {});
   const isKept = (name: string, value: string) => {
     if (name.startsWith('K6_')) return false;
-    if (!value.includes('://') && (value.startsWith('/') || !isAddressName(name))) return true;
+    if (!value.includes('://') && (/^(\/|\d+$)/.test(value) || !isAddressName(name))) return true;
     const address = hostPortOf(value);
     return address !== undefined && placeAt(layout, address, {}) !== undefined;
   };

@@ -29,6 +29,7 @@ const PLACES_SHOWN = 4;
 
 const USE_TARGETS =
   'let the script use the addresses in `JSON.parse(__ENV.GAMEDAY_LOAD).targets`, or list a proxy in front of the nodes in `load.via`';
+const USE_PROJECT = "let the script use a port that the Compose file publishes, or a service's name and port";
 
 /** The number of redirects that k6 follows for one request. */
 const REDIRECTS_MAX = 10;
@@ -88,18 +89,17 @@ export function addressFindings(record: RunRecord, traffic: Traffic): Finding[] 
   const elsewhere = known.filter((row) => !own.has(row));
   if (elsewhere.length === 0) return [];
   const where = destinationsText(elsewhere);
-  if (own.size === 0) return [missing(`no request reached a node: all ${sum(known)} went to ${where}; ${USE_TARGETS}`)];
+  const next = record.routes === undefined ? USE_TARGETS : USE_PROJECT;
+  if (own.size === 0) return [missing(`no request reached a node: all ${sum(known)} went to ${where}; ${next}`)];
   if (sum(elsewhere) > sum([...own]) * ELSEWHERE_MAX)
-    return [missing(`${sum(elsewhere)} of ${sum(known)} requests went to ${where}, which is no node: ${USE_TARGETS}`)];
+    return [missing(`${sum(elsewhere)} of ${sum(known)} requests went to ${where}, which is no node: ${next}`)];
   const misdirected = [...groupBy(known, ({ scenario }) => scenario)].filter(
     ([, rows]) => !rows.some((row) => own.has(row)),
   );
   if (misdirected.length === 0)
     return [shown(`${counted(sum(elsewhere), 'request')} went to ${where}, which is no node`)];
   return misdirected.map(([scenario, rows]) =>
-    missing(
-      `no request of k6's scenario "${scenario}" reached a node: all went to ${destinationsText(rows)}; ${USE_TARGETS}`,
-    ),
+    missing(`no request of k6's scenario "${scenario}" reached a node: all went to ${destinationsText(rows)}; ${next}`),
   );
 }
 
