@@ -38,7 +38,7 @@ export function isOwnRule({ labels }: { readonly labels: Readonly<Record<string,
 }
 
 /**
- * Whether the judge chooses a stretch factor for the alert. `stretch: auto` on `others` does not apply to the shared
+ * Whether the judge lengthens the data for the alert. `stretch: auto` on `others` does not apply to the shared
  * rules, which are made for short runs.
  */
 export function isAutomatic({ stretch, byDefault }: Criterion, isOwnAlert: boolean): boolean {

@@ -146,8 +146,8 @@ export interface RunRecord {
   /** Absent if the manifest names no `prometheus.yml`, and in older records. */
   readonly teamIntervals?: TeamIntervals;
   /**
-   * With `stretch: auto`: for each metric that a rule reads and that was scraped with a `# TYPE`, whether it only counts
-   * up. Absent in older records.
+   * With `stretch: auto`: the metrics whose `# TYPE` differs from what their name suggests, and whether each is a
+   * counter. Absent in older records.
    */
   readonly isCounter?: Readonly<Record<string, boolean>>;
   /** A sentence for each node whose scrapes timed out outside faults; absent if there is none. */

@@ -260,7 +260,7 @@ export interface Criterion {
   readonly outside?: string;
   /** With `firing`: the longest allowed time from the injection until the alert fires. */
   readonly withinMs?: number;
-  /** The factor by which the run's time is stretched for this criterion. With `auto` the judge chooses one for each rule. */
+  /** The factor by which the run's time is stretched for this criterion. With `auto` the judge continues what was measured. */
   readonly stretch?: number | 'auto';
   /** Set if the file does not name the alert. If its rule cannot fire in the run, the run may still pass. */
   readonly byDefault?: true;

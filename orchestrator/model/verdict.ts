@@ -94,7 +94,7 @@ export interface CriterionResult {
    * the run's own, and durations in `reason` are virtual.
    */
   readonly stretch?: number;
-  /** With `stretch: auto`: each rule of the alert that was judged on lengthened data. */
+  /** With `stretch: auto`: each rule of the alert that was judged on lengthened data, if any. */
   readonly stretched?: readonly StretchedRule[];
   /**
    * Set if the alert fired only on lengthened data. `firing` is then the part of the run that would make it fire. The
@@ -135,6 +135,8 @@ export interface CriterionResult {
 export interface StretchedRule {
   /** How many times longer than in the run the measured behaviour lasted. */
   readonly factor: number;
+  /** Absent if an older version shortened the rule. */
+  readonly isWritten?: true;
   /** The rule's labels, which tell it from others of its name. */
   readonly labels: Readonly<Record<string, string>>;
   readonly expr: string;

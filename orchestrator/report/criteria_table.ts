@@ -24,7 +24,7 @@ export function expectationText(criterion: Criterion & { readonly stretched?: un
   const outside = criterion.outside === undefined ? '' : ` outside ${criterion.outside}`;
   // This text also names a JUnit test case, so it leaves out a factor that differs from run to run.
   const isChosen = criterion.stretch === 'auto' || criterion.stretched !== undefined;
-  const stretch =
-    criterion.stretch === undefined ? '' : isChosen ? ', time stretched' : `, time × ${criterion.stretch}`;
+  const factor = criterion.stretch === undefined ? '' : `, time × ${criterion.stretch}`;
+  const stretch = isChosen ? ', time stretched' : factor;
   return `${criterion.expect}${during}${within}${outside}${stretch}`;
 }

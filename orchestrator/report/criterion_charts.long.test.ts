@@ -64,8 +64,8 @@ test('the chart of a rule that reads a recording rule has its values, also in st
     phases: [{ name: 'settling' as const, from, to: from + 5000 }],
     verdict: { ...record.verdict, criteria: [stretched] },
   };
-  // The range has four samples.
+  // The chart has the rule as it is written, whatever an older version made of it.
   expect((await collectCriterionCharts(prometheus.api, live, directory)).get(stretched)).toMatchObject([
-    { value: 'job:lag:low', lines: [{ values: [2, 2, 2, 2, 4, 6] }] },
+    { value: 'job:lag:low', lines: [{ values: [2, 2, 2, 2, 2, 2] }] },
   ]);
 });

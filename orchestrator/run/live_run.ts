@@ -47,6 +47,7 @@ import { unboundedSeries } from './prometheus/series_growth.ts';
 import { renamedMetrics } from './prometheus/taken_names.ts';
 import type { KilledRun } from './resume/killed_run.ts';
 import { removeResumeState, writeResumeState } from './resume/state.ts';
+import { scrapeBeforeLoad } from './scrapes_before_load.ts';
 
 /** Checking this many operations can block scrapes of the orchestrator, which would make the run inconclusive. */
 const LONG_HISTORY = 100_000;
@@ -204,6 +205,9 @@ class LiveRun {
     await untilScraped(api, this.#targets().length, signal, scrapeTimes(loaded.manifest.metrics));
     const renamed = await renamedMetrics(api);
     if (renamed !== undefined) emit({ type: 'warning', message: renamed });
+    if (loaded.manifest.metrics === undefined) return;
+    const { intervalMs } = scrapeTimes(loaded.manifest.metrics);
+    this.#journal.update(await scrapeBeforeLoad(api, loaded.scenario, intervalMs, signal));
   }
 
   /** Takes over the processes of a killed orchestrator. */

@@ -85,20 +85,22 @@ function othersRow(met: readonly CriterionResult[]): string[][] {
 }
 
 /** Returns a text such as `silent outside faults` or `firing during leader-dies within 10s`. */
-function expectation({ expect, during, outside, withinMs, stretch }: CriterionResult): string {
+function expectation({ expect, during, outside, withinMs, stretch, stretched }: CriterionResult): string {
   const parts = [
     expect,
     ...(during === undefined ? [] : [`during ${during}`]),
     ...(withinMs === undefined ? [] : [`within ${durationLiteral(withinMs)}`]),
     ...(outside === undefined ? [] : [`outside ${outside}`]),
-    ...(stretch === undefined ? [] : [`time × ${stretch}`]),
+    ...(stretch === undefined ? [] : [stretched === undefined ? `time × ${stretch}` : 'if it lasted']),
   ];
   return parts.join(' ');
 }
 
 /** Returns the first clause of the reason for a pass. Other reasons follow the table in full. */
 function shortReason({ result, reason }: CriterionResult): string {
-  return result === 'pass' ? reason.split(/[,;] /)[0]! : 'see below';
+  return result === 'pass'
+    ? reason.replace(/^if .*? lasted, it /, '').split(/[,;] | \(\+.* of the run /)[0]!
+    : 'see below';
 }
 
 /** Shortens the last column to fit, or drops it if the terminal is too narrow. */

@@ -116,7 +116,7 @@ function* windows(input: CheckInput): Iterable<Problem> {
     if (withinMs !== undefined && criterion.stretch === 'auto') {
       yield at.problem(
         [...path, 'within'],
-        '`within` cannot be used with `stretch: auto`, which chooses how soon the alert fires: give a factor',
+        '`within` cannot be used with `stretch: auto`, which lets the fault last as long as the rule needs: give a factor',
       );
     }
     if (withinMs !== undefined && expect !== 'firing') {

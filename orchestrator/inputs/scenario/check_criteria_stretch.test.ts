@@ -8,7 +8,8 @@ const RULES = [
   { alert: 'Errors', expr: 'rate(errors[5m]) > 1', for: '10m' },
   { alert: 'Drops', expr: 'rate(drops[5m]) > 1', for: '10m' },
   { alert: 'Disk', expr: 'predict_linear(free[6h], 3600) < 0' },
-  { alert: 'Shared', expr: 'deriv(free[6h]) < 0', labels: { system: 'gameday' } },
+  { alert: 'AtNight', expr: 'errors > 0 and on () hour() < 6', for: '10m' },
+  { alert: 'Shared', expr: 'deriv(free[6h]) < hour()', labels: { system: 'gameday' } },
 ];
 const text = JSON.stringify({ groups: [{ name: 'a', rules: RULES }] });
 const alerts = alertShapes(parseRules([{ name: 'alerts/a.yml', text }], 1000));
@@ -20,21 +21,20 @@ load: { script: kv/steady.ts, rate: 10/s, duration: ${duration} }\ncriteria: [{ 
 }
 
 const OTHERS = 'alert: others, expect: silent, stretch: auto';
-const TREND =
-  'it cannot be stretched: `predict_linear` follows a trend, and that of a few seconds says nothing about hours';
+const CALENDAR = 'it cannot be stretched: `hour()` depends on when the run takes place';
 
 test("of the system's other alerts, those that cannot be judged are named with the reason", async () => {
-  expect(await warnings('20s', OTHERS)).toEqual([`Disk will not be judged: ${TREND}`]);
-  expect(await warnings('8s', OTHERS)).toContain(
-    'Errors and Drops will not be judged: each needs 10s of load even in stretched time, but has 8s',
+  expect(await warnings('20s', OTHERS)).toEqual([`AtNight will not be judged: ${CALENDAR}`]);
+  expect(await warnings('3s', OTHERS)).toContain(
+    'Down, Errors, Drops and Disk will not be judged: each needs 4s of load even in stretched time, but has 3s',
   );
   expect(await warnings('3s', OTHERS)).toContainEqual(expect.stringContaining("none of the system's own alerts"));
 });
 
 test('a named alert that cannot be stretched will be inconclusive', async () => {
   expect(await warnings('20s', 'alert: Errors, expect: firing, stretch: auto')).toEqual([]);
-  expect(await warnings('20s', 'alert: Disk, expect: firing, stretch: auto')).toContain(
-    `Disk will be inconclusive: ${TREND}`,
+  expect(await warnings('20s', 'alert: AtNight, expect: firing, stretch: auto')).toContain(
+    `AtNight will be inconclusive: ${CALENDAR}`,
   );
 });
 

@@ -192,6 +192,12 @@ export class PromApi {
     return this.#call('label/__name__/values');
   }
 
+  /** Returns the `# TYPE` of each metric that the active targets export. Targets may give it different ones. */
+  async metricTypes(): Promise<Map<string, string[]>> {
+    const metadata = await this.#call<Record<string, { type: string }[]>>('metadata');
+    return new Map(Object.entries(metadata).map(([name, entries]) => [name, entries.map(({ type }) => type)]));
+  }
+
   /** Returns the rules that this Prometheus evaluates, over all groups. */
   async rules(): Promise<RuleStatus[]> {
     const data = await this.#call<{ groups: { rules: RuleStatus[] }[] }>('rules');

@@ -42,7 +42,10 @@ function intervals(title: string, all: readonly Interval[], criterion: Criterion
 function times(criterion: CriterionResult, origin: number): Content {
   const { provenBy, firing, pending } = criterion;
   if (provenBy === undefined)
-    return [intervals('firing', firing, criterion, origin), intervals('pending', pending, criterion, origin)];
+    return [
+      intervals(criterion.ifLasted ? 'would fire if this lasted' : 'firing', firing, criterion, origin),
+      intervals('pending', pending, criterion, origin),
+    ];
   // The reason and the timeline name the starts of these operations.
   const { moments = [provenBy] } = provenBy;
   const span = { from: (moments[0] ?? provenBy).from, to: (moments.at(-1) ?? provenBy).to };
@@ -52,7 +55,9 @@ function times(criterion: CriterionResult, origin: number): Content {
 function details(criterion: CriterionResult, { record, runbooks }: ReportInput): Markup {
   const objective = objectiveText(criterion.expr, record.scenario.objectives);
   const runbook = runbooks.get(criterion.alert);
-  const stretched = (criterion.stretched ?? []).map(
+  // Older versions shortened the rule.
+  const shortened = (criterion.stretched ?? []).filter(({ isWritten }) => !isWritten);
+  const stretched = shortened.map(
     (rule) =>
       html`<p>With time × ${rule.factor}, for ${formatSeconds(rule.for / 1000)}:</p><pre><code>${rule.expr}</code></pre>`,
   );

@@ -83,7 +83,10 @@ export function renderCriterionCharts(input: PageInput, criterion: CriterionResu
   const late =
     criterion.provenBy !== undefined &&
     html`<p class="note">The checker counts after the load. The red strip shows when it happened.</p>`;
-  return html`<div>${charts.map((chart, place) => renderChart(input, criterion, chart, place))}${late}</div>`;
+  const short =
+    criterion.stretch !== undefined &&
+    html`<p class="note">This is the rule in the run itself, where a long range is not full. The verdict let that go on.</p>`;
+  return html`<div>${charts.map((chart, place) => renderChart(input, criterion, chart, place))}${late}${short}</div>`;
 }
 
 function seriesName({ labels: { __name__: _, ...labels } }: LabelledSeries): string {

@@ -27,7 +27,7 @@ export function changeFindings({ record, results, load }: EvidenceInput): Findin
 
 /** Returns one sentence for the alerts that `stretch: auto` judged on lengthened data. */
 function lengthenedData(results: readonly CriterionResult[], areIntervalsKnown: boolean): string[] {
-  const lengthened = results.filter((result) => !isLeftOpen(result) && result.stretched !== undefined);
+  const lengthened = results.filter((result) => !isLeftOpen(result) && result.stretched?.length);
   const alerts = [...new Set(lengthened.map(({ alert }) => alert))];
   const assumed = areIntervalsKnown ? '' : ', assuming that your Prometheus scrapes and evaluates every 15 s';
   return alerts.length === 0 ? [] : [`what the run measured was continued for ${listText(alerts)}${assumed}`];

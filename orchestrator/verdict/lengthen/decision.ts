@@ -121,7 +121,7 @@ function certainly(result: Result, answers: readonly Answer[]): Decision | undef
   const answer = answers.find(({ certain }) => certain?.result === result && certain.firing.length > 0);
   if (answer === undefined) return undefined;
   const { reason, subjects, firing, faultsActive } = answer.certain!;
-  const inRealTime = { stretch: undefined, stretched: undefined };
+  const inRealTime = { stretch: undefined, stretched: [] };
   return { rule: answer.rule, result, reason, subjects, firing, faultsActive, ...inRealTime };
 }
 
@@ -226,6 +226,12 @@ function stretchFields(cases: readonly Case[], decisive: RuleFacts): Pick<Decisi
     const lastedMs = 'lastedMs' in outlook ? outlook.lastedMs : answer.rule.spanMs + answer.rule.forMs;
     factors.set(answer.rule, Math.max(2, Math.round(lastedMs / lengthOf(situation.played))));
   }
-  const stretched = [...factors].map(([{ labels, expr, forMs }, factor]) => ({ factor, labels, expr, for: forMs }));
+  const stretched = [...factors].map(([{ labels, expr, forMs }, factor]) => ({
+    factor,
+    isWritten: true as const,
+    labels,
+    expr,
+    for: forMs,
+  }));
   return stretched.length === 0 ? {} : { stretch: factors.get(decisive) ?? stretched[0]!.factor, stretched };
 }

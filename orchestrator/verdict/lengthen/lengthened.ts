@@ -71,7 +71,7 @@ export class Lengthened {
     const named = rules.alerts.get(criterion.alert)!;
     const all = await Promise.all(named.map((rule) => this.#prepare(rule)));
     const queried = all.map((each) => each.queried);
-    const asWritten = judgeAlert(criterion, queried);
+    const asWritten = { ...judgeAlert(criterion, queried), stretched: [] };
     const isSeen = asWritten.result === (criterion.expect === 'silent' ? 'fail' : 'pass');
     const isFitting =
       all.every(({ forecast }) => forecast !== undefined) &&

@@ -1,7 +1,7 @@
 /** Finds what one rule would do if one situation lasted: it tries each reading, and compares the answers. */
 
 import type { Situation } from '../../inputs/index.ts';
-import type { Interval, Span } from '../../model/index.ts';
+import type { Interval } from '../../model/index.ts';
 import { formatDuration, lengthOf } from '../../model/index.ts';
 import { judgeCriterion, type QueriedRule } from '../evaluate.ts';
 import { tolerated } from '../rule_reader.ts';
@@ -115,15 +115,16 @@ async function silence(trial: Trial, own: QueriedRule, { errors }: Question): Pr
   return { kind: 'unable', because: reason, ...(missing === undefined ? { isBlind: true } : { missing }) };
 }
 
-/** Says on what the answer depends, and which run would give one. */
+/** Most processes have stopped growing after this time. */
+const WARM_UP_MS = 120_000;
+
+/** Says on what the answer depends, and which run would give one: what repeats shows three times in one three times as long. */
 function disagreement(reading: Reading, doesFire: boolean, { afterMs }: Fires, situation: Situation): string {
   const metric = `\`${reading.metric}\``;
   const fires = `it would fire after ${formatDuration(Math.max(0, afterMs))}`;
-  const longer = (span: Span) => {
-    const length = formatDuration(Math.max(30_000, Math.ceil((3 * lengthOf(span)) / 10_000) * 10_000));
-    return situation.fault === undefined ? `${length} of load without a fault` : `a fault of ${length}`;
-  };
-  const run = longer(situation.played);
+  const leastMs = reading.kind === 'trend' ? WARM_UP_MS : 30_000;
+  const length = formatDuration(Math.max(leastMs, Math.ceil((3 * lengthOf(situation.played)) / 10_000) * 10_000));
+  const run = situation.fault === undefined ? `a load of ${length}` : `a fault of ${length}`;
   switch (reading.kind) {
     case 'trend':
       return `${fires} if ${metric} ${doesFire ? 'kept its trend' : 'stayed as it is'}, and not within ${formatDuration(GROWTH_MS)} otherwise: ${run} would show whether it levels off`;

@@ -30,7 +30,7 @@ export interface Track {
 }
 
 export interface KindHints {
-  /** The metrics that were scraped with a `# TYPE`, and whether each is a counter or a part of a histogram. */
+  /** The metrics whose `# TYPE` differs from what their name suggests, and whether each is a counter. */
   readonly isCounter: Readonly<Record<string, boolean>>;
   /** The metrics that a rule gives to a function for counters, such as `rate`. */
   readonly rated: ReadonlySet<string>;
