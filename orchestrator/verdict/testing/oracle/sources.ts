@@ -121,7 +121,7 @@ function sourcesOfUse(use: Use, all: readonly Use[]): Source[] {
     .find(({ label }) => OUTCOME_LABEL.test(label));
   if (outcome === undefined) return [{ ...source, series: [labels], isTrouble: /fail|err/.test(name) }];
   const selected = valueFor([outcome], ['500', 'error']) ?? 'a';
-  const others = /^\d+$/.test(selected) ? ['200', '500'] : ['OK', 'error'];
+  const others = /^\d+$/.test(selected) ? ['200', '500', 'OK'] : ['OK', 'error'];
   return [selected, others.find((value) => !accepts(outcome, value)) ?? 'b'].map((value) => ({
     ...source,
     series: [{ ...labels, [outcome.label]: value }],
