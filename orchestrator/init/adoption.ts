@@ -155,7 +155,7 @@ async function inCompose(
   const scrapedPath = paths.includes(undefined) ? undefined : paths[0];
   const metricsPath = guessesMetrics ? '/metrics' : scrapedPath;
   const metrics = metricsPath === undefined ? undefined : { path: metricsPath };
-  const layout = layoutOf(project, jobs, { compose, metrics });
+  const layout = layoutOf(project, prometheus, { compose, metrics });
   const stray = chosen === undefined ? strayAddress(project, script) : undefined;
   const guess = `No service is at ${stray}, which the script names, so the load goes to ${entry.service}: --service chooses another.`;
   return { compose, layout, metricsPath, notes: [...(stray ? [guess] : []), ...composeNotes(layout, request)] };

@@ -24,7 +24,11 @@ export { containersOf, isAwaitedJob, isJob, isMeantToLast } from './compose/memb
 export type { ComposeProject, Mount, Service } from './compose/project.ts';
 export { DEFAULT_FILES, listedFiles, readProject } from './compose/reading.ts';
 export { hasBackingName, isBacking, isOtherProtocol, isProxy, takesNoLoad } from './compose/roles.ts';
-export { readRulePatterns, readScrapeJobs, type ScrapeJob } from './compose/scrape_jobs.ts';
+export { PrometheusContainer } from './compose/scrape_container.ts';
+export { readRulePatterns, timesAtHome } from './compose/scrape_file.ts';
+export { Hosts, isSameReplica, type Replica } from './compose/scrape_hosts.ts';
+export { readScrapeJobs, type ScrapeJob, scrapeSettings, type TeamTarget, withFiles } from './compose/scrape_jobs.ts';
+export { instanceName, planScrapes, type Scrape, type ScrapePlan } from './compose/scrape_plan.ts';
 export {
   type Endpoint,
   endpointAt,
@@ -41,6 +45,7 @@ export {
   tcpPorts,
   whyLeftOut,
 } from './compose/services.ts';
+export { type Fields, isFields, mappings } from './compose/yaml_file.ts';
 export { type ExportRequest, exportSystemRules } from './export/export_system.ts';
 export { readRunHistory } from './history/files.ts';
 export {
@@ -85,6 +90,7 @@ export {
 export { type FileRule, type RuleSource, readRuleFile, rulesYaml, warningsOf } from './rules/file.ts';
 export { HEARTBEAT, withHeartbeats } from './rules/heartbeat.ts';
 export { HomeRules } from './rules/home_rules.ts';
+export { lackingAlerts, lackingProgram, lackingTarget, meets, notJudgedLine, targetMatchers } from './rules/lacks.ts';
 export { comparisonOf, limitExpression } from './rules/limit.ts';
 export { LINKS, type LinkBases, withLinkBases } from './rules/link_bases.ts';
 export { type ScenarioCheck, scenarioFinder } from './rules/links.ts';

@@ -160,6 +160,7 @@ export {
   type Scenario,
   type SimulatorPlan,
 } from './scenario.ts';
+export { nodeMatchers, type UnscrapedTarget } from './scrape_targets.ts';
 export {
   noticeMs,
   QUERY_OFFSET_MS,

@@ -15,6 +15,7 @@ import type { PeakRecord } from './peak.ts';
 import type { RoutesRecord } from './routes.ts';
 import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
+import type { UnscrapedTarget } from './scrape_targets.ts';
 import type { EpochMs, Span, Verdict } from './verdict.ts';
 
 /** Files of a run directory, by their path relative to it. */
@@ -145,6 +146,8 @@ export interface RunRecord {
   readonly scrapeIntervalMs?: number;
   /** Absent if the manifest names no `prometheus.yml`, and in older records. */
   readonly teamIntervals?: TeamIntervals;
+  /** The targets of that file that the run left out, or that never answered; absent if there are none. */
+  readonly unscraped?: readonly UnscrapedTarget[];
   /**
    * With `stretch: auto`: the metrics whose `# TYPE` differs from what their name suggests, and whether each is a
    * counter. Absent in older records.
@@ -266,6 +269,8 @@ export interface NodeRecord {
   readonly log?: string;
   /** False if Prometheus did not scrape the node; otherwise absent. */
   readonly scraped?: false;
+  /** The labels of the node's target in the team's `prometheus.yml`. Its series then have no label `node`. */
+  readonly target?: Readonly<Record<string, string>>;
 }
 
 /** One injection of a fault. */

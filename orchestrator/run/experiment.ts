@@ -371,6 +371,7 @@ export class Experiment {
   #noteNodes(): void {
     if (this.#cluster === undefined) return;
     const { options, journal } = this.#context;
-    journal.update({ nodes: nodeRecords(this.#cluster, options.loaded.manifest, journal.directory.path) });
+    const { record, directory } = journal;
+    journal.update({ nodes: nodeRecords(this.#cluster, options.loaded.manifest, directory.path, record.nodes) });
   }
 }

@@ -4,8 +4,9 @@
  */
 
 import { join } from 'node:path';
+import type { Document } from 'yaml';
 import { messageOf } from '../../basics/message_of.ts';
-import { isProbed, type RuleSource, ruleFilesOfRun, seriesRules } from '../inputs/index.ts';
+import { isProbed, type RuleSource, readRuleFile, ruleFilesOfRun, seriesRules } from '../inputs/index.ts';
 import {
   processesOf,
   QUERY_OFFSET_MS,
@@ -41,10 +42,13 @@ import { findChanges, readOwnRules } from './prometheus/changes.ts';
 import { drainCopy, endCopy } from './prometheus/copy_end.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 import { RemoteCopy } from './prometheus/remote_copy.ts';
+import { rewriterOf } from './prometheus/run_rules.ts';
 import { delayRules, slowPages, targetsOfRun, untilScraped } from './prometheus/scrape.ts';
 import { removeScrapeCredentials, scrapeWithCredentials } from './prometheus/scrape_credentials.ts';
 import { unboundedSeries } from './prometheus/series_growth.ts';
 import { renamedMetrics } from './prometheus/taken_names.ts';
+import { TeamScrapes } from './prometheus/team_scrapes.ts';
+import { targetChanges, untilTeamScraped, withDead } from './prometheus/team_start.ts';
 import type { KilledRun } from './resume/killed_run.ts';
 import { removeResumeState, writeResumeState } from './resume/state.ts';
 import { scrapeBeforeLoad } from './scrapes_before_load.ts';
@@ -97,6 +101,10 @@ class LiveRun {
   #prometheus: Prometheus | undefined;
   /** The system's rule files as they were before the load. A checkout may change or remove them during a run. */
   #ownRules: readonly RuleSource[] = [];
+  /** Set if the manifest names a `prometheus.yml`. */
+  #team: TeamScrapes | undefined;
+  /** The number of nodes that answered the first scrapes of that file. NaN keeps TargetMissing from being judged. */
+  #teamNodes = Number.NaN;
   #spans: SpanReceiver | undefined;
 
   constructor(context: RunContext, driver: ClusterDriver) {
@@ -121,6 +129,7 @@ class LiveRun {
       version: journal.record.gamedayVersion,
       scenario,
       nodes: options.loaded.manifest.metrics === undefined ? undefined : processesOf(scenario),
+      scrapedNodes: options.loaded.manifest.compose?.prometheus === undefined ? undefined : () => this.#teamNodes,
       scrapeIntervalMs: scrapeTimes(options.loaded.manifest.metrics).intervalMs,
       checkers: expectedCheckers(options.loaded.manifest),
       probed: isProbed(options.loaded.manifest),
@@ -178,12 +187,16 @@ class LiveRun {
     const { path } = this.#journal.directory;
     this.#ownRules = await readOwnRules(home, manifest.files.rules);
     const files = ruleFilesOfRun(root, home, manifest.files.rules, scenario);
-    const { configFile } = writePrometheusFiles(root, path, files, seriesRules(manifest), (document) => {
+    const addTeamJobs = await this.#startTeamScrapes();
+    const change = (document: Document) => {
+      addTeamJobs?.(document);
       delayRules(document, manifest.metrics);
       scrapeWithCredentials(document, manifest, path);
       this.#copy?.configure(document);
       this.#rehearsal?.configure(document);
-    });
+    };
+    const rewrite = rewriterOf(this.#journal.record);
+    const { configFile } = writePrometheusFiles(root, path, files, seriesRules(manifest), change, rewrite);
     writeTargets(path, this.#targets());
     this.#prometheus = await startPrometheus({
       binary: this.#tools.get('prometheus')!.path,
@@ -198,14 +211,37 @@ class LiveRun {
     emit({ type: 'prometheus', url: this.#prometheus.url });
   }
 
+  async #startTeamScrapes(): Promise<((document: Document) => void) | undefined> {
+    const { scrapedContainers } = this.experiment.cluster;
+    if (scrapedContainers === undefined) return undefined;
+    const sources = [...this.#ownRules, ...seriesRules(this.#options.loaded.manifest)];
+    const rules = sources.flatMap((source) => readRuleFile(source).groups.flatMap((group) => group.rules));
+    this.#team = new TeamScrapes(scrapedContainers, rules);
+    this.#journal.update(this.#team.facts(this.#journal.record.nodes));
+    return this.#team.start();
+  }
+
+  async #awaitTeamScrapes(team: TeamScrapes): Promise<void> {
+    const { loaded, signal, emit } = this.#options;
+    const times = scrapeTimes(loaded.manifest.metrics);
+    const hasOwnRules = this.#ownRules.length > 0;
+    const dead = await untilTeamScraped({ api: this.#prometheus!.api, team, times, hasOwnRules, signal });
+    this.#journal.update(withDead(this.#journal.record, dead));
+    this.#teamNodes = this.#journal.record.nodes.filter(({ scraped }) => scraped !== false).length || Number.NaN;
+    for (const [{ labels, target }, reason] of dead)
+      if (target !== undefined)
+        emit({ type: 'warning', message: `${labels.instance} of the job ${labels.job} gives no metrics: ${reason}` });
+  }
+
   /** Fails the run unless every node is scraped, because the rules about an unscraped node would all be silent. */
   async awaitFirstScrapes(): Promise<void> {
     const { loaded, signal, emit } = this.#options;
     const { api } = this.#prometheus!;
-    await untilScraped(api, this.#targets().length, signal, scrapeTimes(loaded.manifest.metrics));
+    if (this.#team !== undefined) await this.#awaitTeamScrapes(this.#team);
+    else await untilScraped(api, this.#targets().length, signal, scrapeTimes(loaded.manifest.metrics));
     const renamed = await renamedMetrics(api);
     if (renamed !== undefined) emit({ type: 'warning', message: renamed });
-    if (loaded.manifest.metrics === undefined) return;
+    if (loaded.manifest.metrics === undefined && this.#team === undefined) return;
     const { intervalMs } = scrapeTimes(loaded.manifest.metrics);
     this.#journal.update(await scrapeBeforeLoad(api, loaded.scenario, intervalMs, signal));
   }
@@ -273,9 +309,16 @@ class LiveRun {
   async #noteChanges(): Promise<void> {
     if (this.#options.signal.aborted || this.experiment.loadStartedAt === 0 || this.#prometheus!.hasEnded()) return;
     const { manifest } = this.#options.loaded;
-    const { jobs, startedAt } = this.#journal.record;
-    const system = { name: manifest.name, jobs, sources: this.#ownRules, mappings: seriesRules(manifest) };
-    const changes = await findChanges(system, this.#prometheus!.api, { from: startedAt, to: Date.now() }, !!this.#copy);
+    const { jobs, teamIntervals, startedAt } = this.#journal.record;
+    const system = {
+      name: manifest.name,
+      jobs,
+      teamIntervals,
+      sources: this.#ownRules,
+      mappings: seriesRules(manifest),
+    };
+    const found = await findChanges(system, this.#prometheus!.api, { from: startedAt, to: Date.now() }, !!this.#copy);
+    const changes = [...targetChanges(this.#journal.record), ...found];
     if (changes.length > 0) this.#journal.update({ changes });
   }
 
@@ -302,9 +345,11 @@ class LiveRun {
       () => this.experiment.heal(),
       () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),
       () => this.#noteChanges(),
+      () => this.#team?.freeze(),
       () =>
         Promise.all([this.#prometheus?.stop(graceMs), this.experiment.stop(graceMs), this.#rehearsal?.stop(graceMs)]),
       () => this.#server?.stop(),
+      () => this.#team?.stop(),
       () => this.#options.killedRun?.cleanUpLeftovers(this.#registry.processes, graceMs),
       () => removeResumeState(this.#journal.directory.path),
       () => this.#spans?.stop(),

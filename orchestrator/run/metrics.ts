@@ -40,6 +40,8 @@ export interface RunMetricsOptions {
   readonly scenario: Scenario;
   /** The number of targets to expect; undefined if the nodes are not scraped. */
   readonly nodes: number | undefined;
+  /** Takes the place of `nodes` where only the first scrapes show which nodes are targets. */
+  readonly scrapedNodes?: (() => number) | undefined;
   /** How often the nodes are scraped; undefined if no Prometheus scrapes them. */
   readonly scrapeIntervalMs?: number;
   /** The checkers that will run. */
@@ -84,11 +86,12 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
       })
       .set({ interval: `${options.scrapeIntervalMs}ms` }, 1);
   const outcomes = new Map<string, FaultRecord>();
-  if (options.nodes !== undefined) {
+  if ((options.scrapedNodes ?? options.nodes) !== undefined) {
     const expected = metrics.gauge({
       name: 'gameday_nodes_expected',
       help: 'Nodes that the scenario asks for, without those that it has stopped for good.',
-      collect: () => expected.set(expectedNodes(options.nodes!, scenario, [...outcomes.values()])),
+      collect: () =>
+        expected.set(expectedNodes(options.scrapedNodes?.() ?? options.nodes!, scenario, [...outcomes.values()])),
     });
   }
   for (const [name, objective] of Object.entries(scenario.objectives)) {

@@ -5,7 +5,7 @@
 import { type Expression, edited, type LabelMatcher, labelMatchers, partsIn, readExpression } from '../inputs/index.ts';
 
 /** The labels that tell how something ended. `job`, `handler` and the like must always match. */
-const OUTCOME = /(^|_)(r?code|status|statuscode|result|outcome|error|exception|success|level)$/i;
+export const OUTCOME = /(^|_)(r?code|status|statuscode|result|outcome|error|exception|success|level)$/i;
 
 /** A convention for the values of an outcome label, such as HTTP status codes. */
 interface Notation {
@@ -39,6 +39,15 @@ const NOTATIONS: readonly Notation[] = [
 ];
 
 const FAILURE_WORD = /err|fail|fatal|crit|panic|time_?out|timed_?out|reject|denied|abort|drop/i;
+
+/** Matches the names of counters that a healthy system may never touch. */
+const FAILURE_COUNTER = /exception|retr(y|ies)|refus|invalid|dead_?letter|dlq|throttl|unavailable|lost|5xx|4xx|crash/i;
+
+/** Whether a selector is about errors by the name of its metric, or by a matcher. Its series may appear with the first one. */
+export function isAboutErrors({ name, text }: { readonly name: string | null; readonly text: string }): boolean {
+  const isFailure = (word: string) => FAILURE_WORD.test(word) || FAILURE_COUNTER.test(word);
+  return isFailure(name ?? '') || labelMatchers(text).some(({ value }) => isFailure(value));
+}
 
 export interface ErrorSelector {
   /** The matcher that selects errors. */

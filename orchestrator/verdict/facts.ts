@@ -48,8 +48,8 @@ function permanentWindow(record: RunRecord, fault: FaultRecord, allowedMs: numbe
   const to = allowedMs === 0 ? seenAt : Math.min(seenAt, from + allowedMs);
   const lost = (fault.lost ?? []).map((index) => {
     // A simulated node has no address.
-    const url = record.nodes[index]?.url;
-    return { node: String(index), instance: url && instanceOf(url) };
+    const { url, target } = record.nodes[index] ?? {};
+    return { node: String(index), instance: target?.instance ?? (url && instanceOf(url)) };
   });
   return { name, from, to, healedAt: Math.max(to, windowEnd), lost };
 }

@@ -36,6 +36,7 @@ import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
 import { readHeartbeats } from './heartbeat.ts';
 import type { MachineSeries, RunFacts } from './inputs.ts';
 import { readK6Output } from './k6_output.ts';
+import { withLacks } from './left_out.ts';
 import { ASSUMED_INTERVAL_MS } from './lengthen/forecast.ts';
 import { Lengthened } from './lengthen/lengthened.ts';
 import { machineSeries } from './machine.ts';
@@ -100,10 +101,11 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   if (phases === null) return unjudged(record);
   const { criteria: asked } = withOthers(record.scenario, rules.alerts.keys());
   const context = { options, asked, configuration, rules, liveRules, teamRules, phases };
-  const { criteria, machine, load, ifFaultsLasted } = await onStoredSeries(options, async (api) => ({
-    ...(await judgeAll(api, context)),
-    load: await readLoad(api, options),
-  }));
+  const { criteria, machine, load, ifFaultsLasted } = await onStoredSeries(options, async (api) => {
+    const judged = await judgeAll(api, context);
+    const criteria = await withLacks(api, record, rules, judged.criteria);
+    return { ...judged, criteria, load: await readLoad(api, options) };
+  });
   const results = withSlowPages(record, withCheckerReasons(record, criteria));
   const verdict = concludeRun({ record, results, alerts: await alertFacts(rules), load, machine });
   return ifFaultsLasted === undefined ? verdict : { ...verdict, ifFaultsLasted };

@@ -22,13 +22,16 @@ const OWN_JOB = 'gameday';
  */
 export async function scrapeGaps(
   api: Pick<PromApi, 'samples'>,
-  nodes: readonly Pick<NodeRecord, 'index' | 'url'>[],
+  nodes: readonly Pick<NodeRecord, 'index' | 'url' | 'target'>[],
   window: Span,
   intervalMs: { readonly nodes: number; readonly orchestrator: number },
 ): Promise<(Span & { readonly target: string })[]> {
   const from = window.from - INTERVALS_MAX * Math.max(intervalMs.nodes, intervalMs.orchestrator);
-  const targets = nodes.map(({ index, url }) => ({
-    target: instanceOf(url),
+  const targets = nodes.map(({ index, url, target }) => ({
+    target: target?.instance ?? instanceOf(url),
+    /** Whether its last scrape failed. The team's discovery may then drop it, which is no gap. */
+    mayVanish: false,
+    isOfTeam: target !== undefined,
     node: String(index),
     finder: new GapFinder(window, INTERVALS_MAX * intervalMs.nodes),
   }));
@@ -36,11 +39,18 @@ export async function scrapeGaps(
   for await (const up of samplesInPieces(api, 'up', { from, to: window.to })) {
     const byInstance = groupBy(up, ({ labels }) => labels.instance);
     const byNode = groupBy(up, ({ labels }) => labels.node);
-    for (const { target, node, finder } of targets) {
-      const series = new Set([...(byInstance.get(target) ?? []), ...(byNode.get(node) ?? [])]);
-      finder.see(timesOf([...series].flatMap(({ points }) => points)));
+    const scrapes = up.filter(({ labels }) => labels.job === OWN_JOB && !labels.node).flatMap(({ points }) => points);
+    for (const each of targets) {
+      const series = new Set([...(byInstance.get(each.target) ?? []), ...(byNode.get(each.node) ?? [])]);
+      const own = new Set([...series].flatMap(({ points }) => points));
+      const all = [...own, ...(each.isOfTeam ? scrapes : [])].sort(([a], [b]) => a - b);
+      const seen: number[] = [];
+      for (const point of all) {
+        if (own.has(point)) each.mayVanish = point[1] === 0;
+        if (own.has(point) || each.mayVanish) seen.push(point[0]);
+      }
+      each.finder.see(seen);
     }
-    const scrapes = up.filter(({ labels }) => labels.job === OWN_JOB).flatMap(({ points }) => points);
     own.finder.see(timesOf(scrapes.filter(([, value]) => value === 1)));
   }
   return [...targets, own].flatMap(({ target, finder }) => finder.gaps().map((span) => ({ ...span, target })));

@@ -29,7 +29,7 @@ export function portsToPublish(layout: Layout, called: readonly Endpoint[] = [])
   );
   const ofScript = called.filter(({ service }) => started.includes(service));
   const ofClients = [...ofFile, ...ofScript].flatMap((endpoint) => replicaPorts(project, endpoint));
-  const all = [...nodes, ...entries, ...scrapes, ...ofHealth, ...ofClients];
+  const all = [...nodes, ...entries, ...scrapes, ...layout.logins, ...ofHealth, ...ofClients];
   return [
     ...new Map(
       all.map(({ service, replica, port }) => [`${service} ${replica} ${port}`, { service, replica, port }]),

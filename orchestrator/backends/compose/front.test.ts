@@ -32,7 +32,7 @@ interface Given {
 function plan(source: string, given: Given = {}) {
   const services = { ...SERVICES, ...given.services, k6: { image: 'grafana/k6', environment: given.k6 } };
   const compose = { file: '', services: given.nodes ?? ['api'], entry: given.entry ?? 'nginx' };
-  const layout = layoutOf({ name: 'shop', services } as ComposeProject, [], { compose });
+  const layout = layoutOf({ name: 'shop', services } as ComposeProject, undefined, { compose });
   const { shell = {}, hosts: ownHosts = {} } = given;
   const environment = { ...scriptVariables(layout), ...given.environment };
   const script = { source, environment, shell, ownHosts, aliases: ownHosts };

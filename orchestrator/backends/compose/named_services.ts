@@ -25,9 +25,10 @@ import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
 import { OwnMounts } from './mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
-import { answers, expectationsOf, type Needed, succeeds, untilContainersReady } from './readiness.ts';
+import { answers, expectationsOf, type Needed, type Probe, succeeds, untilContainersReady } from './readiness.ts';
 import { claimCopy, removeCopy } from './removal.ts';
 import { type ContainerState, RunningCopy } from './running_copy.ts';
+import { withScrapedContainers } from './scraped_containers.ts';
 import { scriptVariables } from './script_address.ts';
 import { withSecret } from './secret.ts';
 import { obtainImages } from './shared_images.ts';
@@ -116,7 +117,8 @@ async function startCopy(
       ? await labelledCluster(layout, copy, options, run)
       : await readyCluster(layout, copy, new Addresses(layout, publications), options, run);
     const front = script && (await openFront(layout, script, publications, copy, run));
-    return { ...cluster, front, stop: (graceMs) => cluster.stop(graceMs).finally(remove) };
+    const scraped = await withScrapedContainers(cluster, layout, publications, place.folder);
+    return { ...scraped, front, stop: (graceMs) => cluster.stop(graceMs).finally(remove) };
   } catch (error) {
     await reservation.release();
     await remove();
@@ -153,7 +155,7 @@ async function readyCluster(
   const needed = [...ofNodes, ...proxies.map((place) => neededAt(place, layout, addresses))];
   options.onReady(0, targets.length);
   const states = await untilContainersReady(copy, needed, options, expectationsOf(layout, run.options.loaded));
-  for (const message of warningsOf(layout, states)) run.options.emit({ type: 'warning', message });
+  for (const message of warningsOf(states)) run.options.emit({ type: 'warning', message });
   record(
     run,
     layout,
@@ -164,26 +166,39 @@ async function readyCluster(
 }
 
 /** Probes the manifest's path, or else the health check's URL, or else the metrics. The node may count other requests as errors. */
-function neededAt(place: ReplicaPort, { project, scrapes }: Layout, addresses: Addresses, path?: string): Needed {
+function neededAt(
+  place: ReplicaPort,
+  { project, scrapes, scrapeSources }: Layout,
+  addresses: Addresses,
+  path?: string,
+): Needed {
   const isSame = (each: ReplicaPort) => each.service === place.service && each.replica === place.replica;
-  const scrape = scrapes.find((each) => isSame(each) && each.labels.__scheme__ === undefined);
+  const scrape = scrapes.find((each) => isSame(each) && !each.target?.isProbe);
   const health = healthRequest(project.services[place.service]!);
-  const request = path === undefined ? (health ?? scrape) : { port: place.port, path };
+  // With a `prometheus.yml`, the metrics may need credentials or TLS, and a node need not have any.
+  const open = scrapeSources.file === undefined ? scrape : undefined;
+  const request = path === undefined ? (health ?? open) : { port: place.port, path };
   const probe =
     request === undefined
-      ? answers(addresses.of(place))
+      ? answersAtAny([...(scrape ? [scrape] : []), ...(scrape?.port === place.port ? [] : [place])], addresses)
       : succeeds(`http://${addresses.of({ ...place, port: request.port })}${request.path}`);
   return { service: serviceOfReplica(place), probe, isHealthCheck: health !== undefined && request === health };
 }
 
-function warningsOf({ scrapes }: Layout, states: readonly ContainerState[]): Set<string> {
-  const unapplied = scrapes
-    .filter(({ ignored }) => ignored.length > 0)
-    .map(({ labels, ignored }) => `a run does not apply ${listText(ignored)} of the job ${labels.job}`);
+/** Counts a container as ready when one of the ports answers at all. */
+function answersAtAny(places: readonly (ReplicaPort & { readonly path?: string })[], addresses: Addresses): Probe {
+  return async () => {
+    let answer: true | string = '';
+    for (const place of places) if (answer !== true) answer = await answers(addresses.of(place), place.path)();
+    return answer;
+  };
+}
+
+function warningsOf(states: readonly ContainerState[]): Set<string> {
   const broken = states.flatMap(({ service, health }) => {
     return health === 'unhealthy' ? `the health check of ${service} fails` : [];
   });
-  return new Set([...unapplied, ...broken]);
+  return new Set(broken);
 }
 
 /** Notes what the judge and the report need to know of the containers. @param via the addresses of a proxy before the nodes */

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
-import { readScrapeJobs } from '../../inputs/compose/scrape_jobs.ts';
 import { Addresses, portsToPublish } from './addresses.ts';
 import { OwnMounts } from './mounts.ts';
 import { ownCopy } from './own_copy.ts';
@@ -67,11 +66,10 @@ const project = {
 } as ComposeProject;
 
 const described = { compose: { file: '', services: ['api'] }, metrics: { path: '/metrics' } };
-const layout = layoutOf(project, readScrapeJobs(join(folder, 'prometheus.yml'), project), described);
+const layout = layoutOf(project, join(folder, 'prometheus.yml'), described);
 const publications = portsToPublish(layout).map((each) => ({ ...each, published: 20_000 + each.port + each.replica }));
 const mounts = new OwnMounts(layout, join(folder, 'copies'));
 const copy = JSON.parse(JSON.stringify(ownCopy({ name: 'copy', layout, publications, mounts })));
-const addresses = new Addresses(layout, publications);
 
 test('the copy has a service for each replica, and none that watches, controls Docker or is in a profile', () => {
   expect(Object.keys(copy.services)).toEqual(['api', 'api-replica-2', 'worker', 'db']);
@@ -103,15 +101,22 @@ test("no container can write to the user's files", () => {
   ]);
 });
 
-test('targets get the labels of prometheus.yml, and nodes their numbers', () => {
-  const targets = addresses.scrapeTargets(described.metrics);
-  expect(targets).toMatchObject([
-    {
-      targets: ['127.0.0.1:29100'],
-      labels: { job: 'shop', instance: 'shop_api_1:9100', node: '0', __metrics_path__: '/stats' },
-    },
-    { targets: ['127.0.0.1:29101'], labels: { job: 'shop', instance: 'shop-api-2:9100', node: '1' } },
-    { targets: ['127.0.0.1:25432'], labels: { job: 'db', tier: 'data', node: '', __metrics_path__: '/metrics' } },
+test('each port that prometheus.yml scrapes is published, also one that the Compose file does not name', () => {
+  expect(copy.services['api-replica-2'].ports).toContainEqual({
+    target: 9100,
+    published: '29101',
+    host_ip: '127.0.0.1',
+  });
+});
+
+test('without a prometheus.yml, nodes are scraped under the job of their service, with their numbers', () => {
+  const plain = layoutOf(project, undefined, {
+    ...described,
+    compose: { ...described.compose, jobs: { api: 'shop' } },
+  });
+  expect(new Addresses(plain, publications).scrapeTargets(described.metrics)).toMatchObject([
+    { targets: ['127.0.0.1:23000'], labels: { job: 'shop', instance: 'shop-api-1:3000', node: '0' } },
+    { targets: ['127.0.0.1:23001'], labels: { job: 'shop', instance: 'shop-api-2:3000', node: '1' } },
   ]);
 });
 
@@ -133,7 +138,9 @@ test.each<[string[], object, string]>([
   [['api'], { db: { volumes: [{ type: 'bind', source: '/dev/null', target: '/x' }] } }, 'mount it with `:ro`'],
 ])('%j with %j is refused', (names, changed, message) => {
   const other = { ...project, services: { ...project.services, ...changed } };
-  expect(() => new OwnMounts(layoutOf(other, [], { compose: { file: '', services: names } }), folder)).toThrow(message);
+  expect(() => new OwnMounts(layoutOf(other, undefined, { compose: { file: '', services: names } }), folder)).toThrow(
+    message,
+  );
 });
 
 test("a run directory cannot name the user's project for removal", () => {

@@ -26,12 +26,12 @@ export function succeeds(url: string): Probe {
 }
 
 /** Counts a container as ready when it answers a request at all, in whatever protocol. */
-export function answers(address: string): Probe {
+export function answers(address: string, path = '/'): Probe {
   const { hostname, port } = new URL(`http://${address}`);
   return () =>
     new Promise((resolve) => {
       const socket = connect({ host: hostname, port: Number(port), signal: AbortSignal.timeout(ANSWER_MS) });
-      socket.write(`GET / HTTP/1.1\r\nHost: ${address}\r\nConnection: close\r\n\r\n`);
+      socket.write(`GET ${path} HTTP/1.1\r\nHost: ${address}\r\nConnection: close\r\n\r\n`);
       socket.on('data', () => resolve(true));
       socket.on('error', () => undefined);
       socket.once('close', () => resolve(`no answer at ${address}`));

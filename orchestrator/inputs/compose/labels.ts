@@ -66,7 +66,10 @@ export function labelledLayout(project: ComposeProject, manifest: Pick<SystemMan
     started: [...started],
     nodes,
     entry: { ...nodes[0]!, path: '' },
+    scrapeSources: {},
     scrapes: [],
+    logins: [],
+    leftOut: [],
     labelled: { backing },
   };
 }

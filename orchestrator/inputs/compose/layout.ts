@@ -6,8 +6,10 @@ import { suggestion } from '../../../basics/suggestion.ts';
 import { GamedayError } from '../../model/index.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { readProject } from './reading.ts';
-import { readScrapeJobs, type ScrapeJob } from './scrape_jobs.ts';
-import { type Endpoint, mainPort, publishedAs, replicaNames, replicasOf, tcpPorts, whyLeftOut } from './services.ts';
+import { readPrometheusFile } from './scrape_file.ts';
+import { Hosts } from './scrape_hosts.ts';
+import { planScrapes, type ScrapePlan, type ScrapeSources } from './scrape_plan.ts';
+import { type Endpoint, mainPort, replicasOf, whyLeftOut } from './services.ts';
 
 /** A port of one container. */
 export interface ReplicaPort extends Endpoint {
@@ -15,12 +17,7 @@ export interface ReplicaPort extends Endpoint {
   readonly replica: number;
 }
 
-export interface Scrape extends ReplicaPort, Pick<ScrapeJob, 'path' | 'labels' | 'ignored'> {
-  /** The position of the node; absent for other services, such as exporters. */
-  readonly node?: number;
-}
-
-export interface Layout {
+export interface Layout extends ScrapePlan {
   readonly project: ComposeProject;
   /** The services that a run starts. */
   readonly started: readonly string[];
@@ -29,7 +26,7 @@ export interface Layout {
   readonly entry: Endpoint & { readonly path: string };
   /** Set if labels mark the nodes, as `labels.ts` says. It has the servers of the manifest's backing service. */
   readonly labelled?: { readonly backing: readonly ReplicaPort[] };
-  readonly scrapes: readonly Scrape[];
+  readonly scrapeSources: ScrapeSources;
 }
 
 interface Described {
@@ -42,12 +39,14 @@ export async function readLayout(described: Described, home: string): Promise<La
   const { file, prometheus, services, entry } = described.compose;
   const files = [file].flat().map((each) => resolve(home, each));
   const project = await readProject(files, [...services, ...(entry === undefined ? [] : [entry])]);
-  const jobs = prometheus === undefined ? [] : readScrapeJobs(resolve(home, prometheus), project);
-  return layoutOf(project, jobs, described);
+  return layoutOf(project, prometheus && resolve(home, prometheus), described);
 }
 
-/** @throws USAGE */
-export function layoutOf(project: ComposeProject, jobs: readonly ScrapeJob[], described: Described): Layout {
+/**
+ * @param prometheus the path of the team's `prometheus.yml`
+ * @throws USAGE
+ */
+export function layoutOf(project: ComposeProject, prometheus: string | undefined, described: Described): Layout {
   const { services, entry: entryWord = services[0]! } = described.compose;
   const endpoints = services.map((word) => namedEndpoint(project, word));
   const names = endpoints.map(({ service }) => service);
@@ -57,8 +56,16 @@ export function layoutOf(project: ComposeProject, jobs: readonly ScrapeJob[], de
   const started = startedServices(project, [...names, entry.service]);
   for (const name of started) assertIsolable(name, project.services[name]!);
   const nodes = endpoints.flatMap((endpoint) => replicaPorts(project, endpoint));
-  const reachable = jobs.filter(({ service }) => started.includes(service));
-  return { project, started, nodes, entry, scrapes: planScrapes(project, reachable, nodes, described) };
+  const file = prometheus === undefined ? undefined : readPrometheusFile(prometheus, project);
+  const scrapeSources = { file, metrics: described.metrics, jobs: described.compose.jobs };
+  return {
+    project,
+    started,
+    nodes,
+    entry,
+    scrapeSources,
+    ...planScrapes(scrapeSources, new Hosts(project, started), nodes),
+  };
 }
 
 export function replicaPorts({ services }: ComposeProject, { service, port }: Endpoint): ReplicaPort[] {
@@ -111,58 +118,4 @@ function assertIsolable(name: string, service: Service): void {
       `the service ${name} has \`${shared[0]}\`, so a run could not keep it apart from your own containers and ports: ` +
         'change that in a second Compose file, and name both',
     );
-}
-
-/**
- * Returns the scrape targets: one for each node, taken from its job or else from the manifest's `metrics`, and all
- * other targets of the jobs.
- */
-function planScrapes(
-  project: ComposeProject,
-  jobs: readonly ScrapeJob[],
-  nodes: readonly ReplicaPort[],
-  { compose, metrics }: Described,
-): Scrape[] {
-  if (metrics === undefined) return [];
-  const listed = jobs.flatMap((job) => replicasScraped(project, job));
-  const ofNodes = nodes.map((place, node) => {
-    const { service, replica, port } = place;
-    const labels = { job: compose.jobs?.[service] ?? service, instance: instanceName(project, place, port) };
-    const own = listed.find((scrape) => scrape.service === service && scrape.replica === replica);
-    return { own, scrape: { ...(own ?? { ...place, path: metrics.path, labels, ignored: [] }), node } };
-  });
-  const others = listed.filter((scrape) => !ofNodes.some(({ own }) => own === scrape));
-  const distinct = new Map(others.map((scrape) => [JSON.stringify(scrape.labels), scrape]));
-  return [...ofNodes.map(({ scrape }) => scrape), ...distinct.values()];
-}
-
-/** Returns the one replica that the job's address names, or all of them. */
-function replicasScraped(project: ComposeProject, job: ScrapeJob): Scrape[] {
-  const { address, path, labels, ignored } = job;
-  const [host = '', written] = address.split(':');
-  const all = replicaPorts(project, job);
-  const range = tcpPorts(project.services[job.service]!).flatMap((port) =>
-    port.target === job.port ? publishedAs(port) : [],
-  );
-  const named = all.filter(
-    ({ service, replica }) =>
-      replicaNames(project, service, replica).includes(host) ||
-      (host !== service && range.length > 1 && range[replica] === Number(written)),
-  );
-  const places = named.length > 0 ? named : all;
-  return places.map((place) => {
-    const instance = places.length === 1 ? address : instanceName(project, place, job.port);
-    return {
-      ...place,
-      path,
-      labels: { ...labels, instance: (places.length === 1 && labels.instance) || instance },
-      ignored,
-    };
-  });
-}
-
-/** Returns `api:8080`, or `shop-api-2:8080` for one of several replicas. */
-function instanceName(project: ComposeProject, { service, replica }: ReplicaPort, port: number): string {
-  const isAlone = replicasOf(project.services[service]!) === 1;
-  return `${isAlone ? service : replicaNames(project, service, replica)[0]}:${port}`;
 }

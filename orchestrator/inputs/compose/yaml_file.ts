@@ -11,6 +11,15 @@ export function isFields(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Returns the mappings in a list, and none for any other value. */
+export function mappings(value: unknown): Fields[] {
+  return Array.isArray(value) ? value.filter(isFields) : [];
+}
+
+export function texts(value: unknown): string[] {
+  return Array.isArray(value) ? value.map(String) : [];
+}
+
 /**
  * Returns the mapping of the file's first document, which is empty if it has none. Throws USAGE with the position of a
  * mistake.

@@ -33,9 +33,9 @@ export function neverJudged(metrics: readonly string[], manifest: SystemManifest
 }
 
 function whyNeverExported(metric: string, manifest: SystemManifest): string | undefined {
-  const { name, metrics, checkers, connect } = manifest;
+  const { name, metrics, checkers, connect, compose } = manifest;
   const lacks = (field: string) => `it needs ${metric}, but the manifest of ${name} has no \`${field}\``;
-  if (metrics === undefined && isNodeMetric(metric)) return lacks('metrics');
+  if ((metrics ?? compose?.prometheus) === undefined && isNodeMetric(metric)) return lacks('metrics');
   if (connect === undefined && metric === LEADER_METRIC) return lacks('connect');
   if (checkers === undefined) return isCheckerMetric(metric) ? lacks('checkers') : undefined;
   const checker = checkerExporting(metric);
@@ -74,7 +74,7 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
   const limits: [boolean, string][] = [
     [manifest.start === undefined && compose === undefined && elsewhere?.up === undefined, noStartText(elsewhere)],
     [
-      metrics === undefined,
+      (metrics ?? compose?.prometheus) === undefined,
       `no \`metrics\`: alerts on metrics of the nodes cannot be judged${alertsNeeding(isNodeMetric)}`,
     ],
     [

@@ -5,13 +5,20 @@ import type { SystemManifest } from '../../../api/system.ts';
 import type { NodeRecord } from '../../model/index.ts';
 import type { Cluster } from './types.ts';
 
-export function nodeRecords({ nodes }: Cluster, { metrics }: SystemManifest, runDirectory: string): NodeRecord[] {
+/** @param before the records so far, which say how each node is scraped */
+export function nodeRecords(
+  { nodes }: Cluster,
+  { metrics }: SystemManifest,
+  runDirectory: string,
+  before: readonly NodeRecord[],
+): NodeRecord[] {
   return nodes.map((node) => ({
     index: node.index,
     url: node.url,
     ports: node.place.ports,
     pid: node.pid,
     log: node.logFile === undefined ? undefined : relative(runDirectory, node.logFile),
-    scraped: metrics === undefined ? false : undefined,
+    scraped: metrics === undefined && before[node.index]?.target === undefined ? false : before[node.index]?.scraped,
+    target: before[node.index]?.target,
   }));
 }

@@ -6,6 +6,7 @@ import type { Disk, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '..
 import type { Bridge } from '../bridge/bridge.ts';
 import type { Front } from '../load/front.ts';
 import type { TargetGroup } from '../prometheus/files.ts';
+import type { ScrapedContainers } from '../prometheus/team_scrapes.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
 
@@ -95,6 +96,8 @@ export interface Cluster {
   readonly front?: Front;
   /** What Prometheus scrapes, if not each node as the manifest's `metrics` says. */
   readonly scrapeTargets?: readonly TargetGroup[];
+  /** Present if Prometheus scrapes as a team's `prometheus.yml` says. It takes the place of `scrapeTargets`. */
+  readonly scrapedContainers?: ScrapedContainers;
   /** Stops everything that was started for this cluster. */
   stop(graceMs: number): Promise<void>;
   /** A quicker `stop`, for nodes whose data nobody needs. */

@@ -3,7 +3,7 @@
  * both times, so they cancel out. Gameday probes the nodes only around faults, and those times are left out.
  */
 
-import { type Intake, type RunRecord, routeOf, type Span } from '../../model/index.ts';
+import { type Intake, nodeMatchers, type RunRecord, routeOf, type Span } from '../../model/index.ts';
 import type { PromApi } from '../../programs/index.ts';
 import type { Reception, Step } from './front.ts';
 
@@ -93,12 +93,10 @@ async function countedRequests(service: string, record: RunRecord, api: PromApi)
   const { from, to = from } = record.load!;
   const nodes = record.nodes.filter(({ url }) => routeOf(record.routes, url)?.service === service);
   const grid = { fromMs: Math.max(from - 1000, to - COUNTED_SECONDS_MAX * 1000), toMs: Date.now(), stepMs: 1000 };
-  const read = nodes.map(async ({ index }) => {
-    const target = { node: String(index) };
-    const matchers = Object.entries(target).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+  const read = nodes.map(async (node) => {
     // Without the counters, the bytes still decide.
     const [series] = await api
-      .queryRange(`sum({__name__=~"${REQUEST_COUNTERS}", ${matchers.join(', ')}})`, grid)
+      .queryRange(`sum({__name__=~"${REQUEST_COUNTERS}", ${nodeMatchers(node)}})`, grid)
       .catch(() => []);
     const points = series?.points ?? [];
     return points.slice(1).flatMap(([at, value], place) => {

@@ -17,7 +17,7 @@ import {
   warningsOf,
   whyUnjudged,
 } from '../../inputs/index.ts';
-import type { Change, Span } from '../../model/index.ts';
+import type { Change, RunRecord, Span } from '../../model/index.ts';
 import { jobMatcher } from '../../model/index.ts';
 import type { PromApi } from '../../programs/index.ts';
 import { labelChanges, type Reader, selectorsIn } from './label_changes.ts';
@@ -28,6 +28,8 @@ export interface SystemRules {
   readonly name: string;
   /** See `RunRecord.jobs`. */
   readonly jobs?: readonly string[] | undefined;
+  /** Set if the team's `prometheus.yml` was applied. The series then have the labels that they have at home. */
+  readonly teamIntervals?: RunRecord['teamIntervals'];
   /** The system's own rule files, from `readOwnRules`. */
   readonly sources: readonly RuleSource[];
   /** The rules of `metrics.series`. */
@@ -50,7 +52,11 @@ export async function findChanges(system: SystemRules, api: Api, window: Span, i
   // Invalid rules were rejected before the run. A file that has been edited since must not end the run.
   const rules = parseRules([...sources, ...system.mappings], EVALUATION_INTERVAL_MS, { tolerant: true });
   const stored = new StoredSeries(api, system.jobs ?? [system.name], window);
-  return [...fileChanges(sources), ...rewritings(rules), ...(await seriesChanges(rules, system, stored, isCopied))];
+  return [
+    ...fileChanges(sources),
+    ...rewritings(rules, system),
+    ...(await seriesChanges(rules, system, stored, isCopied)),
+  ];
 }
 
 async function seriesChanges(
@@ -65,7 +71,7 @@ async function seriesChanges(
     const series = await stored.find([...metrics].map((name) => `__name__=${JSON.stringify(name)}`));
     const hasRunId = isCopied && (await stored.find(['run_id!=""'])).length > 0;
     return [
-      ...labelChanges(readers, series),
+      ...(system.teamIntervals === undefined ? labelChanges(readers, series) : []),
       ...(await nameChanges(readers, rules, system.mappings, stored)),
       ...(hasRunId ? [{ text: 'in the remote-write copy, the label `run_id` of the nodes is `exported_run_id`' }] : []),
     ];
@@ -94,7 +100,9 @@ function fileChanges(sources: readonly RuleSource[]): Change[] {
   ];
 }
 
-function rewritings({ alerts, recordings }: RuleSet): Change[] {
+function rewritings({ alerts, recordings }: RuleSet, { teamIntervals }: SystemRules): Change[] {
+  // The rules then see exactly the targets and labels that they see at home.
+  if (teamIntervals !== undefined) return [];
   const all = [...alerts.values(), ...recordings.values()].flat();
   const changesFor = (findEdits: (rule: Rule) => readonly unknown[], text: string): Change[] => {
     const names = [...new Set(all.filter((rule) => findEdits(rule).length > 0).map(({ name }) => name))];

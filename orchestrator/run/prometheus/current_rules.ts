@@ -19,7 +19,8 @@ import { openRunSeries } from '../../programs/index.ts';
 import { judgeRun } from '../../verdict/index.ts';
 import type { StageInput } from '../options.ts';
 import { changesOfFiles, findChanges, readOwnRules } from './changes.ts';
-import { ruleOfRun } from './run_rules.ts';
+import { rewriterOf } from './run_rules.ts';
+import { targetChanges } from './team_start.ts';
 
 /**
  * Judges the run by the rule files in the working tree. The rules of `metrics.series` still come from the run
@@ -40,12 +41,13 @@ export async function judgeByCurrentRules(
   const found = isScraped
     ? await storedChanges(input, home, files.rules, mappings)
     : await changesOfFiles(home, files.rules);
-  const changes = found.length > 0 ? found : undefined;
+  const all = [...targetChanges(record), ...found];
+  const changes = all.length > 0 ? all : undefined;
   const scratch = mkdtempSync(join(tmpdir(), 'gameday-rules-'));
   try {
     const sources = await readRuleSources(ruleFilesOfRun(root, home, files.rules, record.scenario));
     const own = sources.map((source, index) =>
-      isScraped ? fileOfRun(source, join(scratch, `${index}`)) : source.name,
+      isScraped ? fileOfRun(source, join(scratch, `${index}`), record) : source.name,
     );
     const verdict = await judgeRun({ ...input, record: { ...record, changes }, rulesFiles: [...own, ...mappings] });
     return { verdict, changes };
@@ -60,13 +62,18 @@ async function storedChanges(
   files: readonly string[],
   mappingFiles: readonly string[],
 ): Promise<Change[]> {
-  const { system, startedAt, phases, remoteWrite } = input.record;
+  const { system, startedAt, phases, remoteWrite, jobs, teamIntervals } = input.record;
   const sources = await readOwnRules(home, files);
   const mappings = mappingFiles.length === 0 ? [] : await readRuleSources(mappingFiles);
   const window = { from: startedAt, to: phases.at(-1)?.to ?? Date.now() };
   const series = await openRunSeries(input);
   try {
-    return await findChanges({ name: system, sources, mappings }, series.api, window, remoteWrite !== undefined);
+    return await findChanges(
+      { name: system, jobs, teamIntervals, sources, mappings },
+      series.api,
+      window,
+      remoteWrite !== undefined,
+    );
   } finally {
     await series.stop();
   }
@@ -76,7 +83,8 @@ async function storedChanges(
  * Returns the file's path, or that of a copy in `folder` if a run rewrites any of its rules. The copy keeps the last
  * two parts of the path, because they identify the file's groups.
  */
-function fileOfRun(source: RuleSource, folder: string): string {
+function fileOfRun(source: RuleSource, folder: string, record: RunRecord): string {
+  const ruleOfRun = rewriterOf(record);
   const { groups } = readRuleFile(source);
   if (groups.every(({ rules }) => rules.every((rule) => ruleOfRun(rule) === rule))) return source.name;
   const copy = join(folder, basename(dirname(source.name)), basename(source.name));

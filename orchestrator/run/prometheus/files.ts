@@ -32,6 +32,7 @@ export interface PrometheusFiles {
  * groups.
  * @param more additional rules that are not in any file
  * @param change makes the final edits to the configuration
+ * @param rewrite adapts each rule to the run's labels and targets
  */
 export function writePrometheusFiles(
   root: string,
@@ -39,6 +40,7 @@ export function writePrometheusFiles(
   ruleFiles: readonly string[],
   more: readonly RuleSource[] = [],
   change: (configuration: Document) => void = () => undefined,
+  rewrite = ruleOfRun,
 ): PrometheusFiles {
   const directory = join(runDirectory, RUN_FILES.prometheus);
   const sources = [...ruleFiles.map((name) => ({ name, text: readText(resolve(root, name)) })), ...more];
@@ -51,7 +53,7 @@ export function writePrometheusFiles(
   document.setIn(['scrape_configs', 0, 'metric_relabel_configs'], relabelling(sources));
   change(document);
   // Without scraping, the series have no labels or targets from the run, so the rules need no rewriting.
-  const adapt = document.has('scrape_configs') ? ruleOfRun : undefined;
+  const adapt = document.has('scrape_configs') ? rewrite : undefined;
   for (const [index, copy] of copies.entries()) {
     mkdirSync(join(directory, dirname(copy)), { recursive: true });
     // The heartbeat tells the judge when, and whether, each group was evaluated.

@@ -1,7 +1,7 @@
 /**
  * A run's Prometheus differs from a user's own in two ways: each node's series have the label `node`, and the
  * orchestrator is a target. Rules that either difference would affect are rewritten, so that they keep their meaning in
- * a run.
+ * a run. With a team's `prometheus.yml` there is no label `node`.
  */
 import type { SyntaxNode } from '@lezer/common';
 import type { FileRule } from '../../inputs/index.ts';
@@ -11,12 +11,15 @@ import {
   type Expression,
   edited,
   isAbsent,
+  type LabelMatcher,
   labelMatchers,
+  meets,
   operands,
   readExpression,
   selectorsOf,
   textOf,
 } from '../../inputs/index.ts';
+import { isOwnRule, nodeMatchers, type RunRecord } from '../../model/index.ts';
 import { droppedLabels, groupingLabels } from './label_use.ts';
 
 /** The parts of a rule that determine its meaning. */
@@ -24,6 +27,22 @@ interface RuleParts {
   readonly expression: Expression;
   readonly labels?: FileRule['labels'];
   readonly annotations?: FileRule['annotations'];
+}
+
+/** Returns the function that rewrites the rules for this run. */
+export function rewriterOf({ teamIntervals, nodes }: Pick<RunRecord, 'teamIntervals' | 'nodes'>): typeof ruleOfRun {
+  if (teamIntervals === undefined) return ruleOfRun;
+  const targets = nodes.filter(({ target }) => target !== undefined).map(nodeMatchers);
+  // Gameday has a target of its own for each replica that shares one with others.
+  const alone = targets.filter((each) => targets.indexOf(each) === targets.lastIndexOf(each));
+  const upOfNodes = ['job="gameday", node!=""', ...alone].map((matchers) => `up{${matchers}}`).join(' or ');
+  return (rule) => {
+    if (!isOwnRule({ labels: rule.labels ?? {} }))
+      return { ...rule, expr: rule.expr.replace('up{node!=""}', () => upOfNodes) };
+    const expression = readExpression(rule.expr);
+    const edits = orchestratorEdits({ expression }, true);
+    return edits.length === 0 ? rule : { ...rule, expr: edited(expression.text, edits) };
+  };
 }
 
 /** Rewrites a rule for a run. Returns the same object if no change is needed. */
@@ -66,25 +85,31 @@ function mentionsNodeLabel({ expression, labels, annotations }: RuleParts): bool
   );
 }
 
-const TARGET_LABELS = ['job', 'instance', 'node'];
+/** Matches the metrics that Prometheus stores about each target. */
+const OF_TARGET = /^(up|scrape_(duration_seconds|samples_\w+|series_added))$/;
 const NOT_THE_ORCHESTRATOR = 'job!="gameday"';
 
 /**
  * Returns edits that exclude the orchestrator from aggregations of `up`: `sum(up) < 3` must not count it in place of a
  * dead node.
+ * @param isStrict whether Gameday has further targets, which no selector may see
  */
-export function orchestratorEdits({ expression: { root, text } }: RuleParts): Edit[] {
+export function orchestratorEdits({ expression: { root, text } }: RuleParts, isStrict = false): Edit[] {
   const visit = (node: SyntaxNode, isCounted: boolean): Edit[] => {
     if (node.name !== 'VectorSelector') {
       const counts = isCounted || node.name === 'AggregateExpr' || isAbsent(node, text);
       return operands(node).flatMap((operand) => visit(operand, counts));
     }
     const name = node.getChild('Identifier');
-    if (!isCounted || name === null || textOf(name, text) !== 'up') return [];
-    if (labelMatchers(textOf(node, text)).some(({ label }) => TARGET_LABELS.includes(label))) return [];
+    if (!isCounted || name === null || !OF_TARGET.test(textOf(name, text))) return [];
+    const decides = (matcher: LabelMatcher) =>
+      matcher.label === 'job'
+        ? matcher.value === 'gameday' || !meets({ job: 'gameday' }, matcher)
+        : !isStrict && ['instance', 'node'].includes(matcher.label) && !meets({}, matcher);
+    if (labelMatchers(textOf(node, text)).some(decides)) return [];
     const list = node.getChild('LabelMatchers');
     if (list === null) return [{ from: node.to, to: node.to, text: `{${NOT_THE_ORCHESTRATOR}}` }];
     return [{ from: list.from + 1, to: list.from + 1, text: `${NOT_THE_ORCHESTRATOR}, ` }];
   };
-  return visit(root, false);
+  return visit(root, isStrict);
 }

@@ -16,9 +16,9 @@ import type { PromApi, ScrapeTarget } from '../../programs/index.ts';
 import type { Cluster } from '../cluster/types.ts';
 import type { TargetGroup } from './files.ts';
 
-const SCRAPED_TIMEOUT_MS = 12_000;
+export const SCRAPED_TIMEOUT_MS = 12_000;
 /** After this many scrape intervals, a node that still gives an invalid response fails the run. */
-const DEFINITE_SCRAPES = 3;
+export const DEFINITE_SCRAPES = 3;
 const POLL_MS = 20;
 
 /** Returns the error for targets that Prometheus cannot scrape. */
@@ -51,11 +51,11 @@ export function delayRules(configuration: Document, metrics: SystemMetrics | und
  */
 export function targetsOfRun(
   ownPort: number,
-  { nodes, scrapeTargets }: Cluster,
+  { nodes, scrapeTargets, scrapedContainers }: Cluster,
   { metrics, name }: SystemManifest,
 ): TargetGroup[] {
   const own = { targets: [`127.0.0.1:${ownPort}`], labels: { job: 'gameday' } };
-  if (metrics === undefined) return [own];
+  if (metrics === undefined || scrapedContainers !== undefined) return [own];
   return [own, ...(scrapeTargets ?? nodes.map((node) => nodeTarget(node, metrics, name)))];
 }
 
@@ -125,7 +125,7 @@ export async function untilScraped(
  * Returns whether the target sent an invalid page or an error status. Connection errors, timeouts and 5xx do not count,
  * because a starting node causes them too.
  */
-function hasInvalidResponse({ lastError }: ScrapeTarget): boolean {
+export function hasInvalidResponse({ lastError }: ScrapeTarget): boolean {
   return lastError !== '' && !/^Get "|HTTP status 5|context (deadline|canceled)/.test(lastError);
 }
 
@@ -134,7 +134,7 @@ function describeTarget({ labels, scrapeUrl }: ScrapeTarget): string {
   return `${labels.node === undefined ? other : `node ${labels.node}`} (${scrapeUrl})`;
 }
 
-function explainFailure(target: ScrapeTarget, timeoutMs: number): string {
+export function explainFailure(target: ScrapeTarget, timeoutMs: number): string {
   const { lastError } = target;
   if (lastError === '') return 'not scraped yet';
   if (/context deadline exceeded/.test(lastError)) return tooSlow(timeoutMs);
@@ -143,19 +143,24 @@ function explainFailure(target: ScrapeTarget, timeoutMs: number): string {
   return hasInvalidResponse(target) && !isStatus ? `its metrics cannot be parsed: ${lastError}` : lastError;
 }
 
+/** Returns `node 0`, or the address of a target that has no number. */
+export function targetName({ node, instance }: ScrapeTarget['labels']): string {
+  return node === undefined ? String(instance) : `node ${node}`;
+}
+
 function tooSlow(timeoutMs: number): string {
   return `its metrics took longer than the ${timeoutMs / 1000} s that a scrape may take: raise \`metrics.timeoutSeconds\` in the manifest`;
 }
 
 /**
- * Returns a sentence for each node whose scrapes timed out, so that Prometheus saw it as down. Times during faults are
+ * Returns a sentence for each target whose scrapes timed out, so that Prometheus saw it as down. Times during faults are
  * ignored, because a paused node cannot answer.
  */
 export async function slowPages(api: PromApi, sinceMs: number, { timeoutMs }: ScrapeTimes): Promise<string[]> {
-  const slow = `up{node!=""} == 0 and scrape_duration_seconds{node!=""} >= ${timeoutMs / 1000}`;
+  const slow = `up{job!="gameday"} == 0 and scrape_duration_seconds >= ${timeoutMs / 1000}`;
   const times = `count_over_time((${slow} unless on () (max(gameday_fault_active) == 1))[${Date.now() - sinceMs}ms:1s])`;
-  const found = await api.query(`max by (node) (${times})`);
+  const found = await api.query(`max by (node, instance) (${times})`);
   return found.map(
-    ({ labels, value }) => `for ${value} s node ${labels.node} seemed down to Prometheus: ${tooSlow(timeoutMs)}`,
+    ({ labels, value }) => `for ${value} s ${targetName(labels)} seemed down to Prometheus: ${tooSlow(timeoutMs)}`,
   );
 }

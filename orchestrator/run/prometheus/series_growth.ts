@@ -1,5 +1,6 @@
 /** Finds a metric with unbounded cardinality, such as one series for each key. It slows scrapes down until they fail. */
 import type { PromApi } from '../../programs/index.ts';
+import { targetName } from './scrape.ts';
 
 /** The most series that a node may gain during the load. New routes and statuses account for far fewer. */
 const NEW_SERIES_MAX = 5000;
@@ -9,11 +10,11 @@ const NEW_SERIES_MAX = 5000;
  * `sinceMs`.
  */
 export async function unboundedSeries(api: Pick<PromApi, 'query'>, sinceMs: number): Promise<string | undefined> {
-  const scraped = 'scrape_samples_scraped{node!=""}';
+  const scraped = 'scrape_samples_scraped{job!="gameday"}';
   const gained = `max_over_time(${scraped}[${Date.now() - sinceMs}ms]) - (${scraped} @ ${sinceMs / 1000} > 0)`;
   const [worst] = await api.query(`topk(1, ${gained}) > ${NEW_SERIES_MAX}`);
   if (worst === undefined) return undefined;
-  const found = `node ${worst.labels.node} gained ${worst.value} series during the load`;
+  const found = `${targetName(worst.labels)} gained ${worst.value} series during the load`;
   const ofNode = `instance=${JSON.stringify(worst.labels.instance)}`;
   const [largest] = await api.query(`topk(1, count by (__name__) (last_over_time({${ofNode}}[5m])))`);
   const metric = largest?.labels.__name__;

@@ -25,10 +25,19 @@ export function isTaken(name: string): boolean {
  * @param recorded the names of the run's recording rules
  */
 export function relabelNodes(recorded: readonly string[]): object[] {
+  // Only nodes have a number, so the orchestrator's metrics keep their names.
+  return renamings(recorded, ['node'], '\\d+;');
+}
+
+/** Like `relabelNodes`, for a job that has only the system's targets. */
+export function relabelTaken(recorded: readonly string[]): object[] {
+  return renamings(recorded, [], '');
+}
+
+function renamings(recorded: readonly string[], labels: readonly string[], values: string): object[] {
   const rename = (names: string, replacement: string) => ({
-    // Only nodes have a number, so the orchestrator's metrics keep their names.
-    source_labels: ['node', '__name__'],
-    regex: `\\d+;${names}`,
+    source_labels: [...labels, '__name__'],
+    regex: `${values}${names}`,
     target_label: '__name__',
     replacement,
   });
@@ -57,7 +66,7 @@ export function restoreNodeLabel(): object[] {
 
 /** Returns a warning that lists the renamed metrics, or undefined if there are none. */
 export async function renamedMetrics(api: Pick<PromApi, 'query'>): Promise<string | undefined> {
-  const found = await api.query('count by (__name__) ({__name__=~"exported_.+", node!=""})');
+  const found = await api.query('count by (__name__) ({__name__=~"exported_.+", job!="gameday"})');
   const names = found.map(({ labels }) => labels.__name__!).sort();
   if (names.length === 0) return undefined;
   const pairs = names.map((name) => `\`${name.replace('exported_', '')}\` as \`${name}\``);

@@ -1,0 +1,118 @@
+/** The container of a team's Prometheus, which a run does not start: its version, its flags and the files that it sees. */
+
+import { existsSync, statSync } from 'node:fs';
+import { dirname, join, posix } from 'node:path';
+import { globSync } from 'tinyglobby';
+import { readText } from '../../files/index.ts';
+import type { ComposeProject, Service } from './project.ts';
+import { programOf } from './services.ts';
+import { isFields, mappings } from './yaml_file.ts';
+
+const USUAL_FILE = '/etc/prometheus/prometheus.yml';
+
+/** A file or folder in the container, with its path on this machine or its text. */
+interface Mounted {
+  readonly target: string;
+  readonly source?: string | undefined;
+  readonly text?: string | undefined;
+}
+
+export class PrometheusContainer {
+  /** Undefined if the project has no Prometheus. That one then sees the files of this machine. */
+  readonly service: Service | undefined;
+  /** The path of `prometheus.yml` in the container. Relative paths start from its folder. */
+  readonly configuration: string;
+  readonly #mounted: readonly Mounted[];
+
+  /** @param file `prometheus.yml` on this machine, if it is known */
+  constructor(project: ComposeProject, file?: string) {
+    const all = Object.entries(project.services);
+    const isPrometheus = ([name, service]: [string, Service]) => [name, programOf(service)].includes('prometheus');
+    const hasFile = ([, { volumes = [] }]: [string, Service]) => volumes.some(({ source }) => file && source === file);
+    this.service = (all.find(isPrometheus) ?? all.find(hasFile))?.[1];
+    if (this.service === undefined) {
+      this.configuration = file ?? USUAL_FILE;
+      this.#mounted = file === undefined ? [] : [{ target: '/', source: '/' }];
+      return;
+    }
+    this.configuration = posix.resolve('/', /--config\.file[= ](\S+)/.exec(this.#words)?.[1] ?? USUAL_FILE);
+    const binds = (this.service.volumes ?? []).filter(({ type }) => type === 'bind');
+    // An image that the project builds usually has a copy of the folder of `prometheus.yml`.
+    const built = file === undefined ? [] : [{ target: posix.dirname(this.configuration), source: dirname(file) }];
+    const granted = [...grants(project, this.service, 'secrets'), ...grants(project, this.service, 'configs')];
+    this.#mounted = [...binds, ...granted, ...built].toSorted((a, b) => b.target.length - a.target.length);
+  }
+
+  get #words(): string {
+    return [...(this.service?.entrypoint ?? []), ...(this.service?.command ?? [])].join(' ');
+  }
+
+  /** Whether the tag of the image, or of the image that it is built from, is that of Prometheus 1 or 2. */
+  get isBeforeVersion3(): boolean {
+    const { image = '', build } = this.service ?? {};
+    const dockerfile = build?.context && join(build.context, build.dockerfile ?? 'Dockerfile');
+    const text = dockerfile && existsSync(dockerfile) ? readText(dockerfile) : image;
+    return /prometheus[\w-]*:v?[12](?!\d)/.test(text);
+  }
+
+  hasFeature(name: string): boolean {
+    return [...this.#words.matchAll(/--enable-feature[= ](\S+)/g)].some(([, list]) => list!.split(',').includes(name));
+  }
+
+  /** Maps a path in the container to this machine. Returns undefined if no mount covers it. */
+  hostPath(path: string): string | undefined {
+    const whole = this.#absolute(path);
+    const { source, target = '' } = this.#mountOf(whole) ?? {};
+    return source && join(source, posix.relative(target, whole));
+  }
+
+  /** Returns the text of a file, or undefined if it is in no mount or cannot be read. */
+  read(path: string): string | undefined {
+    const file = this.hostPath(path);
+    if (file === undefined) return this.#mountOf(this.#absolute(path))?.text;
+    try {
+      return statSync(file).isFile() ? readText(file) : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** Returns the paths in the container that match. Each file may have a mount of its own. */
+  glob(pattern: string): string[] {
+    const whole = this.#absolute(pattern);
+    const found = this.#mounted.flatMap(({ target, source }) => {
+      if (globPattern(whole).test(target)) return [target];
+      const below = posix.relative(target, whole);
+      if (source === undefined || below.startsWith('..')) return [];
+      return globSync(below, { cwd: source, dot: true, expandDirectories: false }).map((each) =>
+        posix.join(target, each),
+      );
+    });
+    return [...new Set(found)].sort();
+  }
+
+  #absolute(path: string): string {
+    return posix.resolve(this.configuration, '..', path);
+  }
+
+  #mountOf(path: string): Mounted | undefined {
+    return this.#mounted.find(({ target }) => !posix.relative(target, path).startsWith('..'));
+  }
+}
+
+function globPattern(glob: string): RegExp {
+  const escaped = glob.replaceAll(/[\\$.+(){}|]/g, '\\$&');
+  return new RegExp(`^${escaped.replaceAll('*', '[^/]*').replaceAll('?', '[^/]')}$`);
+}
+
+/** Returns the service's secrets or configs, which Compose gives it as files. */
+function grants(project: ComposeProject, service: Service, kind: 'secrets' | 'configs'): Mounted[] {
+  const defined: unknown = Reflect.get(project, kind);
+  return mappings(Reflect.get(service, kind)).flatMap(({ source, target = source }) => {
+    const found = isFields(defined) ? defined[String(source)] : undefined;
+    if (!isFields(found)) return [];
+    const { file, content, environment = '' } = found as Readonly<Record<string, string | undefined>>;
+    const path = posix.resolve(kind === 'secrets' ? '/run/secrets' : '/', String(target));
+    return [{ target: path, source: file, text: content?.replaceAll('$$', '$') ?? process.env[environment] }];
+  });
+}

@@ -1,0 +1,19 @@
+/** The targets of a team's `prometheus.yml` in a run's record. */
+
+/** A target that has no series in the run. */
+export interface UnscrapedTarget {
+  readonly job: string;
+  /** The target as the file gives it, such as `node-exporter:9100`. */
+  readonly address: string;
+  readonly reason: string;
+}
+
+/** Returns the matchers for the series of a node: `node="0"`, or the labels of its target in the team's file. */
+export function nodeMatchers(node: {
+  readonly index: number;
+  readonly target?: Readonly<Record<string, string>>;
+}): string {
+  const labels = Object.entries(node.target ?? { node: String(node.index) });
+  const nameOf = (label: string) => (/^[a-z_]\w*$/i.test(label) ? label : JSON.stringify(label));
+  return labels.map(([label, value]) => `${nameOf(label)}=${JSON.stringify(value)}`).join(', ');
+}

@@ -1,0 +1,115 @@
+/**
+ * Turns a job of the team's `prometheus.yml` into a job of the run's Prometheus. The job keeps its settings and its
+ * relabelling. It gets its targets from a file, a shorter interval, and the run's proxy.
+ */
+import {
+  type Fields,
+  type FileRule,
+  isFields,
+  labelMatchers,
+  mappings,
+  type PrometheusContainer,
+  readExpression,
+  scrapeSettings,
+  selectorsOf,
+  type TeamTarget,
+  timesAtHome,
+  withFiles,
+} from '../../inputs/index.ts';
+import type { ScrapeTimes } from '../../model/index.ts';
+import { relabelTaken } from './taken_names.ts';
+
+export interface JobContext {
+  readonly container: PrometheusContainer;
+  readonly proxyUrl: string;
+  readonly times: ScrapeTimes;
+  /** The system's own rules. */
+  readonly rules: readonly FileRule[];
+  /** Stores a secret for as long as the run lasts, and returns its path. */
+  readonly keep: (text: string) => string;
+}
+
+/** The time for a probe. The blackbox exporter gives up half a second before the scrape does. */
+export const PROBE_MS = 3000;
+
+/** Returns how the job asks its targets, without which targets they are and what becomes of their series. */
+export function requestSettings(job: Fields, { container, proxyUrl, times, keep }: JobContext): Fields {
+  const { scrape_classic_histograms: classic, ...settings } = withFiles(scrapeSettings(job), (path) =>
+    keep(container.read(path)!),
+  );
+  return {
+    // Prometheus 2 reads a page whatever its Content-Type is.
+    fallback_scrape_protocol: 'PrometheusText0.0.4',
+    scrape_native_histograms: container.hasFeature('native-histograms'),
+    always_scrape_classic_histograms: classic,
+    ...settings,
+    ...(isFields(settings.oauth2) && { oauth2: { ...settings.oauth2, proxy_url: proxyUrl } }),
+    proxy_url: proxyUrl,
+    scrape_interval: `${times.intervalMs}ms`,
+    scrape_timeout: `${times.timeoutMs}ms`,
+  };
+}
+
+/** @param targets all targets of one job that the run scrapes */
+export function jobOfRun(targets: readonly TeamTarget[], context: JobContext): Fields {
+  const { job } = targets[0]!;
+  const { container, rules } = context;
+  const recorded = rules.flatMap(({ record }) => record || []);
+  return {
+    ...requestSettings(job, context),
+    relabel_configs: [
+      ...mappings(job.relabel_configs),
+      keepOnly(targets),
+      ...(container.isBeforeVersion3 ? DEFAULT_PORTS : []),
+      ...relabelTimes(targets, context.times),
+    ],
+    metric_relabel_configs: [
+      ...(container.isBeforeVersion3 ? wholeBounds(rules) : []),
+      ...mappings(job.metric_relabel_configs),
+      ...relabelTaken(recorded),
+    ],
+  };
+}
+
+/** The proxy refuses other addresses, but it does not see what an exporter is asked to probe if the request has TLS. */
+function keepOnly(targets: readonly TeamTarget[]): Fields {
+  const pairs = targets.map(({ relabelled }) => `${relabelled.__address__};${relabelled.__param_target ?? ''}`);
+  const regex = [...new Set(pairs)].map((pair) => pair.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|');
+  return { action: 'keep', source_labels: ['__address__', '__param_target'], regex };
+}
+
+/** A target may have its own interval as a label, which would override that of the job. */
+function relabelTimes(targets: readonly TeamTarget[], times: ScrapeTimes): Fields[] {
+  const probes = targets.filter(({ isProbe }) => isProbe).map(({ relabelled }) => timesAtHome(relabelled).timeoutMs);
+  const timeoutMs = Math.max(times.timeoutMs, ...probes.map((ms) => Math.min(ms, PROBE_MS)));
+  return [
+    { target_label: '__scrape_interval__', replacement: `${Math.max(times.intervalMs, timeoutMs)}ms` },
+    { target_label: '__scrape_timeout__', replacement: `${timeoutMs}ms` },
+  ];
+}
+
+/** Prometheus 2 adds the scheme's port to an address without one, and so to `instance`. */
+const DEFAULT_PORTS = Object.entries({ http: 80, https: 443 }).map(([scheme, port]) => ({
+  source_labels: ['__scheme__', '__address__'],
+  regex: `${scheme};([^:]+)`,
+  target_label: '__address__',
+  replacement: `$1:${port}`,
+}));
+
+/**
+ * Prometheus 2 stores `le="1"` as a target writes it, and Prometheus 3 stores `le="1.0"`. Some libraries write the one
+ * and some the other, so this restores whole numbers for the metrics in which the rules look for them.
+ */
+function wholeBounds(rules: readonly FileRule[]): Fields[] {
+  const selectors = rules
+    .map(({ expr }) => readExpression(expr))
+    .flatMap((expression) => (expression.unreadAt === undefined ? selectorsOf(expression) : []));
+  return ['le', 'quantile'].flatMap((label) => {
+    const isWhole = (value: string) => /(?<![\d.])\d+(?![\d.\\(])/.test(value);
+    const names = selectors
+      .filter(({ text }) => labelMatchers(text).some((matcher) => matcher.label === label && isWhole(matcher.value)))
+      .map(({ name }) => (name === null || rules.some(({ record }) => record === name) ? '.+' : name));
+    const regex = `(?:${names.join('|')});(-?\\d+)\\.0`;
+    return names.length === 0 ? [] : [{ source_labels: ['__name__', label], regex, target_label: label }];
+  });
+}

@@ -1,0 +1,250 @@
+/**
+ * Scrapes a Compose project as the team's `prometheus.yml` says. The series get no label of Gameday. The jobs hold
+ * secrets, so they are written to a folder that is removed with the containers.
+ */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Document, stringify } from 'yaml';
+import type { SystemMetrics } from '../../../api/system.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import { replaceFile } from '../../files/index.ts';
+import {
+  type Fields,
+  type FileRule,
+  Hosts,
+  instanceName,
+  isFields,
+  type Layout,
+  planScrapes,
+  type Replica,
+  type ReplicaPort,
+  type Scrape,
+  type ScrapePlan,
+  type TeamTarget,
+  timesAtHome,
+} from '../../inputs/index.ts';
+import { type NodeRecord, parsePrometheusDuration, type RunRecord, scrapeTimes } from '../../model/index.ts';
+import type { TargetGroup } from './files.ts';
+import { proxiedAddress, type ScrapeProxy, startScrapeProxy } from './scrape_proxy.ts';
+import { relabelTaken } from './taken_names.ts';
+import { type JobContext, jobOfRun, requestSettings } from './team_jobs.ts';
+
+/** The containers of a run whose manifest names a `prometheus.yml`. */
+export interface ScrapedContainers {
+  readonly layout: Layout;
+  /** A folder that only the user can read, and that does not outlive the containers. */
+  readonly folder: string;
+  /** Returns the port on loopback that leads to a container's port. */
+  publishedPort(place: ReplicaPort): number | undefined;
+  ipOf(container: Replica): string | undefined;
+  isStopped(container: Replica): boolean;
+}
+
+/** A target that Prometheus is given. */
+export interface Listed {
+  readonly group: TargetGroup;
+  /** The labels of its series. */
+  readonly labels: TargetGroup['labels'];
+  /** The file that lists it. */
+  readonly file: string;
+  /** Absent for a target that Gameday has added. */
+  readonly target?: TeamTarget | undefined;
+  /** The node, if no other target stands for it. */
+  readonly node?: number | undefined;
+}
+
+const DISCOVERY_POLL_MS = 500;
+/** A stopped container stays a target for at least this long, so that rules without `for` see it down. */
+const SEEN_DOWN_MS = 2500;
+
+export class TeamScrapes {
+  readonly #plan: ScrapePlan;
+  readonly #containers: ScrapedContainers;
+  readonly #hosts: Hosts;
+  readonly #metrics: SystemMetrics | undefined;
+  readonly #rules: readonly FileRule[];
+  readonly #listed: Listed[] = [];
+  readonly #withdrawn = new Set<Listed>();
+  readonly #stoppedAt = new Map<Listed, number>();
+  readonly #written = new Map<string, string>();
+  #files = 0;
+  #proxy: ScrapeProxy | undefined;
+  #timer: NodeJS.Timeout | undefined;
+
+  /** @param rules the system's own rules */
+  constructor(containers: ScrapedContainers, rules: readonly FileRule[]) {
+    const { project, started, scrapeSources, nodes } = containers.layout;
+    this.#containers = containers;
+    this.#hosts = new Hosts(project, started, containers.ipOf);
+    this.#metrics = scrapeSources.metrics;
+    this.#rules = rules;
+    this.#plan = planScrapes(scrapeSources, this.#hosts, nodes);
+  }
+
+  get listed(): readonly Listed[] {
+    return this.#listed.filter((each) => !this.#withdrawn.has(each));
+  }
+
+  /** Returns what the judge has to know of the scrapes. */
+  facts(nodes: readonly NodeRecord[]): Pick<RunRecord, 'nodes' | 'jobs' | 'teamIntervals' | 'unscraped'> {
+    const { evaluationMs, scrapeMs } = this.#containers.layout.scrapeSources.file!;
+    const { scrapes, leftOut } = this.#plan;
+    const byJob = scrapes.flatMap(({ labels, target }) =>
+      target ? [[labels.job, timesAtHome(target.relabelled).intervalMs]] : [],
+    );
+    return {
+      nodes: nodes.map((node) => {
+        const target = scrapes.find((scrape) => scrape.node === node.index)?.labels;
+        return { ...node, target, scraped: target === undefined ? false : undefined };
+      }),
+      jobs: scrapes.length === 0 ? undefined : [...new Set(scrapes.flatMap(({ labels }) => labels.job ?? []))],
+      teamIntervals: { evaluationMs, scrapeMs, byJob: Object.fromEntries(byJob) },
+      unscraped: leftOut.length === 0 ? undefined : leftOut,
+    };
+  }
+
+  /** Starts the proxy and writes the jobs. The returned function adds them to the run's configuration. */
+  async start(): Promise<(configuration: Document) => void> {
+    this.#proxy = await startScrapeProxy(this.#routes());
+    const context: JobContext = {
+      container: this.#containers.layout.scrapeSources.file!.container,
+      proxyUrl: this.#proxy.url,
+      times: scrapeTimes(this.#metrics),
+      rules: this.#rules,
+      keep: (text) => this.#keep('secret', text),
+    };
+    const { scrapes } = this.#plan;
+    const targets = [...new Set(scrapes.flatMap(({ target }) => target ?? []))];
+    const jobs = [
+      ...[...groupBy(targets, ({ job }) => job).values()].map((some) => this.#teamJob(some, context)),
+      ...scrapes.filter(hasNoTargetAlone).map((scrape) => this.#nodeJob(scrape, context)),
+    ];
+    this.#discover();
+    this.#timer = setInterval(() => this.#discover(), DISCOVERY_POLL_MS);
+    const file = this.#keep(
+      'jobs.yml',
+      stringify({ scrape_configs: jobs }, { aliasDuplicateObjects: false, version: '1.1' }),
+    );
+    return (configuration) => {
+      configuration.set('scrape_config_files', [file]);
+      // The team may have a job with the name of the run's own.
+      configuration.setIn(['scrape_configs', 0, 'job_name'], 'gameday-orchestrator');
+    };
+  }
+
+  /** Takes a target that Gameday has added off the list. */
+  withdraw(listed: Listed): void {
+    this.#withdrawn.add(listed);
+    this.#discover();
+  }
+
+  /** Stops following the containers. Call this before their folder is removed. */
+  freeze(): void {
+    clearInterval(this.#timer);
+  }
+
+  async stop(): Promise<void> {
+    this.freeze();
+    await this.#proxy?.stop();
+  }
+
+  #routes(): Map<string, number[]> {
+    const { scrapes } = this.#plan;
+    const ports = (places: readonly ReplicaPort[]) =>
+      places.flatMap((each) => this.#containers.publishedPort(each) ?? []);
+    const routes = scrapes.flatMap(({ target }) => [target ?? [], target?.login ?? []].flat());
+    return new Map([
+      ...scrapes
+        .filter(hasNoTargetAlone)
+        .map((scrape) => [this.#addressOf(scrape), ports([scrape])] as [string, number[]]),
+      ...routes.map(({ url, places }) => [proxiedAddress(url), ports(places)] as [string, number[]]),
+    ]);
+  }
+
+  #addressOf(place: ReplicaPort): string {
+    return instanceName(this.#hosts, place).toLowerCase();
+  }
+
+  #teamJob(targets: readonly TeamTarget[], context: JobContext): Fields {
+    const file = this.#keep('targets.json', '[]');
+    for (const target of targets) {
+      const { __address__: address, ...labels } = target.discovered.labels;
+      const own = this.#plan.scrapes.find((scrape) => scrape.target === target && !hasNoTargetAlone(scrape));
+      this.#listed.push({
+        group: { targets: [address!], labels },
+        labels: target.labels,
+        file,
+        target,
+        node: own?.node,
+      });
+    }
+    return { ...jobOfRun(targets, context), file_sd_configs: [{ files: [file], refresh_interval: '1s' }] };
+  }
+
+  /**
+   * A node that the file lacks is scraped as the manifest says. Where replicas share one target, Gameday watches each
+   * of them under its own job and keeps only `up`, which the team's rules do not see.
+   */
+  #nodeJob(scrape: Scrape, context: JobContext): Fields {
+    const { target, node } = scrape;
+    const file = this.#keep('targets.json', '[]');
+    const address = this.#addressOf(scrape);
+    const { pathname, searchParams } = new URL(scrape.path, 'http://localhost');
+    const query = Object.fromEntries([...searchParams].map(([name, value]) => [`__param_${name}`, value]));
+    const request = Object.entries(target?.relabelled ?? { ...query, __metrics_path__: decodeURIComponent(pathname) });
+    const labels = target === undefined ? scrape.labels : { job: 'gameday', instance: address, node: String(node) };
+    const hidden = Object.fromEntries(request.filter(([name]) => /^__(param_|scheme__|metrics_path__)/.test(name)));
+    this.#listed.push({ group: { targets: [address], labels: { ...hidden, ...labels } }, labels, file, node });
+    const settings = requestSettings(target?.job ?? { honor_timestamps: false }, context);
+    const tls = isFields(settings.tls_config) ? settings.tls_config : {};
+    const recorded = this.#rules.flatMap(({ record }) => record || []);
+    return {
+      ...settings,
+      job_name: `gameday-node-${node}`,
+      tls_config: target && { server_name: target.url.hostname, ...tls },
+      file_sd_configs: [{ files: [file], refresh_interval: '1s' }],
+      relabel_configs: [],
+      metric_relabel_configs: target === undefined ? relabelTaken(recorded) : [{ action: 'drop' }],
+    };
+  }
+
+  /** Writes the lists of targets. DNS and Docker do not list a container that has stopped. */
+  #discover(): void {
+    for (const [file, all] of groupBy(this.#listed, (each) => each.file)) {
+      const present = all.filter((each) => !this.#withdrawn.has(each) && !this.#hasVanished(each));
+      const text = JSON.stringify(present.map(({ group }) => group));
+      if (this.#written.get(file) !== text) replaceFile(file, text);
+      this.#written.set(file, text);
+    }
+  }
+
+  /**
+   * At home a stopped container is a target until discovery asks again. A run shortens that time as it does the scrape
+   * interval, but leaves enough for each rule on `up` that could fire within it.
+   */
+  #hasVanished(listed: Listed): boolean {
+    const container = listed.target?.discovered.whileRunning;
+    if (container === undefined || !this.#containers.isStopped(container)) {
+      this.#stoppedAt.delete(listed);
+      return false;
+    }
+    if (!this.#stoppedAt.has(listed)) this.#stoppedAt.set(listed, performance.now());
+    const waits = this.#rules
+      .filter(({ expr }) => /\bup\b/.test(expr))
+      .map((rule) => parsePrometheusDuration(rule.for ?? '') ?? 0);
+    const neededMs = SEEN_DOWN_MS + Math.max(0, ...waits.filter((ms) => ms < container.refreshMs));
+    return performance.now() - this.#stoppedAt.get(listed)! > neededMs;
+  }
+
+  #keep(name: string, text: string): string {
+    this.#files += 1;
+    const file = join(this.#containers.folder, `scrape-${this.#files}-${name}`);
+    writeFileSync(file, text, { mode: 0o600 });
+    return file;
+  }
+}
+
+/** Returns whether the scrape is that of a node which the file lacks, or reaches only by a name that replicas share. */
+function hasNoTargetAlone({ node, target }: Scrape): boolean {
+  return node !== undefined && target?.places.length !== 1;
+}

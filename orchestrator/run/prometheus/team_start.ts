@@ -1,0 +1,101 @@
+/** Waits for the first scrapes of a team's targets, and notes those that do not answer. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { groupBy } from '../../../basics/group_by.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { type Change, GamedayError, nodeMatchers, type RunRecord, type ScrapeTimes } from '../../model/index.ts';
+import type { PromApi, ScrapeTarget } from '../../programs/index.ts';
+import { DEFINITE_SCRAPES, explainFailure, hasInvalidResponse, SCRAPED_TIMEOUT_MS } from './scrape.ts';
+import type { Listed, TeamScrapes } from './team_scrapes.ts';
+
+const POLL_MS = 100;
+
+export interface FirstScrapes {
+  readonly api: Pick<PromApi, 'targets'>;
+  readonly team: Pick<TeamScrapes, 'listed' | 'withdraw'>;
+  readonly times: ScrapeTimes;
+  readonly hasOwnRules: boolean;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * A dead target of the file stays, as it does at home. A node that the file lacks need not serve metrics.
+ * @returns the targets that do not answer, each with the reason
+ * @throws TELEMETRY_MISSING if the system has rules, and no target answers
+ */
+export async function untilTeamScraped(options: FirstScrapes): Promise<Map<Listed, string>> {
+  const { api, team, times, hasOwnRules, signal } = options;
+  const definiteMs = DEFINITE_SCRAPES * times.intervalMs;
+  const startedAt = performance.now();
+  const { listed } = team;
+  let down: (readonly [Listed, ScrapeTarget | undefined])[];
+  for (;;) {
+    const active = await api.targets();
+    down = listed.map((each) => [each, activeAs(each, active)] as const).filter(([, found]) => found?.health !== 'up');
+    const isOrchestratorUp = active.some(
+      ({ labels, health }) => labels.job === 'gameday' && !labels.node && health === 'up',
+    );
+    const isDefinite = down.every(([, found]) => found !== undefined && hasInvalidResponse(found));
+    const waitMs = definiteMs + (isDefinite && isOrchestratorUp ? 0 : SCRAPED_TIMEOUT_MS);
+    if ((down.length === 0 && isOrchestratorUp) || performance.now() - startedAt > waitMs) break;
+    await delay(POLL_MS, undefined, { signal });
+  }
+  const dead = new Map(down.map(([each, found]) => [each, reasonOf(found, times)]));
+  if (hasOwnRules && dead.size > 0 && dead.size === listed.length) {
+    const lines = [...dead].map(([{ labels }, reason]) => `the job ${labels.job} (${labels.instance}): ${reason}`);
+    throw new GamedayError(
+      'TELEMETRY_MISSING',
+      ['Prometheus gets metrics from none of the targets', ...lines].join('\n'),
+    );
+  }
+  const added = [...dead.keys()].filter(({ target }) => target === undefined);
+  for (const each of added) team.withdraw(each);
+  while (added.length > 0 && (await api.targets().then((active) => added.some((each) => activeAs(each, active)))))
+    await delay(POLL_MS, undefined, { signal });
+  return dead;
+}
+
+function activeAs({ labels }: Listed, active: readonly ScrapeTarget[]): ScrapeTarget | undefined {
+  return active.find((each) => Object.entries(labels).every(([name, value]) => each.labels[name] === value));
+}
+
+/** The address in an error of Prometheus has the job's parameters, which may hold a token. */
+function reasonOf(found: ScrapeTarget | undefined, { timeoutMs }: ScrapeTimes): string {
+  if (found === undefined) return 'Prometheus does not list it: see logs/prometheus.log';
+  return explainFailure(found, timeoutMs).replaceAll(/"https?:\/\/[^"]*"/g, (url) => url.replace(/\?.*/, '"'));
+}
+
+/** Returns the record's nodes and unscraped targets, with those that never answered. */
+export function withDead(record: RunRecord, dead: ReadonlyMap<Listed, string>): Pick<RunRecord, 'nodes' | 'unscraped'> {
+  const found = [...dead]
+    .filter(([{ labels }]) => labels.job !== 'gameday')
+    .map(([{ labels }, reason]) => ({
+      job: labels.job ?? '',
+      address: labels.instance!,
+      reason: `it does not answer: ${reason}`,
+    }));
+  const unscraped = [...(record.unscraped ?? []), ...found];
+  const isDead = (index: number) => [...dead.keys()].some(({ node }) => node === index);
+  return {
+    nodes: record.nodes.map((node) => (isDead(node.index) ? { ...node, scraped: false } : node)),
+    unscraped: unscraped.length === 0 ? undefined : unscraped,
+  };
+}
+
+/** Says which targets of the file the run lacks, which replicas the file does not tell apart, and which nodes it lacks. */
+export function targetChanges({ unscraped = [], nodes, teamIntervals }: RunRecord): Change[] {
+  const leftOut = [...groupBy(unscraped, ({ job, reason }) => `${job} ${reason}`).values()].map((same) => {
+    const { job, reason } = same[0]!;
+    return `the job ${job} has no series of ${listText(same.map(({ address }) => address))}: ${reason}`;
+  });
+  const shared = [...groupBy(nodes, nodeMatchers).values()]
+    .filter((same) => same.length > 1)
+    .map(
+      ([node]) =>
+        `${node!.target!.instance} is one of its replicas at a time, as at home: \`dns_sd_configs\` finds all`,
+    );
+  const added = nodes
+    .flatMap(({ target, scraped }) => (scraped === false || target === undefined ? [] : [target]))
+    .filter(({ job = '' }) => teamIntervals?.byJob[job] === undefined)
+    .map(({ job, instance }) => `prometheus.yml lacks ${instance}, which was scraped as the job ${job}`);
+  return [...leftOut, ...shared, ...added].map((text) => ({ text }));
+}

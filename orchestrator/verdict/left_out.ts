@@ -1,0 +1,237 @@
+/**
+ * What Gameday left out cannot pass. This finds the system's own alerts that had no series because the run lacks a job,
+ * a label or a service, and makes them undecided. A counter of errors that does not exist yet is no such case.
+ */
+import {
+  type AlertingRule,
+  dependencies,
+  labelMatchers,
+  lackingProgram,
+  lackingTarget,
+  meets,
+  needs,
+  notJudgedLine,
+  type RecordingRule,
+  type RuleSet,
+  type Selector,
+  selectorsOf,
+  targetMatchers,
+} from '../inputs/index.ts';
+import { type CriterionResult, isOwnRule, type RunRecord } from '../model/index.ts';
+import type { PromApi } from '../programs/index.ts';
+import { isAboutErrors, mismatches, OUTCOME } from './error_series.ts';
+import { tolerated } from './rule_reader.ts';
+
+type Api = Pick<PromApi, 'series' | 'query' | 'metricNames'>;
+type Labels = Readonly<Record<string, string>>;
+
+/** Matches the metrics that do not come from the system. */
+const OF_THE_RUN = /^(k6|gameday)[_:]|^ALERTS/;
+/** Matches the labels that say where a system is deployed. */
+const DEPLOYMENT = /^(env|environment|stage|cluster|namespace|region|zone|datacenter|dc)$/;
+
+interface Lack {
+  /** Short enough for `not_judged`: `the run has no target with job="node"`. */
+  readonly what: string;
+  readonly detail?: string | undefined;
+  /** What would give the alert its series. */
+  readonly remedy: string;
+  /** Set if the system itself may have stopped exporting the metric, which is for `absent` to report. */
+  readonly mayBeFault?: true;
+}
+
+interface RuleLack extends Lack {
+  readonly selector: Selector;
+  readonly isRequired: boolean;
+  /** Whether no other selector of the rule has a series either. */
+  readonly leavesNothing: boolean;
+}
+
+export async function withLacks(
+  api: Api,
+  record: RunRecord,
+  rules: RuleSet,
+  results: readonly CriterionResult[],
+): Promise<readonly CriterionResult[]> {
+  // A run leaves nothing out of the project's own systems, nor of an existing system.
+  if (record.manifestFile === undefined || record.observed !== undefined) return results;
+  const ownRules = ({ alert }: CriterionResult) => (rules.alerts.get(alert) ?? []).filter(isOwnRule);
+  if (!results.some((result) => ownRules(result).length > 0)) return results;
+  const readsMetrics = (rule: AlertingRule) =>
+    systemSelectors(rule, rules).some(({ name }) => name !== 'up' && !rules.recordings.has(name!));
+  const judged = results.filter(({ result }) => result !== 'inconclusive').flatMap(ownRules);
+  const finder = await LackFinder.open(api, record, judged.length > 0 && !judged.some(readsMetrics));
+  const changed: CriterionResult[] = [];
+  for (const result of results) {
+    const found = await tolerated(() => Promise.all(ownRules(result).map((rule) => finder.ofRule(rule, rules))));
+    const applies = !record.scenario.inapplicable?.some(({ alert }) => alert === result.alert);
+    changed.push('value' in found && applies ? undecided(result, found.value) : result);
+  }
+  return changed;
+}
+
+/** @param ofRules the lacks of each rule of the alert */
+function undecided(result: CriterionResult, ofRules: readonly (readonly RuleLack[])[]): CriterionResult {
+  const { alert, byDefault, firing } = result;
+  const lacks = ofRules.flat();
+  // A firing stands unless it is the work of a lack alone, as with `absent(up{job="node"})`.
+  const isBlind = ofRules.every((some) => some.some(({ leavesNothing }) => leavesNothing));
+  const causeOf = (labels: Labels) =>
+    lacks.find(({ selector, mayBeFault }) => {
+      const matchers = labelMatchers(selector.text).filter(({ operator }) => operator === '=');
+      return !mayBeFault && (isBlind || (matchers.length > 0 && matchers.every((each) => meets(labels, each))));
+    });
+  const causes = firing.map(({ labels }) => causeOf(labels));
+  const lack =
+    firing.length > 0 ? causes[0] : lacks.find(({ isRequired, leavesNothing }) => isRequired || leavesNothing);
+  if (lack === undefined || causes.includes(undefined)) return result;
+  const line = notJudgedLine({ alert, reason: lack.what });
+  const accept = byDefault ? `add \`${line}\` to the scenario's criteria` : `write its criterion as \`${line}\``;
+  const reason = `it had no series, since ${lack.what}${lack.detail ? ` (${lack.detail})` : ''}: ${lack.remedy}; to pass without it, ${accept}`;
+  return { ...result, result: 'inconclusive', couldFire: undefined, subjects: undefined, reason };
+}
+
+/** Returns the selectors of the system's series in the rule and in its recording rules. */
+function systemSelectors(rule: AlertingRule, rules: RuleSet): Selector[] {
+  return [rule, ...dependencies(rule, rules)]
+    .flatMap(({ expression }) => selectorsOf(expression))
+    .filter(({ name }) => name !== null && !OF_THE_RUN.test(name));
+}
+
+interface Scraped {
+  readonly names: readonly string[];
+  /** The labels of the targets that answered at some time, and of those that never did. */
+  readonly live: readonly Labels[];
+  readonly dead: readonly Labels[];
+  /** Whether alerts on `up` are the only ones of the system that were judged. They show nothing of its metrics. */
+  readonly isOnlyUpJudged: boolean;
+}
+
+class LackFinder {
+  readonly #api: Api;
+  readonly #record: RunRecord;
+  readonly #scraped: Scraped;
+  readonly #series = new Map<string, Promise<Labels[]>>();
+
+  private constructor(api: Api, record: RunRecord, scraped: Scraped) {
+    this.#api = api;
+    this.#record = record;
+    this.#scraped = scraped;
+  }
+
+  static async open(api: Api, record: RunRecord, isOnlyUpJudged: boolean): Promise<LackFinder> {
+    const end = endOf(record);
+    const targets = await api.query(`max_over_time(up{job!="gameday"}[${Math.ceil(end - record.startedAt)}ms])`, end);
+    const having = (up: number) => targets.filter(({ value }) => value === up).map(({ labels }) => labels);
+    return new LackFinder(api, record, {
+      names: await api.metricNames(),
+      live: having(1),
+      dead: having(0),
+      isOnlyUpJudged,
+    });
+  }
+
+  async ofRule(rule: AlertingRule, rules: RuleSet): Promise<RuleLack[]> {
+    const all = systemSelectors(rule, rules);
+    const empty: Selector[] = [];
+    for (const selector of all) if (!(await this.#hasSeries(selector))) empty.push(selector);
+    const own = selectorsOf(rule.expression).filter(({ name }) => !OF_THE_RUN.test(name ?? ''));
+    const leavesNothing = own.every(({ text }) => empty.some((each) => each.text === text));
+    const lacks: RuleLack[] = [];
+    for (const selector of empty) {
+      const lack = await this.#ofSelector(selector, rules.recordings.get(selector.name!));
+      const isRequired = needs(rule, rules).selectors.some(({ text }) => text === selector.text);
+      if (lack !== undefined) lacks.push({ ...lack, selector, isRequired, leavesNothing });
+    }
+    return lacks;
+  }
+
+  /** @param recordings the rules that record the selector's metric, if it is not scraped */
+  async #ofSelector(selector: Selector, recordings?: readonly RecordingRule[]): Promise<Lack | undefined> {
+    const matchers = targetMatchers(selector);
+    // With `honor_labels`, and by recording rules, series have jobs that no target has.
+    const ofAnyMetric = `{__name__=~".+", __name__!~"up|scrape_.+", ${matchers.map(({ text }) => text)}}`;
+    const what = lackingTarget(selector, this.#scraped.live);
+    const hasOtherSource = async () =>
+      recordings?.some(({ labels }) => 'job' in labels) ||
+      (matchers.length > 0 && selector.name !== 'up' && (await this.#find(ofAnyMetric)).length > 0);
+    if (what !== undefined && !(await hasOtherSource())) return { what, ...this.#whyNoTarget(selector) };
+    const ofMetric = await this.#find(`{__name__=${JSON.stringify(selector.name)}}`);
+    const chosen = ofMetric.filter((labels) => matchers.every((matcher) => meets(labels, matcher)));
+    if (chosen.length > 0) return lackingLabel(selector, chosen);
+    return recordings === undefined ? this.#lackingMetric(selector) : undefined;
+  }
+
+  #whyNoTarget(selector: Selector): Pick<Lack, 'detail' | 'remedy'> {
+    const matchers = targetMatchers(selector);
+    const fits = (labels: Labels, only = matchers) => only.every((matcher) => meets(labels, matcher));
+    const ofJob = matchers.filter(({ label }) => label === 'job');
+    const dead = this.#scraped.dead.find((labels) => fits(labels));
+    const isFound = this.#scraped.live.some((labels) => fits(labels, ofJob));
+    const known = isFound ? undefined : this.#record.unscraped?.find(({ job }) => fits({ job }, ofJob));
+    if (known !== undefined) return { detail: `${known.address}: ${known.reason}`, remedy: 'give the run that target' };
+    if (dead !== undefined) return { detail: `${dead.instance} never answered`, remedy: 'make that target answer' };
+    const jobs = [...new Set(this.#scraped.live.map(({ job }) => JSON.stringify(job)))];
+    const detail = isFound || jobs.length === 0 ? undefined : `its jobs are ${jobs.join(', ')}`;
+    if (this.#record.teamIntervals !== undefined) return { detail, remedy: 'scrape such a target in prometheus.yml' };
+    const ofCompose = 'name your prometheus.yml in `compose.prometheus` or the job in `compose.jobs`';
+    const otherwise = isFound ? 'take the label out of the rule' : "use the manifest's `name` as the job";
+    return { detail, remedy: this.#record.backend === 'compose' ? ofCompose : otherwise };
+  }
+
+  /** Explains a metric that the chosen targets do not export at all. It may be one that appears with its first event. */
+  async #lackingMetric(selector: Selector): Promise<Lack | undefined> {
+    const name = selector.name!;
+    const { names, dead, isOnlyUpJudged } = this.#scraped;
+    const [start] = name.split('_');
+    const isFamilyKnown = names.some((each) => each.startsWith(`${start}_`));
+    const namesTarget = targetMatchers(selector).some(({ operator }) => operator === '=');
+    const program = namesTarget ? undefined : lackingProgram(selector);
+    if (program !== undefined && !(isFamilyKnown && isAboutErrors(selector)))
+      return { what: program, remedy: 'judge the alert where that runs, with `--prometheus`' };
+    for (const { label, text } of labelMatchers(selector.text).filter((matcher) => !meets({}, matcher)))
+      if (DEPLOYMENT.test(label) && (await this.#find(`{${text}}`)).length === 0)
+        return { what: `the run has no series with ${text}`, remedy: `give the targets the label \`${label}\`` };
+    if (isAboutErrors(selector)) return undefined;
+    const isServiceLacking = !namesTarget && (!isFamilyKnown || dead.length > 0);
+    if (!isServiceLacking && !isOnlyUpJudged) return undefined;
+    return {
+      what: `no target of the run exports ${name}`,
+      detail: dead[0] && `${dead[0].instance} never answered`,
+      remedy: 'scrape the service that has it, or let the load cause it',
+      mayBeFault: true,
+    };
+  }
+
+  async #hasSeries({ name, text }: Selector): Promise<boolean> {
+    return this.#scraped.names.includes(name!) && (await this.#find(text)).length > 0;
+  }
+
+  #find(selector: string): Promise<Labels[]> {
+    if (!this.#series.has(selector))
+      this.#series.set(selector, this.#api.series([selector], this.#record.startedAt, endOf(this.#record)));
+    return this.#series.get(selector)!;
+  }
+}
+
+/** Finds a matcher that no series of the metric meets. One that selects errors may yet be met, if the label is there. */
+function lackingLabel(selector: Selector, series: readonly Labels[]): Lack | undefined {
+  const unmet = labelMatchers(selector.text).find((matcher) => {
+    const { label } = matcher;
+    if (series.some((labels) => meets(labels, matcher))) return false;
+    if (!series.some((labels) => label in labels)) return !/error|exception/i.test(label);
+    if (DEPLOYMENT.test(label)) return true;
+    return !OUTCOME.test(label) && !isAboutErrors({ name: selector.name, text: `{${matcher.text}}` });
+  });
+  if (unmet === undefined) return undefined;
+  return {
+    what: `the run has no ${selector.name} with ${unmet.text}`,
+    detail: mismatches(`{${unmet.text}}`, series)[0],
+    remedy: 'correct the rule, or let the run have such a series',
+    ...(!DEPLOYMENT.test(unmet.label) && { mayBeFault: true }),
+  };
+}
+
+function endOf({ phases, startedAt }: RunRecord): number {
+  return Math.max(startedAt + 1, ...phases.map(({ from, to = from }) => to));
+}
