@@ -76,11 +76,12 @@ export async function openFront(
   layout: Layout,
   script: Script,
   publications: readonly Publication[],
-  copy: Pick<RunningCopy, 'containerOf'>,
+  copy: Pick<RunningCopy, 'states' | 'containerOf'>,
   { journal }: RunContext,
 ): Promise<Front> {
   const { front, routes } = planFront(layout, script, publications);
   journal.update({ routes });
+  await copy.states();
   const places = [layout.entry, ...layout.nodes, ...callsOf(layout, script).map(({ place }) => place)];
   const called = places.map(({ service }) => service).filter((service) => layout.started.includes(service));
   return {

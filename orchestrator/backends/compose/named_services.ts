@@ -113,10 +113,10 @@ async function startCopy(
     await fillMounts(copy, mounts, options.signal);
     await reservation.release();
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
+    const front = script && (await openFront(layout, script, publications, copy, run));
     const cluster = layout.labelled
       ? await labelledCluster(layout, copy, options, run)
       : await readyCluster(layout, copy, new Addresses(layout, publications), options, run);
-    const front = script && (await openFront(layout, script, publications, copy, run));
     const scraped = await withScrapedContainers(cluster, layout, publications, place.folder);
     return { ...scraped, front, stop: (graceMs) => cluster.stop(graceMs).finally(remove) };
   } catch (error) {
@@ -156,11 +156,7 @@ async function readyCluster(
   options.onReady(0, targets.length);
   const states = await untilContainersReady(copy, needed, options, expectationsOf(layout, run.options.loaded));
   for (const message of warningsOf(states)) run.options.emit({ type: 'warning', message });
-  record(
-    run,
-    layout,
-    proxies.map((place) => `http://${addresses.of(place)}`),
-  );
+  record(run, layout);
   const cluster = await containerCluster({ layout, copy, targets, needed }, options, run);
   return { ...cluster, scrapeTargets: addresses.scrapeTargets(manifest.metrics) };
 }
@@ -201,12 +197,9 @@ function warningsOf(states: readonly ContainerState[]): Set<string> {
   return new Set(broken);
 }
 
-/** Notes what the judge and the report need to know of the containers. @param via the addresses of a proxy before the nodes */
-function record({ journal }: RunContext, { nodes, scrapes }: Layout, via: readonly string[]): void {
-  const { scenario } = journal.record;
-  const load = { ...scenario.load, via: [...(scenario.load.via ?? []), ...via] };
+/** Notes what the judge and the report need to know of the containers. */
+function record({ journal }: RunContext, { nodes, scrapes }: Layout): void {
   journal.update({
-    scenario: via.length === 0 ? scenario : { ...scenario, load },
     jobs: scrapes.length === 0 ? undefined : [...new Set(scrapes.map(({ labels }) => labels.job!))],
     backendFacts: [['Containers', nodes.map((node, index) => `node ${index}: ${serviceOfReplica(node)}`).join(', ')]],
   });

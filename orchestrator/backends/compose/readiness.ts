@@ -2,6 +2,7 @@
 
 import { connect } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
+import { connect as connectTls } from 'node:tls';
 import type { SystemManifest } from '../../../api/system.ts';
 import { containersOf, isAwaitedJob, type Layout, type LoadedScenario } from '../../inputs/index.ts';
 import { GamedayError, mayExit } from '../../model/index.ts';
@@ -25,17 +26,26 @@ export function succeeds(url: string): Probe {
   };
 }
 
-/** Counts a container as ready when it answers a request at all, in whatever protocol. */
+/** Counts a container as ready when it answers a request or the greeting of TLS at all, in whatever protocol. */
 export function answers(address: string, path = '/'): Probe {
-  const { hostname, port } = new URL(`http://${address}`);
-  return () =>
-    new Promise((resolve) => {
-      const socket = connect({ host: hostname, port: Number(port), signal: AbortSignal.timeout(ANSWER_MS) });
+  const { hostname: host, port } = new URL(`http://${address}`);
+  const open = () => connect({ host, port: Number(port), signal: AbortSignal.timeout(ANSWER_MS) });
+  const answersPlainly = () =>
+    new Promise<boolean>((resolve) => {
+      const socket = open();
       socket.write(`GET ${path} HTTP/1.1\r\nHost: ${address}\r\nConnection: close\r\n\r\n`);
       socket.on('data', () => resolve(true));
       socket.on('error', () => undefined);
-      socket.once('close', () => resolve(`no answer at ${address}`));
+      socket.once('close', () => resolve(false));
     });
+  // Some servers of TLS close a plain connection without a word. Nothing is sent here, so the certificate does not matter.
+  const answersTls = () =>
+    new Promise<boolean>((resolve) => {
+      const socket = connectTls({ socket: open(), rejectUnauthorized: false }, () => socket.end(() => resolve(true)));
+      socket.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code?.includes('ALERT') === true));
+      socket.once('close', () => resolve(false));
+    });
+  return async () => (await answersPlainly()) || (await answersTls()) || `no answer at ${address}`;
 }
 
 /** The client of a node whose manifest has no path for readiness. */
