@@ -305,9 +305,9 @@ export interface FaultRecord {
   readonly serviceRecoveredAt?: EpochMs;
   /** With the manifest's `compose`: from when on after the heal the load's requests were served as before the faults. */
   readonly clientsServedAt?: EpochMs;
-  /** Set instead of `clientsServedAt` if the load ended before that. The recovery then has no end. */
-  readonly clientsUnserved?: Finding;
-  /** When all nodes were ready again after the heal, apart from those that are lost. */
+  /** With the manifest's `compose`: what had not come back at the end, be it the clients or a container. */
+  readonly notBack?: Finding;
+  /** When all nodes were ready again after the heal, apart from those that are lost. It is not before `clientsServedAt`. */
   readonly recoveredAt?: EpochMs;
   /** The number of ready nodes just before the injection, such as `3/3`. */
   readonly healthBefore?: string;

@@ -14,7 +14,7 @@ const RECONNECT_MS = 5000;
 
 type Healed = FaultRecord & Required<Pick<FaultRecord, 'injectedAt' | 'healedAt'>>;
 
-/** The members that were not ready when the wait for the recovery ended. */
+/** The members that ran and were not ready when the wait for the recovery ended. `RunRecord.exits` has those that ended. */
 export interface Unready {
   readonly at: number;
   readonly members: readonly (Pick<ClusterNode, 'name' | 'startMs'> & { readonly reason: string })[];
@@ -22,7 +22,7 @@ export interface Unready {
 
 export async function unreadyOf(members: readonly ClusterNode[]): Promise<Unready> {
   const found = members
-    .filter(({ hasFinished }) => !hasFinished)
+    .filter(({ state }) => state === 'running')
     .map(async (member) => {
       const reason = await member.readiness();
       return reason === true ? [] : [{ name: member.containerName ?? member.name, startMs: member.startMs, reason }];
@@ -52,9 +52,11 @@ export function withComeback(record: RunRecord, tallies: Tallies, unready: Unrea
     };
     // The last fault answers for what is still wrong at the end.
     if (later.length > 0) return [served];
+    // A container that has crashed keeps the recovery from ending, and gives the others no more time.
+    const readyAgain = unready.members.length > 0 ? fault : { ...fault, recoveredAt: recoveredAt ?? healedAt };
     const notBack =
-      stuck(fault, record, unready) ?? ('wrong' in back ? unserved(fault, record, times, back) : undefined);
-    return [notBack === undefined ? served : { ...served, clientsUnserved: notBack }];
+      stuck(fault, record, unready) ?? ('wrong' in back ? unserved(readyAgain, record, times, back) : undefined);
+    return [notBack === undefined ? served : { ...served, notBack }];
   });
 }
 

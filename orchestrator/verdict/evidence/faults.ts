@@ -27,7 +27,7 @@ function effectFindings({ name, repeat, containers }: FaultPlan, { faults, scena
     ...injections.flatMap((fault) => objection(fault) ?? []),
     ...tooFew(name, repeat?.count ?? 1, injections),
   ];
-  const unserved = injections.flatMap(({ clientsUnserved }) => clientsUnserved ?? []);
+  const unserved = injections.flatMap(({ notBack }) => notBack ?? []);
   if (objections.length + unserved.length > 0) return [...unserved, ...objections.map(missing)];
   // Older versions did not note the effect.
   const effect = injections.at(-1)!.effect ?? 'injected and healed';

@@ -1,0 +1,140 @@
+/** The form with labels, and what Docker is asked to do for a fault. A script stands in for `docker`. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import type { SystemManifest } from '../../../api/system.ts';
+import { readLabelledLayout } from '../../inputs/index.ts';
+import { dockerError } from '../../programs/index.ts';
+import { ContainerNode, type ContainerOptions } from './container_node.ts';
+import { OwnMounts } from './mounts.ts';
+import { withContainers } from './named_services.ts';
+import { ownCopy } from './own_copy.ts';
+import { RunningCopy } from './running_copy.ts';
+
+const PATH = process.env.PATH;
+const manifest = { name: 'kv', start: () => ({}), backing: { name: 'nats' } } as unknown as SystemManifest;
+let directory: string;
+
+/** Writes down what it is asked, and answers with the file that has the name of its first word. */
+const DOCKER = `#!/bin/sh
+[ "$1" = events ] || echo "$*" >> "$(dirname "$0")/asked"
+cat "$(dirname "$0")/$1" 2>/dev/null || true
+`;
+
+const answer = (word: string, text: string) => writeFileSync(join(directory, word), text);
+const asked = () => readFileSync(join(directory, 'asked'), 'utf8').trim().split('\n');
+
+const labelled = (label: string, number: string, published?: string) => ({
+  labels: { 'gameday.system': 'kv', [`gameday.${label}`]: number },
+  ports: [{ target: 8080, ...(published === undefined ? {} : { published, host_ip: '127.0.0.1' }) }],
+  networks: { clients: null, peers: { aliases: [`kv-${number}.peer`], ipv4_address: `10.9.0.1${number}` } },
+});
+
+function describe(services: object): void {
+  const peers = {
+    name: 'loom',
+    labels: { 'gameday.partition': 'true' },
+    ipam: { config: [{ subnet: '10.9.0.0/24' }] },
+  };
+  answer('compose', JSON.stringify({ name: 'x', services, networks: { clients: { name: 'x_clients' }, peers } }));
+}
+
+async function copyOf(services: object) {
+  describe(services);
+  const layout = await readLabelledLayout(manifest, directory);
+  return ownCopy({ name: 'copy', layout, publications: [], mounts: new OwnMounts(layout, directory) });
+}
+
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'gameday-compose-'));
+  writeFileSync(join(directory, 'docker'), DOCKER, { mode: 0o755 });
+  process.env.PATH = `${directory}:${PATH}`;
+});
+afterEach(() => {
+  process.env.PATH = PATH;
+  rmSync(directory, { recursive: true });
+});
+
+test('the labels give the nodes and then the backing servers, by their numbers', async () => {
+  describe({
+    other: {},
+    bus: labelled('backing', '0', '8222'),
+    'kv-b': labelled('node', '1', '8081'),
+    'kv-a': labelled('node', '0', '8080'),
+  });
+  const { start, elsewhere, containers } = await withContainers(manifest, directory);
+  expect(start).toBeUndefined();
+  expect(elsewhere).toMatchObject({
+    targets: ['http://127.0.0.1:8080', 'http://127.0.0.1:8081'],
+    backing: ['http://127.0.0.1:8222'],
+  });
+  expect(containers!.members.map(({ service }) => service)).toEqual(['kv-a', 'kv-b', 'bus', 'other']);
+});
+
+test('the copy keeps ports and addresses, and has an observer only if a node needs it', async () => {
+  const observer = { labels: { 'gameday.observer': 'true' } };
+  const node = { ...labelled('node', '0', '8080'), depends_on: { image: {} } };
+  const { services, networks } = await copyOf({ 'kv-a': node, image: observer, grafana: observer });
+  expect(Object.keys(services)).toEqual(['kv-a', 'image']);
+  expect(services['kv-a']).toMatchObject({ ports: node.ports, networks: { peers: { ipv4_address: '10.9.0.10' } } });
+  expect(networks.peers).toMatchObject({ name: undefined, ipam: { config: [{ subnet: '10.9.0.0/24' }] } });
+});
+
+test('what is missing is said: a system, a port, Docker itself', async () => {
+  describe({});
+  await expect(withContainers(manifest, directory)).rejects.toThrow(/has no services with the labels/);
+  describe({ 'kv-a': labelled('node', '0') });
+  await expect(withContainers(manifest, directory)).rejects.toThrow(/the service kv-a publishes no port/);
+  process.env.PATH = join(directory, 'nothing');
+  await expect(withContainers(manifest, directory)).rejects.toThrow(/install Docker with Compose/);
+});
+
+test('a partition cuts only the networks with the label, and fails without one', async () => {
+  const project = await copyOf({ 'kv-a': labelled('node', '0', '8080'), lone: {} });
+  const options = { onEventsLost() {} } as ConstructorParameters<typeof RunningCopy>[2];
+  const copy = new RunningCopy(project, { name: 'copy', folder: directory }, options);
+  answer('ps', 'a');
+  answer(
+    'inspect',
+    JSON.stringify([{ Id: 'a', Config: { Labels: { 'com.docker.compose.service': 'kv-a' } }, State: {} }]),
+  );
+  await copy.states();
+  for (const isConnected of [false, true]) await copy.setConnected('kv-a', isConnected, 'gameday.partition');
+  expect(asked().filter((line) => line.startsWith('network'))).toEqual([
+    'network disconnect copy_peers a',
+    expect.stringMatching(/^network connect .*--alias kv-0\.peer copy_peers a$/),
+  ]);
+  await expect(copy.setConnected('lone', false, 'gameday.partition')).rejects.toThrow(/lone is on no network with/);
+});
+
+function container(): ContainerNode {
+  const given = { name: 'db', container: {}, initial: { id: 'a' }, signal: new AbortController().signal };
+  return new ContainerNode(given as ContainerOptions);
+}
+
+test.each([
+  ['0', 'in order'],
+  ['137', 'killed'],
+])('a container gets the time of the manifest to stop, and its exit code %s says how it ended', async (code, how) => {
+  answer('inspect', `${code}\n`);
+  expect(await container().terminate(45_000)).toBe(how);
+  expect(asked()).toContain('stop -t 45 a');
+});
+
+test('a fault that Docker does not show in force is an error, at its start and at its heal', async () => {
+  const node = container();
+  await node.kill();
+  answer('inspect', 'running\n');
+  await expect(node.outOfService()).rejects.toThrow('Docker says that db is running');
+  await expect(node.start()).rejects.toThrow('db is running before the heal');
+});
+
+test.each([
+  ['Cannot connect to the Docker daemon at unix:///var/run/docker.sock', /^Docker is not running/],
+  ['permission denied while trying to connect to the Docker daemon socket', /add it to the group docker/],
+  ['Bind for 127.0.0.1:8080 failed: port is already allocated', /is in use.*8080/s],
+  ['exec: "nod": executable file not found in $PATH', /"nod": executable file not found/],
+])('Docker says: %s', (output, message) => {
+  expect(dockerError('`docker compose up`', output).message).toMatch(message);
+});

@@ -1,0 +1,71 @@
+/** From the end of a process to the verdict. */
+import { expect, test } from '@jest/globals';
+import type { RunRecord } from '../../model/index.ts';
+import { concludeRun } from '../../verdict/conclusion.ts';
+import { inputOf } from '../../verdict/testing/evidence.ts';
+import type { RunContext } from '../backend.ts';
+import { ExitLog } from './exit_log.ts';
+
+const NODE = { index: 0, name: 'node 0' };
+const SIDECAR = { index: 0, name: 'exporter of node 0' };
+const SERVER = { index: 2, name: 'nats 0' };
+const CRASH = { code: 2, signal: null };
+
+function setUp(more: object = {}, faults: readonly object[] = []) {
+  const journal = {
+    record: { faults } as RunRecord,
+    update: (change: object) => Object.assign(journal.record, change),
+  };
+  const scenario = { nodes: 2, ...more };
+  const manifest = { sidecars: { exporter: {} }, backing: { name: 'nats' } };
+  const options = { loaded: { scenario, manifest }, emit() {}, signal: new AbortController().signal };
+  const verdict = () => concludeRun(inputOf({ scenario, record: { exits: journal.record.exits } }));
+  return { log: new ExitLog({ options, journal } as unknown as RunContext), verdict };
+}
+
+test('an end fails the run with its time, code and cause, and counts once', () => {
+  const { log, verdict } = setUp();
+  expect(verdict().result).toBe('pass');
+  for (const at of [4000, 5000]) log.note(NODE, CRASH, { at, cause: 'panic: bad wal' });
+  expect(verdict()).toMatchObject({
+    result: 'fail',
+    reasons: [
+      'node 0 exited with code 2 3s after the load began, without a fault; it ended 2 times in all; its log says: panic: bad wal ' +
+        '(if it may end, write `may_exit: [node:0]` in the scenario)',
+    ],
+  });
+});
+
+test.each([
+  ['node:0', NODE, 'pass'],
+  ['node:1', NODE, 'fail'],
+  ['exporter', SIDECAR, 'pass'],
+  ['exporter', NODE, 'fail'],
+  ['nats', SERVER, 'pass'],
+  ['nats:0', SERVER, 'pass'],
+  ['nats:1', SERVER, 'fail'],
+])('with `may_exit: [%s]`, the end of %j gives %s', (word, member, result) => {
+  const { log, verdict } = setUp({ mayExit: [word] });
+  log.note(member, CRASH);
+  expect(verdict().result).toBe(result);
+});
+
+test.each([
+  [{ kind: 'disk_full', node: 0 }, 'pass'],
+  [{ kind: 'disk_full', node: 1 }, 'fail'],
+  [{ kind: 'disk_full', node: 0, healedAt: 1 }, 'fail'],
+  [{ kind: 'partition', node: 0 }, 'fail'],
+])('only a fault of its own data may end a node: %j gives %s', (fault, result) => {
+  const { log, verdict } = setUp({}, [{ healthBefore: '2/2', ...fault }]);
+  log.note(NODE, CRASH);
+  expect(verdict().result).toBe(result);
+});
+
+test('an end after the judged time does not count, and an earlier one that is reported late does', () => {
+  const { log, verdict } = setUp();
+  log.close();
+  log.note(NODE, CRASH, { at: Date.now() + 1 });
+  expect(verdict().result).toBe('pass');
+  log.note(NODE, CRASH, { at: 4000 });
+  expect(verdict().result).toBe('fail');
+});

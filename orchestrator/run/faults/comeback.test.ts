@@ -1,0 +1,101 @@
+import { expect, test } from '@jest/globals';
+import { Prng } from '../../../basics/prng.ts';
+import type { RunRecord } from '../../model/index.ts';
+import { type Unready, withComeback } from './comeback.ts';
+import type { Tally } from './way_back.ts';
+
+const FAULT = { name: 'dies', kind: 'kill', target: 'db', injectedAt: 5000, healedAt: 8000, recoveredAt: 8500 };
+
+/** Ten requests in each of 20 seconds. `failed` says how many fail in a second, and undefined that none ends. */
+function load(failed: (second: number) => number | undefined, name = 'GET /items', rate = 10): Tally[] {
+  return Array.from({ length: 20 }, (_, place) => place + 1).flatMap((second) => {
+    const count = failed(second);
+    return count === undefined ? [] : [{ name, at: second * 1000, served: rate - count, failed: count }];
+  });
+}
+
+interface More {
+  readonly faults?: readonly object[];
+  readonly checks?: readonly Tally[];
+  readonly recovery?: number;
+  readonly unready?: Unready['members'];
+}
+
+function comeback(requests: Tally[], { faults = [FAULT], checks = [], recovery, unready = [] }: More = {}) {
+  const objectives = recovery === undefined ? {} : { recovery: { unit: 'seconds', value: recovery } };
+  const record = { faults, load: { from: 0, to: 50_000 }, scenario: { load: { durationMs: 20_000 }, objectives } };
+  const tallies = { requests: requests.sort((one, other) => one.at - other.at), checks };
+  return withComeback(record as unknown as RunRecord, tallies, { at: 28_000, members: unready });
+}
+
+const failing = (to: number, count: number | undefined) => (second: number) => (second > 5 && second <= to ? count : 0);
+
+test.each<[string, Tally[], number]>([
+  ['never hurt', load(() => 0), 8000],
+  ['a late reconnect', load(failing(15, 10)), 15_000],
+  ['requests that hang for a while', load(failing(12, undefined)), 13_000],
+  ['a stray failure at the end', load((second) => (second === 20 ? 1 : failing(9, 10)(second))), 9000],
+  ['failures as before the fault', load((second) => failing(9, 10)(second) || 3), 9000],
+])('clients are served again: %s', (_, requests, servedAt) => {
+  const [fault] = comeback(requests);
+  expect(fault).toMatchObject({ clientsServedAt: servedAt, recoveredAt: Math.max(servedAt, 8500) });
+  expect(fault!.notBack).toBeUndefined();
+});
+
+test.each<[string, Tally[], More?]>([
+  ['120 of 120 requests failed', load(failing(20, 10))],
+  ['24 of 120 requests failed', load(failing(20, 2))],
+  ['no request was served in the last 12 s', load(failing(20, undefined))],
+  ['POST /orders kept failing', [...load(() => 0, 'GET /', 100), ...load(failing(20, 1), 'POST /orders', 1)]],
+  ['the check "a" kept failing', load(() => 0), { checks: load(failing(20, 1), 'the check "a"', 1) }],
+  ['120 of 120 requests failed', load(failing(20, 10)), { recovery: 10 }],
+])('they are not, which fails: %s', (text, ...given) => {
+  const [fault] = comeback(given[0], given[1]);
+  expect(fault!.notBack).toEqual({ result: 'fail', text: expect.stringContaining(text) });
+  expect(fault!.clientsServedAt).toBeUndefined();
+});
+
+test.each<[string, More]>([
+  ['the objective allows more time', { recovery: 30 }],
+  ['the container has only just started', { faults: [{ ...FAULT, recoveredAt: 18_000 }] }],
+  ['the fault ends with the load', { faults: [{ ...FAULT, healedAt: 20_000, recoveredAt: 20_500 }] }],
+])('the load is too short to tell if %s', (_, more) => {
+  expect(comeback(load(failing(20, 10)), more)[0]!.notBack?.result).toBe('inconclusive');
+});
+
+test('random failures: one in a hundred is a recovery, and one in three is none', () => {
+  const random = new Prng(1);
+  const results = (share: number) =>
+    Array.from({ length: 200 }, () => {
+      const drawn = () => Array.from({ length: 10 }).filter(() => random.integer(0, 100) < share).length;
+      return comeback(load((second) => (second > 5 ? failing(8, 10)(second) || drawn() : 0)))[0]!.notBack?.result;
+    });
+  expect(results(1).filter((result) => result !== undefined).length).toBeLessThan(4);
+  expect(results(1)).not.toContain('fail');
+  expect(results(33).filter((result) => result === undefined).length).toBeLessThan(4);
+});
+
+test('the last of several faults answers for the end', () => {
+  const later = { ...FAULT, name: 'later', injectedAt: 11_000, healedAt: 12_000, recoveredAt: 12_500 };
+  const requests = load((second) => (second > 11 ? 10 : failing(8, 10)(second)));
+  expect(comeback(requests, { faults: [FAULT, later] })).toMatchObject([
+    { clientsServedAt: 8000 },
+    { notBack: { result: 'fail' } },
+  ]);
+});
+
+test('a container that stays unready fails the run, unless its start is known to be slow', () => {
+  const notBack = (startMs: number) =>
+    comeback(
+      load(() => 0),
+      {
+        faults: [{ ...FAULT, recoveredAt: undefined }],
+        unready: [{ name: 'worker', startMs, reason: 'its health check fails' }],
+      },
+    )[0]!.notBack;
+  expect(notBack(1000)).toMatchObject({
+    result: 'fail',
+    text: expect.stringMatching(/^worker .* had not come back 20s after/),
+  });
+  expect(notBack(30_000)).toBeUndefined();
+});
