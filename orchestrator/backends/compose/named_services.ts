@@ -25,10 +25,11 @@ import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
 import { OwnMounts } from './mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
-import { answers, expectationsOf, type Needed, type Probe, succeeds, untilContainersReady } from './readiness.ts';
+import { expectationsOf, type Needed, succeeds, untilContainersReady } from './readiness.ts';
 import { claimCopy, removeCopy } from './removal.ts';
 import { type ContainerState, RunningCopy } from './running_copy.ts';
 import { withScrapedContainers } from './scraped_containers.ts';
+import { answersAnywhere } from './scraped_readiness.ts';
 import { scriptVariables } from './script_address.ts';
 import { withSecret } from './secret.ts';
 import { obtainImages } from './shared_images.ts';
@@ -162,32 +163,17 @@ async function readyCluster(
 }
 
 /** Probes the manifest's path, or else the health check's URL, or else the metrics. The node may count other requests as errors. */
-function neededAt(
-  place: ReplicaPort,
-  { project, scrapes, scrapeSources }: Layout,
-  addresses: Addresses,
-  path?: string,
-): Needed {
+function neededAt(place: ReplicaPort, layout: Layout, addresses: Addresses, path?: string): Needed {
+  const { project, scrapes, scrapeSources } = layout;
   const isSame = (each: ReplicaPort) => each.service === place.service && each.replica === place.replica;
-  const scrape = scrapes.find((each) => isSame(each) && !each.target?.isProbe);
   const health = healthRequest(project.services[place.service]!);
-  // With a `prometheus.yml`, the metrics may need credentials or TLS, and a node need not have any.
-  const open = scrapeSources.file === undefined ? scrape : undefined;
+  const open = scrapeSources.file === undefined ? scrapes.find(isSame) : undefined;
   const request = path === undefined ? (health ?? open) : { port: place.port, path };
   const probe =
     request === undefined
-      ? answersAtAny([...(scrape ? [scrape] : []), ...(scrape?.port === place.port ? [] : [place])], addresses)
+      ? answersAnywhere(place, layout, addresses)
       : succeeds(`http://${addresses.of({ ...place, port: request.port })}${request.path}`);
   return { service: serviceOfReplica(place), probe, isHealthCheck: health !== undefined && request === health };
-}
-
-/** Counts a container as ready when one of the ports answers at all. */
-function answersAtAny(places: readonly (ReplicaPort & { readonly path?: string })[], addresses: Addresses): Probe {
-  return async () => {
-    let answer: true | string = '';
-    for (const place of places) if (answer !== true) answer = await answers(addresses.of(place), place.path)();
-    return answer;
-  };
 }
 
 function warningsOf(states: readonly ContainerState[]): Set<string> {
