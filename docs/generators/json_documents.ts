@@ -7,6 +7,7 @@ import type { ErrorDocument } from '../../orchestrator/commands/cli/error_docume
 import type { ClusterState } from '../../orchestrator/commands/explain/clusters.ts';
 import type { FileJudgement } from '../../orchestrator/commands/history/check.ts';
 import type { Headline } from '../../orchestrator/commands/operations/summary_report.ts';
+import type { DependencyRow } from '../../orchestrator/commands/run/dependencies/rows.ts';
 import type { ListedRun } from '../../orchestrator/commands/runs/list.ts';
 import type { DrillOutcome } from '../../orchestrator/drill/index.ts';
 import type { GateRecord, Trial } from '../../orchestrator/gate/index.ts';
@@ -37,7 +38,7 @@ import type { Explored } from '../../simulator/space.ts';
 export interface Documents {
   record: RunRecord;
   error: ErrorDocument;
-  run: { exitCode: ExitCode; runs: (StoredRun & { report: string })[] };
+  run: { exitCode: ExitCode; runs: (StoredRun & { report: string })[]; dependencies?: DependencyRow[] };
   recheck: StoredRun;
   comparison: {
     a: string;

@@ -24,6 +24,8 @@ export interface ClientsRecord {
   readonly noBaseline?: string;
   /** Whether more requests or checks failed than before the fault, or requests took longer. */
   readonly isNoticed: boolean;
+  /** Set if requests waited from the first half of the fault until the heal. A longer fault may reach a timeout. */
+  readonly hasHung?: true;
   /** The time from which the clients were served as before; absent if they never were. */
   readonly backAt?: EpochMs;
   /** Without `backAt`: what was still wrong at the end. */

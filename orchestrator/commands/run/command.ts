@@ -37,6 +37,9 @@ export interface RunFlags extends SystemFlags, SetFlags, BackendFlagValues {
   readonly traces?: number;
   readonly remoteWrite?: string;
   readonly observe?: boolean;
+  readonly dependencies?: boolean;
+  /** The services that `--dependencies` breaks. */
+  readonly only?: readonly string[];
   readonly json: boolean;
   readonly keep: boolean;
   readonly inconclusive: 'fail' | 'warn';
@@ -109,7 +112,7 @@ async function keepObserving(
   }
 }
 
-async function loadAll(
+export async function loadAll(
   context: Context,
   choice: BackendChoice,
   entries: readonly CatalogueEntry[],
@@ -133,7 +136,7 @@ async function loadAll(
 }
 
 /** Returns the general flags that change what is run, for `run.json`. */
-function recordedArguments({ ci, nodes, hostNodes, timeScale, traces, set }: RunFlags): string[] {
+export function recordedArguments({ ci, nodes, hostNodes, timeScale, traces, set }: RunFlags): string[] {
   const values = { nodes, 'host-nodes': hostNodes, 'time-scale': timeScale === 1 ? undefined : timeScale, traces };
   return [...(ci ? ['--ci'] : []), ...flagWords(values), ...setWords(set)];
 }
@@ -154,29 +157,31 @@ export function conclude(
 }
 
 /** `word` selects one of Gameday's own systems. With a user's manifest there is only one system. */
-async function chosenDefaultScenario({ systems }: Context, word: string | undefined): Promise<string[]> {
+export async function chosenDefaultScenario({ systems }: Context, word: string | undefined): Promise<string[]> {
   const name = systems.names().find((known) => known === word) ?? systems.names()[0]!;
   return [(await systems.manifest(name)).defaultScenario];
 }
 
 interface OneRunOptions
   extends Pick<RunFlags, 'seed' | 'keep'>,
-    Pick<RunOptions, 'remoteWrite' | 'routes' | 'traceShare' | 'killedRun'> {
+    Pick<RunOptions, 'remoteWrite' | 'routes' | 'traceShare' | 'killedRun' | 'images'> {
   readonly observer?: RunObserver;
+  /** The kinds of events that the progress leaves out. */
+  readonly unshown?: readonly RunEvent['type'][];
 }
 
 /** Conducts one run and shows its progress. */
 export async function runOne(
   context: Context,
   plan: PlannedRun,
-  { observer, ...options }: OneRunOptions,
+  { observer, unshown = [], ...options }: OneRunOptions,
 ): Promise<StoredRun> {
   const progress = new RunProgress(context.terminal);
   using parent = ParentLink.open(progress.show);
   const emit = (event: RunEvent) => {
     parent?.forward(event);
     if (event.type === 'created') context.signals.watch(event.directory);
-    progress.show(event);
+    if (!unshown.includes(event.type)) progress.show(event);
     const link = observer?.follow(event);
     if (link !== undefined) progress.show({ type: 'backend', label: 'grafana', text: link });
   };
@@ -212,11 +217,11 @@ export function outputPage({ terminal }: Context, { json }: Pick<RunFlags, 'json
   return { stream, width: widthOf(stream), colors: json ? terminal.errColors : terminal.outColors };
 }
 
-function summary({ record, directory }: StoredRun, exitCode: ExitCode) {
+export function summary({ record, directory }: StoredRun, exitCode: ExitCode) {
   return { exitCode, directory: directory.path, report: join(directory.path, RUN_FILES.reportHtml), record };
 }
 
-function warnOfLeftovers(context: Context): void {
+export function warnOfLeftovers(context: Context): void {
   const { leftovers } = findLeftovers(context.directories.base);
   const orphans = leftovers.filter((leftover) => !leftover.runId.startsWith('up-'));
   if (orphans.length === 0) return;

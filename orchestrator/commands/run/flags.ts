@@ -23,7 +23,7 @@ export function declareRun(command: Command, cli: Cli): void {
     '[scenario...]',
     'Name, id or file of a scenario, a folder such as kv, "all", or a k6 script',
   );
-  withBackends(withRunFlags(run))
+  withBackends(withDependencyFlags(withRunFlags(run)))
     .addHelpText(
       'after',
       [
@@ -33,6 +33,8 @@ export function declareRun(command: Command, cli: Cli): void {
           'gameday run kv/leader-kill',
           'gameday run kv/leader-kill --observe',
           'gameday run k6/load.js',
+          'gameday run --dependencies',
+          'gameday run k6/load.js --dependencies --only redis,postgres',
           'gameday run kv --ci --json > result.json',
           'gameday run scenarios/kv/smoke.yaml --nodes 5',
           'gameday run kv/leader-kill --backend kubernetes --context my-cluster',
@@ -41,7 +43,27 @@ export function declareRun(command: Command, cli: Cli): void {
       ].join('\n'),
     )
     .action((words: string[], flags: RunFlags) =>
-      cli.run(async (context) => (await import('./command.ts')).runCommand(context, words, flags)),
+      cli.run(async (context) =>
+        flags.dependencies
+          ? (await import('./dependencies/command.ts')).dependenciesCommand(context, words, flags)
+          : (await import('./command.ts')).runCommand(context, words, flags),
+      ),
+    );
+}
+
+function withDependencyFlags(command: Command): Command {
+  const names = (text: string, earlier: readonly string[] = []) => [...earlier, ...text.split(/\s*,\s*/)];
+  return command
+    .addOption(
+      new Option(
+        '--dependencies',
+        'Pause, kill and slow each Compose service that yours depends on; fail if yours does not come back',
+      ).conflicts(['timeScale', 'observe', 'nodes', 'hostNodes', 'traces']),
+    )
+    .addOption(
+      new Option('--only <services>', 'With --dependencies: the services to break, such as redis,postgres')
+        .argParser(names)
+        .implies({ dependencies: true }),
     );
 }
 

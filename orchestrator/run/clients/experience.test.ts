@@ -65,7 +65,7 @@ test('requests that the fault has lost count as failed, and do not keep a servic
 
 test('requests that wait out a pause show in the latency, and the service is back when they have ended', () => {
   const seen = experience((at) => between(at) && { ms: HEALED_AT + 200 - at }, 18_000);
-  expect(seen.backAt).toBe(HEALED_AT + 200);
+  expect(seen).toMatchObject({ backAt: HEALED_AT + 200, hasHung: true });
   expect(sawText(seen)).toBe('the p95 of the requests went from 5 ms to 7.8 s');
 });
 

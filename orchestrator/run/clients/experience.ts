@@ -28,12 +28,14 @@ export function experienceOf(samples: Samples, times: Times): ClientsRecord {
   const baseline = new Baseline(before);
   const during = select(samples, ({ from, to }) => to >= injectedAt + STRIKE_MS && from < healedAt);
   const unanswered = Math.max(0, (waiting(samples, injectedAt, healedAt).at(-1) ?? 0) - longRunners(samples, times));
+  const waitedOut = ({ from, to }: Timed) => injectedAt <= from && from < (injectedAt + healedAt) / 2 && to > healedAt;
   const back = wayBack(samples, baseline, times);
   return {
     before: served(before, 0),
     during: served(during, unanswered),
     noBaseline: baseline.flaw,
     isNoticed: unanswered > 0 || isNoticed(samples, baseline, times),
+    ...((unanswered > 0 || during.requests.some(waitedOut)) && { hasHung: true }),
     ...(typeof back === 'number' ? { backAt: back } : { stillWrong: { kind: back.kind, text: back.text } }),
   };
 }

@@ -1,0 +1,99 @@
+import { expect, test } from '@jest/globals';
+import { createColors } from '../../../../basics/text_stream.ts';
+import type { AlertIfFaultLasted, ClientsRecord, Result, RunRecord } from '../../../model/index.ts';
+import { commandLine } from '../../testing/command_line.ts';
+import { readRow, unrunRow } from './rows.ts';
+import { dependencyTable } from './table.ts';
+
+const attempt = { service: 'redis', fault: 'kill' } as const;
+const served = { requests: 100, failed: 0, unanswered: 0, p95Ms: 5, checks: 0, failedChecks: 0 };
+const CLIENTS: ClientsRecord = { before: served, during: { ...served, failed: 61 }, isNoticed: true, backAt: 15_000 };
+
+interface Changes {
+  readonly clients?: Partial<ClientsRecord>;
+  readonly fault?: object;
+  readonly notJudged?: readonly object[];
+  readonly result?: Result;
+}
+
+function row(outcomes: Record<string, AlertIfFaultLasted['outcome'] | undefined>, changes: Changes = {}) {
+  const { clients, fault, notJudged, result = 'pass' } = changes;
+  const alerts = Object.entries(outcomes).flatMap(([alert, outcome]) =>
+    outcome === undefined ? [] : { alert, outcome, reason: 'why', ...(outcome === 'fires' && { afterMs: 135_000 }) },
+  );
+  const reasons = result === 'pass' ? [] : ['the reason'];
+  const record = {
+    id: 'run',
+    scenario: { notJudged, objectives: { recovery: { value: 30 } } },
+    faults: [{ name: 'dies', injectedAt: 5000, healedAt: 13_000, recoveredAt: 14_000, effect: 'it died', ...fault }],
+    clients: { ...CLIENTS, ...clients },
+    inconclusive: [],
+    verdict: { result, criteria: [], reasons, ifFaultsLasted: [{ fault: 'dies', alerts }] },
+  };
+  return readRow(attempt, record as unknown as RunRecord, { tested: ['api'], alerts: Object.keys(outcomes) });
+}
+
+test('a missing alert is a finding', () => {
+  expect(row({ Down: 'silent', Slow: 'silent' })).toMatchObject({
+    lacksAlert: true,
+    findings: ['redis was down, 61 % of the requests failed, and no alert would fire'],
+  });
+  expect(row({ Down: 'silent', Errors: 'fires' })).toMatchObject({ lacksAlert: false, findings: [] });
+});
+
+test.each([
+  ['could not be judged', row({ Down: 'silent', Errors: 'unknown' })],
+  ['has no outcome', row({ Down: 'silent', Errors: undefined })],
+  ['may fire without the fault', row({ Errors: 'fires' }, { notJudged: [{ alert: 'Errors', reason: 'it flaps' }] })],
+])('no alert is missed, and none is promised, if one %s', (_, { lacksAlert, findings }) => {
+  expect(lacksAlert).toBe(false);
+  expect(findings).toEqual([expect.stringContaining('is open, since Errors could not be judged')]);
+});
+
+test('no alert is missed for a fault that the clients did not notice', () => {
+  expect(row({ Down: 'silent' }, { clients: { isNoticed: false } })).toMatchObject({ lacksAlert: false, findings: [] });
+});
+
+test('no alert is missed while requests only wait, since a timeout may raise one', () => {
+  const { lacksAlert, findings } = row({ Errors: 'silent' }, { clients: { hasHung: true } });
+  expect(lacksAlert).toBe(false);
+  expect(findings).toEqual([expect.stringContaining('too short to reach their timeout')]);
+});
+
+test('the service is blamed only if all containers were ready again', () => {
+  const clients = { backAt: undefined, stillWrong: { kind: 'failing', text: '61 % of the requests failed' } } as const;
+  expect(row({ Errors: 'fires' }, { clients, result: 'fail' }).findings).toEqual([
+    'api never reconnected after redis was down: 30 s later, 61 % of the requests failed',
+  ]);
+  const { findings } = row({ Errors: 'fires' }, { clients, result: 'fail', fault: { recoveredAt: undefined } });
+  expect(findings[0]).toMatch(/^the system did not come back/);
+});
+
+test('rows without an effect, without a baseline or without a run show no figures', () => {
+  const rows = [
+    row({ Errors: 'fires' }),
+    row({ Down: 'silent' }, { result: 'inconclusive', fault: { noEffect: 'it went on running' } }),
+    row({ Down: 'silent' }, { result: 'inconclusive', clients: { noBaseline: 'it failed before' } }),
+    unrunRow(attempt),
+  ];
+  expect(dependencyTable(rows, { width: 120, colors: createColors(false) }).split('\n')).toEqual([
+    '   service  fault  failed  p95          first alert, if it lasted  came back',
+    '✔  redis    kill   61 %    5 ms → 5 ms  Errors after 2 min 15 s    after 2 s',
+    '?  redis    kill   –       –            –                          not judged',
+    '?  redis    kill   –       –            –                          not judged',
+    '–  redis    kill   –       –            –                          not run',
+    '',
+    '? INCONCLUSIVE  4 faults: 1 pass, 2 inconclusive, 1 without a verdict',
+    '  redis kill: it went on running',
+    '  redis kill: it failed before',
+  ]);
+});
+
+test.each([
+  [['kv/smoke', '--dependencies'], 'kv does not run from one'],
+  [['kv', '--only', 'redis'], 'takes the load of one scenario'],
+  [['--dependencies'], 'name a k6 script'],
+  [['kv/smoke', '--dependencies', '--observe'], 'cannot be used with'],
+])('run %j is refused', async (words, text) => {
+  expect(await commandLine(['run', ...words])).toMatchObject({ code: 2, stderr: expect.stringContaining(text) });
+});

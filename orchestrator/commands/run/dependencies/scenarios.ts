@@ -1,0 +1,79 @@
+/** Derives the scenario of one row, which is one fault on one dependency, from the scenario that has the load. */
+
+import { stringify } from 'yaml';
+import type { ScenarioSource } from '../../../inputs/index.ts';
+import { CALM_MS, durationLiteral, OTHERS, parseDuration } from '../../../model/index.ts';
+
+/** `pause` comes first: no client that uses a service can miss it, so it shows whether the load does. */
+export const BREAKS = ['pause', 'kill', 'slow'] as const;
+export type Break = (typeof BREAKS)[number];
+
+/** What each fault makes of a service, for sentences. */
+export const STATES: Readonly<Record<Break, string>> = { pause: 'paused', kill: 'down', slow: 'slow' };
+
+export interface Attempt {
+  readonly service: string;
+  readonly fault: Break;
+}
+
+const BEFORE_MS = 5000;
+const FAULT_MS = 8000;
+/** Packets are delayed in both directions, so a round trip takes half a second longer. */
+const DELAY = '250ms';
+const RECOVERY = '30s';
+/** Docker takes time to inject and to heal. */
+const SLACK_MS = 8000;
+/** The most that a row takes if the service comes back at once, with an ordinary start of its containers. */
+export const ROW_MS = 45_000;
+
+export function rowName({ service, fault }: Attempt): string {
+  return `${service.toLowerCase().replaceAll(/[^a-z\d]+/g, '-')}-${fault}`;
+}
+
+interface RowOptions {
+  /** The service as a scenario names it. */
+  readonly target: string;
+  /** Whether an earlier row has shown that the load uses the service. */
+  readonly isUsed: boolean;
+  readonly ci: boolean;
+}
+
+/** @param base the scenario as it is written. Its faults, and the criteria and objectives that go with them, are left out. */
+export function rowScenario(base: ScenarioSource, attempt: Attempt, { target, isUsed, ci }: RowOptions): string {
+  const { service, fault } = attempt;
+  const recovery = base.objectives?.recovery ?? RECOVERY;
+  const durationMs = BEFORE_MS + FAULT_MS + parseDuration(recovery)! + CALM_MS + SLACK_MS;
+  const rate = (ci ? base.ci?.load?.rate : undefined) ?? base.load.rate;
+  const strike = fault === 'slow' ? { latency: target, delay: DELAY } : { [fault]: target };
+  const times = { at: durationLiteral(BEFORE_MS), heal_after: durationLiteral(FAULT_MS) };
+  const fields = {
+    version: 2,
+    id: `${base.system}-${rowName(attempt)}`.slice(-64).replace(/^-/, ''),
+    title: `${service} is ${STATES[fault]} for ${times.heal_after}`,
+    system: base.system,
+    parameters: base.parameters,
+    load: { ...base.load, rate, segment: undefined, duration: durationLiteral(durationMs) },
+    faults: [{ name: rowName(attempt), ...strike, ...times }],
+    judge: 'recovery',
+    objectives: { recovery },
+    may_go_unnoticed: isUsed || undefined,
+    may_exit: base.may_exit,
+    criteria: [...leftOut(base), { alert: OTHERS, expect: 'silent', outside: 'faults', stretch: 'auto' }],
+  };
+  const flow = (value: unknown) => stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim();
+  const lines = Object.entries(fields).flatMap(([key, value]) => {
+    if (value === undefined) return [];
+    const isList = key === 'faults' || key === 'criteria';
+    return isList ? [`${key}:`, ...(value as object[]).map((each) => `  - ${flow(each)}`)] : `${key}: ${flow(value)}`;
+  });
+  return `${lines.join('\n')}\n`;
+}
+
+/** Returns criteria for the alerts that may fire under this load without any fault. */
+function leftOut({ criteria = [] }: ScenarioSource) {
+  return criteria.flatMap(({ alert, expect, during, not_judged: reason }) => {
+    if (alert === OTHERS) return [];
+    if (expect === 'firing' && during === undefined) return { alert, not_judged: 'the load makes it fire' };
+    return reason === undefined ? [] : { alert, not_judged: reason };
+  });
+}

@@ -1,0 +1,64 @@
+/** Formats the rows of `run --dependencies`: a table, the findings, and the result. */
+
+import { counted } from '../../../../basics/counted.ts';
+import { printableLine } from '../../../../basics/printable.ts';
+import { wrap } from '../../../../basics/wrap.ts';
+import { formatDuration, shareText } from '../../../model/index.ts';
+import { OUTCOMES, type Outcome } from '../../../report/index.ts';
+import { columns, resultPaints } from '../../cli/terminal.ts';
+import type { Page } from '../ending.ts';
+import type { DependencyRow } from './rows.ts';
+
+const HEAD = ['', 'service', 'fault', 'failed', 'p95', 'first alert, if it lasted', 'came back'];
+const GRAVEST_FIRST: readonly Outcome[] = ['fail', 'inconclusive', 'none', 'pass'];
+
+export function dependencyTable(rows: readonly DependencyRow[], { width, colors }: Page): string {
+  const paints = { ...resultPaints(colors), none: colors.red };
+  const table = columns([HEAD, ...rows.map(cells)], (cell, column, line) => {
+    if (line === 0) return colors.dim(cell);
+    return column === 0 ? paints[rows[line - 1]!.result](cell) : cell;
+  });
+  const findings = GRAVEST_FIRST.flatMap((outcome) =>
+    rows.filter(({ result }) => result === outcome).flatMap((row) => row.findings),
+  ).map((sentence) => `  ${wrap(printableLine(sentence), width - 2, 4)}`);
+  const count = (outcome: Outcome) => rows.filter(({ result }) => result === outcome).length;
+  const worst = GRAVEST_FIRST.find((outcome) => count(outcome) > 0)!;
+  const lacking = rows.filter(({ lacksAlert }) => lacksAlert).length;
+  const counts = [
+    ...(['pass', 'fail', 'inconclusive', 'none'] as const)
+      .filter((outcome) => count(outcome) > 0)
+      .map((outcome) => `${count(outcome)} ${outcome === 'none' ? 'without a verdict' : outcome}`),
+    ...(lacking === 0 ? [] : [`${lacking} without an alert`]),
+  ];
+  const word = paints[worst](colors.bold(`${OUTCOMES[worst].symbol} ${OUTCOMES[worst].word}`));
+  return [table, '', `${word}  ${counted(rows.length, 'fault')}: ${counts.join(', ')}`, ...findings].join('\n');
+}
+
+function cells(row: DependencyRow): string[] {
+  const { service, fault, result, clients, run } = row;
+  const names = [OUTCOMES[result].symbol, service, fault];
+  if (clients === undefined) return [...names, '–', '–', '–', run === undefined ? 'not run' : 'not judged'];
+  const { before, during } = clients;
+  const byChecks = during.failed === 0 && during.failedChecks > 0;
+  const failed = byChecks
+    ? `${shareText(during.failedChecks, during.checks)} of checks`
+    : shareText(during.failed, during.requests);
+  const times = [before, during].map(({ p95Ms }) => (p95Ms === undefined ? '–' : formatDuration(p95Ms)));
+  return [...names, failed, times.join(' → '), alertCell(row), backCell(row)];
+}
+
+function alertCell({ alerts, clients }: DependencyRow): string {
+  const [first, ...more] = alerts.filter(({ outcome }) => outcome === 'fires');
+  if (first !== undefined)
+    return `${first.alert} after ${formatDuration(first.afterMs!)}${more.length > 0 ? `, +${more.length}` : ''}`;
+  const unknown = alerts.filter(({ outcome }) => outcome === 'unknown').length;
+  if (unknown > 0) return `${unknown} of ${alerts.length} not judged`;
+  if (alerts.length === 0) return 'no rules';
+  return clients!.hasHung ? 'none while requests wait' : 'none';
+}
+
+function backCell({ clients, backAfterMs, result }: DependencyRow): string {
+  if (backAfterMs === undefined) return result === 'fail' ? 'no' : 'not judged';
+  if (!clients!.isNoticed) return 'nothing was noticed';
+  return backAfterMs < 1000 ? 'at once' : `after ${formatDuration(backAfterMs)}`;
+}
