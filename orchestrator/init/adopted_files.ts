@@ -19,9 +19,8 @@ const AVAILABILITY = '95%';
  * @param home an absolute path
  */
 export function adoptedFiles(name: string, home: string, adoption: Adoption): HomeFile[] {
-  const { script, rules, layout } = adoption;
-  const targets = layout?.scrapes.map(({ labels }) => labels) ?? [{ job: name }];
-  const scenario = scenarioText({ system: name, home, script, unfit: unfitAlerts(rules, targets) });
+  const { script, rules } = adoption;
+  const scenario = scenarioText({ system: name, home, script, unfit: unfitAlerts(rules) });
   return [
     { path: 'system.ts', text: manifestText(name, home, adoption) },
     { path: `scenarios/${scenarioName(script)}.yaml`, text: scenario },

@@ -6,15 +6,7 @@ import type { ComposeNodes } from '../../api/system.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { ComposeProject, FileRule } from '../inputs/index.ts';
-import {
-  type Layout,
-  layoutOf,
-  namedEndpoint,
-  readProject,
-  readScrapeJobs,
-  type ScrapeJob,
-  whyLeftOut,
-} from '../inputs/index.ts';
+import { type Layout, layoutOf, namedEndpoint, readProject, readScrapeJobs, whyLeftOut } from '../inputs/index.ts';
 import { GamedayError, shellWord } from '../model/index.ts';
 import { chooseNodes, contextsAround, endpointWord, mountedConfiguration, mountedRules } from './compose_nodes.ts';
 import { calledEntries, portOf, strayAddress } from './entry_choice.ts';
@@ -138,12 +130,13 @@ async function inCompose(
     chosen === undefined
       ? await chooseEntry(project, files, { repository, workingDirectory, script })
       : namedEndpoint(project, chosen);
-  const { prometheus, jobs } = choosePrometheus(project, repository);
+  const entryWord = endpointWord(project, entry);
+  const prometheus = choosePrometheus(project, entryWord, repository);
+  const jobs = prometheus === undefined ? [] : readScrapeJobs(prometheus, project);
   // Without a prometheus.yml, rules need metrics of every node, which a further service may not have.
   const guessesMetrics = prometheus === undefined && rules.length > 0;
   const nodes = chooseNodes(project, entry, guessesMetrics || chosen ? [] : calledEntries(project, script), jobs);
   const services = nodes.map((node) => endpointWord(project, { ...node, path: '' }));
-  const entryWord = endpointWord(project, entry);
   const compose: ComposeNodes = {
     file: files.length === 1 ? files[0]! : files,
     services,
@@ -161,18 +154,12 @@ async function inCompose(
   return { compose, layout, metricsPath, notes: [...(stray ? [guess] : []), ...composeNotes(layout, request)] };
 }
 
-/**
- * Chooses the configuration that the project mounts, or else the first one that scrapes a service which a run starts.
- */
-function choosePrometheus(project: ComposeProject, repository: Repository): { prometheus?: string; jobs: ScrapeJob[] } {
+/** Chooses the configuration that the project mounts, or else the first one that scrapes or probes a service of a run. */
+function choosePrometheus(project: ComposeProject, entry: string, repository: Repository): string | undefined {
   const mounted = mountedConfiguration(project);
-  for (const prometheus of mounted === undefined ? repository.prometheusFiles() : [mounted]) {
-    const jobs = readScrapeJobs(prometheus, project).filter(
-      ({ service }) => !whyLeftOut(service, project.services[service]!),
-    );
-    if (jobs.length > 0) return { prometheus, jobs };
-  }
-  return { jobs: [] };
+  const described = { compose: { file: [], services: [entry] } };
+  const files = mounted === undefined ? repository.prometheusFiles() : [mounted];
+  return files.find((file) => layoutOf(project, file, described).scrapes.length > 0);
 }
 
 /**

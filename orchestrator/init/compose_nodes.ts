@@ -4,11 +4,10 @@ import { existsSync, statSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { ComposeProject, Endpoint, Service } from '../inputs/index.ts';
-import { endpointAt, isProxy, mainPort, programOf, readRulePatterns, runsK6 } from '../inputs/index.ts';
+import { endpointAt, isProxy, mainPort, PrometheusContainer, readRulePatterns, runsK6 } from '../inputs/index.ts';
 import { type Entry, ownServices } from './entry_choice.ts';
 import { readOrEmpty } from './repository.ts';
 
-const PROMETHEUS_FILE = '/etc/prometheus/prometheus.yml';
 const PROXY_FILES = '**/{*.{conf,cfg,template,vcl,yaml,yml},Caddyfile}';
 /** Matches a comment, and a line that passes requests on in another protocol than HTTP. */
 const NO_UPSTREAM = /#.*|.*(fastcgi|uwsgi).*/g;
@@ -71,15 +70,6 @@ export function endpointWord({ services }: ComposeProject, { service, port, path
   return `${service}${mainPort(services[service]!) === port ? '' : `:${port}`}${path}`;
 }
 
-function prometheusService({ services }: ComposeProject): Service | undefined {
-  return Object.entries(services).find(([name, service]) => [name, programOf(service)].includes('prometheus'))?.[1];
-}
-
-/** Returns the path of the configuration in the container of Prometheus. */
-function configurationPath({ command }: Service): string {
-  return /--config\.file[= ](\S+)/.exec(command?.join(' ') ?? '')?.[1] ?? PROMETHEUS_FILE;
-}
-
 /** Maps a path in a service's container to this machine. Returns undefined if no bind mount covers it. */
 function hostPath({ volumes = [] }: Service, path: string): string | undefined {
   const covering = volumes.filter(
@@ -91,30 +81,19 @@ function hostPath({ volumes = [] }: Service, path: string): string | undefined {
 
 /** Returns the `prometheus.yml` that the project mounts into its Prometheus. */
 export function mountedConfiguration(project: ComposeProject): string | undefined {
-  const service = prometheusService(project);
-  const file = service && hostPath(service, configurationPath(service));
+  const container = new PrometheusContainer(project);
+  const file = container.hostPath(container.configuration);
   return file !== undefined && existsSync(file) ? file : undefined;
 }
 
 /** Returns the rule files that the project's Prometheus loads. Throws USAGE. */
 export function mountedRules(project: ComposeProject): string[] {
-  const service = prometheusService(project);
+  const container = new PrometheusContainer(project);
   const configuration = mountedConfiguration(project);
-  if (service === undefined || configuration === undefined) return [];
-  const patterns = readRulePatterns(configuration).map((each) => posix.resolve(configurationPath(service), '..', each));
-  // Each file may have a mount of its own, so the patterns are matched against the paths in the container.
-  const mounted = (service.volumes ?? []).flatMap(({ type, source = '', target }) => {
-    if (type !== 'bind' || !existsSync(source)) return [];
-    const inside = /\.(ya?ml|rules)$/.test(source) ? [''] : globSync('**/*.{yaml,yml,rules}', { cwd: source, deep: 3 });
-    return inside.map((file) => posix.join(target, file));
-  });
-  const loaded = mounted.filter((path) => patterns.some((pattern) => globPattern(pattern).test(path)));
-  return [...new Set(loaded.map((path) => hostPath(service, path)!))].sort();
-}
-
-function globPattern(glob: string): RegExp {
-  const escaped = glob.replaceAll(/[\\^$.+(){}|[\]]/g, '\\$&');
-  return new RegExp(`^${escaped.replaceAll('*', '[^/]*').replaceAll('?', '[^/]')}$`);
+  const paths =
+    configuration === undefined ? [] : readRulePatterns(configuration).flatMap((each) => container.glob(each));
+  const files = paths.flatMap((path) => container.hostPath(path) ?? []);
+  return [...new Set(files)].filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile()).sort();
 }
 
 /** Returns the scripts that the project's k6 services run. */

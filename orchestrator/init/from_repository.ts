@@ -83,7 +83,7 @@ export async function initFromRepository(
   const others = adoption.otherScripts.slice(0, 3).map((other) => `run ${pathWord(destination, other)}`);
   const sweep =
     adoption.layout !== undefined && dependenciesOf(adoption.layout).names.length > 0 ? ['run --dependencies'] : [];
-  return { ...written, summary: summarize(destination, adoption), commands: ['run', ...sweep, ...others] };
+  return { ...written, summary: summarize(destination, name, adoption), commands: ['run', ...sweep, ...others] };
 }
 
 function existingFile(flag: string, word: string, workingDirectory: string): string {

@@ -38,9 +38,10 @@ export async function writeScriptManifest(
     targets: targets?.map((url) => url.replace(/\/\/[^/]*@/, '//')),
   };
   const adoption = await adopt(request, new Repository(folder));
-  const [manifest] = adoptedFiles(suggestedName(adoption, folder, surroundings.takenNames), home, adoption);
+  const name = suggestedName(adoption, folder, surroundings.takenNames);
+  const [manifest] = adoptedFiles(name, home, adoption);
   const file = write(surroundings, join(home, manifest!.path), manifest!.text);
-  return { file, summary: summarize(surroundings, adoption) };
+  return { file, summary: summarize(surroundings, name, adoption) };
 }
 
 /** Writes a scenario in which the script makes the load, and returns its path. */
@@ -56,7 +57,7 @@ export async function writeScriptScenario(
   if (environment === undefined)
     assertAddressable(script, { project: layout?.project, targets }, surroundings.workingDirectory);
   const rules = readTeamRules(files.rules.map((file) => join(home, file)));
-  const unfit = unfitAlerts(rules, layout?.scrapes.map(({ labels }) => labels) ?? [{ job: name }]);
+  const unfit = unfitAlerts(rules);
   const file = join(placeFor(surroundings, `${home} ${script}`), `${scenarioName(script)}.yaml`);
   return write(surroundings, file, scenarioText({ system: name, home, script, unfit }));
 }

@@ -2,14 +2,14 @@
 
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { isJob } from '../inputs/index.ts';
+import { isJob, lackingAlerts, notJudgedLine } from '../inputs/index.ts';
 import { addressVariables } from '../programs/index.ts';
 import type { Adoption } from './adoption.ts';
 import { calledEntries } from './entry_choice.ts';
 import { pathWord, type Surroundings } from './options.ts';
 import type { Summary } from './writing.ts';
 
-export function summarize(surroundings: Surroundings, adoption: Adoption): Summary {
+export function summarize(surroundings: Surroundings, system: string, adoption: Adoption): Summary {
   const { compose, layout, script, ruleFiles, rules, notes } = adoption;
   const paths = (files: readonly string[]) => listText(files.map((file) => pathWord(surroundings, file)));
   const rows: [string, string][] = [];
@@ -26,7 +26,18 @@ export function summarize(surroundings: Surroundings, adoption: Adoption): Summa
   rows.push(['rules', ruleFiles.length === 0 ? 'none were found: k6 alone judges the load' : alerts]);
   const breakable = layout?.started.filter((name) => !isJob(name, layout));
   if (breakable !== undefined) rows.push(['faults', `can strike ${listText(breakable)}`]);
-  return { rows, notes };
+  return { rows, notes: [...notes, ...lackNotes(system, adoption)] };
+}
+
+/** Names the alerts that will make a run inconclusive. The user has to accept that they are not judged. */
+function lackNotes(system: string, { layout, rules }: Adoption): string[] {
+  const targets = layout?.scrapes.map(({ labels }) => labels) ?? [{ job: system, instance: 'node' }];
+  const lacking = lackingAlerts(rules, targets);
+  if (lacking.length === 0) return [];
+  return [
+    `A run will be inconclusive, since it has no series for ${counted(lacking.length, 'alert')}. To accept that, add to the scenario's \`criteria\`:`,
+    ...lacking.map((each) => `  ${notJudgedLine(each)}`),
+  ];
 }
 
 /** Says where the load goes, and by which variable if a run has to set one. */

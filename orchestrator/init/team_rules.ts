@@ -3,7 +3,6 @@
 import { readText } from '../files/index.ts';
 import {
   type FileRule,
-  type LabelMatcher,
   labelMatchers,
   readExpression,
   readRuleFile,
@@ -12,8 +11,6 @@ import {
 } from '../inputs/index.ts';
 import type { AlertNotJudged } from '../model/index.ts';
 import { EXIT, formatProblem, GamedayError } from '../model/index.ts';
-
-type Labels = Readonly<Record<string, string>>;
 
 /** @throws RULES_INVALID with the place of each mistake */
 export function readTeamRules(files: readonly string[]): FileRule[] {
@@ -34,44 +31,14 @@ export function jobsNamedBy(rules: readonly FileRule[]): string[] {
   return [...new Set(named)].sort((a, b) => countOf(b) - countOf(a));
 }
 
-/**
- * Returns the alerts that would fire in every run, whatever the system does: watchdogs, and alerts on the absence of a
- * target that a run does not have.
- * @param targets the labels of each scraped target
- */
-export function unfitAlerts(rules: readonly FileRule[], targets: readonly Labels[]): AlertNotJudged[] {
-  const unfit = rules.flatMap(({ alert, expr }) => {
-    const reason = alert ? whyUnfit(expr, targets) : undefined;
-    return reason === undefined ? [] : [[alert!, { alert: alert!, reason }] as const];
-  });
-  return [...new Map(unfit).values()];
-}
-
-function whyUnfit(expr: string, targets: readonly Labels[]): string | undefined {
-  if (/^\s*vector\(\d+\)\s*$/.test(expr)) return 'it always fires';
-  if (!/\babsent(_over_time)?\s*\(/.test(expr)) return undefined;
-  const selectors = selectorsIn(expr);
-  const isLacking = selectors.map(({ name, text }) => {
-    // Only `up` is known to have no labels but those of its target.
-    const matchers = labelMatchers(text).filter(({ label }) => name === 'up' || label === 'job');
-    return matchers.length > 0 && !targets.some((labels) => matchers.every((matcher) => matches(matcher, labels)));
-  });
-  return selectors.length > 0 && isLacking.every(Boolean) ? 'a run does not have its target' : undefined;
+/** Returns the watchdogs, which fire in every run, whatever the system does. */
+export function unfitAlerts(rules: readonly FileRule[]): AlertNotJudged[] {
+  const watchdogs = rules.flatMap(({ alert, expr }) => (alert && /^\s*vector\(\d+\)\s*$/.test(expr) ? alert : []));
+  return [...new Set(watchdogs)].map((alert) => ({ alert, reason: 'it always fires' }));
 }
 
 /** Returns no selector for an expression that cannot be read. `gameday check` and a run say what is wrong with it. */
 function selectorsIn(expr: string): readonly Selector[] {
   const expression = readExpression(expr);
   return expression.unreadAt === undefined ? selectorsOf(expression) : [];
-}
-
-function matches({ label, operator, value }: LabelMatcher, labels: Labels): boolean {
-  const actual = labels[label] ?? '';
-  try {
-    const isSame = operator.endsWith('~') ? new RegExp(`^(?:${value})$`).test(actual) : actual === value;
-    return isSame !== operator.startsWith('!');
-  } catch {
-    // The pattern has syntax that only Go knows. The alert is then judged.
-    return true;
-  }
 }

@@ -131,6 +131,17 @@ test.each<[string, Files, string]>([
     "services: ['api'], prometheus: 'monitoring/prometheus.yml' },\n  files",
   ],
   [
+    'a service that is discovered, and not the exporter that is listed',
+    {
+      'compose.yaml': composeFile(API, 'jobs: { build: . }', 'redis-exporter: { image: tools, expose: [9000] }'),
+      'monitoring/prometheus.yml': `scrape_configs:
+        - { job_name: redis, static_configs: [{ targets: ['redis-exporter:9000'] }] }
+        - { job_name: own, file_sd_configs: [{ files: [own.json] }] }`,
+      'monitoring/own.json': '[{ "targets": ["api:3000", "jobs:3000"] }]',
+    },
+    "services: ['api', 'jobs:3000'], prometheus: 'monitoring/prometheus.yml' },\n  metrics",
+  ],
+  [
     "the services that the proxy's configuration names",
     {
       ...UNWATCHED,

@@ -73,16 +73,21 @@ criteria:
 });
 
 test.each([3, 9])('%i alerts that would always fire are left out, within 20 lines', async (count) => {
-  const absent = Array.from(
-    { length: count },
-    (_, n) => `      - { alert: Gone${n}, expr: 'absent(up{job="j${n}"})' }\n`,
-  );
-  const fit = `      - { alert: ApiGone, expr: 'absent(up{job=~"shop.*"})' }\n`;
+  const watchdogs = Array.from({ length: count }, (_, n) => `      - { alert: Alive${n}, expr: vector(1) }\n`);
   const text =
-    (await manifestFor({ 'monitoring/alerts.yml': RULES + fit + absent.join('') })) + read('scenarios/load.yaml');
+    (await manifestFor({ 'monitoring/alerts.yml': RULES + watchdogs.join('') })) + read('scenarios/load.yaml');
   expect(text.match(/not_judged/g)).toHaveLength(count);
-  expect(text).not.toContain('ApiGone');
   expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
+});
+
+test('an alert on a job that a run lacks is named with the line that accepts that, which is not written', async () => {
+  const absent = (alert: string, job: string) => `      - { alert: ${alert}, expr: 'absent(up{job=~"${job}"})' }\n`;
+  writeRepository(shop, { 'monitoring/alerts.yml': RULES + absent('ApiGone', 'shop.*') + absent('HostGone', 'node') });
+  const lines = (await gameday('init')).stdout.match(/ {2}- \{ alert: .*\n/g)!;
+  expect(lines).toEqual([expect.stringContaining('alert: HostGone, not_judged:')]);
+  expect(read('scenarios/load.yaml')).not.toContain('not_judged');
+  writeFileSync(join(shop, 'scenarios/load.yaml'), read('scenarios/load.yaml') + lines[0]);
+  expect(await gameday('check')).toMatchObject({ code: 0 });
 });
 
 const NO_PROMETHEUS = { 'monitoring/prometheus.yml': undefined };

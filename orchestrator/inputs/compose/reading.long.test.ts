@@ -157,8 +157,8 @@ describeWith('compose', spawnSync('docker', ['compose', 'version'], { env: proce
     });
 
     test('a missing variable leads to the sample of .env', async () => {
-      // biome-ignore lint/suspicious/noTemplateCurlyInString: This is a variable of Compose.
       write({
+        // biome-ignore lint/suspicious/noTemplateCurlyInString: This is a variable of Compose.
         'compose.yaml': servicesOf('api: { image: "${SHOP_IMAGE:?}:${SHOP_TAG:?}" }'),
         '.env.example': 'SHOP_IMAGE=shop',
       });
