@@ -44,7 +44,7 @@ import { inOrder } from './order.ts';
 import { RULES_AT_ONCE, RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
 import { scrapeGaps } from './scrapes.ts';
 import { withSlowPages } from './slow_pages.ts';
-import { Stretch, stretchableSelectors, withStretchedSeries } from './stretch.ts';
+import { Stretch, storeStretched, stretchableSelectors } from './stretch.ts';
 import { slowTraces } from './traces/slowest.ts';
 import { eachSpan } from './traces/stored.ts';
 import { readTraffic } from './traffic.ts';
@@ -186,8 +186,8 @@ interface Judged extends Pick<Verdict, 'criteria' | 'ifFaultsLasted'> {
 }
 
 /**
- * Judges the criteria in real time, those with `stretch: auto` on lengthened data, and those with a factor in one more
- * Prometheus for each factor.
+ * Judges the criteria in real time, those with `stretch: auto` on lengthened data, and those with a factor on a copy
+ * whose samples are moved apart.
  */
 async function judgeAll(api: PromApi, context: JudgeContext): Promise<Judged> {
   const { asked: criteria, rules, options } = context;
@@ -291,13 +291,18 @@ async function judgeStretched(
     scrapeIntervalMs: 0,
     interrupted: run.interrupted,
   };
-  const stored = { ...options, name: 'stretch', binary: prometheusPath(options.tools) };
-  return withStretchedSeries(realTime.api, realTime.data, selectors, stretch, stored, async (api) => {
-    // The run's Prometheus evaluated in real time, so its `ALERTS` cannot be compared.
-    const options = { ...realTime, api, live: null, data: stretch.span(realTime.data), run: virtual };
-    const results = await judgeOn(new RuleReader(options), rest);
-    return criteria.map((each) => refused.get(each) ?? stretch.result(results[rest.indexOf(each)]!, run.window));
+  const raw = await storeStretched(realTime.api, realTime.data, selectors, stretch);
+  const copy = { ...rules, variant: { raw, recorded: `${raw}judged:` } };
+  // The run's Prometheus evaluated in real time, so its `ALERTS` cannot be compared.
+  const reader = new RuleReader({
+    ...realTime,
+    rules: copy,
+    live: null,
+    data: stretch.span(realTime.data),
+    run: virtual,
   });
+  const results = await judgeOn(reader, rest);
+  return criteria.map((each) => refused.get(each) ?? stretch.result(results[rest.indexOf(each)]!, run.window));
 }
 
 function unjudgeable(criterion: Criterion, because: string, run: RunFacts): CriterionResult {

@@ -10,7 +10,7 @@ import type { PromApi } from '../programs/prometheus/api.ts';
 import { store } from '../programs/prometheus/write_series.ts';
 import { startJudge } from '../testing/prometheus.ts';
 import { judge } from './judge.ts';
-import { Stretch, withStretchedSeries } from './stretch.ts';
+import { Stretch, storeStretched } from './stretch.ts';
 import { writeRecord, writeRunFiles } from './testing/game.ts';
 
 /** A run of 40 s at 100 operations a second, of which all fail from 10 s to 14 s, with a sample each second. */
@@ -60,21 +60,19 @@ async function storeRun<T>(failed: (second: number) => number, work: (api: PromA
 test('a ratio over a window is the ratio over the stretched window, a rate is not', async () => {
   const stretch = new Stretch(360, at(SECONDS));
   const data: Span = { from: startedAt - 1000, to: at(SECONDS) };
-  const options = { binary, runDirectory: directory, name: 'stretch' };
-  const ratio = (window: string) =>
-    `sum(rate(k6_operations_total{outcome="failed"}[${window}])) / sum(rate(k6_operations_total[${window}]))`;
-  await storeRun(failedUntil, async (api) =>
-    withStretchedSeries(api, data, ['k6_operations_total'], stretch, options, async (virtual) => {
-      for (const second of [12, 15, 20, 30]) {
-        const [short] = await api.query(ratio('10s'), at(second));
-        const [long] = await virtual.query(ratio('1h'), stretch.time(at(second)));
-        expect(long!.value).toBeCloseTo(short!.value, 9);
-        if (second === 15) expect(long!.value).toBeGreaterThan(0.3);
-      }
-      const [slow] = await virtual.query('sum(rate(k6_operations_total[1h]))', stretch.time(at(30)));
-      expect(slow!.value).toBeCloseTo(100 / 360, 6);
-    }),
-  );
+  const ratio = (metric: string, window: string) =>
+    `sum(rate(${metric}{outcome="failed"}[${window}])) / sum(rate(${metric}[${window}]))`;
+  await storeRun(failedUntil, async (api) => {
+    const copy = `${await storeStretched(api, data, ['k6_operations_total'], stretch)}k6_operations_total`;
+    for (const second of [12, 15, 20, 30]) {
+      const [short] = await api.query(ratio('k6_operations_total', '10s'), at(second));
+      const [long] = await api.query(ratio(copy, '1h'), stretch.time(at(second)));
+      expect(long!.value).toBeCloseTo(short!.value, 9);
+      if (second === 15) expect(long!.value).toBeGreaterThan(0.3);
+    }
+    const [slow] = await api.query(`sum(rate(${copy}[1h]))`, stretch.time(at(30)));
+    expect(slow!.value).toBeCloseTo(100 / 360, 6);
+  });
 });
 
 const burn = (expect: 'firing' | 'silent', during?: string): Criterion[] =>

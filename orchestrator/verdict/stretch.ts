@@ -10,13 +10,11 @@
  * unknown whether the series still existed.
  */
 
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { type AlertingRule, dependencies, type Rule, type RuleSet, selectorsOf } from '../inputs/index.ts';
 import type { CriterionResult, Interval, Span } from '../model/index.ts';
-import { formatDuration, GamedayError, RUN_FILES } from '../model/index.ts';
-import type { MatrixSeries, PromApi, StoredOptions, WrittenSample, WrittenSeries } from '../programs/index.ts';
-import { exponentialHistogram, judgeConfiguration, keyOf, startPrometheus, store } from '../programs/index.ts';
+import { formatDuration, GamedayError } from '../model/index.ts';
+import type { MatrixSeries, PromApi, WrittenSample, WrittenSeries } from '../programs/index.ts';
+import { exponentialHistogram, keyOf, store } from '../programs/index.ts';
 
 /** Converts between the run's time and virtual time, both in epoch milliseconds. */
 export class Stretch {
@@ -90,44 +88,24 @@ function rawSelectors(rule: Rule, rules: RuleSet): string[] {
   return raw.map(({ text }) => text);
 }
 
-/**
- * Runs `work` on a temporary Prometheus that holds a stretched copy of the series that the selectors find in `from`.
- */
-export async function withStretchedSeries<T>(
-  from: PromApi,
+/** Stores a stretched copy of the series that the selectors find, and returns the prefix of its names. */
+export async function storeStretched(
+  api: PromApi,
   data: Span,
   selectors: readonly string[],
   stretch: Stretch,
-  options: StoredOptions,
-  work: (api: PromApi) => Promise<T>,
-): Promise<T> {
+): Promise<string> {
   const found = new Map<string, MatrixSeries>();
   for (const selector of new Set(selectors)) {
     // Several selectors may find the same series, and Prometheus would reject a second copy.
-    for (const series of await from.samples(selector, data.to, data.to - data.from))
+    for (const series of await api.samples(selector, data.to, data.to - data.from))
       found.set(keyOf(series.labels), series);
   }
-  const directory = await mkdtemp(join(options.runDirectory, '.stretch-'));
-  try {
-    const configFile = join(directory, 'prometheus.yml');
-    await writeFile(configFile, judgeConfiguration());
-    const prometheus = await startPrometheus({
-      binary: options.binary,
-      configFile,
-      directory: join(directory, 'tsdb'),
-      mode: 'judge' as const,
-      logFile: join(options.runDirectory, RUN_FILES.logs, `${options.name}-${stretch.factor}.log`),
-      signal: options.signal,
-      environment: options.environment,
-      onProcess: options.onProcess,
-    });
-    try {
-      await store(stretch.series([...found.values()]), prometheus.api);
-      return await work(prometheus.api);
-    } finally {
-      await prometheus.stop(0);
-    }
-  } finally {
-    await rm(directory, { recursive: true, force: true });
-  }
+  const prefix = `times${stretch.factor}:`;
+  const renamed = [...found.values()].map(({ labels, ...series }) => ({
+    ...series,
+    labels: { ...labels, __name__: prefix + labels.__name__ },
+  }));
+  await store(stretch.series(renamed), api);
+  return prefix;
 }

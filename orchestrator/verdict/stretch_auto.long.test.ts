@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from '@jest/globals';
 import { obtain } from '../../tools/obtain.ts';
 import type { Criterion } from '../model/scenario.ts';
-import type { Verdict } from '../model/verdict.ts';
+import type { LastingFault, Verdict } from '../model/verdict.ts';
 import { type InventedSeries, judgeStored } from './testing/stored_run.ts';
 
 const LOAD = 30;
@@ -36,8 +36,19 @@ function latency(slowShare: number): System {
 
 const events = (...seconds: number[]): System => ({ events: (now) => seconds.filter((at) => at <= now).length });
 const restarts = (...seconds: number[]): System => ({
-  started: (now) => loadAt / 1000 + (seconds.findLast((at) => at <= now) ?? -3),
+  start_time: (now) => loadAt / 1000 + (seconds.findLast((at) => at <= now) ?? -3),
 });
+const ramping = (errorShare: number): System => ({
+  'requests code 200': counter((second) => 2 * second * (1 - errorShare)),
+  'requests code 500': counter((second) => 2 * second * errorShare),
+});
+/** One request of 1.2 s in each second of the load, and a scrape of no time in each second of the run. */
+const countingScrapes: System = {
+  request_seconds_sum: counter(() => 1.2),
+  request_seconds_count: (second) => 9 + second + counter(() => 1)(second),
+};
+const vanishing: System = { 'requests code 200': (second) => (inFault(second) ? null : counter(() => 20)(second)) };
+const noise = (second: number) => (((second + 9) ** 3 * 7919) % 101) / 25 - 2;
 const healthy = service(() => false);
 const failing = service(() => true);
 const inWords: System = { 'requests result ok': counter(() => 20) };
@@ -53,22 +64,66 @@ const FAILED = `${ratio('5m', 'result="failure"')} > 0.05 for 10m`;
 const BURN = 'ratio5m{J} > 0.0144 and ratio1h{J} > 0.0144 for 2m';
 const DOWN = 'up{J} == 0 for 10m';
 const SLOW = 'histogram_quantile(0.99, rate(seconds_bucket{J}[5m])) > 1 for 10m';
-const RESTARTED = 'time() - started{J} < 60';
+const RESTARTED = 'time() - start_time{J} < 60';
+const MEAN = 'rate(request_seconds_sum{J}[5m]) / rate(request_seconds_count{J}[5m])';
+const MEMORY = 'memory{J} > 500 for 5m';
+const STALE = 'time() - beat{J} > 60 for 2m';
 /** Gives the rule's group an interval that is longer than the run. */
 const RARELY = ' every 1m';
 const OUTSIDE = { outside: 'faults' };
 const FIRING = { expect: 'firing', during: FAULT.name } as const;
 
 const CASES: readonly [what: string, rule: string, System, outcome: RegExp, criterion?: Partial<Criterion>][] = [
-  ['a healthy service', ERRORS, healthy, /^pass .*time × 80: range 5m as 4s, `for` 10m as 8s; no errors/],
+  ['a healthy service', ERRORS, healthy, /^pass if this lasted, .*scraped every 15 s; no errors/],
   ['40 % errors', ERRORS, failing, /^fail .*highest value 0\.4/],
   ['errors in the second half', ERRORS, service(within(15, 30)), /^fail/],
-  ['errors in one second', ERRORS, service(within(9, 11)), /^pass/],
-  ['errors in the last seconds', ERRORS, service(within(26, 30)), /^inconclusive still pending/],
-  ['errors in bursts', ERRORS, bursts, /^inconclusive .*came and went/],
-  ['errors in a fault that must show', ERRORS, outage, /^pass fired/, FIRING],
+  ['errors in two seconds', ERRORS, service(within(9, 11)), /^pass/],
+  ['errors in the last seconds', ERRORS, service(within(26, 30)), /^inconclusive .*a load of 90 s would show/],
+  ['errors in a warm-up', ERRORS, service(within(0, 8)), /^inconclusive .*a load of 90 s would show/],
+  ['errors in bursts', ERRORS, bursts, /^fail .*highest value 0\.1/],
+  ['an error every 7 s', 'rate(events{J}[5m]) > 0.13 for 5m', events(6, 13, 20, 27), /^fail .*after 9 min/],
+  ['the same below the limit', 'rate(events{J}[5m]) > 0.16 for 5m', events(1, 8, 15, 22, 29), /^pass/],
+  ['a ramping load', ERRORS, ramping(0.01), /^pass/],
+  ['errors under a ramping load', ERRORS, ramping(0.1), /^fail/],
+  ['a mean that scrapes dilute', `${MEAN} > 0.7 for 5m`, countingScrapes, /^fail .*highest value 1\.1/],
+  ['the same mean below its limit', `${MEAN} > 1.2 for 5m`, countingScrapes, /^pass/],
+  ['a timer or scrapes', 'rate(ticks{J}[5m]) > 0.5 for 5m', { ticks: (now) => now + 9 }, /^inconclusive .*own scrapes/],
+  [
+    'a job that is scraped rarely',
+    'rate(requests{job="rare"}[1m]) > 1 for 5m',
+    {},
+    /^unable its expression had no value/,
+  ],
+  [
+    'a counter by its type',
+    'served{J} > 5000',
+    { served: counter((second) => (second % 2) * 20) },
+    /^fail .*after 8 min/,
+  ],
+  ['a counter that is reset', 'resets(requests{J}[15m]) > 5', { requests: (now) => ((now + 20) % 10) * 7 }, /^fail/],
+  ['noisy memory', MEMORY, { memory: (now) => 100 + noise(now) }, /^pass/],
+  ['noise around the limit', MEMORY, { memory: (now) => 500 + noise(now) }, /^pass/],
+  ['memory that levels off', MEMORY, { memory: (now) => 100 - 40 * 0.85 ** now }, /^pass/],
+  ['memory that grows', MEMORY, { memory: (now) => 100 + now + noise(now) }, /^inconclusive .*kept its trend/],
+  ['memory that stays high', MEMORY, { memory: (now) => 520 - 300 * 0.9 ** now }, /^fail/],
+  [
+    'a gauge in step with scrapes',
+    'busy{J} > 0 for 5m',
+    { busy: (now) => +(now % 5 === 0) },
+    /^inconclusive .*moments/,
+  ],
+  ['a heartbeat', STALE, { beat: (now) => loadAt / 1000 + now - ((now + 70) % 7) }, /^pass/],
+  ['a heartbeat that stops', STALE, { beat: (now) => loadAt / 1000 + (inFault(now) ? 5 : now) }, /^pass/, FIRING],
+  ['a timestamp that is overdue', STALE, { beat: () => loadAt / 1000 - 600 }, /^fail/],
+  ['a timestamp that was never set', STALE, { beat: () => 0 }, /^unable .*may not have had its turn/],
+  ['a fault that takes the series', ERRORS, vanishing, /^fail must fire .*takes its series away/, FIRING],
+  ['a fault that nothing excuses', ERRORS, outage, /^fail if the fault "outage" lasted/, {}],
+  ['a fault that must stay silent', ERRORS, outage, /^fail if the fault/, { during: FAULT.name }],
+  ['errors only as a fault begins', ERRORS, service(within(5, 7)), /^pass/, { during: FAULT.name }],
+  ['a restart that must show', 'changes(start_time{J}[15m]) > 0 for 1m', restarts(14), /^pass .*after its end/, FIRING],
+  ['errors in a fault that must show', ERRORS, outage, /^pass .*would fire after 10 min 4\d s/, FIRING],
   ['a fault without errors', ERRORS, healthy, /^fail must fire/, FIRING],
-  ['errors that a fault excuses', ERRORS, outage, /^pass silent/, OUTSIDE],
+  ['errors that a fault excuses', ERRORS, outage, /^pass if this lasted/, OUTSIDE],
   ['errors that outlast the fault', ERRORS, service(within(FAULT.from, 30)), /^fail/, OUTSIDE],
   ['a wrong job', `${ratio('5m').replaceAll('J', 'job="x"')} > 0 for 1m`, healthy, /^unable no series.*its `job` is/],
   ['a wrong label', `${ratio('5m', 'status=~"5.."')} > 0 for 1m`, failing, /^unable .*no label `status`/],
@@ -81,14 +136,14 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
     { 'requests success 0': counter(() => 20) },
     /^unable/,
   ],
-  ['no error series in real time', `${ratio('5s')} > 0.05 for 2s`, healthy, /^pass [^×]*no errors/],
+  ['no error series in real time', `${ratio('5s')} > 0.05 for 2s`, healthy, /^pass .*no errors/],
   ['a burn rate of 0', BURN, healthy, /^pass/],
   ['a high burn rate', BURN, failing, /^fail/],
-  ['a burn rate in a fault', BURN, outage, /^pass fired/, FIRING],
+  ['a burn rate in a fault', BURN, outage, /^pass .*would fire/, FIRING],
   ['a node that is up', DOWN, { up: () => 1 }, /^pass/],
   ['a node that is down', DOWN, { up: () => 0 }, /^fail/],
   ['one failed scrape', DOWN, { up: (second) => (second === 9 ? 0 : 1) }, /^pass/],
-  ['a node down in a fault', DOWN, { up: (second) => (inFault(second) ? 0 : 1) }, /^pass fired/, FIRING],
+  ['a node down in a fault', DOWN, { up: (second) => (inFault(second) ? 0 : 1) }, /^pass .*would fire/, FIRING],
   ['a node down after the load', DOWN, { up: (second) => (second > 32 ? 0 : 1) }, /^inconclusive .*as the load ended/],
   ['quick answers', SLOW, latency(0), /^pass/],
   ['slow answers', SLOW, latency(0.1), /^fail/],
@@ -103,79 +158,120 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
   ['a steady count below its limit', 'sum(increase(requests{J}[1h])) > 74000', healthy, /^pass/],
   ['a steady count that is high enough', 'sum(increase(requests{J}[1h])) < 70000', healthy, /^pass/],
   ['no events', 'increase(events{J}[1h]) > 4', events(), /^pass/],
-  ['one event', 'increase(events{J}[1h]) > 4', events(9), /^inconclusive .*too few events/],
+  ['one event', 'increase(events{J}[1h]) > 4', events(9), /^inconclusive .*did once came again/],
   ['five events', 'increase(events{J}[1h]) > 4', events(2, 8, 15, 21, 28), /^fail/],
   ['a panic at the first request', 'increase(events{J}[10m]) > 0', events(0), /^fail/],
   ['a panic after the load', 'increase(events{J}[10m]) > 0', events(33), /^fail/],
   ['five events and rare evaluations', `increase(events{J}[1h]) > 4${RARELY}`, events(2, 8, 15, 21, 28), /^fail/],
   ['a late panic and rare evaluations', `increase(events{J}[10m]) > 0${RARELY}`, events(33), /^fail/],
-  ['bursts and rare evaluations', ERRORS + RARELY, bursts, /^inconclusive .*came and went/],
+  ['bursts and rare evaluations', ERRORS + RARELY, bursts, /^fail/],
   ['health and rare evaluations', ERRORS + RARELY, healthy, /^pass/],
-  ['a process that stays', 'changes(started{J}[15m]) > 2', restarts(), /^pass/],
-  ['a crash loop', 'changes(started{J}[15m]) > 2', restarts(3, 15, 27), /^fail/],
-  ['a new process', RESTARTED, restarts(), /^unable it cannot be stretched: it compares the age/],
-  ['a process that restarts', RESTARTED, { started: (now) => (now > 20 ? loadAt / 1000 + 20 : 0) }, /^fail/],
-  ['a new process and a short age', 'time() - started{J} < 8', restarts(), /^pass/],
+  ['a process that stays', 'changes(start_time{J}[15m]) > 2', restarts(), /^pass/],
+  ['a crash loop', 'changes(start_time{J}[15m]) > 2', restarts(3, 15, 27), /^fail/],
+  ['a new process', RESTARTED, restarts(), /^unable .*processes of a run are new/],
+  ['a process that restarts', RESTARTED, { start_time: (now) => (now > 20 ? loadAt / 1000 + 20 : 0) }, /^fail/],
+  [
+    'an uptime that guards',
+    `${ratio('5m')} > 0.05 and on () time() - start_time{J} > 600`,
+    { ...failing, start_time: () => loadAt / 1000 },
+    /^fail .*after 10 min/,
+  ],
   ['a certificate that ends', 'expiry{J} - time() < 86400 for 1h', { expiry: () => loadAt / 1000 + 600 }, /^fail/],
   ['a series that stays', 'absent(up{J}) for 5m', { up: () => 1 }, /^pass/],
   ['a series that ends', 'absent(up{J}) for 5m', { up: (second) => (second < 10 ? 1 : null) }, /^fail/],
   ['a series that never was', 'absent(up{J}) for 5m', {}, /^inconclusive .*no series ever matched/],
   ['as last week', 'rate(requests{J}[5m]) < rate(requests{J}[5m] offset 1w) / 2', silentAfter(30), /^pass/],
-  ['less than last week', 'rate(requests{J}[5m]) < rate(requests{J}[5m] offset 1w) / 2', silentAfter(20), /^fail/],
+  ['less than last week', 'rate(requests{J}[5m]) < rate(requests{J}[5m] offset 1w) / 2', silentAfter(14), /^fail/],
   ['a subquery', `max_over_time((${ratio('5m')})[1h:1m]) > 0.05`, failing, /^fail/],
   ['a quiet subquery', `max_over_time((${ratio('5m')})[1h:1m]) > 0.05`, healthy, /^pass/],
   ['minutes counted by a subquery', 'count_over_time((up{J} == 0)[1h:1m]) > 50', { up: () => 0 }, /^fail/],
-  ['a trend', 'predict_linear(free{J}[6h], 86400) < 0', { free: (second) => 1e3 - second }, /^unable .*trend/],
+  ['a trend', 'predict_linear(free{J}[6h], 86400) < 0', { free: (second) => 1e3 - second }, /^fail/],
   ['a factor and an instant', DOWN, { up: () => 1 }, /^unable .*use `stretch: auto`/, { stretch: 100 }],
   ['the same factor and a range', ERRORS, failing, /^fail/, { stretch: 100 }],
 ];
 
-let verdict: Verdict;
-beforeAll(async () => {
+const NUMBERED = CASES.map(([what, rule, system, outcome, criterion], i) => ({
+  what,
+  rule,
+  system,
+  outcome,
+  criterion,
+  i,
+}));
+
+/** The cases with a criterion of their own are in a run with the fault, and the others in one without. */
+async function judgeCases(hasFault: boolean): Promise<Verdict> {
+  const cases = NUMBERED.filter(({ criterion }) => (criterion !== undefined) === hasFault);
   const recordings = ['5m', '1h'].map((range) => ({
     record: `ratio${range}`,
     expr: ratio(range).replaceAll('sum(', 'sum by (job) (').replaceAll('J', 'job!=""'),
   }));
-  const alerts = CASES.map(([, rule], i) => {
+  const alerts = cases.map(({ rule, i }) => {
     const [written, interval] = rule.replaceAll('J', `job="${i}"`).split(' every ');
     const [expr, wait] = written!.split(' for ');
     return { name: `A${i}`, interval, rules: [{ alert: `A${i}`, expr, for: wait }] };
   });
-  const groups = [{ name: 'recordings', interval: '30s', rules: recordings }, ...alerts];
-  verdict = await judgeStored({
+  const series = cases.flatMap(({ system, i }) =>
+    Object.entries(system).map(([written, value]) => {
+      const [name, label, text] = written.split(' ');
+      return { labels: { __name__: name!, job: String(i), ...(label && { [label]: text! }) }, value };
+    }),
+  );
+  return judgeStored({
     binary: (await obtain(['prometheus'])).get('prometheus')!.path,
-    rules: JSON.stringify({ groups }),
-    series: CASES.flatMap(([, , system], i) =>
-      Object.entries(system).map(([written, value]) => {
-        const [name, label, text] = written.split(' ');
-        return { labels: { __name__: name!, job: String(i), ...(label && { [label]: text! }) }, value };
-      }),
-    ),
-    criteria: CASES.map(([, , , , criterion], i) => ({
-      alert: `A${i}`,
-      expect: 'silent',
-      stretch: 'auto',
-      ...criterion,
-    })),
+    rules: JSON.stringify({ groups: [{ name: 'recordings', interval: '30s', rules: recordings }, ...alerts] }),
+    series: [...series, { labels: { __name__: 'requests', job: 'rare' }, value: counter(() => 20) }],
+    criteria: cases.map(({ criterion, i }) => ({ alert: `A${i}`, expect: 'silent', stretch: 'auto', ...criterion })),
+    others: { expect: 'silent', outside: 'faults', stretch: 'auto' },
+    teamIntervals: hasFault ? undefined : { evaluationMs: 15_000, scrapeMs: 15_000, byJob: { rare: 60_000 } },
+    isCounter: { served: true },
     loadAt,
+    idleSeconds: 4,
     loadSeconds: LOAD,
     settleSeconds: 10,
-    faults: [FAULT],
+    faults: hasFault ? [FAULT] : [],
   });
-}, 180_000);
+}
 
-test.each(CASES.map(([what, , , outcome], i) => [what, outcome, i] as const))('%s: %s', (_, outcome, i) => {
-  const { result, couldFire, reason } = verdict.criteria[i]!;
+let calm: Verdict;
+let faulty: Verdict;
+beforeAll(async () => {
+  calm = await judgeCases(false);
+  faulty = await judgeCases(true);
+}, 300_000);
+
+const alertOf = (what: string) => `A${NUMBERED.find((each) => each.what === what)!.i}`;
+const resultOf = (what: string) => [...calm.criteria, ...faulty.criteria].find(({ alert }) => alert === alertOf(what))!;
+
+test.each(NUMBERED)('$what: $outcome', ({ what, outcome }) => {
+  const { result, couldFire, reason } = resultOf(what);
   expect(`${couldFire === false ? 'unable' : result} ${reason}`).toMatch(outcome);
 });
 
-test('the verdict has the rule as it is written, as it was evaluated, and the factor among the changes', () => {
-  expect(verdict.criteria[0]).toMatchObject({
-    expr: expect.stringContaining('[5m]'),
-    for: 600_000,
-    stretch: 80,
-    stretched: [{ factor: 80, expr: expect.stringContaining('[4s]'), for: 8000 }],
-  });
-  const changes = verdict.evidence!.find(({ kind }) => kind === 'changes')!.findings.map(({ text }) => text);
-  expect(changes).toContainEqual(expect.stringMatching(/^time was stretched 80 times for A0, /));
+test('the verdict has the rule as it is written, and says which intervals were assumed', () => {
+  const rule = { expr: expect.stringContaining('[5m]'), for: 600_000 };
+  expect(resultOf('a healthy service')).toMatchObject({ ...rule, stretch: expect.any(Number), stretched: [rule] });
+  const changes = ({ evidence }: Verdict) => evidence!.find(({ kind }) => kind === 'changes')!.findings.at(-1)!.text;
+  expect(changes(calm)).toMatch(/^what the run measured was continued for A0, .*\d$/);
+  expect(changes(faulty)).toMatch(/assuming that your Prometheus scrapes and evaluates every 15 s$/);
+});
+
+test('a firing in a fault has the times until it would begin and end', () => {
+  const { firesAfterMs, resolvedAfterMs } = resultOf('a node down in a fault').ifLasted!;
+  expect(firesAfterMs).toBeGreaterThanOrEqual(600_000);
+  expect(firesAfterMs).toBeLessThanOrEqual(630_000);
+  expect(resolvedAfterMs).toBeLessThanOrEqual(30_000);
+});
+
+test.each([
+  ['errors that a fault excuses', 'fires'],
+  ['a fault without errors', 'silent'],
+  ['a fault that takes the series', 'silent'],
+  ['a restart that must show', 'silent'],
+  ['a factor and an instant', 'silent'],
+  ['the same factor and a range', 'unknown'],
+])('if the fault lasted, the alert of "%s" is %s', (what, outcome) => {
+  const [{ fault, alerts }] = faulty.ifFaultsLasted as [LastingFault];
+  expect(fault).toBe(FAULT.name);
+  expect(alerts.find(({ alert }) => alert === alertOf(what))).toMatchObject({ outcome });
 });

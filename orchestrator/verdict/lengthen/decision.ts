@@ -67,7 +67,7 @@ function mustBeSilent(
   const objection = doubt(cases) ?? (late && { rule: late.rule, result: 'inconclusive' as const, reason: late.late! });
   const [last] = needed.slice(-1) as [Case];
   const remarks = [basis(last, run), ...last.answer.remarks].join('; ');
-  const reason = `${supposing(last.situation)}, it would stay silent, and it could have fired (${remarks})`;
+  const reason = `${supposing(last.situation)}, it would stay silent${blindness(needed) || ', and it could have fired'} (${remarks})`;
   return objection ?? inability(needed, run) ?? { rule: last.answer.rule, result: 'pass', reason };
 }
 
@@ -87,7 +87,7 @@ function mustFire({ during }: Criterion, answers: readonly Answer[], cases: read
   if (unfired === undefined) return doubt(elsewhere) ?? fired(earliest(injections[0]!)!, 'pass', run);
   const needed = unfired.filter(({ situation }) => situation.fault === during);
   const [{ answer, situation }] = needed as [Case];
-  const reason = `must fire${during === undefined ? '' : ` during the fault "${during}"`}, but would stay silent even ${supposing(situation)} (${basis(needed[0]!, run)})`;
+  const reason = `must fire${during === undefined ? '' : ` during the fault "${during}"`}, but would stay silent even ${supposing(situation)}${blindness(needed)} (${basis(needed[0]!, run)})`;
   return (
     certainly('pass', answers) ??
     doubt(unfired) ??
@@ -109,12 +109,15 @@ export function ifFaultLasted(
   if (situation.measured === undefined) return { outcome: 'unknown', reason: tooShort(situation, scrapeMs) };
   if (fires !== undefined && fires.outlook.afterMs <= fires.outlook.lastedMs)
     return { outcome: 'fires', afterMs: fires.outlook.afterMs, reason: fired(fires, 'pass', run).reason };
-  const open = cases.flatMap(({ outlook }) => ('because' in outlook ? [outlook] : []));
-  const unknown = open.find((outlook) => !('isBlind' in outlook));
-  if (unknown !== undefined) return { outcome: 'unknown', reason: unknown.because };
-  const why =
-    fires !== undefined ? ' until the fault is over' : open.length > 0 ? ': its expression has no value then' : '';
-  return { outcome: 'silent', reason: `${supposing(situation)}, it would stay silent${why}` };
+  const [because] = cases.flatMap(({ outlook }) => ('because' in outlook ? [outlook.because] : []));
+  if (because !== undefined) return { outcome: 'unknown', reason: because };
+  const until = fires === undefined ? blindness(cases) : ' until the fault is over';
+  return { outcome: 'silent', reason: `${supposing(situation)}, it would stay silent${until}` };
+}
+
+function blindness(cases: readonly Case[]): string {
+  const isBlinded = cases.some(({ outlook }) => outlook.kind === 'silent' && outlook.isBlinded);
+  return isBlinded ? ', because the fault takes its series away' : '';
 }
 
 function certainly(result: Result, answers: readonly Answer[]): Decision | undefined {
@@ -142,10 +145,9 @@ function doubt(cases: readonly Case[]): Decision | undefined {
 
 function inability(cases: readonly Case[], run: RunFacts): Decision | undefined {
   for (const { answer, outlook, situation } of cases) {
-    const isShort = situation.measured === undefined && (outlook.kind !== 'unable' || outlook.isBlind);
-    if (!isShort && outlook.kind !== 'unable') continue;
+    if (situation.measured !== undefined && outlook.kind !== 'unable') continue;
     const scrapeMs = Math.max(SCRAPE_MS, run.scrapeIntervalMs);
-    const reason = !isShort && outlook.kind === 'unable' ? outlook.because : tooShort(situation, scrapeMs);
+    const reason = outlook.kind === 'unable' ? outlook.because : tooShort(situation, scrapeMs);
     return { rule: answer.rule, result: 'inconclusive', couldFire: false, reason };
   }
   return undefined;

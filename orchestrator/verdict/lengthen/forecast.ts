@@ -46,23 +46,29 @@ export class Forecast {
   readonly remarks: readonly string[];
   readonly #around: Surroundings;
   readonly #errors: readonly ErrorsAbsent[];
+  /** Whether the rule's condition held in the run on timestamps that were set, so that no waiting is assumed. */
+  readonly #isOverdue: boolean;
   readonly #scrapeMsOf: (track: Track) => number;
   readonly #outlooks = new Map<string, Promise<Outlook>>();
 
   private constructor(
-    parts: { subject: Subject; remarks: string[]; errors: ErrorsAbsent[] },
+    parts: { subject: Subject; remarks: string[]; errors: ErrorsAbsent[]; isOverdue: boolean },
     around: Surroundings,
     scrapeMsOf: (track: Track) => number,
   ) {
     this.subject = parts.subject;
     this.remarks = parts.remarks;
     this.#errors = parts.errors;
+    this.#isOverdue = parts.isOverdue;
     this.#around = around;
     this.#scrapeMsOf = scrapeMsOf;
   }
 
-  /** @param written a judgeable rule of the reader in real time */
-  static async open(written: AlertingRule, around: Surroundings): Promise<Forecast> {
+  /**
+   * @param written a judgeable rule of the reader in real time
+   * @param hasHeld whether its condition held in the run
+   */
+  static async open(written: AlertingRule, hasHeld: boolean, around: Surroundings): Promise<Forecast> {
     const { realTime, rules, measured } = around;
     const rule = rules.alerts.get(written.name)![realTime.rules.alerts.get(written.name)!.indexOf(written)]!;
     const traits = findTraits(rule, rules);
@@ -84,7 +90,12 @@ export class Forecast {
       scrapeMs: tracks.reduce((longest, track) => Math.max(longest, scrapeMsOf(track)), 0),
       readsTotals: tracks.some(isTotal),
     };
-    return new Forecast({ subject, remarks: await absentErrors(errors, measured), errors }, around, scrapeMsOf);
+    const isOverdue = hasHeld && tracks.every(({ values }) => values.at(-1) !== 0);
+    return new Forecast(
+      { subject, remarks: await absentErrors(errors, measured), errors, isOverdue },
+      around,
+      scrapeMsOf,
+    );
   }
 
   /** @param lostLabels says which alerts are about nodes that a fault took for good, and do not count */
@@ -103,7 +114,7 @@ export class Forecast {
     const { subject } = this;
     const { realTime, nextName, measured } = this.#around;
     const { api, run } = realTime;
-    const obstacle = subject.traits.obstacle ?? ageObstacle(subject);
+    const obstacle = subject.traits.obstacle ?? (this.#isOverdue ? undefined : ageObstacle(subject));
     if (obstacle !== undefined) return { kind: 'unable', because: `it cannot be stretched: ${obstacle}` };
     const scrapeMsOf = this.#scrapeMsOf;
     const share = (track: Track) => Math.min(1, subject.ticks.grid.stepMs / scrapeMsOf(track));

@@ -45,6 +45,8 @@ export interface Layout extends Timeline {
   readonly lasting: Span;
   /** A firing that ends before this time may come from a range that is not full yet. */
   readonly countsFromMs: number;
+  /** Whether the ranges are full when the situation begins, so that any firing that begins later counts. */
+  readonly hasPast: boolean;
   readonly endMs: number;
   /** The time between two samples or evaluations that is dense enough for the rule's ranges. */
   readonly enoughMs: number;
@@ -76,19 +78,20 @@ export function layOut(subject: Subject, situation: Situation, reading: Reading 
   const reactionMs = (memoryMs + rule.forMs) * (1 + 20 / STEPS);
   const played = windowOf(situation.played, ticks);
   const isFault = situation.fault !== undefined;
-  const past: Segment = isFault
-    ? calmly(subject, situation.before, played.from, inTicks(reactionMs))
-    : { window: { from: played.from, to: played.from }, ticks: 1 };
+  const before = isFault ? situation.before && windowOf(situation.before, ticks) : reading?.before;
+  const hasPast = isFault || (before !== undefined && !traits.isRising);
+  const past = calmly(subject, hasPast ? before : undefined, played.from, hasPast ? inTicks(reactionMs) : 1);
   const lengthTicks = reading === undefined ? 0 : reading.window.to - reading.window.from;
   const momentsMs = Math.min(MOMENTS_MS_MAX, lengthTicks * cycleTicks(subject) * tickMs) + 2 * lengthTicks * tickMs;
-  const growthMs = reading?.kind === 'trend' || subject.readsTotals ? GROWTH_MS : 0;
+  const hasTrend = [...(reading?.slopes.values() ?? [])].some((slope) => slope !== 0);
+  const growthMs = hasTrend || subject.readsTotals ? GROWTH_MS : 0;
   const lasting: Segment[] = [
     once(played),
     ...(reading ? [{ window: reading.window, reading, ticks: inTicks(reactionMs + momentsMs + growthMs) }] : []),
   ];
   const recovery = situation.after && [
     once({ from: played.to, to: ticks.at(situation.after.to) }),
-    calmly(subject, situation.after, played.to, inTicks(reactionMs)),
+    calmly(subject, windowOf(situation.after, ticks), played.to, inTicks(reactionMs)),
   ];
   const segments = [past, ...lasting, ...(recovery ?? [])];
   const lengthMs = (some: readonly Segment[]) => tickMs * some.reduce((sum, each) => sum + each.ticks, 0);
@@ -105,6 +108,7 @@ export function layOut(subject: Subject, situation: Situation, reading: Reading 
     scrapedAtMs,
     lasting: { from, to: from + lengthMs(lasting) },
     countsFromMs: isFault || traits.isRising ? from : from + memoryMs,
+    hasPast,
     endMs: startMs + lengthMs(segments),
     enoughMs: Math.min(reactionMs / STEPS, densestNeedMs(subject)),
     enoughForAlertMs: reactionMs / STEPS,
@@ -116,8 +120,7 @@ function once(window: Window): Segment {
 }
 
 /** Repeats a healthy time without what happened only once in it. If there is none, nothing changes. */
-function calmly(subject: Subject, span: Span | undefined, otherwise: number, ticks: number): Segment {
-  const window = span && windowOf(span, subject.ticks);
+function calmly(subject: Subject, window: Window | undefined, otherwise: number, ticks: number): Segment {
   if (window === undefined || window.to === window.from) return { window: { from: otherwise, to: otherwise }, ticks };
   const readings = listReadings(subject.tracks, window, 1);
   const reading = readings.find(({ kind }) => kind === 'once' || kind === 'last') ?? readings[0];

@@ -15,6 +15,7 @@ import {
 } from '../../inputs/index.ts';
 import type { AlertIfFaultLasted, Criterion, CriterionResult, LastingFault, RunRecord } from '../../model/index.ts';
 import { isOwnRule, lengthOf, longest } from '../../model/index.ts';
+import type { AlertLife } from '../alert_state.ts';
 import { distinguishingLabels, judgeAlert, type QueriedRule } from '../evaluate.ts';
 import { losingFault, windowsFor } from '../permanent_faults.ts';
 import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
@@ -112,8 +113,10 @@ export class Lengthened {
   #prepare(rule: AlertingRule): Promise<Prepared> {
     const prepare = async (): Promise<Prepared> => {
       const queried = await this.#reader.queried(rule);
-      const opened =
-        'because' in queried.data ? queried.data : await tolerated(() => Forecast.open(rule, this.#around));
+      const { data } = queried;
+      const open = ({ pending, firing }: AlertLife) =>
+        Forecast.open(rule, pending.length + firing.length > 0, this.#around);
+      const opened = 'because' in data ? data : await tolerated(() => open(data.life));
       if ('value' in opened) return { queried, stepwise: await this.#stepwise(rule, queried), forecast: opened.value };
       return { queried, failure: { kind: opened.mayHaveFired ? 'unknown' : 'unable', because: opened.because } };
     };

@@ -1,7 +1,7 @@
 /** Finds what one rule would do if one situation lasted: it tries each reading, and compares the answers. */
 
 import type { Situation } from '../../inputs/index.ts';
-import type { Interval } from '../../model/index.ts';
+import type { Interval, Span } from '../../model/index.ts';
 import { formatDuration, lengthOf } from '../../model/index.ts';
 import { judgeCriterion, type QueriedRule } from '../evaluate.ts';
 import { tolerated } from '../rule_reader.ts';
@@ -25,11 +25,12 @@ export interface Fires {
 
 export type Outlook =
   | Fires
-  | { readonly kind: 'silent'; readonly lastedMs: number }
+  /** With `isBlinded` the fault takes away the series that the rule reads. */
+  | { readonly kind: 'silent'; readonly lastedMs: number; readonly isBlinded?: true }
   /** The rule may or may not fire. */
   | { readonly kind: 'unknown'; readonly because: string }
-  /** The rule could not have fired. With `isBlind` it has its series, but no value in this situation. */
-  | { readonly kind: 'unable'; readonly because: string; readonly missing?: string; readonly isBlind?: true };
+  /** The rule could not have fired. `missing` is a selector that matched nothing. */
+  | { readonly kind: 'unable'; readonly because: string; readonly missing?: string };
 
 export interface Question {
   readonly subject: Subject;
@@ -52,7 +53,9 @@ async function compareReadings(question: Question): Promise<Outlook> {
   const { situation, corrected, store } = question;
   const subject = { ...question.subject, tracks: corrected?.tracks ?? question.subject.tracks };
   const window = situation.measured && windowOf(situation.measured, subject.ticks);
-  const [likeliest, ...others] = window ? listReadings(subject.tracks, window, cycleTicks(subject)) : [];
+  const [likeliest, ...others] = window
+    ? listReadings(subject.tracks, window, cycleTicks(subject), subject.traits.followsTrend)
+    : [];
   const trial = await store(subject, layOut(subject, situation, likeliest));
   const queried = await trial.queried();
   if ('because' in queried.data)
@@ -82,8 +85,10 @@ function firesInTime(fires: Fires | undefined): boolean {
 }
 
 function toFires(all: readonly Interval[], layout: Layout, { counts }: Question): Fires | undefined {
-  const { lasting, countsFromMs, endMs } = layout;
-  const firing = all.filter(({ to, labels }) => to > countsFromMs && counts(labels));
+  const { lasting, countsFromMs, hasPast, endMs } = layout;
+  const firing = all.filter(
+    ({ from, to, labels }) => (to > countsFromMs || (hasPast && from > lasting.from)) && counts(labels),
+  );
   if (firing.length === 0) return undefined;
   const lastMs = firing.reduce((last, { to }) => Math.max(last, to), lasting.to);
   const resolvedAfterMs = lastMs > endMs || endMs === lasting.to ? undefined : lastMs - lasting.to;
@@ -97,23 +102,29 @@ function toFires(all: readonly Interval[], layout: Layout, { counts }: Question)
 }
 
 /** Asks the judge of real time whether the rule could have fired. The series of other outcomes stand in for errors. */
-async function silence(trial: Trial, own: QueriedRule, { errors }: Question): Promise<Outlook> {
-  const { lasting } = trial.layout;
+async function silence(trial: Trial, own: QueriedRule, { errors, situation }: Question): Promise<Outlook> {
+  const { lasting, startMs, countsFromMs } = trial.layout;
   const instead = new Map(errors.map(({ selector, anyOutcome }) => [selector, anyOutcome]));
   const { rule, data, run } = errors.length === 0 ? own : await trial.queried(instead);
   if ('because' in data) return { kind: 'unable', because: data.because };
-  const capped = 'because' in own.data ? [] : own.data.capped?.filter(({ to }) => to > trial.layout.countsFromMs);
-  const { result, couldFire, reason } = judgeCriterion(
-    { alert: '', expect: 'silent' },
-    rule,
-    { ...data, life: { pending: [], firing: [] }, capped },
-    { ...run, window: lasting },
-  );
-  if (result === 'pass') return { kind: 'silent', lastedMs: lengthOf(lasting) };
+  const beyond = 'because' in own.data ? [] : (own.data.capped ?? []);
+  if (beyond.some(({ from, to }) => to > countsFromMs && from < lasting.to))
+    return { kind: 'unknown', because: CAPPED };
+  const calm = { ...data, life: { pending: [], firing: [] }, capped: [] };
+  const judge = (window: Span) =>
+    judgeCriterion({ alert: '', expect: 'silent' }, rule, calm, { ...run, window, loading: window });
+  const { result, couldFire, reason } = judge(lasting);
+  const lastedMs = lengthOf(lasting);
+  if (result === 'pass') return { kind: 'silent', lastedMs };
+  // A rule whose series end with their target is silent at home, too.
+  if (situation.fault !== undefined && judge({ from: startMs, to: lasting.from }).result === 'pass')
+    return { kind: 'silent', lastedMs, isBlinded: true };
   if (couldFire !== false) return { kind: 'unknown', because: reason };
-  const [missing] = data.missing;
-  return { kind: 'unable', because: reason, ...(missing === undefined ? { isBlind: true } : { missing }) };
+  return { kind: 'unable', because: reason, missing: data.missing[0] };
 }
+
+const CAPPED =
+  'its quantile was beyond the largest bucket of the histogram, so the true value is unknown: add buckets above the limit';
 
 /** Most processes have stopped growing after this time. */
 const WARM_UP_MS = 120_000;

@@ -36,7 +36,7 @@ export function withoutOwnScrapes(
   let isCertain = true;
   const counters = tracks.filter((track) => mayCountScrapes(track) && loadAt - track.bornAt >= IDLE_TICKS_MIN);
   for (const family of groupBy(counters, familyOf).values()) {
-    const idle = family.map((track) => median(increments(track, track.bornAt, loadAt)));
+    const idle = family.map((track) => usualIncrement(track, loadAt));
     const requests = Math.max(0, ...idle.filter((_, i) => !isSum(family[i]!)));
     const isOfRequests = /request|http|scrape/i.test(family[0]!.labels.__name__!);
     if (!Number.isInteger(requests) || requests < 1 || requests > (isOfRequests ? REQUESTS_IN_TICK_MAX : 1)) continue;
@@ -44,6 +44,13 @@ export function withoutOwnScrapes(
     for (const [i, track] of family.entries()) changed.set(track, lessBy(track, idle[i]! * (1 - share(track))));
   }
   return changed.size === 0 ? null : { tracks: tracks.map((track) => changed.get(track) ?? track), isCertain };
+}
+
+/** Returns what each scrape adds, or 0 if a count moves at a pace of its own. A health check may come on top. */
+function usualIncrement(track: Track, loadAt: number): number {
+  const idle = increments(track, track.bornAt, loadAt);
+  const usual = median(idle);
+  return isSum(track) || usual === 1 || idle.every((each) => each === usual) ? usual : 0;
 }
 
 function isSum({ labels, part }: Track): boolean {

@@ -6,6 +6,7 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import {
   commonPeriod,
+  isAbrupt,
   isDrifting,
   levelChanges,
   mean,
@@ -40,6 +41,8 @@ export interface Reading {
   readonly metric?: string;
   /** For `last`: whether the state held for half of the stretch or more, so that it does not look like a burst. */
   readonly isSettled?: boolean;
+  /** For `last`: the ticks before the state, if it came at once. They are the past that a rule may compare it with. */
+  readonly before?: Window;
 }
 
 /** What one series did in each tick of the window. */
@@ -62,13 +65,19 @@ const STATE_TICKS_MIN = 2;
 /**
  * Returns the readings, the likeliest first.
  * @param cycleTicks the ticks after which the team's scrapes and evaluations repeat
+ * @param keepsTrends whether trends go on in every reading, as they must for a rule that asks about them
  */
-export function listReadings(tracks: readonly Track[], window: Window, cycleTicks: number): [Reading, ...Reading[]] {
+export function listReadings(
+  tracks: readonly Track[],
+  window: Window,
+  cycleTicks: number,
+  keepsTrends = false,
+): [Reading, ...Reading[]] {
   const levels = (track: Track) => [...track.values.subarray(window.from + 1, window.to + 1)];
   const gauges = tracks.filter(({ kind }) => kind === 'gauge');
   const trends = new Map(gauges.map((track) => [track, trendSlope(levels(track))] as const).filter(([, by]) => by));
   const held = gauges.filter((track) => trends.has(track) || isDrifting(levels(track)));
-  const slopes = new Map(held.map((track) => [track, 0]));
+  const slopes = new Map(held.map((track) => [track, (keepsTrends && trends.get(track)) || 0]));
   const whole: Reading = { kind: 'whole', window, scrapedAt: window.to, slopes };
   const signals = signalsIn(tracks, window, slopes);
   const uneven = signals.filter(({ isLevel, unevenness }) => isLevel || unevenness > JITTER_MAX);
@@ -76,7 +85,7 @@ export function listReadings(tracks: readonly Track[], window: Window, cycleTick
   const [first, ...more] =
     period === undefined ? [whole, ...bounds(signals, whole)] : periodic(uneven, period, whole, cycleTicks);
   const single = period === undefined ? signals : signals.filter((signal) => !uneven.includes(signal));
-  const [rising] = trends.keys();
+  const [rising] = keepsTrends ? [] : trends.keys();
   const others = [...episodes(single, whole), ...more];
   const key = ({ window: { from, to }, scrapedAt }: Reading) => `${from} ${to} ${scrapedAt}`;
   const distinct = [...groupBy([first!, ...others], key).values()].map(([reading]) => reading!).slice(1);
@@ -172,17 +181,18 @@ function bounds(signals: readonly Signal[], whole: Reading): Reading[] {
 function episodes(signals: readonly Signal[], whole: Reading): Reading[] {
   const length = whole.window.to - whole.window.from;
   return signals
-    .map(({ numbers, metric }) => ({ metric, changes: levelChanges(numbers) }))
+    .map(({ numbers, metric }) => ({ metric, numbers, changes: levelChanges(numbers) }))
     .filter(({ changes }) => changes.length <= 2)
     .slice(0, SIGNALS_MAX)
-    .flatMap(({ metric, changes: [begin = 0, end] }) => {
+    .flatMap(({ metric, numbers, changes: [begin = 0, end] }) => {
       const before = { from: 0, to: begin };
       const after = { from: end ?? begin, to: length };
       const afterTicks = length - after.from;
       const once = within(whole, begin > afterTicks ? before : after, { kind: 'once', metric });
       if (end !== undefined) return Math.max(begin, afterTicks) < STATE_TICKS_MIN ? [] : [once];
       if (begin <= STATE_TICKS_MIN && afterTicks >= begin) return [once];
-      const last = within(whole, after, { kind: 'last', metric, isSettled: afterTicks >= begin });
+      const past = isAbrupt(numbers, begin) ? { before: within(whole, before, {}).window } : {};
+      const last = within(whole, after, { kind: 'last', metric, isSettled: afterTicks >= begin, ...past });
       return [...(3 * afterTicks < length ? [once] : []), ...(afterTicks >= STATE_TICKS_MIN ? [last] : [])];
     });
 }

@@ -2,7 +2,7 @@
 
 import type { Schedule, Traits } from '../../inputs/index.ts';
 import type { Criterion, CriterionResult, Interval } from '../../model/index.ts';
-import { isExcused, lengthOf, noticeMs } from '../../model/index.ts';
+import { isExcused, lengthOf, longest, noticeMs } from '../../model/index.ts';
 import type { AlertLife } from '../alert_state.ts';
 import { judgeCriterion } from '../evaluate.ts';
 import type { RuleData, RuleFacts, RunFacts } from '../inputs.ts';
@@ -38,11 +38,13 @@ export function judgeCertainFirings(criterion: Criterion, written: Written): Cri
 /** Objects to a condition that began as the load ended, and had no time to fire. */
 export function lateCondition(criterion: Criterion, written: Written): string | undefined {
   const { data, run } = written;
+  // A condition that came and went under load is in the continuations.
+  const usualMs = lengthOf(longest(data.life.pending.filter(({ to }) => to <= run.loading.to)));
   const pending = data.life.pending.find(
     (each) =>
       isLate(each.from, written) &&
       each.to > data.grid.toMs &&
-      lengthOf(each) > 0 &&
+      lengthOf(each) > 2 * usualMs &&
       !isExcusedAt(each.from, criterion, written),
   );
   return (

@@ -34,6 +34,12 @@ export function levelChanges(numbers: readonly number[]): number[] {
   return places;
 }
 
+/** Whether the numbers change their level at this place within two steps, and not in a ramp. */
+export function isAbrupt(numbers: readonly number[], place: number): boolean {
+  const change = mean(numbers.slice(place)) - mean(numbers.slice(0, place));
+  return (numbers[place]! - numbers[Math.max(0, place - 2)]!) / change > 2 / 3;
+}
+
 /** The share of their variation in which numbers may differ from those a period before. */
 const MISMATCH_MAX = 0.1;
 /** Longer periods are not looked for. A load that holds them cuts off little at its ends. */

@@ -25,6 +25,7 @@ export interface StoredRun {
   readonly criteria: readonly Criterion[];
   readonly others?: Scenario['others'];
   readonly teamIntervals?: RunRecord['teamIntervals'];
+  readonly isCounter?: RunRecord['isCounter'];
   /** The start of the load, in epoch milliseconds. */
   readonly loadAt: number;
   /** How long the series exist before the load. The default is two steps. */
@@ -64,7 +65,7 @@ export async function judgeStored(run: StoredRun): Promise<Verdict> {
       nodeUrls: [],
       loading: { from: loadAt, to: at(loadSeconds) },
       settledAt: at(loadSeconds + settleSeconds),
-      changes: { faults: injected, teamIntervals: run.teamIntervals },
+      changes: { faults: injected, teamIntervals: run.teamIntervals, isCounter: run.isCounter },
     });
     const record = { ...written, scenario: { ...written.scenario, others: run.others } };
     const tools = new Map([['prometheus' as const, { path: binary }]]);

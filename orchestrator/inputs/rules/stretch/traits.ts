@@ -30,6 +30,8 @@ export interface Traits {
   readonly readsEvents: boolean;
   /** Whether it only tests if values are too high, so that neither an idle system nor a lack of past makes it fire. */
   readonly isRising: boolean;
+  /** Whether it asks how fast a gauge rises or falls. */
+  readonly followsTrend: boolean;
   /** Whether its value depends on the number of samples in a range. */
   readonly countsSamples: boolean;
   /** The metrics that it gives to a function for counters. */
@@ -60,6 +62,7 @@ export function findTraits(rule: AlertingRule, rules: RuleSet): Traits {
     age,
     readsEvents: calling(OF_EVENTS).length > 0 && !parts.some(isRatio),
     isRising: age === undefined && calling(TRENDS).length === 0 && !parts.some(mayHoldWhenIdle),
+    followsTrend: calling(new Set([...TRENDS, 'delta', 'idelta'])).length > 0,
     countsSamples: calling(OF_SAMPLES).length > 0,
     rated: calling(OF_COUNTERS).flatMap((call) => partsIn(call).flatMap((part) => selectedMetric(part) || [])),
   };

@@ -1,0 +1,23 @@
+import { expect, test } from '@jest/globals';
+import { scrapeBeforeLoad } from './scrapes_before_load.ts';
+
+const TYPES = {
+  requests_total: ['counter'],
+  served: ['counter'],
+  open_total: ['gauge'],
+  memory_bytes: ['gauge'],
+  disputed: ['counter', 'gauge'],
+};
+const api = { metricTypes: async () => new Map(Object.entries(TYPES)) };
+
+test('the record gets the types that the names do not suggest', async () => {
+  const scenario = { criteria: [], others: { expect: 'silent', stretch: 'auto' } } as const;
+  expect(await scrapeBeforeLoad(api, scenario, 1, new AbortController().signal)).toEqual({
+    isCounter: { served: true, open_total: false },
+  });
+});
+
+test('a run without `stretch: auto` does not wait', async () => {
+  const criteria = [{ alert: 'A', expect: 'silent', stretch: 60 }] as const;
+  expect(await scrapeBeforeLoad(api, { criteria }, 1, AbortSignal.abort())).toEqual({});
+});
