@@ -11,6 +11,8 @@ export interface Behaviour {
   readonly hidesZero: boolean;
   /** The part of an event that each counter has at the start, in [0, 1). */
   readonly head: number;
+  /** A factor around 1 for each second, by which requests come unevenly. It does not apply to a shape's own rhythm. */
+  readonly unevenness?: (second: number) => number;
 }
 
 /** All times are seconds from the start of the load. */
@@ -32,13 +34,13 @@ export interface Scraped {
 /** The system starts so long before the load. */
 export const IDLE_SECONDS = 5;
 
-/** Scrapes the behaviour at the given seconds, which ascend. The series get the label `case`. */
+/** Scrapes the behaviour at the given seconds, which ascend. `id` becomes the series' instance. */
 export function scrape(behaviour: Behaviour, id: string, timeline: Timeline, seconds: readonly number[]): Scraped[] {
   const { sources, shape } = behaviour;
   const isDown = (second: number) => shape.isDown === true && timeline.from < second && second <= timeline.to;
   const found = new Map<string, { labels: Labels; values: (number | null)[] }>();
   const seriesOf = (own: Labels) => {
-    const labels = { ...own, instance: id, case: id };
+    const labels = { ...own, instance: id };
     const key = JSON.stringify(labels);
     if (!found.has(key)) found.set(key, { labels, values: seconds.map(() => null) });
     return found.get(key)!.values;
@@ -93,7 +95,8 @@ function valuesOf(behaviour: Behaviour, index: number, timeline: Timeline, secon
   });
 }
 
-function courseOf({ sources, lever, shape }: Behaviour, index: number, field: Lever['field'], timeline: Timeline) {
+function courseOf(behaviour: Behaviour, index: number, field: Lever['field'], timeline: Timeline) {
+  const { sources, lever, shape, unevenness } = behaviour;
   const { kind } = sources[index]!;
   const isLever = index === lever.source && field === lever.field;
   const usual = isLever ? healthyValue(lever) : lever.state[index]![field];
@@ -102,7 +105,8 @@ function courseOf({ sources, lever, shape }: Behaviour, index: number, field: Le
   const [from, to] = shape.ignoresLoad ? [-IDLE_SECONDS - 1, Infinity] : [timeline.from, timeline.to];
   return (second: number): number => {
     if (needsLoad && (second <= 0 || second > timeline.loadUntil)) return 0;
-    if (isLever && from < second && second <= to) return shape.at(second - from);
-    return kind === 'timestamp' && field === 'level' ? usual + second : usual;
+    const factor = needsLoad && (!isLever || shape.period <= 1) ? (unevenness?.(second) ?? 1) : 1;
+    if (isLever && from < second && second <= to) return shape.at(second - from) * factor;
+    return kind === 'timestamp' && field === 'level' ? usual + second : usual * factor;
   };
 }

@@ -4,12 +4,14 @@ import type { Behaviour } from './behaviour.ts';
 import { findLever } from './lever.ts';
 import type { Intervals } from './real_time.ts';
 import { type Alert, shortestRangeSeconds } from './rules.ts';
-import { type Shape, shapesFor } from './shapes.ts';
+import { noiseOf, type Shape, shapesFor } from './shapes.ts';
 import { sourcesOf } from './sources.ts';
 
 /** A team's intervals and its run. All cases of one setting share a stored run. */
 export interface Setting extends Intervals {
   readonly loadSeconds: number;
+  /** Set if the system's metrics have no `# TYPE`. */
+  readonly isUntyped?: true;
   /** With a fault, the shape holds only during it. */
   readonly fault?: { readonly name: string; readonly from: number; readonly to: number };
 }
@@ -18,7 +20,7 @@ export const SETTINGS: readonly Setting[] = [
   { scrapeSeconds: 15, evaluationSeconds: 15, loadSeconds: 30 },
   { scrapeSeconds: 15, evaluationSeconds: 60, loadSeconds: 45 },
   { scrapeSeconds: 30, evaluationSeconds: 30, loadSeconds: 20 },
-  { scrapeSeconds: 60, evaluationSeconds: 60, loadSeconds: 60 },
+  { scrapeSeconds: 60, evaluationSeconds: 60, loadSeconds: 60, isUntyped: true },
   { scrapeSeconds: 30, evaluationSeconds: 30, loadSeconds: 40, fault: { name: 'trouble', from: 10, to: 22 } },
 ];
 
@@ -63,7 +65,16 @@ function drawCase(id: string, alert: Alert, used: ReadonlySet<string>, prng: Prn
   const unused = all.filter(([kind]) => !used.has(kind));
   const [kind, shape] = prng.pick(unused.length > 0 ? unused : all);
   const behaviour = { sources, lever, shape, hidesZero: prng.float() < 0.5, head: prng.float() };
-  return { id, alert, setting, kind, behaviour, isSeenWhole: 2 * shape.period <= seconds };
+  const noise = noiseOf(prng);
+  const unevenness = prng.float() < 0.5 ? (second: number) => 0.7 + 0.6 * noise(second) : undefined;
+  return {
+    id,
+    alert,
+    setting,
+    kind,
+    behaviour: { ...behaviour, unevenness },
+    isSeenWhole: 2 * shape.period <= seconds,
+  };
 }
 
 /** A fault causes no shape that was there before it, and it may take the whole target down. */

@@ -87,6 +87,7 @@ function judgeShortRun(binary: string, cases: readonly Case[], setting: Setting)
       evaluationMs: setting.evaluationSeconds * 1000,
       byJob: {},
     },
+    isCounter: setting.isUntyped ? undefined : surprisingTypes(cases),
     loadAt,
     idleSeconds: IDLE_SECONDS,
     loadSeconds,
@@ -95,26 +96,32 @@ function judgeShortRun(binary: string, cases: readonly Case[], setting: Setting)
   });
 }
 
+/** A run records the `# TYPE` of each metric whose name suggests another. */
+function surprisingTypes(cases: readonly Case[]): Record<string, boolean> {
+  const sources = cases.flatMap(({ behaviour }) => behaviour.sources);
+  const counters = new Set(sources.filter(({ kind }) => kind === 'counter').map(({ name }) => name));
+  const surprising = sources.filter(({ name }) => counters.has(name) !== /_(total|count|sum|bucket)$/.test(name));
+  return Object.fromEntries(surprising.map(({ name }) => [name, counters.has(name)]));
+}
+
 function answersOf(asked: Case, verdict: Verdict): Answer[] {
   const ofCriteria = verdict.criteria
     .filter(({ alert }) => alert === asked.id)
-    .map(({ expect, outside, result, reason }): Answer => {
+    .map(({ expect, outside, result, reason, ifLasted }): Answer => {
       const question = expect === 'firing' ? 'during' : outside === undefined ? 'silent' : 'outside';
       const fires = (result === 'pass') === (expect === 'firing');
-      return {
-        case: asked,
-        question,
-        reason,
-        said: result === 'inconclusive' ? 'unknown' : fires ? 'fires' : 'silent',
-      };
+      const said = result === 'inconclusive' ? 'unknown' : fires ? 'fires' : 'silent';
+      const afterSeconds = said === 'fires' ? secondsOf(ifLasted?.firesAfterMs) : undefined;
+      return { case: asked, question, reason, said, afterSeconds };
     });
   const unanswered = { case: asked, said: 'unknown', reason: 'the verdict says nothing about it' } as const;
   if (asked.setting.fault === undefined) return [ofCriteria[0] ?? { ...unanswered, question: 'silent' }];
   const lasted = verdict.ifFaultsLasted?.[0]?.alerts.find(({ alert }) => alert === asked.id);
-  const afterSeconds = lasted?.afterMs === undefined ? undefined : lasted.afterMs / 1000;
-  const said = lasted && { said: lasted.outcome, reason: lasted.reason, afterSeconds };
+  const said = lasted && { said: lasted.outcome, reason: lasted.reason, afterSeconds: secondsOf(lasted.afterMs) };
   return [...ofCriteria, { ...unanswered, question: 'lasted', ...said }];
 }
+
+const secondsOf = (ms: number | undefined) => (ms === undefined ? undefined : ms / 1000);
 
 async function askOracle(
   promtool: string,
@@ -145,7 +152,11 @@ function watchesOf({ case: { alert, behaviour, setting }, question }: Answer, ph
   return phases.map((phase) => ({ alert, behaviour, from, phase }));
 }
 
-function compared(answer: Answer, fired: readonly (Firing | undefined)[]): Comparison {
+function compared(answer: Answer, all: readonly (Firing | undefined)[]): Comparison {
+  // An alert that fires before the fault does not meet `firing` with `during`.
+  const fired = all.map((firing) =>
+    answer.question === 'during' && firing && firing.afterSeconds < 0 ? undefined : firing,
+  );
   const oracleSeconds = fired.flatMap((firing) => firing?.afterSeconds ?? []);
   const oracle = fired.every((firing) => firing?.isLasting) ? 'fires' : oracleSeconds.length > 0 ? 'either' : 'silent';
   const { question, said, afterSeconds, case: asked } = answer;
@@ -175,7 +186,7 @@ export function comparisonText(comparison: Comparison): string {
   return [
     `${result}: ${asked.id} ${alert.name}, ${question}, ${asked.kind}${asked.isSeenWhole ? '' : ', seen in part'}`,
     `  rule: ${alert.expr.replaceAll(/#.*/g, '').replaceAll(/\s+/g, ' ').trim()} for ${alert.for ?? '0s'}`,
-    `  ${lever.field} of ${sources[lever.source]!.name}: ${[shape.text, ...others].join('; ')}`,
+    `  ${lever.field} of ${sources[lever.source]!.name}: ${[shape.text, ...others, ...(behaviour.unevenness ? ['uneven'] : [])].join('; ')}`,
     `  load ${setting.loadSeconds} s, scrape ${setting.scrapeSeconds} s, evaluation ${setting.evaluationSeconds} s`,
     `  Prometheus: ${oracle}${oracleSeconds.length > 0 ? ` after ${oracleSeconds.join(', ')} s` : ''}`,
     `  Gameday: ${said}${afterSeconds === undefined ? '' : ` after ${afterSeconds} s`}: ${reason}`,

@@ -53,8 +53,8 @@ export function shortestRangeSeconds(alert: Alert): number {
 }
 
 /**
- * Returns a rule group with the alert under the name `id`. So that many cases share one Prometheus, each selector also
- * asks for the label `case`, and recorded names begin with `id`. Everything else stays as it is written.
+ * Returns a rule group with the alert under the name `id`. So that many cases share one Prometheus, each selector asks
+ * for the instance `id`, and recorded names begin with `id`. Everything else stays as it is written.
  */
 export function groupOfCase(alert: Alert, id: string): object {
   const own = (text: string) => {
@@ -64,7 +64,13 @@ export function groupOfCase(alert: Alert, id: string): object {
       const name = node.getChild('Identifier');
       if (name !== null && alert.recordings.has(text.slice(name.from, name.to))) return insert(node.from, `${id}:`);
       const matchers = node.getChild('LabelMatchers');
-      return matchers === null ? insert(node.to, `{case="${id}"}`) : insert(matchers.from + 1, `case="${id}",`);
+      const instance = `instance="${id}"`;
+      if (matchers === null) return insert(node.to, `{${instance}}`);
+      const written = children(matchers).filter(({ from, to }) => /^instance\s*[=!]/.test(text.slice(from, to)));
+      return [
+        ...insert(matchers.from + 1, `${instance},`),
+        ...written.map(({ from, to }) => ({ from, to, text: instance })),
+      ];
     };
     return edited(text, editsIn(parseExpression(text).root));
   };

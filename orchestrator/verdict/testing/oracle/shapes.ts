@@ -170,7 +170,7 @@ function seenInPart({ lever, source, seconds, prng }: ShapeOptions): Record<stri
 }
 
 /** Returns a number in [0, 1) for each second. */
-function noiseOf(prng: Prng): (second: number) => number {
+export function noiseOf(prng: Prng): (second: number) => number {
   const own = prng.fork(`noise ${prng.nextUint32()}`);
   const drawn: number[] = [];
   return (second) => {
