@@ -4,7 +4,7 @@ import type { ObtainOptions } from '../obtain.ts';
 import { thisMachine } from '../surroundings.ts';
 import { fromConda } from './conda.ts';
 import { binaryName, fromGo } from './go.ts';
-import { buildLinkHelper, LINK_HELPER } from './link_helper.ts';
+import { buildLinkFilter, LINK_FILTER } from './link_filter.ts';
 import { type ProgramName, parseProgramName } from './name.ts';
 import { fromPath } from './path.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
@@ -41,9 +41,9 @@ export async function obtainPrograms(texts: readonly string[], options: ObtainOp
 }
 
 /** Obtains the program that drops and delays packets between containers. Throws as `obtainPrograms` does. */
-export function obtainLinkHelper(architecture: string, options: ObtainOptions): Promise<Program> {
-  const text = 'the helper for faults between containers';
-  return obtainOne({ text, label: LINK_HELPER }, (context) => buildLinkHelper(architecture, context), options);
+export function obtainLinkFilter(architecture: string, options: ObtainOptions): Promise<Program> {
+  const text = 'the filter for faults between containers';
+  return obtainOne({ text, label: LINK_FILTER }, (context) => buildLinkFilter(architecture, context), options);
 }
 
 /** Returns the folders that go in front of the PATH of the nodes. */

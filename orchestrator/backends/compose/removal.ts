@@ -45,8 +45,8 @@ export function ofCopy(name: string): string[] {
 }
 
 /** The label of the containers that Gameday runs next to those of the copy. They are no part of the Compose project. */
-export function helperLabel(name: string): string {
-  return `gameday.helper=${name}`;
+export function filterLabel(name: string): string {
+  return `gameday.filter=${name}`;
 }
 
 type Kind = readonly [listing: readonly string[], removal: string];
@@ -54,7 +54,7 @@ type Kind = readonly [listing: readonly string[], removal: string];
 /** For each kind of Docker's objects, the words that list those of the copy, and those that remove them. */
 function kindsOf(name: string, keepsImages: boolean): Kind[] {
   const kinds: Kind[] = [
-    [['ps', '--all', '--quiet', '--filter', `label=${helperLabel(name)}`], 'rm --force'],
+    [['ps', '--all', '--quiet', '--filter', `label=${filterLabel(name)}`], 'rm --force'],
     [['ps', '--all', '--quiet', ...ofCopy(name)], 'rm --force --volumes'],
     [['network', 'ls', '--quiet', ...ofCopy(name)], 'network rm'],
     [['volume', 'ls', '--quiet', ...ofCopy(name)], 'volume rm'],

@@ -1,20 +1,18 @@
-/** Adds the faults between containers to a driver. A run without such a fault gets no helper, and its networks stay untouched. */
+/** Adds the faults between containers to a driver. A run without such a fault gets no filter, and its networks stay untouched. */
 
 import { messageOf } from '../../../../basics/message_of.ts';
 import { within } from '../../../../basics/within.ts';
-import { obtainLinkHelper } from '../../../../tools/programs/obtain.ts';
+import { obtainLinkFilter } from '../../../../tools/programs/obtain.ts';
 import { type FaultPlan, GamedayError } from '../../../model/index.ts';
 import { docker } from '../../../programs/index.ts';
 import type { Cluster, ClusterDriver, ClusterNode, ClusterOptions, RunContext } from '../../../run/index.ts';
 import { ContainerNode } from '../container_node.ts';
 import { copyLeftBy } from '../removal.ts';
-import { containerLinkFaults, needsHelpers } from './faults.ts';
-import { importHelperImage } from './helper.ts';
+import { containerLinkFaults, needsFilters } from './faults.ts';
+import { importFilterImage } from './filter.ts';
 import { ContainerNetwork, type Member } from './network.ts';
 
 const START_MS = 120_000;
-/** How long the helpers get to end. The removal of the copy kills those that have not. */
-const END_MS = 1000;
 const REMEDY =
   'Docker must let a container have NET_ADMIN, NET_RAW and /dev/net/tun (`sudo modprobe tun`); where it cannot, use `pause` or `kill`';
 
@@ -25,19 +23,19 @@ export function withLinkFaults(driver: ClusterDriver): ClusterDriver {
     ...driver,
     async start(options, run) {
       const { faults } = run.options.loaded.scenario;
-      const plans = faults.filter((plan) => needsHelpers(plan, faults));
+      const plans = faults.filter((plan) => needsFilters(plan, faults));
       if (plans.length === 0) return driver.start(options, run);
-      const folder = await helperFolder(options, run);
+      const folder = await filterFolder(options, run);
       const cluster = await driver.start(options, run);
       const copy = copyLeftBy(run.journal.directory.path)!.name;
       const network = new ContainerNetwork(copy, cluster.all.map(memberOf), sendersOf(plans, cluster));
       const stop = async (graceMs: number) => {
-        await within(END_MS, 'ending the helpers', () => network.close()).catch(() => undefined);
+        network.close();
         await cluster.stop(graceMs);
       };
       try {
-        await importHelperImage(copy, folder, options.signal);
-        await within(START_MS, 'starting the helpers', () => network.update(), options.signal);
+        await importFilterImage(copy, folder, options.signal);
+        await within(START_MS, 'starting the filters', () => network.update(), options.signal);
       } catch (error) {
         await stop(0);
         options.signal.throwIfAborted();
@@ -53,10 +51,10 @@ export function withLinkFaults(driver: ClusterDriver): ClusterDriver {
   };
 }
 
-/** Returns the folder with the helper's program for the machine on which Docker runs containers. */
-async function helperFolder({ signal }: ClusterOptions, { options }: RunContext): Promise<string> {
+/** Returns the folder with the filter's program for the machine on which Docker runs containers. */
+async function filterFolder({ signal }: ClusterOptions, { options }: RunContext): Promise<string> {
   const architecture = (await docker(['version', '--format', '{{.Server.Arch}}'], { signal })).trim();
-  const { folder } = await obtainLinkHelper(architecture, {
+  const { folder } = await obtainLinkFilter(architecture, {
     signal,
     onProgress: (progress) => options.emit({ type: 'tool', progress }),
   });
@@ -68,7 +66,7 @@ function memberOf(node: ClusterNode): Member {
   return { index: node.index, name: node.name, id: node.container.id };
 }
 
-/** Only the two sides of a pair need helpers. Any other target may involve all containers. */
+/** Only the two sides of a pair need filters. Any other target may involve all containers. */
 function sendersOf(plans: readonly FaultPlan[], { all }: Cluster): Set<number> {
   const everybody = all.map(({ index }) => index);
   return new Set(plans.flatMap(({ containers = [], peers }) => (peers ? [...containers, ...peers] : everybody)));
@@ -76,6 +74,6 @@ function sendersOf(plans: readonly FaultPlan[], { all }: Cluster): Set<number> {
 
 function refusal({ name, kind }: FaultPlan, error: unknown): GamedayError {
   const hint = (error instanceof GamedayError && error.hint) || REMEDY;
-  const message = `the fault "${name}" (${kind}) needs helpers next to the containers, and ${messageOf(error)}`;
+  const message = `the fault "${name}" (${kind}) needs filters next to the containers, and ${messageOf(error)}`;
   return new GamedayError('COMPOSE', message, { hint });
 }

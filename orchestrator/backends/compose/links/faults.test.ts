@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { FaultPlan } from '../../../model/index.ts';
 import { plan, setUp } from '../../../run/faults/testing/scheduler.ts';
 import type { Fault } from '../../../run/index.ts';
-import { linksOf, needsHelpers } from './faults.ts';
+import { linksOf, needsFilters } from './faults.ts';
 
 /** Schedules a partition on three members, and returns its record and the links that it strikes, as `0>1`. */
 async function strike(change: Partial<FaultPlan>) {
@@ -35,7 +35,7 @@ test('a pair that is never healed loses nobody, so both sides are still judged',
   expect((await strike({ containers: [0], peers: [2], isPermanent: true })).record.lost).toEqual([]);
 });
 
-test('a partition needs helpers if it names a service, also through `same`, or has a direction', () => {
+test('a partition needs filters if it names a service, also through `same`, or has a direction', () => {
   const plans = [
     plan({ name: 'db-dies', target: 'db', containers: [2] }),
     plan({ name: 'node-dies', target: 'node:0' }),
@@ -44,5 +44,5 @@ test('a partition needs helpers if it names a service, also through `same`, or h
     plan({ name: 'deaf', kind: 'partition', target: 'node:0', parameters: { direction: 'in' } }),
     plan({ name: 'slow', kind: 'latency', target: 'any' }),
   ];
-  expect(plans.filter((each) => needsHelpers(each, plans)).map(({ name }) => name)).toEqual(['db', 'deaf', 'slow']);
+  expect(plans.filter((each) => needsFilters(each, plans)).map(({ name }) => name)).toEqual(['db', 'deaf', 'slow']);
 });

@@ -7,8 +7,8 @@ import { struckLinks } from '../../../run/index.ts';
 import { disconnection } from '../../elsewhere/disconnection.ts';
 import type { ContainerNetwork, Observation } from './network.ts';
 
-/** Whether helpers inject the fault. A partition of nodes in both directions takes them off their networks instead. */
-export function needsHelpers(plan: FaultPlan, plans: readonly FaultPlan[]): boolean {
+/** Whether filters inject the fault. A partition of nodes in both directions takes them off their networks instead. */
+export function needsFilters(plan: FaultPlan, plans: readonly FaultPlan[]): boolean {
   const { kind, parameters } = plan;
   return kind === 'latency' || (kind === 'partition' && (namesServices(plan, plans) || isOneWay(parameters)));
 }
@@ -18,7 +18,7 @@ function isOneWay({ direction = 'both' }: FaultPlan['parameters']): boolean {
 }
 
 export function containerLinkFaults(network: ContainerNetwork, members: readonly ClusterNode[]): Partial<Faults> {
-  const byHelpers = (kind: 'partition' | 'latency'): Fault => ({
+  const byFilters = (kind: 'partition' | 'latency'): Fault => ({
     kind,
     available: () => true,
     async inject(strike) {
@@ -33,9 +33,9 @@ export function containerLinkFaults(network: ContainerNetwork, members: readonly
     },
   });
   const partition: Fault = {
-    ...byHelpers('partition'),
+    ...byFilters('partition'),
     async inject(strike) {
-      if (strike.peers !== undefined || isOneWay(strike.parameters)) return byHelpers('partition').inject(strike);
+      if (strike.peers !== undefined || isOneWay(strike.parameters)) return byFilters('partition').inject(strike);
       const connect = await disconnection.inject(strike);
       return async () => {
         await connect();
@@ -44,7 +44,7 @@ export function containerLinkFaults(network: ContainerNetwork, members: readonly
       };
     },
   };
-  return { partition, latency: byHelpers('latency') };
+  return { partition, latency: byFilters('latency') };
 }
 
 /** Returns the directed links that a fault strikes. Containers that are on neither side, or in no group, keep all of theirs. */

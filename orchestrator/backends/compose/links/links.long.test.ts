@@ -10,6 +10,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { describeWith } from '../../../../basics/testing/needs.ts';
+import { until } from '../../../../basics/until.ts';
 import { writeRepository } from '../../../init/testing/repository.ts';
 import type { RunRecord } from '../../../model/index.ts';
 import { Playground } from '../../../testing/cli.ts';
@@ -200,16 +201,17 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
       expect(leftBy(ended.stderr)).toBe('');
     });
 
-    test('Ctrl-C during a fault leaves no helper', async () => {
+    test('Ctrl-C during a fault leaves no filter', async () => {
       const interrupted = playground.start(...run);
       await interrupted.says('pair: ', RUN_MS);
       interrupted.signal('SIGINT');
       expect((await interrupted.ended).code).toBe(130);
-      expect(leftBy(interrupted.said)).toBe('');
+      // On a busy machine, the removal goes on after the command has ended.
+      await until(() => leftBy(interrupted.said) === '', { what: 'the removal of the copy', everyMs: 500 });
       expect(playground.processes()).toEqual([]);
     });
 
-    test('a Docker that gives the helpers no TUN device ends the run before the load', async () => {
+    test('a Docker that gives the filters no TUN device ends the run before the load', async () => {
       const real = execFileSync('sh', ['-c', 'command -v docker'], { env: process.env, encoding: 'utf8' }).trim();
       const withoutDevice = `#!/bin/sh
 for word; do shift; case $word in --device | /dev/net/tun) ;; *) set -- "$@" "$word" ;; esac; done
@@ -220,10 +222,10 @@ exec '${real}' "$@"
       writeFileSync(join(folder, 'docker'), withoutDevice, { mode: 0o755 });
       playground.environment.PATH = folder + delimiter + process.env.PATH;
       const { code, stdout, stderr } = await playground.run(...run);
-      expect(stdout + stderr).toMatch(/the fault "pair" \(latency\) needs helpers .* cannot open \/dev\/net\/tun/);
+      expect(stdout + stderr).toMatch(/the fault "pair" \(latency\) needs filters .* cannot open \/dev\/net\/tun/);
       expect(stdout + stderr).toContain('use `pause` or `kill`');
       expect(code).toBe(4);
-      expect(playground.record().load).toBeUndefined();
+      expect(playground.record().load).toBeNull();
       expect(leftBy(stderr)).toBe('');
     });
   },

@@ -1,13 +1,13 @@
 /**
- * Drops or delays the packets between containers. Each sender has a helper in its network namespace. A container that starts
- * again has a new namespace, and perhaps new addresses, so the helpers follow Docker's events.
+ * Drops or delays the packets between containers. Each sender has a filter in its network namespace. A container that starts
+ * again has a new namespace, and perhaps new addresses, so the filters follow Docker's events.
  */
 
 import { messageOf } from '../../../../basics/message_of.ts';
 import { GamedayError, type Link } from '../../../model/index.ts';
 import { docker } from '../../../programs/index.ts';
 import { ContainerEvents } from '../container_events.ts';
-import { LinkHelper, type Rule } from './helper.ts';
+import { LinkFilter, type Rule } from './filter.ts';
 
 export interface Member {
   /** The position in the cluster. */
@@ -25,7 +25,7 @@ export interface Disturbance extends Omit<Rule, 'to'> {
 /** What was seen of a disturbance. */
 export interface Observation {
   readonly packets: number;
-  /** The senders that started again meanwhile, each with the time that it then had no helper. */
+  /** The senders that started again meanwhile, each with the time that it then had no filter. */
   readonly gaps: readonly { readonly name: string; readonly ms: number }[];
 }
 
@@ -55,9 +55,9 @@ export class ContainerNetwork {
   readonly #senders: readonly Member[];
   readonly #events: ContainerEvents;
   readonly #inForce = new Set<InForce>();
-  readonly #helpers = new Map<Member, { readonly helper: LinkHelper; readonly start: string }>();
-  /** All helpers, also those that have ended, since their counts remain. */
-  readonly #everStarted: LinkHelper[] = [];
+  readonly #filters = new Map<Member, { readonly filter: LinkFilter; readonly start: string }>();
+  /** All filters, also those that have ended, since their counts remain. */
+  readonly #everStarted: LinkFilter[] = [];
   /** When Docker reported the start of each member that runs. */
   readonly #startedAt = new Map<Member, number>();
   #places: readonly Place[] = [];
@@ -65,7 +65,7 @@ export class ContainerNetwork {
   #nextUpdate: Promise<void> | undefined;
   #isClosed = false;
 
-  /** @param senders the positions of the members that get a helper */
+  /** @param senders the positions of the members that get a filter */
   constructor(copy: string, members: readonly Member[], senders: ReadonlySet<number>) {
     this.#copy = copy;
     this.#members = members;
@@ -80,7 +80,7 @@ export class ContainerNetwork {
       });
   }
 
-  /** Gives each running sender a helper, and tells it the addresses as they are now. Throws COMPOSE. */
+  /** Gives each running sender a filter, and tells it the addresses as they are now. Throws COMPOSE. */
   update(): Promise<void> {
     this.#nextUpdate ??= this.#lastUpdate.then(() => {
       this.#nextUpdate = undefined;
@@ -98,7 +98,7 @@ export class ContainerNetwork {
     const own: InForce = { ...disturbance, gaps: [] };
     const lift = () => {
       this.#inForce.delete(own);
-      return Promise.allSettled([...this.#helpers].map(([sender, { helper }]) => helper.apply(this.#rules(sender))));
+      return Promise.allSettled([...this.#filters].map(([sender, { filter }]) => filter.apply(this.#rules(sender))));
     };
     this.#inForce.add(own);
     await this.update().catch(async (error: unknown) => {
@@ -115,11 +115,11 @@ export class ContainerNetwork {
     };
   }
 
-  /** Ends all helpers. Their routes go with them. */
-  async close(): Promise<void> {
+  /** Tells all filters to end, and their routes go with them. The removal of the copy kills those that are slow. */
+  close(): void {
     this.#isClosed = true;
     this.#events.close();
-    await Promise.all(this.#everStarted.map((helper) => helper.end()));
+    for (const filter of this.#everStarted) filter.end();
   }
 
   async #update(): Promise<void> {
@@ -139,33 +139,33 @@ export class ContainerNetwork {
   async #instruct(sender: Member): Promise<void> {
     const { start, addresses } = this.#places[sender.index]!;
     const begunAt = performance.now();
-    const earlier = this.#helpers.get(sender);
+    const earlier = this.#filters.get(sender);
     if (earlier !== undefined && earlier.start !== start) await this.#dismiss(sender);
-    const isNew = !this.#helpers.has(sender);
-    // A container with a `network_mode` has no address of its own. The helper of the namespace's owner strikes it too.
+    const isNew = !this.#filters.has(sender);
+    // A container with a `network_mode` has no address of its own. The filter of the namespace's owner strikes it too.
     if (this.#isClosed || start === undefined || (isNew && addresses.length === 0)) return;
     if (isNew) {
-      const helper = new LinkHelper(this.#copy, sender.id);
-      this.#everStarted.push(helper);
-      this.#helpers.set(sender, { helper, start });
+      const filter = new LinkFilter(this.#copy, sender.id);
+      this.#everStarted.push(filter);
+      this.#filters.set(sender, { filter, start });
     }
     try {
-      await this.#helpers.get(sender)!.helper.apply(this.#rules(sender));
+      await this.#filters.get(sender)!.filter.apply(this.#rules(sender));
     } catch (error) {
       await this.#dismiss(sender);
       // If the container has ended meanwhile, Docker's event brings another update.
       if ((await inspect([sender]))[0]!.start !== start) return;
-      throw new GamedayError('COMPOSE', `the helper in the network of ${sender.name} failed: ${messageOf(error)}`);
+      throw new GamedayError('COMPOSE', `the filter in the network of ${sender.name} failed: ${messageOf(error)}`);
     }
     if (isNew) this.#noteGap(sender, performance.now() - (this.#startedAt.get(sender) ?? begunAt));
   }
 
-  /** Takes the last counts of a sender's helper, and ends it. */
+  /** Takes the last counts of a sender's filter, and ends it. */
   async #dismiss(sender: Member): Promise<void> {
-    const { helper } = this.#helpers.get(sender)!;
-    this.#helpers.delete(sender);
-    await helper.apply([]).catch(() => undefined);
-    void helper.end();
+    const { filter } = this.#filters.get(sender)!;
+    this.#filters.delete(sender);
+    await filter.apply([]).catch(() => undefined);
+    filter.end();
   }
 
   #rules({ index }: Member): Rule[] {
@@ -185,7 +185,7 @@ export class ContainerNetwork {
   }
 }
 
-/** Throws COMPOSE for a container with IPv6, by which traffic would go past the helpers. */
+/** Throws COMPOSE for a container with IPv6, by which traffic would go past the filters. */
 async function inspect(members: readonly Member[]): Promise<Place[]> {
   const found = JSON.parse(await docker(['container', 'inspect', ...members.map(({ id }) => id)])) as Inspected[];
   return found.map(({ State, NetworkSettings }, position) => {

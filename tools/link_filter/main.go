@@ -1,8 +1,8 @@
-// The link helper runs in the network namespace of a container, and drops or delays the packets that the container sends to
+// The link filter runs in the network namespace of a container, and drops or delays the packets that the container sends to
 // given addresses of IPv4. A route leads those packets into a TUN device, so it needs no netem, and it strikes open connections.
 //
 // Each line on stdin is a JSON list of the rules that hold from now on. Once they hold, a line on stdout says how many packets
-// each rule has met so far. The helper ends with its stdin, and the kernel then removes the device and its routes.
+// each rule has met so far. The filter ends with its stdin, and the kernel then removes the device and its routes.
 package main
 
 import (
@@ -41,7 +41,7 @@ type peer struct {
 	released chan struct{}
 }
 
-type helper struct {
+type filter struct {
 	device *device
 	lock   sync.Mutex
 	peers  map[netip.Addr]*peer
@@ -49,8 +49,8 @@ type helper struct {
 }
 
 func main() {
-	h := &helper{device: openDevice(), peers: map[netip.Addr]*peer{}, met: map[string]int{}}
-	go h.receive()
+	f := &filter{device: openDevice(), peers: map[netip.Addr]*peer{}, met: map[string]int{}}
+	go f.receive()
 	input := json.NewDecoder(os.Stdin)
 	for {
 		var rules []rule
@@ -59,7 +59,7 @@ func main() {
 			return
 		}
 		must("read the rules", err)
-		h.apply(rules)
+		f.apply(rules)
 	}
 }
 
@@ -71,73 +71,73 @@ func must(action string, err error) {
 }
 
 // apply replaces the rules, and answers with the counts.
-func (h *helper) apply(rules []rule) {
-	h.lock.Lock()
-	defer h.lock.Unlock()
+func (f *filter) apply(rules []rule) {
+	f.lock.Lock()
+	defer f.lock.Unlock()
 	wanted := map[netip.Addr][]rule{}
 	for _, each := range rules {
 		for _, address := range each.To {
 			wanted[address] = append(wanted[address], each)
 		}
 	}
-	for address, known := range h.peers {
+	for address, known := range f.peers {
 		if known.rules != nil && wanted[address] == nil {
 			known.rules = nil
 			close(known.released)
 			known.released = make(chan struct{})
-			h.device.restore(address)
+			f.device.restore(address)
 		}
 	}
 	for address, own := range wanted {
-		if h.peers[address] == nil {
+		if f.peers[address] == nil {
 			added := &peer{exit: openExit(address), queue: make(chan heldPacket, packetsMax), released: make(chan struct{})}
-			h.peers[address] = added
-			go h.forward(added)
+			f.peers[address] = added
+			go f.forward(added)
 		}
-		h.peers[address].rules = own
-		h.device.divert(address, h.peers[address].exit)
+		f.peers[address].rules = own
+		f.device.divert(address, f.peers[address].exit)
 	}
-	must("answer", json.NewEncoder(os.Stdout).Encode(h.met))
+	must("answer", json.NewEncoder(os.Stdout).Encode(f.met))
 }
 
 // receive drops or queues each packet that a route has led into the device.
-func (h *helper) receive() {
+func (f *filter) receive() {
 	for {
-		bytes, address := h.device.read()
-		h.lock.Lock()
-		if to := h.peers[address]; to != nil {
-			if delay, passes := h.treat(to.rules); passes {
+		bytes, address := f.device.read()
+		f.lock.Lock()
+		if to := f.peers[address]; to != nil {
+			if delay, passes := f.treat(to.rules); passes {
 				select {
 				case to.queue <- heldPacket{bytes, time.Now().Add(delay)}:
 				default:
 				}
 			}
 		}
-		h.lock.Unlock()
+		f.lock.Unlock()
 	}
 }
 
 // treat counts a packet. The first rule that drops it hides it from all others, and delays add up.
-func (h *helper) treat(rules []rule) (delay time.Duration, passes bool) {
+func (f *filter) treat(rules []rule) (delay time.Duration, passes bool) {
 	for _, each := range rules {
 		if each.Drops {
-			h.met[each.Name]++
+			f.met[each.Name]++
 			return 0, false
 		}
 	}
 	for _, each := range rules {
-		h.met[each.Name]++
+		f.met[each.Name]++
 		delay += time.Duration((each.DelayMs + each.JitterMs*(2*rand.Float64()-1)) * float64(time.Millisecond))
 	}
 	return delay, true
 }
 
 // forward sends a peer's packets when they are due. It keeps their order, because TCP takes a change of order for a loss.
-func (h *helper) forward(to *peer) {
+func (f *filter) forward(to *peer) {
 	for packet := range to.queue {
-		h.lock.Lock()
+		f.lock.Lock()
 		isStruck, released := to.rules != nil, to.released
-		h.lock.Unlock()
+		f.lock.Unlock()
 		if wait := time.Until(packet.due); isStruck && wait > 0 {
 			timer := time.NewTimer(wait)
 			select {

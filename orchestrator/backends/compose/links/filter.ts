@@ -1,16 +1,16 @@
-/** A helper container, which drops or delays what another container sends. `tools/link_helper/main.go` has its program. */
+/** A filter is a container that drops or delays what another container sends. `tools/link_filter/main.go` has its program. */
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { within } from '../../../../basics/within.ts';
-import { LINK_HELPER } from '../../../../tools/programs/link_helper.ts';
+import { LINK_FILTER } from '../../../../tools/programs/link_filter.ts';
 import { docker } from '../../../programs/index.ts';
-import { helperLabel } from '../removal.ts';
+import { filterLabel } from '../removal.ts';
 
 const ANSWER_MS = 60_000;
-/** The helper needs NET_ADMIN for its device and routes, and NET_RAW to send packets on. */
+/** The filter needs NET_ADMIN for its device and routes, and NET_RAW to send packets on. */
 const PERMISSIONS = '--cap-drop ALL --cap-add NET_ADMIN --cap-add NET_RAW --device /dev/net/tun --read-only'.split(' ');
 
 /** What happens to the packets for some addresses. */
@@ -24,29 +24,29 @@ export interface Rule {
 
 /** The name has the prefix of the copy's images, so the image is removed with them. */
 function imageName(copy: string): string {
-  return `${copy}-gameday-${LINK_HELPER}`;
+  return `${copy}-gameday-${LINK_FILTER}`;
 }
 
-/** Makes an image that holds only the helper's program, which lies in `folder`. No registry is asked. */
-export async function importHelperImage(copy: string, folder: string, signal: AbortSignal): Promise<void> {
+/** Makes an image that holds only the filter's program, which lies in `folder`. No registry is asked. */
+export async function importFilterImage(copy: string, folder: string, signal: AbortSignal): Promise<void> {
   const { create } = await import('tar');
-  const input = Readable.from(create({ cwd: folder, portable: true }, [LINK_HELPER]));
+  const input = Readable.from(create({ cwd: folder, portable: true }, [LINK_FILTER]));
   await docker(['import', '-', imageName(copy)], { input, signal });
 }
 
-export class LinkHelper {
-  /** The number of packets that each rule had met when the helper last answered. */
+export class LinkFilter {
+  /** The number of packets that each rule had met when the filter last answered. */
   met: Readonly<Record<string, number>> = {};
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #answers: AsyncIterator<string>;
   readonly #complaint: Promise<string>;
 
-  /** Starts the helper in the network namespace of a container. It ends with its stdin, and so also with this process. */
+  /** Starts the filter in the network namespace of a container. It ends with its stdin, and so also with this process. */
   constructor(copy: string, container: string) {
-    const place = ['--network', `container:${container}`, '--label', helperLabel(copy)];
+    const place = ['--network', `container:${container}`, '--label', filterLabel(copy)];
     const words = ['run', '--interactive', '--rm', '--pull', 'never', '--log-driver', 'none', ...place, ...PERMISSIONS];
-    // The helper must not get the terminal's Ctrl-C.
-    this.#child = spawn('docker', [...words, imageName(copy), `/${LINK_HELPER}`], { env: process.env, detached: true });
+    // The filter must not get the terminal's Ctrl-C.
+    this.#child = spawn('docker', [...words, imageName(copy), `/${LINK_FILTER}`], { env: process.env, detached: true });
     // Both errors also end the output, which `apply` reports.
     this.#child.on('error', () => undefined);
     this.#child.stdin.on('error', () => undefined);
@@ -54,17 +54,15 @@ export class LinkHelper {
     this.#complaint = text(this.#child.stderr);
   }
 
-  /** Replaces the rules, and resolves when the kernel has taken their routes. Rejects if the helper has ended. */
+  /** Replaces the rules, and resolves when the kernel has taken their routes. Rejects if the filter has ended. */
   async apply(rules: readonly Rule[]): Promise<void> {
     this.#child.stdin.write(`${JSON.stringify(rules)}\n`);
-    const answer = await within(ANSWER_MS, 'the helper', () => this.#answers.next());
+    const answer = await within(ANSWER_MS, 'the filter', () => this.#answers.next());
     if (answer.done) throw new Error((await this.#complaint).trim().split('\n')[0] || 'it has ended');
-    this.met = JSON.parse(answer.value) as LinkHelper['met'];
+    this.met = JSON.parse(answer.value) as LinkFilter['met'];
   }
 
-  /** Resolves when the helper has ended. */
-  async end(): Promise<void> {
+  end(): void {
     this.#child.stdin.end();
-    await this.#complaint;
   }
 }

@@ -1,4 +1,4 @@
-/** Builds the program in `tools/link_helper/`, which runs next to containers, once for each version of its source. */
+/** Builds the program in `tools/link_filter/`, which runs next to containers, once for each version of its source. */
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,18 +9,18 @@ import { fromConda } from './conda.ts';
 import { ProgramCache } from './program_cache.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
-export const LINK_HELPER = 'link-helper';
+export const LINK_FILTER = 'link-filter';
 
-const SOURCE = join(import.meta.dirname, '../link_helper');
+const SOURCE = join(import.meta.dirname, '../link_filter');
 /** The package of conda-forge that has Go without a C compiler. */
 const CONDA_GO = { from: 'conda', name: 'go-nocgo', version: '1' } as const;
 
 /** @param architecture that of the Linux on which Docker runs containers, as Go and Docker name it: `amd64`, `arm64` */
-export async function buildLinkHelper(architecture: string, context: InstallContext): Promise<Program> {
+export async function buildLinkFilter(architecture: string, context: InstallContext): Promise<Program> {
   const files = (await readdir(SOURCE)).sort();
   const texts = await Promise.all(files.map((file) => readFile(join(SOURCE, file), 'utf8')));
   const version = createHash('sha256').update(texts.join('')).digest('hex').slice(0, 8);
-  const key = `${LINK_HELPER}+${version}+${architecture}`;
+  const key = `${LINK_FILTER}+${version}+${architecture}`;
   const cache = new ProgramCache('go', context);
   const kept = await cache.find(key);
   if (kept !== undefined) return kept;
@@ -28,7 +28,7 @@ export async function buildLinkHelper(architecture: string, context: InstallCont
   return cache.add(key, async (folder) => {
     const { surroundings, signal, onStep } = context;
     const environment = { ...surroundings.environment, GOOS: 'linux', GOARCH: architecture };
-    const output = join(folder, LINK_HELPER);
+    const output = join(folder, LINK_FILTER);
     await mkdir(folder);
     await new Builds()
       .compile(
@@ -39,11 +39,11 @@ export async function buildLinkHelper(architecture: string, context: InstallCont
       .catch((error: unknown) => {
         throw new Unobtainable(messageOf(error), 'put Go 1.21 or later first on the PATH (https://go.dev/dl)');
       });
-    return { name: LINK_HELPER, version, source: 'go', folder };
+    return { name: LINK_FILTER, version, source: 'go', folder };
   });
 }
 
-/** Returns the Go on the PATH, or else that of conda-forge. The helper needs only Go's standard library. */
+/** Returns the Go on the PATH, or else that of conda-forge. The filter needs only Go's standard library. */
 async function obtainGo(context: InstallContext): Promise<string> {
   const installed = await findOnPath('go', context.surroundings);
   if (installed !== undefined) return installed;

@@ -1,4 +1,4 @@
-// The helper's calls to Linux: the TUN device, its routes (see rtnetlink(7)), and the raw sockets by which packets leave.
+// The filter's calls to Linux: the TUN device, its routes (see rtnetlink(7)), and the raw sockets by which packets leave.
 package main
 
 import (
@@ -20,7 +20,7 @@ const (
 
 const deviceName = "gameday0"
 
-// The device holds this many packets until the helper reads them. The default of 500 would lose a part of each burst.
+// The device holds this many packets until the filter reads them. The default of 500 would lose a part of each burst.
 const deviceQueueLength = 16384
 
 type device struct {

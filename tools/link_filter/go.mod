@@ -1,0 +1,3 @@
+module gameday/link_filter
+
+go 1.21

@@ -1,3 +1,0 @@
-module gameday/link_helper
-
-go 1.21
