@@ -14,6 +14,8 @@ const stepsOf = (rate: Rate) =>
 const loaded = (rate: number, second: number) => (second < LOAD_SECONDS ? rate : 0);
 
 interface Given {
+  /** The start of the load. */
+  readonly from?: number;
   readonly proxy?: Rate;
   readonly bytes?: readonly Rate[];
   readonly requests?: readonly Rate[];
@@ -23,13 +25,14 @@ interface Given {
 }
 
 function findingsOf({
+  from = 0,
   proxy = (second) => loaded(2000, second),
   bytes = [],
   requests = [],
   faults = [],
   direct = 0,
 }: Given) {
-  const times = { load: { from: 0, to: LOAD_SECONDS * 1000 }, faults } as unknown as RunRecord;
+  const times = { load: { from, to: LOAD_SECONDS * 1000 }, faults } as unknown as RunRecord;
   const reception = { before: [stepsOf(proxy)], tested: new Map([['api', bytes.map(stepsOf)]]) };
   const intakes = intakesOf(reception, new Map([['api', requests.map(stepsOf)]]), times);
   const all = [
@@ -60,6 +63,14 @@ test.each<[string, Given]>([
     },
   ],
   ['load beside a job with large bursts', { bytes: [(second) => loaded(2000, second) + (second % 10 ? 0 : 1e6)] }],
+  [
+    'a short time before a fault',
+    {
+      from: 900,
+      bytes: [(second) => (second === 0 ? 0 : loaded(90, second))],
+      faults: [{ injectedAt: 3000, recoveredAt: 15_000 }],
+    },
+  ],
   ['requests through a Unix socket', { bytes: [() => SCRAPE], requests: [(second) => 1 + loaded(10, second)] }],
 ])('%s is a sign of load', (_, given) => {
   expect(findingsOf(given)).toEqual([

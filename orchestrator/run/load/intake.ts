@@ -18,6 +18,8 @@ const BUSY_BYTES = 75;
 const IGNORED = { loaded: 1 / 3, idle: 1 / 5 };
 /** The counters are read for at most this many seconds before the end of the load. */
 const COUNTED_SECONDS_MAX = 600;
+/** The mean age of the last scrape, when nodes are scraped every second. */
+const SCRAPE_AGE_MS = 500;
 /** Matches the usual counters of requests, such as `http_requests_total` and `grpc_server_handled_total`. */
 const REQUEST_COUNTERS = '.*(request|handled|http_server).*_(total|count)';
 
@@ -51,10 +53,13 @@ export function intakesOf(
     );
   const inLoad = (steps: readonly Step[]) => steps.filter((step) => step.to > from && step.from < to && isCalm(step));
   // A script may sleep for most of the time, so only the seconds in which it sent something count.
-  const busy = before.flatMap((steps) => {
+  const touched = before.flatMap((steps) => {
     const limit = mean(idleRates(steps)) + BUSY_BYTES;
     return inLoad(steps).filter(({ rate }) => rate > limit);
   });
+  // The first and the last second are loaded only in part, and count only if the load has no others.
+  const whole = touched.filter((step) => step.from >= from && step.to <= to);
+  const busy = whole.length > 0 ? whole : touched;
   const compare = (service: string, unit: Intake['unit'], all: Replicas): Intake[] => {
     const replicas = all.map((steps) => ({ steps, idle: idleRates(steps) })).filter(({ idle }) => idle.length > 0);
     const seconds = busy.length > 0 ? busy : inLoad(replicas[0]?.steps ?? []);
@@ -101,7 +106,8 @@ async function countedRequests(service: string, record: RunRecord, api: PromApi)
     const points = series?.points ?? [];
     return points.slice(1).flatMap(([at, value], place) => {
       const [before, earlier] = points[place]!;
-      return value < earlier ? [] : [{ from: before, to: at, rate: ((value - earlier) * 1000) / (at - before) }];
+      const rate = ((value - earlier) * 1000) / (at - before);
+      return rate < 0 ? [] : [{ from: before - SCRAPE_AGE_MS, to: at - SCRAPE_AGE_MS, rate }];
     });
   });
   return Promise.all(read);

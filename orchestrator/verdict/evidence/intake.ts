@@ -12,7 +12,7 @@ const DIRECT_MIN = 0.1;
 /** The least growth per second that counts. It is about one request in five seconds, or this share of the idle rate. */
 const GROWTH_MIN = { bytes: 50, requests: 0.2, share: 0.05 };
 
-export function intakeFindings({ routes }: RunRecord, { requests }: Traffic): Finding[] {
+export function intakeFindings({ routes, faults }: RunRecord, { requests }: Traffic): Finding[] {
   if (routes === undefined) return [];
   const { tested, intakes } = routes;
   const rows = requests.flatMap(({ address = '', all }) => {
@@ -37,10 +37,12 @@ export function intakeFindings({ routes }: RunRecord, { requests }: Traffic): Fi
           'the script calls in `compose.entry`, leave some seconds of load and of `settle` without a fault, or let the service count its requests',
       ),
     ];
+  const calm =
+    faults.length === 0 ? '' : '; only the load outside faults counts, so the first fault may have to start later';
   return [
     missing(
       `${proxies} answered, but there is no sign that the load reached ${listText(tested)} (${listText(measured.map(intakeText))}): ` +
-        `let the script use a host name and a path that ${proxies} passes on and does not cache, or name the service that it tests in \`compose.services\``,
+        `let the script use a host name and a path that ${proxies} passes on and does not cache, or name the service that it tests in \`compose.services\`${calm}`,
     ),
   ];
 }
