@@ -265,7 +265,7 @@ export interface ComposeNodes {
   readonly services: readonly string[];
   /** The service that takes the load, such as `nginx` or `api:8080/v1`; the first of `services` when absent. */
   readonly entry?: string;
-  /** A `prometheus.yml`, which says the jobs, ports and paths by which services are scraped. */
+  /** A `prometheus.yml`, whose jobs scrape the run's containers. */
   readonly prometheus?: string;
   /** The label `job` by service, for those that `prometheus` lacks; the service's name when absent. */
   readonly jobs?: Readonly<Record<string, string>>;

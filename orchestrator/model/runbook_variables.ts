@@ -8,6 +8,8 @@ export interface KnownNode {
   readonly index: number;
   readonly url: string;
   readonly ports: Readonly<Record<string, number>>;
+  /** See `NodeRecord.target`. */
+  readonly target?: Readonly<Record<string, string>>;
   readonly pid?: number;
   /** The paths of the log and of the data directory are absolute. */
   readonly log?: string;
@@ -52,7 +54,8 @@ export function runbookVariables(cluster: KnownCluster, labels: Readonly<Record<
 }
 
 function alertingNode(nodes: readonly KnownNode[], labels: Readonly<Record<string, string>>): KnownNode | undefined {
-  const hasAddress = ({ url, ports }: KnownNode) => {
+  const hasAddress = ({ url, ports, target }: KnownNode) => {
+    if (target !== undefined) return target.instance === labels.instance;
     const { host, hostname } = new URL(url);
     return [host, ...Object.values(ports).map((port) => `${hostname}:${port}`)].includes(labels.instance ?? '');
   };

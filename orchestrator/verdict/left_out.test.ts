@@ -87,6 +87,12 @@ test('an alert on `up` alone does not carry a run whose other alerts have no met
   expect(await reasonOf('errors_total{job="api"} > 1', { beside: 'up == 0' })).toBeUndefined();
 });
 
+test('a counter of errors is lacking if its exporter was left out', async () => {
+  const record = { unscraped: [{ job: 'cache', address: 'redis-exporter:9121', reason: 'it is outside the project' }] };
+  expect(await reasonOf('redis_rejected_connections_total > 0', { record })).toContain('no series of the job cache');
+  expect(await reasonOf('payment_errors_total > 0', { record })).toBeUndefined();
+});
+
 test('a firing stands unless the lack has caused it', async () => {
   const either = 'absent(up{job="node"}) or up{job="api"} == 0';
   expect(await reasonOf(either, { firedFor: { job: 'node' } })).toContain('no target with job="node"');

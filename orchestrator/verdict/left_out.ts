@@ -17,7 +17,7 @@ import {
   selectorsOf,
   targetMatchers,
 } from '../inputs/index.ts';
-import { type CriterionResult, isOwnRule, type RunRecord } from '../model/index.ts';
+import { type CriterionResult, isOwnRule, type RunRecord, type UnscrapedTarget } from '../model/index.ts';
 import type { PromApi } from '../programs/index.ts';
 import { isAboutErrors, mismatches, OUTCOME } from './error_series.ts';
 import { tolerated } from './rule_reader.ts';
@@ -192,6 +192,16 @@ class LackFinder {
     for (const { label, text } of labelMatchers(selector.text).filter((matcher) => !meets({}, matcher)))
       if (DEPLOYMENT.test(label) && (await this.#find(`{${text}}`)).length === 0)
         return { what: `the run has no series with ${text}`, remedy: `give the targets the label \`${label}\`` };
+    // An exporter's metrics start with the name of its job or its service, as `redis_` does.
+    const isItsTarget = ({ job, address }: UnscrapedTarget) =>
+      `${job} ${address}`.split(/[^a-z]/i).includes(start === 'pg' ? 'postgres' : start!);
+    const unscraped = namesTarget || isFamilyKnown ? undefined : this.#record.unscraped?.find(isItsTarget);
+    if (unscraped !== undefined)
+      return {
+        what: `the run has no series of the job ${unscraped.job}`,
+        detail: `${unscraped.address}: ${unscraped.reason}`,
+        remedy: 'give the run that target',
+      };
     if (isAboutErrors(selector)) return undefined;
     const isServiceLacking = !namesTarget && (!isFamilyKnown || dead.length > 0);
     if (!isServiceLacking && !isOnlyUpJudged) return undefined;

@@ -119,3 +119,30 @@ test("a node that forgets its own writes fails, and rules mean what they mean at
   expect(results(record)).toMatchObject({ ...meant, FewPeers: 'fail' });
   expect(record.changes.flatMap(({ alerts = [] }) => alerts)).toEqual(['BaseDown']);
 });
+
+const FOREIGN_RULES = `
+groups:
+  - name: shop
+    rules:
+      - { alert: Down, expr: up == 0 }
+      - { alert: NoErrorsYet, expr: payment_errors_total > 0 }
+      - { alert: OfOtherJob, expr: 'entries{job="other"} > 0' }
+      - { alert: OfProduction, expr: 'entries{env="prod"} > 0' }
+`;
+
+test('alerts on a job or a label that the run lacks keep it from passing, until the scenario has the lines that it gives', async () => {
+  const inHome = await init(`http://127.0.0.1:${await serve({})}`);
+  writeFileSync(inHome('rules/shop.rules.yml'), FOREIGN_RULES);
+  const run = () => playground.run('run', 'smoke', '--system', inHome('system.ts'));
+  const { code } = await run();
+  const { reasons } = playground.record().verdict!;
+  expect(reasons).toEqual([
+    expect.stringMatching(/^OfOtherJob: .*no target with job="other" \(its jobs are "shop"\)/),
+    expect.stringMatching(/^OfProduction: .*the metric has no label `env`/),
+  ]);
+  expect(code).toBe(3);
+  const lines = reasons.map((reason) => `  ${/`(- \{.*\})`/.exec(reason)![1]}\n`);
+  const scenario = readFileSync(inHome('scenarios/smoke.yaml'), 'utf8');
+  writeFileSync(inHome('scenarios/smoke.yaml'), `${scenario}criteria:\n${lines.join('')}`);
+  expect(await run()).toMatchObject({ code: 0 });
+});

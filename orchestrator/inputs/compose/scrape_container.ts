@@ -47,12 +47,17 @@ export class PrometheusContainer {
     return [...(this.service?.entrypoint ?? []), ...(this.service?.command ?? [])].join(' ');
   }
 
-  /** Whether the tag of the image, or of the image that it is built from, is that of Prometheus 1 or 2. */
   get isBeforeVersion3(): boolean {
+    return (this.version ?? 3) < 3;
+  }
+
+  /** The major version in the tag of the image, or of the image that it is built from. `latest` says none. */
+  get version(): number | undefined {
     const { image = '', build } = this.service ?? {};
     const dockerfile = build?.context && join(build.context, build.dockerfile ?? 'Dockerfile');
     const text = dockerfile && existsSync(dockerfile) ? readText(dockerfile) : image;
-    return /prometheus[\w-]*:v?[12](?!\d)/.test(text);
+    const [, major] = /prometheus[\w-]*:v?(\d)(?!\d)/.exec(text) ?? [];
+    return major === undefined ? undefined : Number(major);
   }
 
   hasFeature(name: string): boolean {

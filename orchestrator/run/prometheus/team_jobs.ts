@@ -30,7 +30,7 @@ export interface JobContext {
 }
 
 /** The time for a probe. The blackbox exporter gives up half a second before the scrape does. */
-export const PROBE_MS = 3000;
+const PROBE_MS = 3000;
 
 /** Returns how the job asks its targets, without which targets they are and what becomes of their series. */
 export function requestSettings(job: Fields, { container, proxyUrl, times, keep }: JobContext): Fields {
@@ -38,8 +38,8 @@ export function requestSettings(job: Fields, { container, proxyUrl, times, keep 
     keep(container.read(path)!),
   );
   return {
-    // Prometheus 2 reads a page whatever its Content-Type is.
-    fallback_scrape_protocol: 'PrometheusText0.0.4',
+    // Prometheus 2 reads a page whatever its Content-Type is, and an image without a version may be that old.
+    fallback_scrape_protocol: (container.version ?? 2) < 3 ? 'PrometheusText0.0.4' : undefined,
     scrape_native_histograms: container.hasFeature('native-histograms'),
     always_scrape_classic_histograms: classic,
     ...settings,

@@ -53,6 +53,8 @@ export interface Listed {
   readonly node?: number | undefined;
 }
 
+/** The settings of `prometheus/prometheus.yml` that a node keeps if the team's file lacks it. */
+const AS_ANY_NODE = { honor_timestamps: false, fallback_scrape_protocol: 'PrometheusText0.0.4' };
 const DISCOVERY_POLL_MS = 500;
 /** A stopped container stays a target for at least this long, so that rules without `for` see it down. */
 const SEEN_DOWN_MS = 2500;
@@ -168,6 +170,9 @@ export class TeamScrapes {
   #teamJob(targets: readonly TeamTarget[], context: JobContext): Fields {
     const file = this.#keep('targets.json', '[]');
     for (const target of targets) {
+      const { whileRunning } = target.discovered;
+      // A container that has done its job before the load, such as a migration, is never discovered.
+      if (whileRunning !== undefined && this.#containers.isStopped(whileRunning)) continue;
       const { __address__: address, ...labels } = target.discovered.labels;
       const own = this.#plan.scrapes.find((scrape) => scrape.target === target && !hasNoTargetAlone(scrape));
       this.#listed.push({
@@ -195,7 +200,7 @@ export class TeamScrapes {
     const labels = target === undefined ? scrape.labels : { job: 'gameday', instance: address, node: String(node) };
     const hidden = Object.fromEntries(request.filter(([name]) => /^__(param_|scheme__|metrics_path__)/.test(name)));
     this.#listed.push({ group: { targets: [address], labels: { ...hidden, ...labels } }, labels, file, node });
-    const settings = requestSettings(target?.job ?? { honor_timestamps: false }, context);
+    const settings = requestSettings(target?.job ?? AS_ANY_NODE, context);
     const tls = isFields(settings.tls_config) ? settings.tls_config : {};
     const recorded = this.#rules.flatMap(({ record }) => record || []);
     return {

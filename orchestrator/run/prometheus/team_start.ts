@@ -61,6 +61,7 @@ function activeAs({ labels }: Listed, active: readonly ScrapeTarget[]): ScrapeTa
 /** The address in an error of Prometheus has the job's parameters, which may hold a token. */
 function reasonOf(found: ScrapeTarget | undefined, { timeoutMs }: ScrapeTimes): string {
   if (found === undefined) return 'Prometheus does not list it: see logs/prometheus.log';
+  if (/Nothing Answers|Does Not Run/.test(found.lastError)) return 'nothing answers at its port';
   return explainFailure(found, timeoutMs).replaceAll(/"https?:\/\/[^"]*"/g, (url) => url.replace(/\?.*/, '"'));
 }
 
@@ -71,7 +72,7 @@ export function withDead(record: RunRecord, dead: ReadonlyMap<Listed, string>): 
     .map(([{ labels }, reason]) => ({
       job: labels.job ?? '',
       address: labels.instance!,
-      reason: `it does not answer: ${reason}`,
+      reason,
     }));
   const unscraped = [...(record.unscraped ?? []), ...found];
   const isDead = (index: number) => [...dead.keys()].some(({ node }) => node === index);
