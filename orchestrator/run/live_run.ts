@@ -48,7 +48,7 @@ import { removeScrapeCredentials, scrapeWithCredentials } from './prometheus/scr
 import { unboundedSeries } from './prometheus/series_growth.ts';
 import { renamedMetrics } from './prometheus/taken_names.ts';
 import { TeamScrapes } from './prometheus/team_scrapes.ts';
-import { targetChanges, untilTeamScraped, withDead } from './prometheus/team_start.ts';
+import { explainRefusal, targetChanges, untilTeamScraped, withDead } from './prometheus/team_start.ts';
 import type { KilledRun } from './resume/killed_run.ts';
 import { removeResumeState, writeResumeState } from './resume/state.ts';
 import { scrapeBeforeLoad } from './scrapes_before_load.ts';
@@ -207,7 +207,7 @@ class LiveRun {
       signal,
       environment: { ...this.#registry.environment(), ...trustForGo(process.env, () => path) },
       onProcess: (pid) => this.#registry.add('prometheus', pid),
-    });
+    }).catch(explainRefusal);
     emit({ type: 'prometheus', url: this.#prometheus.url });
   }
 

@@ -21,7 +21,7 @@ const services = {
   grafana: {},
   debug: { profiles: ['tools'] },
 };
-const layout = layoutOf({ name: 'shop', services }, [], { compose: { file: '', services: ['api'] } });
+const layout = layoutOf({ name: 'shop', services }, undefined, { compose: { file: '', services: ['api'] } });
 const system: WithContainers = { ...manifest, roles: {}, containers: containersOf(layout) };
 const own = { manifest: async () => system };
 const killing = (target: string) => VALID.replace('kill: leader', `kill: "${target}"`);

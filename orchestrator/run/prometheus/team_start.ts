@@ -2,6 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { type Change, GamedayError, nodeMatchers, type RunRecord, type ScrapeTimes } from '../../model/index.ts';
 import type { PromApi, ScrapeTarget } from '../../programs/index.ts';
 import { DEFINITE_SCRAPES, explainFailure, hasInvalidResponse, SCRAPED_TIMEOUT_MS } from './scrape.ts';
@@ -52,6 +53,17 @@ export async function untilTeamScraped(options: FirstScrapes): Promise<Map<Liste
   while (added.length > 0 && (await api.targets().then((active) => added.some((each) => activeAs(each, active)))))
     await delay(POLL_MS, undefined, { signal });
   return dead;
+}
+
+/** Throws the error of a Prometheus that did not start. The file that it names for a mistake in a job is gone after the run. */
+export function explainRefusal(error: unknown): never {
+  const [, mistake] = /jobs\.yml\\": (.*)" \(log/.exec(messageOf(error)) ?? [];
+  if (mistake === undefined) throw error;
+  const text = mistake.replaceAll(/\\n\s*(line \d+: )?/g, ' ').replaceAll('\\"', '"');
+  throw new GamedayError(
+    'USAGE',
+    `Prometheus refuses a job of your prometheus.yml (${text}): \`promtool check config\` says where`,
+  );
 }
 
 function activeAs({ labels }: Listed, active: readonly ScrapeTarget[]): ScrapeTarget | undefined {
