@@ -47,6 +47,7 @@ const countingScrapes: System = {
   request_seconds_sum: counter(() => 1.2),
   request_seconds_count: (second) => 9 + second + counter(() => 1)(second),
 };
+const plateau: System = { requests: counter((second) => Math.min(20, 4 * second, 4 * (31 - second))) };
 const vanishing: System = { 'requests code 200': (second) => (inFault(second) ? null : counter(() => 20)(second)) };
 const noise = (second: number) => (((second + 9) ** 3 * 7919) % 101) / 25 - 2;
 const healthy = service(() => false);
@@ -105,6 +106,12 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
   ['noise around the limit', MEMORY, { memory: (now) => 500 + noise(now) }, /^pass/],
   ['memory that levels off', MEMORY, { memory: (now) => 100 - 40 * 0.85 ** now }, /^pass/],
   ['memory that grows', MEMORY, { memory: (now) => 100 + now + noise(now) }, /^inconclusive .*kept its trend/],
+  [
+    'a disk that begins to fill',
+    'predict_linear(free{J}[1h], 3600) < 0',
+    { free: (now) => 1e3 - Math.max(0, now - 21) },
+    /^inconclusive .*kept its trend/,
+  ],
   ['memory that stays high', MEMORY, { memory: (now) => 520 - 300 * 0.9 ** now }, /^fail/],
   [
     'a gauge in step with scrapes',
@@ -114,6 +121,10 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
   ],
   ['a heartbeat', STALE, { beat: (now) => loadAt / 1000 + now - ((now + 70) % 7) }, /^pass/],
   ['a heartbeat that stops', STALE, { beat: (now) => loadAt / 1000 + (inFault(now) ? 5 : now) }, /^pass/, FIRING],
+  ['a job that has run', 'done_timestamp{J} == 0 for 1h', { done_timestamp: () => loadAt / 1000 }, /^pass/],
+  ['a job that has not', 'done_timestamp{J} == 0 for 1h', { done_timestamp: () => 0 }, /^unable .*periodic job/],
+  ['a process that is always new', `${RESTARTED} for 5m`, restarts(6, 15, 24, 33), /^fail/],
+  ['a peak between ramps', 'rate(requests{J}[5m]) > 19 for 5m', plateau, /^inconclusive .*without ramps/],
   ['a timestamp that is overdue', STALE, { beat: () => loadAt / 1000 - 600 }, /^fail/],
   ['a timestamp that was never set', STALE, { beat: () => 0 }, /^unable .*may not have had its turn/],
   ['a fault that takes the series', ERRORS, vanishing, /^fail must fire .*takes its series away/, FIRING],

@@ -7,6 +7,7 @@ import {
   findTraits,
   fitsInto,
   isAbsent,
+  lowIsBad,
   partsOf,
   type RuleSet,
   type Situation,
@@ -81,16 +82,18 @@ export class Forecast {
     const unranged = raw.filter(({ range }) => range === '').map(({ name }) => name);
     const isTotal = ({ kind, labels, totals }: Track) =>
       kind === 'counter' && unranged.includes(labels.__name__!) && totals.at(-1)! > 0;
+    const isOverdue = hasHeld && tracks.every(({ values }) => values.at(-1) !== 0);
+    // An age that is too high already, and that nothing renews, needs no time to reach its limit.
+    const isAgeOver = isOverdue && traits.age?.isOfProcess === false && !lowIsBad(rule.expression) && tracks.every(({ kind }) => kind !== 'clock');
     const subject: Subject = {
       rule,
       rules,
-      traits,
+      traits: isAgeOver ? { ...traits, age: undefined } : traits,
       tracks,
       ticks: measured.ticks,
       scrapeMs: tracks.reduce((longest, track) => Math.max(longest, scrapeMsOf(track)), 0),
       readsTotals: tracks.some(isTotal),
     };
-    const isOverdue = hasHeld && tracks.every(({ values }) => values.at(-1) !== 0);
     return new Forecast(
       { subject, remarks: await absentErrors(errors, measured), errors, isOverdue },
       around,
@@ -127,6 +130,9 @@ export class Forecast {
       store: (tried, layout) =>
         Trial.store(tried, layout, { api, name: nextName(), objectives: run.objectives, scrapeMsOf }),
     });
+    const { awaitsJob } = subject.traits;
+    if (outlook.kind === 'fires' && awaitsJob !== undefined && (situation.fault === undefined || outlook.afterMs < 0))
+      return { kind: 'unable', because: `it cannot be stretched: ${awaitsJob}` };
     if (outlook.kind === 'unable' && outlook.missing !== undefined) {
       const mismatches = await measured.mismatches(outlook.missing);
       return mismatches.length === 0

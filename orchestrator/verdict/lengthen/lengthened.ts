@@ -144,8 +144,9 @@ export class Lengthened {
     const isNew = written !== undefined && heldAsProcessWasNew(written);
     const outlooks: Answer['outlooks'][number][] = [];
     for (const situation of listSituations(criterion, schedule)) {
-      const unable: Outlook | undefined = isNew ? { kind: 'unable', because: NEW_PROCESS } : failure;
-      outlooks.push({ situation, outlook: unable ?? (await forecast!.outlook(situation, permanent[0] && isLost)) });
+      const outlook = failure ?? (await forecast!.outlook(situation, permanent[0] && isLost));
+      const isUntold = isNew && outlook.kind === 'silent';
+      outlooks.push({ situation, outlook: isUntold ? { kind: 'unable', because: NEW_PROCESS } : outlook });
     }
     return {
       ...answerFor(rule, forecast, outlooks),

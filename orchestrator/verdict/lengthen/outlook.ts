@@ -143,6 +143,8 @@ function disagreement(reading: Reading, doesFire: boolean, { afterMs }: Fires, s
       return `${fires} ${doesFire ? 'unless' : 'if'} what ${metric} did once came again and again: ${run} would show whether it does`;
     case 'last':
       return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed as it was at the end: ${run} would show whether it does`;
+    case 'peak':
+      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed as it was in the middle: ${run} without ramps would tell`;
     case 'phase':
       return `${fires} or never, depending on the moments at which ${metric} is scraped, and no longer run can tell: let the rule read a range, or say \`not_judged\``;
     default:

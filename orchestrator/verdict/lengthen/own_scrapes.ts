@@ -5,7 +5,7 @@
  */
 
 import { groupBy } from '../../../basics/group_by.ts';
-import { median } from './shapes.ts';
+import { mean, median } from './shapes.ts';
 import { familyOf, increments, type Track } from './tracks.ts';
 
 /** The fewest increments before the load that show a habit. */
@@ -50,7 +50,7 @@ export function withoutOwnScrapes(
 function usualIncrement(track: Track, loadAt: number): number {
   const idle = increments(track, track.bornAt, loadAt);
   const usual = median(idle);
-  return isSum(track) || usual === 1 || idle.every((each) => each === usual) ? usual : 0;
+  return isSum(track) || (usual === 1 && mean(idle) >= 0.75) || idle.every((each) => each === usual) ? usual : 0;
 }
 
 function isSum({ labels, part }: Track): boolean {

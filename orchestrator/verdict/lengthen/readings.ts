@@ -8,6 +8,7 @@ import {
   commonPeriod,
   isAbrupt,
   isDrifting,
+  lateTrendSlope,
   levelChanges,
   mean,
   meanBounds,
@@ -27,9 +28,9 @@ export interface Reading {
   /**
    * `whole` repeats all that was measured, and `period` its whole periods. `phase` scrapes these at other moments. `bound`
    * takes the lowest or highest pace that fits. `once` leaves out what happened only once, and `last` keeps the state
-   * that came last. `trend` lets gauges go on rising or falling.
+   * that came last. `peak` keeps the one between two ramps. `trend` lets gauges go on rising or falling.
    */
-  readonly kind: 'whole' | 'period' | 'phase' | 'bound' | 'once' | 'last' | 'trend';
+  readonly kind: 'whole' | 'period' | 'phase' | 'bound' | 'once' | 'last' | 'peak' | 'trend';
   readonly window: Window;
   /** A tick of the window that the team's Prometheus scrapes. */
   readonly scrapedAt: number;
@@ -73,11 +74,11 @@ export function listReadings(
   cycleTicks: number,
   keepsTrends = false,
 ): [Reading, ...Reading[]] {
-  const levels = (track: Track) => [...track.values.subarray(window.from + 1, window.to + 1)];
   const gauges = tracks.filter(({ kind }) => kind === 'gauge');
-  const trends = new Map(gauges.map((track) => [track, trendSlope(levels(track))] as const).filter(([, by]) => by));
-  const held = gauges.filter((track) => trends.has(track) || isDrifting(levels(track)));
-  const slopes = new Map(held.map((track) => [track, (keepsTrends && trends.get(track)) || 0]));
+  const steady = trendsIn(gauges, window, trendSlope);
+  const trends = new Map([...trendsIn(gauges, window, lateTrendSlope), ...steady]);
+  const held = gauges.filter((track) => trends.has(track) || isDrifting(levelsIn(track, window)));
+  const slopes = new Map(held.map((track) => [track, (keepsTrends && steady.get(track)) || 0]));
   const whole: Reading = { kind: 'whole', window, scrapedAt: window.to, slopes };
   const signals = signalsIn(tracks, window, slopes);
   const uneven = signals.filter(({ isLevel, unevenness }) => isLevel || unevenness > JITTER_MAX);
@@ -85,7 +86,7 @@ export function listReadings(
   const [first, ...more] =
     period === undefined ? [whole, ...bounds(signals, whole)] : periodic(uneven, period, whole, cycleTicks);
   const single = period === undefined ? signals : signals.filter((signal) => !uneven.includes(signal));
-  const [rising] = keepsTrends ? [] : trends.keys();
+  const rising = [...trends.keys()].find((track) => slopes.get(track) === 0);
   const others = [...episodes(single, whole), ...more];
   const key = ({ window: { from, to }, scrapedAt }: Reading) => `${from} ${to} ${scrapedAt}`;
   const distinct = [...groupBy([first!, ...others], key).values()].map(([reading]) => reading!).slice(1);
@@ -93,6 +94,21 @@ export function listReadings(
     ? [{ ...first!, kind: 'trend', slopes: new Map([...slopes, ...trends]), metric: rising.labels.__name__ }]
     : [];
   return [first!, ...distinct, ...trend];
+}
+
+function levelsIn({ values }: Track, { from, to }: Window): number[] {
+  return [...values.subarray(from + 1, to + 1)];
+}
+
+/** A gauge that fell back earlier in the run, as a heap does at each collection, has no trend in a few seconds. */
+function trendsIn(gauges: readonly Track[], window: Window, findSlope: typeof trendSlope): Map<Track, number> {
+  const found = gauges.map((track) => [track, findSlope(levelsIn(track, window))] as const);
+  const hasFallenBack = ({ values }: Track, slope: number) =>
+    values.some(
+      (value, tick) =>
+        tick > 0 && tick <= window.to && (values[tick - 1]! - value) / slope > (window.to - window.from) / 2,
+    );
+  return new Map(found.filter(([track, slope]) => slope !== 0 && !hasFallenBack(track, slope)));
 }
 
 /** Returns the signals that vary, the most uneven first. */
@@ -189,6 +205,8 @@ function episodes(signals: readonly Signal[], whole: Reading): Reading[] {
       const after = { from: end ?? begin, to: length };
       const afterTicks = length - after.from;
       const once = within(whole, begin > afterTicks ? before : after, { kind: 'once', metric });
+      if (end !== undefined && 2 * (end - begin) > length)
+        return [within(whole, { from: begin, to: end }, { kind: 'peak', metric })];
       if (end !== undefined) return Math.max(begin, afterTicks) < STATE_TICKS_MIN ? [] : [once];
       if (begin <= STATE_TICKS_MIN && afterTicks >= begin) return [once];
       const past = isAbrupt(numbers, begin) ? { before: within(whole, before, {}).window } : {};

@@ -24,7 +24,7 @@ export interface Written {
  */
 export function judgeCertainFirings(criterion: Criterion, written: Written): CriterionResult {
   const { rule, data, run, traits } = written;
-  const isCount = traits.readsEvents && traits.isRising;
+  const isCount = traits.readsEvents && traits.isRising && !traits.followsTrend && !/\birate\b/.test(rule.expr);
   const isCertain = (from: number) =>
     isCount || (traits.age !== undefined && from > settledAt(written)) || isLate(from, written);
   const firing = data.life.firing.filter((fired) => {
@@ -57,7 +57,7 @@ export function lateCondition(criterion: Criterion, written: Written): string | 
 export function heldAsProcessWasNew(written: Written): boolean {
   const { pending, firing } = written.data.life;
   return (
-    written.traits.age?.isOfProcess === true && [...pending, ...firing].some(({ from }) => from <= settledAt(written))
+    written.traits.age !== undefined && [...pending, ...firing].some(({ from }) => from <= settledAt(written))
   );
 }
 
@@ -65,9 +65,9 @@ function settledAt({ rule, data, schedule }: Written): number {
   return Math.max(schedule.loading.from, data.grid.fromMs) + noticeMs(rule.intervalMs, schedule.scrapeMs);
 }
 
-/** A rule that asks for enough traffic holds on a healthy system once the load is over, so that time does not count. */
+/** A rule that asks for enough traffic holds on a healthy system once the load is over, and a trend of seconds says little. */
 function isLate(from: number, { traits, schedule }: Written): boolean {
-  return from > schedule.loading.to - schedule.scrapeMs && (traits.isRising || !traits.readsEvents);
+  return from > schedule.loading.to - schedule.scrapeMs && !traits.followsTrend && (traits.isRising || !traits.readsEvents);
 }
 
 /** A rule with a long range remembers a fault for the rest of the run, so only an instant one is judged after it. */

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { commonPeriod, isAbrupt, levelChanges, mean, meanBounds, trendSlope } from './shapes.ts';
+import { commonPeriod, isAbrupt, lateTrendSlope, levelChanges, mean, meanBounds, trendSlope } from './shapes.ts';
 
 const row = (value: (place: number) => number | boolean, length = 30) =>
   Array.from({ length }, (_, place) => Number(value(place)));
@@ -31,6 +31,11 @@ test('a step is abrupt, and a ramp is not', () => {
   expect(changesAtOnce(row((i) => i))).toBe(false);
 });
 
+test('a trend of the last seconds counts, unless it is the tooth of a saw', () => {
+  expect(lateTrendSlope(row((i) => Math.min(0, 22 - i)))).toBeCloseTo(-1, 0);
+  expect(lateTrendSlope(row((i) => i % 10))).toBe(0);
+});
+
 /** The resident memory of a sound Node.js server in its first 30 s under 50 requests a second, in MB. */
 const WARMING_UP = `56 56.9 57.3 57.3 57.7 57.7 57.7 57.9 58 59.6 59.7 59.7 59.6 59.6 59.7 59.7 59.7 59.7 59.7 61.9 61.9
   61.9 61.9 61.9 61.9 62.3 67.2 67.2 67.2 67.2`;
@@ -44,5 +49,5 @@ test.each([
   ['a curve that levels off', row((i) => 1 - 0.9 ** i), 0],
   ['memory that grows in jumps', WARMING_UP.split(/\s+/).map(Number), 0],
 ])('the trend of %s', (_, numbers, slope) => {
-  expect(trendSlope(numbers)).toBeCloseTo(slope, 1);
+  expect(trendSlope(numbers) || lateTrendSlope(numbers)).toBeCloseTo(slope, 1);
 });

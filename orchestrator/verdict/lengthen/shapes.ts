@@ -54,7 +54,7 @@ export function commonPeriod(rows: readonly (readonly number[])[]): number | und
   let best: { period?: number; mismatch: number } = { mismatch: MISMATCH_MAX };
   // One long burst differs little from itself a moment later, so a period must also fit the number of changes.
   const shortest = Math.max(2, Math.ceil(length / (fewestChanges + 1)));
-  for (let period = shortest; period <= Math.min(PERIOD_MAX, length - 2); period++) {
+  for (let period = shortest; period <= Math.min(PERIOD_MAX, 0.8 * length); period++) {
     let worst = 0;
     for (let i = 0; i < rows.length && worst < best.mismatch; i++)
       worst = Math.max(worst, mismatch(rows[i]!, usual[i]!, period));
@@ -139,4 +139,16 @@ export function trendSlope(numbers: readonly number[]): number {
   const jump = steps.reduce((a, b) => Math.max(a, b)) + steps.reduce((a, b) => Math.min(a, b));
   const isJumpy = jump > Math.max(3, JUMP_SHARE_MAX * recent.length) * Math.abs(slope) && !commonPeriod([steps]);
   return isClear && !isJumpy && late >= TREND_KEPT_MIN * early ? slope : 0;
+}
+
+/** Like `trendSlope`, for numbers that were about level and then began to rise or fall. */
+export function lateTrendSlope(numbers: readonly number[]): number {
+  const spread = (some: readonly number[]) =>
+    some.reduce((a, b) => Math.max(a, b)) - some.reduce((a, b) => Math.min(a, b));
+  for (const share of [1 / 2, 1 / 3, 1 / 5]) {
+    const begin = Math.round(numbers.length * (1 - share));
+    const slope = trendSlope(numbers.slice(begin));
+    if (slope !== 0 && spread(numbers.slice(begin)) > spread(numbers.slice(0, begin))) return slope;
+  }
+  return 0;
 }

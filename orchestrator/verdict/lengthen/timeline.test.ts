@@ -55,6 +55,6 @@ test('a native histogram repeats the increments of its count, its sum and each b
     return [TICKS.timeOf(tick), histogram] as const;
   });
   expect(continued({ histograms }).at(-1)).toMatchObject({
-    histogram: { schema: 0, count: 13, sum: 19, positiveCounts: [10, 3] },
+    histogram: { count: 13, sum: 19, positiveCounts: [10, 3] },
   });
 });

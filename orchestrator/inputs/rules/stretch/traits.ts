@@ -24,6 +24,8 @@ import {
 export interface Traits {
   /** Why longer data would not tell what the rule does. */
   readonly obstacle?: string;
+  /** Why a firing would say nothing: the rule compares a timestamp with 0. */
+  readonly awaitsJob?: string;
   /** Of the ages that the rule compares, the one with the highest limit. An unknown limit is infinite. */
   readonly age?: { readonly quoted: string; readonly limitMs: number; readonly isOfProcess: boolean };
   /** Whether it reads how often something happens, other than in a ratio. */
@@ -59,6 +61,7 @@ export function findTraits(rule: AlertingRule, rules: RuleSet): Traits {
   return {
     obstacle:
       selectorsOf(rule.expression).length === 0 ? HEARTBEAT : parts.flatMap((part) => obstacleIn(part) ?? [])[0],
+    awaitsJob: parts.flatMap((part) => awaitedJob(part) ?? [])[0],
     age,
     readsEvents: calling(OF_EVENTS).length > 0 && !parts.some(isRatio),
     isRising: age === undefined && calling(TRENDS).length === 0 && !parts.some(mayHoldWhenIdle),
@@ -84,10 +87,15 @@ function isRatio({ node, text }: Part): boolean {
 const CALENDAR = new Set(['minute', 'hour', 'day_of_week', 'day_of_month', 'day_of_year', 'month', 'year']);
 const TIMESTAMP = /(timestamp|last_\w*time)(_seconds)?$/;
 
-function obstacleIn(part: Part): string | undefined {
-  const { node, text } = part;
+function obstacleIn({ node, text }: Part): string | undefined {
   const name = calledFunction(node, text);
-  if (CALENDAR.has(name) && operands(node).length === 0) return `\`${name}()\` depends on when the run takes place`;
+  return CALENDAR.has(name) && operands(node).length === 0
+    ? `\`${name}()\` depends on when the run takes place`
+    : undefined;
+}
+
+function awaitedJob(part: Part): string | undefined {
+  const { node, text } = part;
   if (!isComparison(node) || node.getChild('Eql') === null) return undefined;
   const [left, right] = binaryOperands(node);
   const isTimestamp = partsIn({ node: left, text }).some((inner) => TIMESTAMP.test(selectedMetric(inner)));
