@@ -84,7 +84,11 @@ export class Forecast {
       kind === 'counter' && unranged.includes(labels.__name__!) && totals.at(-1)! > 0;
     const isOverdue = hasHeld && tracks.every(({ values }) => values.at(-1) !== 0);
     // An age that is too high already, and that nothing renews, needs no time to reach its limit.
-    const isAgeOver = isOverdue && traits.age?.isOfProcess === false && !lowIsBad(rule.expression) && tracks.every(({ kind }) => kind !== 'clock');
+    const isAgeOver =
+      isOverdue &&
+      traits.age?.isOfProcess === false &&
+      !lowIsBad(rule.expression) &&
+      tracks.every(({ kind }) => kind !== 'clock');
     const subject: Subject = {
       rule,
       rules,

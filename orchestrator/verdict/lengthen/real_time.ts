@@ -56,9 +56,7 @@ export function lateCondition(criterion: Criterion, written: Written): string | 
 /** Whether the rule's condition held from the start, as `time() - process_start_time_seconds < 60` does. */
 export function heldAsProcessWasNew(written: Written): boolean {
   const { pending, firing } = written.data.life;
-  return (
-    written.traits.age !== undefined && [...pending, ...firing].some(({ from }) => from <= settledAt(written))
-  );
+  return written.traits.age !== undefined && [...pending, ...firing].some(({ from }) => from <= settledAt(written));
 }
 
 function settledAt({ rule, data, schedule }: Written): number {
@@ -67,7 +65,9 @@ function settledAt({ rule, data, schedule }: Written): number {
 
 /** A rule that asks for enough traffic holds on a healthy system once the load is over, and a trend of seconds says little. */
 function isLate(from: number, { traits, schedule }: Written): boolean {
-  return from > schedule.loading.to - schedule.scrapeMs && !traits.followsTrend && (traits.isRising || !traits.readsEvents);
+  return (
+    from > schedule.loading.to - schedule.scrapeMs && !traits.followsTrend && (traits.isRising || !traits.readsEvents)
+  );
 }
 
 /** A rule with a long range remembers a fault for the rest of the run, so only an instant one is judged after it. */
