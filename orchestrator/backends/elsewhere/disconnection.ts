@@ -4,16 +4,21 @@ import type { ClusterNode, Fault, Strike } from '../../run/index.ts';
 import { injectWithEffect } from '../../run/index.ts';
 
 const EFFECT = 'the hook `disconnect` reported success; the traffic of nodes elsewhere cannot be seen';
+const EFFECT_ON_CONTAINERS = 'Docker has taken each target off the networks between the nodes';
 
 export const disconnection: Fault = {
   kind: 'partition',
   available: () => true,
   inject: (strike) =>
-    injectWithEffect({ ...strike, nodes: cutOff(strike) }, EFFECT, async (node) => {
+    injectWithEffect({ ...strike, nodes: cutOff(strike) }, effectOn(strike), async (node) => {
       await node.disconnect!();
       return () => node.connect!();
     }),
 };
+
+function effectOn({ nodes }: Strike): string {
+  return nodes[0]?.containerName === undefined ? EFFECT : EFFECT_ON_CONTAINERS;
+}
 
 /** The nodes to disconnect. Throws for a group of several, since disconnected nodes cannot reach each other either. */
 function cutOff({ nodes, groups, parameters }: Strike): readonly ClusterNode[] {
