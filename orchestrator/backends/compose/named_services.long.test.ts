@@ -66,7 +66,7 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
     async function surroundings(copy = NAME): Promise<object> {
       const listings = [
         ['ps', '--all', '--format', '{{.Names}} {{.ID}} {{.State}}'],
-        ['network', 'ls'],
+        ['network', 'ls', '--format', '{{.Name}} {{.ID}}'],
         ['volume', 'ls', '--quiet'],
         ['image', 'ls', '--format', '{{.Repository}} {{.ID}}'],
       ];
