@@ -7,7 +7,6 @@ import { IDLE_SECONDS, scrape } from './behaviour.ts';
 import type { Case, Setting } from './cases.ts';
 import { type Firing, firings, type Watch } from './real_time.ts';
 import { groupOfCase, reachSeconds } from './rules.ts';
-import { healthyValue } from './shapes.ts';
 
 /**
  * What is asked of a case. Without a fault it is `silent`. With one it is `during` (the alert must fire), `outside`
@@ -129,34 +128,30 @@ async function askOracle(
   setting: Setting,
   phases: (of: Case) => number[],
 ) {
-  const keyOf = ({ case: { id }, question }: Answer) => `${id} ${question === 'outside'}`;
-  const watches = new Map(answers.map((answer) => [keyOf(answer), watchesOf(answer, phases(answer.case))]));
-  const all = [...watches.values()].flat();
+  const watches = new Map(answers.map((answer) => [answer.case, watchesOf(answer.case, phases(answer.case))]));
+  const all = [...watches.values()].flatMap(({ lasting, healed }) => [...lasting, ...healed]);
   const fired = await firings(promtool, all, setting);
-  const byWatch = new Map(all.map((watch, i) => [watch, fired[i]]));
-  return answers.map((answer) =>
-    compared(
-      answer,
-      watches.get(keyOf(answer))!.map((watch) => byWatch.get(watch)),
-    ),
-  );
+  return answers.map((answer) => {
+    const { lasting, healed } = watches.get(answer.case)!;
+    // After a fault has healed, only a firing that outlasts the alert's ranges is outside of it.
+    const outside = healed.map((watch) => (fired.get(watch)?.isLasting ? fired.get(watch) : undefined));
+    if (answer.question === 'outside') return compared({ ...answer, afterSeconds: undefined }, outside);
+    // An alert that also fires outside the fault does not meet `firing` with `during`.
+    const isSpoilt = (phase: number) => answer.question === 'during' && outside[phase] !== undefined;
+    const own = lasting.map((watch, phase) => (isSpoilt(phase) ? undefined : fired.get(watch)));
+    return compared(answer, own);
+  });
 }
 
-/** A fault strikes a system that has been healthy for as long as the alert looks back. */
-function watchesOf({ case: { alert, behaviour, setting }, question }: Answer, phases: readonly number[]): Watch[] {
-  if (question === 'outside') {
-    const shape = { text: 'healthy', period: 0, at: () => healthyValue(behaviour.lever) };
-    return phases.map((phase) => ({ alert, behaviour: { ...behaviour, shape }, from: 0, phase }));
-  }
-  const from = setting.fault === undefined ? 0 : reachSeconds(alert) + 120;
-  return phases.map((phase) => ({ alert, behaviour, from, phase }));
+/** A fault that lasts strikes a system that has been healthy for as long as the alert looks back. */
+function watchesOf({ alert, behaviour, setting: { fault } }: Case, phases: readonly number[]) {
+  const watches = (from: number, to?: number): Watch[] =>
+    phases.map((phase) => ({ alert, behaviour, from, to, phase }));
+  if (fault === undefined) return { lasting: watches(0), healed: [] };
+  return { lasting: watches(reachSeconds(alert) + 120), healed: watches(fault.from, fault.to) };
 }
 
-function compared(answer: Answer, all: readonly (Firing | undefined)[]): Comparison {
-  // An alert that fires before the fault does not meet `firing` with `during`.
-  const fired = all.map((firing) =>
-    answer.question === 'during' && firing && firing.afterSeconds < 0 ? undefined : firing,
-  );
+function compared(answer: Answer, fired: readonly (Firing | undefined)[]): Comparison {
   const oracleSeconds = fired.flatMap((firing) => firing?.afterSeconds ?? []);
   const oracle = fired.every((firing) => firing?.isLasting) ? 'fires' : oracleSeconds.length > 0 ? 'either' : 'silent';
   const { question, said, afterSeconds, case: asked } = answer;

@@ -17,6 +17,8 @@ export interface Watch {
   readonly behaviour: Behaviour;
   /** The second of the load after which the shape holds. */
   readonly from: number;
+  /** The last second of the shape, if it ends. */
+  readonly to?: number;
   /** The seconds from the start of the system to its first scrape. */
   readonly phase: number;
 }
@@ -24,7 +26,7 @@ export interface Watch {
 export interface Firing {
   /** The seconds from the start of the shape to the first firing. */
   readonly afterSeconds: number;
-  /** False if the alert fired only at first, while its ranges still reached back before the shape. */
+  /** False if the alert fired only at first, while its ranges still reached back before the last change. */
   readonly isLasting: boolean;
 }
 
@@ -43,12 +45,12 @@ export async function firings(promtool: string, watches: readonly Watch[], inter
       for (const [i, watch] of batch.entries()) found.set(watch, firingOf(watch, times, `W${i}`));
     }
   }
-  return watches.map((watch) => found.get(watch));
+  return found;
 }
 
-/** Returns the second from which the alert depends only on the shape. Two intervals of a minute may pass unseen. */
-function filledAt({ alert, from }: Watch): number {
-  return from + reachSeconds(alert) + waitSeconds(alert) + 120;
+/** Returns the second from which the alert no longer sees the last change, with two minutes for a scrape and an evaluation. */
+function filledAt({ alert, from, to = from }: Watch): number {
+  return to + reachSeconds(alert) + waitSeconds(alert) + 120;
 }
 
 /** A watch goes on for at least an hour after its alert could first have fired with full ranges, in whole hours. */
@@ -66,10 +68,10 @@ function firingOf(watch: Watch, times: ReadonlyMap<string, number>, id: string):
 /** Returns the first and last time of each alert's firing, under keys such as `W7 min`, in seconds from the first scrape. */
 async function firingTimes(promtool: string, watches: readonly Watch[], intervals: Intervals, seconds: number) {
   const { scrapeSeconds, evaluationSeconds } = intervals;
-  const series = watches.flatMap(({ behaviour, from, phase }, i) => {
+  const series = watches.flatMap(({ behaviour, from, to = Infinity, phase }, i) => {
     const first = phase - IDLE_SECONDS;
     const scrapes = Array.from({ length: seconds / scrapeSeconds + 1 }, (_, k) => first + k * scrapeSeconds);
-    return scrape(behaviour, `W${i}`, { epoch: START - first, loadUntil: Infinity, from, to: Infinity }, scrapes);
+    return scrape(behaviour, `W${i}`, { epoch: START - first, loadUntil: Infinity, from, to }, scrapes);
   });
   // Each alert has queries of its own, since a query of promtool may hold only 10,000 samples.
   const queries = watches.flatMap((_, i) => {
