@@ -1,4 +1,4 @@
-// @needs quiet-machine link-helper
+// @needs quiet-machine
 
 /** `run --dependencies` on the shop and on changed copies of it. `docs/readme.long.test.ts` runs the shop as it is. */
 import { execFileSync } from 'node:child_process';

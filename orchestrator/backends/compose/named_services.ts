@@ -97,7 +97,8 @@ async function startCopy(
     // A container whose log cannot be read must be removed all the same.
     const limitMs = options.signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
     await within(limitMs, 'saving the logs', async () => copy?.saveLogs()).catch(() => undefined);
-    await removeCopy(place, { keepsImages: run.options.images?.kept?.name === place.name });
+    const keepsImages = run.options.images?.kept?.name === place.name && !options.signal.aborted;
+    await removeCopy(place, { keepsImages });
   };
   try {
     const mounts = new OwnMounts(layout, place.folder);

@@ -1,4 +1,4 @@
-/** Watches the clients of a run with `judge: recovery`. It ends the load when they are back, and records what they saw. */
+/** Watches the clients of a run with `judge: recovery`. It ends the load `settle` after they are back, and records what they saw. */
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -47,7 +47,8 @@ export class ClientWatch {
     if (this.#seen === undefined) {
       const seen = this.#look(now, isFinal);
       const isBack = seen?.backAt !== undefined && recoveredAt !== undefined;
-      if (isFinal || isBack || seen?.noBaseline !== undefined) this.#seen = seen;
+      const hasSettled = isBack && now - Math.max(seen.backAt!, recoveredAt) >= scenario.settleMs;
+      if ((isBack ? hasSettled : isFinal) || seen?.noBaseline !== undefined) this.#seen = seen;
     }
     if (this.#seen !== undefined) void this.#k6.end();
   }

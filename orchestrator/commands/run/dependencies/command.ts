@@ -1,7 +1,9 @@
 /** `run --dependencies`: pauses, kills and slows each service that the tested one depends on, each time in a run of its own. */
 
+import { addAbortListener } from 'node:events';
 import { join, resolve } from 'node:path';
 import { listText } from '../../../../basics/list_text.ts';
+import { messageOf } from '../../../../basics/message_of.ts';
 import { suggestion } from '../../../../basics/suggestion.ts';
 import type { BackendChoice } from '../../../backends/index.ts';
 import { makeFolder, replaceFile } from '../../../files/index.ts';
@@ -139,6 +141,15 @@ async function runRows(sweep: Sweep): Promise<Results> {
   const { context, flags, attempts, subject } = sweep;
   const results: Results = { rows: [], runs: [] };
   const images: SharedImages = {};
+  let removal: Promise<void> | undefined;
+  const removeImages = () => {
+    removal ??= images.kept?.remove();
+    return removal;
+  };
+  // An interrupted command has only seconds, so this overlaps the end of the row. The first row removes its own images.
+  using _ = addAbortListener(context.signals.signal, () => {
+    if (results.runs.length > 0) removeImages()?.catch(() => undefined);
+  });
   const options = { seed: flags.seed, keep: flags.keep, remoteWrite: remoteWriteOf(flags), images, unshown: UNSHOWN };
   try {
     for (const [index, attempt] of attempts.entries()) {
@@ -158,7 +169,7 @@ async function runRows(sweep: Sweep): Promise<Results> {
       if (index === 0 && (run.record.error !== undefined || run.record.clients?.noBaseline !== undefined)) break;
     }
   } finally {
-    await images.kept?.remove();
+    await removeImages()?.catch((error: unknown) => note(context, `warning: ${messageOf(error)}`));
   }
   return results;
 }

@@ -60,10 +60,19 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
     backAfterMs: clients.backAt === undefined ? undefined : clients.backAt - fault.healedAt!,
     alerts,
     lacksAlert: clients.isNoticed && !clients.hasHung && isSilent,
-    findings: [stayedAway, reason && `${named}: ${reason.text}`, alertSentence(attempt, clients, alerts)].filter(
-      (sentence) => sentence !== undefined,
-    ),
+    findings: [
+      stayedAway,
+      reason && `${named}: ${withSettleHint(reason.text)}`,
+      alertSentence(attempt, clients, alerts),
+    ].filter((sentence) => sentence !== undefined),
   };
+}
+
+/** The load of a row ends by itself, so another `duration` would not make it longer. */
+function withSettleHint(reason: string): string {
+  return /\ba load of\b|\blonger\b/.test(reason)
+    ? `${reason} (\`settle\` in your scenario says how long the load goes on after the recovery)`
+    : reason;
 }
 
 function alertsIfLasting({ verdict, scenario, faults }: RunRecord, subject: Subject): AlertIfFaultLasted[] {

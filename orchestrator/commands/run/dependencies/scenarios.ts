@@ -42,7 +42,9 @@ interface RowOptions {
 export function rowScenario(base: ScenarioSource, attempt: Attempt, { target, isUsed, ci }: RowOptions): string {
   const { service, fault } = attempt;
   const recovery = base.objectives?.recovery ?? RECOVERY;
-  const durationMs = BEFORE_MS + FAULT_MS + parseDuration(recovery)! + CALM_MS + SLACK_MS;
+  const settle = base.settle ?? durationLiteral(CALM_MS);
+  const afterMs = parseDuration(recovery)! + Math.max(CALM_MS, parseDuration(settle)!);
+  const durationMs = BEFORE_MS + FAULT_MS + afterMs + SLACK_MS;
   const rate = (ci ? base.ci?.load?.rate : undefined) ?? base.load.rate;
   const strike = fault === 'slow' ? { latency: target, delay: DELAY } : { [fault]: target };
   const times = { at: durationLiteral(BEFORE_MS), heal_after: durationLiteral(FAULT_MS) };
@@ -56,6 +58,7 @@ export function rowScenario(base: ScenarioSource, attempt: Attempt, { target, is
     faults: [{ name: rowName(attempt), ...strike, ...times }],
     judge: 'recovery',
     objectives: { recovery },
+    settle,
     may_go_unnoticed: isUsed || undefined,
     may_exit: base.may_exit,
     criteria: [...leftOut(base), { alert: OTHERS, expect: 'silent', outside: 'faults', stretch: 'auto' }],
