@@ -34,6 +34,8 @@ interface Case<Kind extends Outlook = Outlook> {
   readonly outlook: Kind;
 }
 
+const WITHOUT_FAULT = 'it would fire without the fault, too';
+
 export function answerFor(rule: RuleFacts, forecast: Forecast | undefined, outlooks: Answer['outlooks']): Answer {
   return { rule, outlooks, scrapeMs: forecast?.subject.scrapeMs ?? 0, remarks: forecast?.remarks ?? [] };
 }
@@ -84,7 +86,12 @@ function mustFire({ during }: Criterion, answers: readonly Answer[], cases: read
   const starts = [...new Set(targets.map(({ situation }) => (during === undefined ? 0 : situation.played.from)))];
   const injections = starts.map((from) => targets.filter(({ situation }) => !from || situation.played.from === from));
   const unfired = injections.find((some) => earliest(some) === undefined);
-  if (unfired === undefined) return doubt(elsewhere) ?? fired(earliest(injections[0]!)!, 'pass', run);
+  if (unfired === undefined) {
+    const first = earliest(injections[0]!)!;
+    if (during !== undefined && first.outlook.afterMs < 0)
+      return { rule: first.answer.rule, result: 'inconclusive', reason: WITHOUT_FAULT };
+    return doubt(elsewhere) ?? fired(first, 'pass', run);
+  }
   const needed = unfired.filter(({ situation }) => situation.fault === during);
   const [{ answer, situation }] = needed as [Case];
   const reason = `must fire${during === undefined ? '' : ` during the fault "${during}"`}, but would stay silent even ${supposing(situation)}${blindness(needed)} (${basis(needed[0]!, run)})`;
@@ -104,8 +111,7 @@ export function ifFaultLasted(
   const cases = casesOf(answers);
   const [{ situation }] = cases as [Case];
   const fires = earliest(cases);
-  if (fires !== undefined && fires.outlook.afterMs < 0)
-    return { outcome: 'unknown', reason: 'it would fire without the fault, too' };
+  if (fires !== undefined && fires.outlook.afterMs < 0) return { outcome: 'unknown', reason: WITHOUT_FAULT };
   if (situation.measured === undefined) return { outcome: 'unknown', reason: tooShort(situation, scrapeMs) };
   if (fires !== undefined && fires.outlook.afterMs <= fires.outlook.lastedMs)
     return { outcome: 'fires', afterMs: fires.outlook.afterMs, reason: fired(fires, 'pass', run).reason };

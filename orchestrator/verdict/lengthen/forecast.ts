@@ -17,15 +17,19 @@ import type { Interval, RunRecord } from '../../model/index.ts';
 import { formatDuration, intersect, lengthOf } from '../../model/index.ts';
 import type { RuleReaderOptions } from '../rule_reader.ts';
 import { at } from '../sentence.ts';
-import { GROWTH_MS, type Subject } from './layout.ts';
+import { GROWTH_MS, type Subject, windowOf } from './layout.ts';
 import { type ErrorsAbsent, type Measured, rawSelectors } from './measured.ts';
 import { findOutlook, type Outlook } from './outlook.ts';
 import { withoutOwnScrapes } from './own_scrapes.ts';
+import { beginsCalmly } from './readings.ts';
 import type { Track } from './tracks.ts';
 import { Trial } from './trial.ts';
 
 /** The interval of scrapes and evaluations that is assumed for a team without a `prometheus.yml`. */
 export const ASSUMED_INTERVAL_MS = 15_000;
+
+/** So many scrapes after a recovery never go on. */
+const AFTERMATH_TICKS_MIN = 3;
 
 const WAIVE = 'or say `not_judged`';
 const WORD_UNPROVEN = "only a run with errors shows that the system uses the rule's word for them";
@@ -93,7 +97,7 @@ export class Forecast {
       rule,
       rules,
       traits: isAgeOver ? { ...traits, age: undefined } : traits,
-      tracks,
+      tracks: traits.expectsNegative ? tracks.map((track) => ({ ...track, isSigned: true })) : tracks,
       ticks: measured.ticks,
       scrapeMs: tracks.reduce((longest, track) => Math.max(longest, scrapeMsOf(track)), 0),
       readsTotals: tracks.some(isTotal),
@@ -103,6 +107,16 @@ export class Forecast {
       around,
       scrapeMsOf,
     );
+  }
+
+  /** Lets a healthy time begin soon after its fault, if the rule's series show nothing of the fault by then. */
+  widened(situation: Situation): Situation {
+    const { tracks, ticks } = this.subject;
+    const { settlingFrom, played } = situation;
+    const from = (settlingFrom ?? played.from) + AFTERMATH_TICKS_MIN * ticks.grid.stepMs;
+    const wider = { from, to: played.to };
+    const isWider = from < played.from && beginsCalmly(tracks, windowOf(wider, ticks));
+    return isWider ? { ...situation, played: wider, measured: wider } : situation;
   }
 
   /** @param lostLabels says which alerts are about nodes that a fault took for good, and do not count */

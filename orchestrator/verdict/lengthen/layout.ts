@@ -11,7 +11,7 @@ import {
   type Traits,
 } from '../../inputs/index.ts';
 import type { Span } from '../../model/index.ts';
-import { listReadings, type Reading, type Window } from './readings.ts';
+import { type Look, listReadings, type Reading, type Window } from './readings.ts';
 import type { Segment, Timeline } from './timeline.ts';
 import type { Ticks, Track } from './tracks.ts';
 
@@ -58,9 +58,13 @@ export function windowOf({ from, to }: Span, ticks: Ticks): Window {
   return { from: ticks.at(from), to: ticks.at(to) };
 }
 
-/** The ticks after which the team's scrapes and evaluations repeat. */
-export function cycleTicks({ rule, scrapeMs, ticks }: Subject): number {
-  return Math.max(1, Math.round(Math.max(scrapeMs, rule.group.intervalMs) / ticks.grid.stepMs));
+export function lookOf({ rule, rules, traits, scrapeMs, ticks }: Subject): Look {
+  const cycleMs = Math.max(scrapeMs, rule.group.intervalMs);
+  return {
+    cycleTicks: Math.max(1, Math.round(cycleMs / ticks.grid.stepMs)),
+    keepsTrends: traits.followsTrend,
+    streak: ruleSpan(rule, rules) === 0 ? Math.ceil(rule.forMs / cycleMs) + 1 : undefined,
+  };
 }
 
 /**
@@ -82,7 +86,8 @@ export function layOut(subject: Subject, situation: Situation, reading: Reading 
   const hasPast = isFault || (before !== undefined && !traits.isRising);
   const past = calmly(subject, hasPast ? before : undefined, played.from, hasPast ? inTicks(reactionMs) : 1);
   const lengthTicks = reading === undefined ? 0 : reading.window.to - reading.window.from;
-  const momentsMs = Math.min(MOMENTS_MS_MAX, lengthTicks * cycleTicks(subject) * tickMs) + 2 * lengthTicks * tickMs;
+  const momentsMs =
+    Math.min(MOMENTS_MS_MAX, lengthTicks * lookOf(subject).cycleTicks * tickMs) + 2 * lengthTicks * tickMs;
   const hasTrend = [...(reading?.slopes.values() ?? [])].some((slope) => slope !== 0);
   const growthMs = hasTrend || subject.readsTotals ? GROWTH_MS : 0;
   const lasting: Segment[] = [
@@ -122,7 +127,7 @@ function once(window: Window): Segment {
 /** Repeats a healthy time without what happened only once in it. If there is none, nothing changes. */
 function calmly(subject: Subject, window: Window | undefined, otherwise: number, ticks: number): Segment {
   if (window === undefined || window.to === window.from) return { window: { from: otherwise, to: otherwise }, ticks };
-  const readings = listReadings(subject.tracks, window, 1);
+  const readings = listReadings(subject.tracks, window, lookOf(subject));
   const reading = readings.find(({ kind }) => kind === 'once' || kind === 'last') ?? readings[0];
   return { window: reading.window, reading, ticks };
 }

@@ -143,7 +143,8 @@ export class Lengthened {
         : undefined;
     const isNew = written !== undefined && heldAsProcessWasNew(written);
     const outlooks: Answer['outlooks'][number][] = [];
-    for (const situation of listSituations(criterion, schedule)) {
+    for (const listed of listSituations(criterion, schedule)) {
+      const situation = forecast?.widened(listed) ?? listed;
       const outlook = failure ?? (await forecast!.outlook(situation, permanent[0] && isLost));
       const isUntold = isNew && outlook.kind === 'silent';
       outlooks.push({ situation, outlook: isUntold ? { kind: 'unable', because: NEW_PROCESS } : outlook });

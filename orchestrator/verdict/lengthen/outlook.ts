@@ -5,7 +5,7 @@ import type { Interval, Span } from '../../model/index.ts';
 import { formatDuration, lengthOf } from '../../model/index.ts';
 import { judgeCriterion, type QueriedRule } from '../evaluate.ts';
 import { tolerated } from '../rule_reader.ts';
-import { cycleTicks, GROWTH_MS, type Layout, layOut, type Subject, windowOf } from './layout.ts';
+import { GROWTH_MS, type Layout, layOut, lookOf, type Subject, windowOf } from './layout.ts';
 import type { ErrorsAbsent } from './measured.ts';
 import type { WithoutOwnScrapes } from './own_scrapes.ts';
 import { listReadings, type Reading } from './readings.ts';
@@ -53,21 +53,23 @@ async function compareReadings(question: Question): Promise<Outlook> {
   const { situation, corrected, store } = question;
   const subject = { ...question.subject, tracks: corrected?.tracks ?? question.subject.tracks };
   const window = situation.measured && windowOf(situation.measured, subject.ticks);
-  const [likeliest, ...others] = window
-    ? listReadings(subject.tracks, window, cycleTicks(subject), subject.traits.followsTrend)
-    : [];
+  const [likeliest, ...others] = window ? listReadings(subject.tracks, window, lookOf(subject)) : [];
   const trial = await store(subject, layOut(subject, situation, likeliest));
   const queried = await trial.queried();
   if ('because' in queried.data)
     return { kind: queried.data.mayHaveFired ? 'unknown' : 'unable', because: queried.data.because };
-  const first = toFires(queried.data.life.firing, trial.layout, question);
+  let first = toFires(queried.data.life.firing, trial.layout, question);
   const tryOut = async (tried: Subject, reading: Reading | undefined) => {
     const other = await store(tried, layOut(tried, situation, reading));
     return toFires(await other.firings(), other.layout, question);
   };
   for (const reading of others) {
     const fires = await tryOut(subject, reading);
-    if (firesInTime(fires) === firesInTime(first)) continue;
+    if (firesInTime(fires) === firesInTime(first)) {
+      if (reading.isSettled && firesInTime(fires)) first = fires;
+      continue;
+    }
+    if (reading.confirmedBy && firesInTime(await tryOut(subject, reading.confirmedBy)) === firesInTime(first)) continue;
     // What broke early and stayed broken has not been seen to mend, so repeating the healthy part would invent that.
     if (fires && reading.isSettled && !first) return fires;
     return { kind: 'unknown', because: disagreement(reading, firesInTime(fires), (fires ?? first)!, situation) };
@@ -133,9 +135,13 @@ const WARM_UP_MS = 120_000;
 function disagreement(reading: Reading, doesFire: boolean, { afterMs }: Fires, situation: Situation): string {
   const metric = `\`${reading.metric}\``;
   const fires = `it would fire after ${formatDuration(Math.max(0, afterMs))}`;
+  const { played, settlingFrom } = situation;
   const leastMs = reading.kind === 'trend' ? WARM_UP_MS : 30_000;
-  const length = formatDuration(Math.max(leastMs, Math.ceil((3 * lengthOf(situation.played)) / 10_000) * 10_000));
-  const run = situation.fault === undefined ? `a load of ${length}` : `a fault of ${length}`;
+  const length = formatDuration(
+    Math.max(leastMs, Math.ceil((3 * (played.to - (settlingFrom ?? played.from))) / 10_000) * 10_000),
+  );
+  const load = situation.settlingFrom === undefined ? `a load of ${length}` : `${length} of load after the fault`;
+  const run = situation.fault === undefined ? load : `a fault of ${length}`;
   switch (reading.kind) {
     case 'trend':
       return `${fires} if ${metric} ${doesFire ? 'kept its trend' : 'stayed as it is'}, and not within ${formatDuration(GROWTH_MS)} otherwise: ${run} would show whether it levels off`;
@@ -145,6 +151,8 @@ function disagreement(reading: Reading, doesFire: boolean, { afterMs }: Fires, s
       return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed as it was at the end: ${run} would show whether it does`;
     case 'peak':
       return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed as it was in the middle: ${run} without ramps would tell`;
+    case 'streak':
+      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric}, which goes up and down, stayed on one side of the limit by chance: let the rule read a range, or say \`not_judged\``;
     case 'phase':
       return `${fires} or never, depending on the moments at which ${metric} is scraped, and no longer run can tell: let the rule read a range, or say \`not_judged\``;
     default:

@@ -12,6 +12,7 @@ import {
   levelChanges,
   mean,
   meanBounds,
+  median,
   type Slice,
   trendSlope,
   unevenness,
@@ -28,9 +29,9 @@ export interface Reading {
   /**
    * `whole` repeats all that was measured, and `period` its whole periods. `phase` scrapes these at other moments. `bound`
    * takes the lowest or highest pace that fits. `once` leaves out what happened only once, and `last` keeps the state
-   * that came last. `peak` keeps the one between two ramps. `trend` lets gauges go on rising or falling.
+   * that came last. `peak` keeps the one between two ramps, and `streak` a value that noise may keep by chance. `trend` lets gauges go on rising or falling.
    */
-  readonly kind: 'whole' | 'period' | 'phase' | 'bound' | 'once' | 'last' | 'peak' | 'trend';
+  readonly kind: 'whole' | 'period' | 'phase' | 'bound' | 'once' | 'last' | 'peak' | 'streak' | 'trend';
   readonly window: Window;
   /** A tick of the window that the team's Prometheus scrapes. */
   readonly scrapedAt: number;
@@ -44,6 +45,8 @@ export interface Reading {
   readonly isSettled?: boolean;
   /** For `last`: the ticks before the state, if it came at once. They are the past that a rule may compare it with. */
   readonly before?: Window;
+  /** For `streak`: a reading that must give the same answer, or this one does not count. */
+  readonly confirmedBy?: Reading;
 }
 
 /** What one series did in each tick of the window. */
@@ -63,17 +66,19 @@ const SIGNALS_MAX = 3;
 /** The fewest ticks that show a state. */
 const STATE_TICKS_MIN = 2;
 
-/**
- * Returns the readings, the likeliest first.
- * @param cycleTicks the ticks after which the team's scrapes and evaluations repeat
- * @param keepsTrends whether trends go on in every reading, as they must for a rule that asks about them
- */
-export function listReadings(
-  tracks: readonly Track[],
-  window: Window,
-  cycleTicks: number,
-  keepsTrends = false,
-): [Reading, ...Reading[]] {
+/** How a rule looks at its series. */
+export interface Look {
+  /** The ticks after which the team's scrapes and evaluations repeat. */
+  readonly cycleTicks: number;
+  /** Whether trends go on in every reading, as they must for a rule that asks about them. */
+  readonly keepsTrends: boolean;
+  /** For a rule without ranges: the samples in a row that make it fire. */
+  readonly streak?: number;
+}
+
+/** Returns the readings, the likeliest first. */
+export function listReadings(tracks: readonly Track[], window: Window, look: Look): [Reading, ...Reading[]] {
+  const { cycleTicks, keepsTrends, streak } = look;
   const gauges = tracks.filter(({ kind }) => kind === 'gauge');
   const steady = trendsIn(gauges, window, trendSlope);
   const trends = new Map([...trendsIn(gauges, window, lateTrendSlope), ...steady]);
@@ -87,7 +92,10 @@ export function listReadings(
     period === undefined ? [whole, ...bounds(signals, whole)] : periodic(uneven, period, whole, cycleTicks);
   const single = period === undefined ? signals : signals.filter((signal) => !uneven.includes(signal));
   const rising = [...trends.keys()].find((track) => slopes.get(track) === 0);
-  const others = [...episodes(single, whole), ...more];
+  // A few events may fit a long period by chance.
+  const mayBeNoise = period === undefined || 2 * period > window.to - window.from;
+  const byChance = mayBeNoise && streak !== undefined ? streaks(signals, whole, streak) : [];
+  const others = [...episodes(single, whole), ...more, ...byChance];
   const key = ({ window: { from, to }, scrapedAt }: Reading) => `${from} ${to} ${scrapedAt}`;
   const distinct = [...groupBy([first!, ...others], key).values()].map(([reading]) => reading!).slice(1);
   const trend: Reading[] = rising
@@ -193,14 +201,38 @@ function bounds(signals: readonly Signal[], whole: Reading): Reading[] {
     );
 }
 
+/** A streak counts if an evaluation begins one with this probability. Every 15 s, that is about one in two or three days. */
+const STREAK_CHANCE = 7e-5;
+
+/** Holds the highest and the lowest value that a noisy gauge may keep for so many samples in a row. */
+function streaks(signals: readonly Signal[], whole: Reading, samples: number): Reading[] {
+  const noisy = signals.filter(({ isLevel, numbers }) => isLevel && levelChanges(numbers).length > 2);
+  return noisy.slice(0, SIGNALS_MAX).flatMap(({ numbers, metric }) => {
+    const sorted = numbers.toSorted((a, b) => a - b);
+    const rank = Math.ceil(STREAK_CHANCE ** (1 / samples) * numbers.length) - 1;
+    const [one, other] = [sorted[rank]!, sorted.at(-1 - rank)!]
+      .map((value) => numbers.lastIndexOf(value))
+      .map((from) => within(whole, { from, to: from + 1 }, { kind: 'streak', metric })) as [Reading, Reading];
+    // A long streak needs a condition that holds for most values, and so for both of these.
+    return 2 * rank >= numbers.length ? [{ ...one, confirmedBy: other }] : [one, other];
+  });
+}
+
+/** Whether every series is at its usual level as the window begins, so that no fault still shows in it. */
+export function beginsCalmly(tracks: readonly Track[], window: Window): boolean {
+  return signalsIn(tracks, window, new Map())
+    .filter(({ isLevel, unevenness }) => isLevel || unevenness > JITTER_MAX)
+    .every(({ numbers }) => numbers[0] === median(numbers));
+}
+
 /** Returns the readings of the signals that left their level once: for a burst, for a warm-up, or for good. */
 function episodes(signals: readonly Signal[], whole: Reading): Reading[] {
   const length = whole.window.to - whole.window.from;
   return signals
-    .map(({ numbers, metric }) => ({ metric, numbers, changes: levelChanges(numbers) }))
+    .map((signal) => ({ ...signal, changes: levelChanges(signal.numbers) }))
     .filter(({ changes }) => changes.length <= 2)
     .slice(0, SIGNALS_MAX)
-    .flatMap(({ metric, numbers, changes: [begin = 0, end] }) => {
+    .flatMap(({ metric, numbers, isLevel, changes: [begin = 0, end] }) => {
       const before = { from: 0, to: begin };
       const after = { from: end ?? begin, to: length };
       const afterTicks = length - after.from;
@@ -208,7 +240,7 @@ function episodes(signals: readonly Signal[], whole: Reading): Reading[] {
       if (end !== undefined && 2 * (end - begin) > length)
         return [within(whole, { from: begin, to: end }, { kind: 'peak', metric })];
       if (end !== undefined) return Math.max(begin, afterTicks) < STATE_TICKS_MIN ? [] : [once];
-      if (begin <= STATE_TICKS_MIN && afterTicks >= begin) return [once];
+      if (!isLevel && begin <= STATE_TICKS_MIN && afterTicks >= begin) return [once];
       const past = isAbrupt(numbers, begin) ? { before: within(whole, before, {}).window } : {};
       const last = within(whole, after, { kind: 'last', metric, isSettled: afterTicks >= begin, ...past });
       return [...(3 * afterTicks < length ? [once] : []), ...(afterTicks >= STATE_TICKS_MIN ? [last] : [])];

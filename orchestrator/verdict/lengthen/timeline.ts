@@ -123,8 +123,10 @@ class Player {
     const { from, to } = window;
     const [source, repetitions] = this.#place(ticks);
     if (kind === 'gauge') {
-      const value = values[source]! + (reading?.slopes.get(this.#track) ?? 0) * ticks;
-      return values[source]! >= 0 ? Math.max(0, value) : value;
+      // The trend of the past leads up to what was measured.
+      const trendTicks = this.#index === 0 ? ticks - segments[0]!.ticks : ticks;
+      const value = values[source]! + (reading?.slopes.get(this.#track) ?? 0) * trendTicks;
+      return values[source]! >= 0 && !this.#track.isSigned ? Math.max(0, value) : value;
     }
     const isSetNow = lastSetAt[source]! > from;
     const wasSetBefore = repetitions > 0 && lastSetAt[to]! > from;

@@ -27,6 +27,8 @@ export interface Track {
   readonly lastSetAt: Int32Array;
   /** For a clock: its units in a millisecond. */
   readonly perMs: number;
+  /** Set if a rule expects negative values, so that a falling gauge does not stop at 0. */
+  readonly isSigned?: true;
 }
 
 export interface KindHints {

@@ -23,6 +23,8 @@ export interface Situation {
   readonly played: Span;
   /** The end of `played` that goes on. It is absent if the situation was too short to tell how it would go on. */
   readonly measured?: Span;
+  /** For a healthy time that follows a fault: when the system had recovered. */
+  readonly settlingFrom?: number;
   /** For a fault: the healthy time that stands for its past, and the one that follows it. */
   readonly before?: Span;
   readonly after?: Span;
@@ -67,7 +69,7 @@ function healthySituations(schedule: Schedule): Situation[] {
   return (ample.length > 0 ? ample : [longest(pieces)]).map((piece) => {
     if (scrapes(piece) < SCRAPES_MIN) return { played: piece };
     const measured = settled(piece, schedule);
-    return { played: measured, measured };
+    return { played: measured, measured, ...(piece.from > schedule.loading.from && { settlingFrom: piece.from }) };
   });
 }
 

@@ -34,6 +34,8 @@ export interface Traits {
   readonly isRising: boolean;
   /** Whether it asks how fast a gauge rises or falls. */
   readonly followsTrend: boolean;
+  /** Whether it has a negative number or `abs`. */
+  readonly expectsNegative: boolean;
   /** Whether its value depends on the number of samples in a range. */
   readonly countsSamples: boolean;
   /** The metrics that it gives to a function for counters. */
@@ -66,6 +68,7 @@ export function findTraits(rule: AlertingRule, rules: RuleSet): Traits {
     readsEvents: calling(OF_EVENTS).length > 0 && !parts.some(isRatio),
     isRising: age === undefined && calling(TRENDS).length === 0 && !parts.some(mayHoldWhenIdle),
     followsTrend: calling(new Set([...TRENDS, 'delta', 'idelta'])).length > 0,
+    expectsNegative: parts.some(({ node, text }) => node.name === 'UnaryExpr' || /^(-|abs\b)/.test(textOf(node, text))),
     countsSamples: calling(OF_SAMPLES).length > 0,
     rated: calling(OF_COUNTERS).flatMap((call) => partsIn(call).flatMap((part) => selectedMetric(part) || [])),
   };
