@@ -75,6 +75,18 @@ describe('an alert is proven', () => {
       { result: 'pass', detectMs: 360_000, resolveMs: 240_000, stretch: 60 },
     ],
     [
+      'on lengthened data',
+      { stretch: 90, ifLasted: { firesAfterMs: 615_000, resolvedAfterMs: 20_000 } },
+      SILENT,
+      { result: 'pass', detectMs: 615_000, resolveMs: 20_000, stays: false },
+    ],
+    [
+      'on lengthened data, without an end',
+      { stretch: 90, ifLasted: { firesAfterMs: 615_000 } },
+      SILENT,
+      { result: 'inconclusive', resolveMs: null, stays: true },
+    ],
+    [
       'not detected',
       { result: 'fail', reason: 'must fire but stayed silent: its condition was never true', firing: [] },
       SILENT,

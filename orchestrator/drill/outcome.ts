@@ -94,12 +94,14 @@ export function describeFault({
 }
 
 function firingTimes(
-  { firing, window, stretch = 1, ifLasted }: CriterionResult,
+  { firing, window, stretch = 1, ifLasted, during }: CriterionResult,
   cause: Span,
 ): Pick<DrillOutcome, 'detectMs' | 'resolveMs' | 'stays'> {
   if (ifLasted !== undefined) {
     const { firesAfterMs, resolvedAfterMs = null } = ifLasted;
-    return { detectMs: firesAfterMs, resolveMs: resolvedAfterMs, stays: resolvedAfterMs === null };
+    // A load that is made to last has no end, after which the alert could resolve.
+    const stays = resolvedAfterMs === null && during !== undefined;
+    return { detectMs: firesAfterMs, resolveMs: resolvedAfterMs, stays };
   }
   const seen = firing.filter(({ to }) => to > cause.from);
   if (seen.length === 0) return { detectMs: null, resolveMs: null, stays: false };
