@@ -1,10 +1,12 @@
 // @needs quiet-machine
 
-/** The README's demo and its scenario, typed as they stand there. */
+/** The README's demos and its scenario, typed as they stand there. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { describeWith } from '../basics/testing/needs.ts';
 import { describeWithNamespaces } from '../orchestrator/testing/namespaces.ts';
+import { canMakeStandIns, StandInImages } from '../tests/examples/testing/stand_in_images.ts';
 import { type Block, blocksOf, missingLine, Reader } from './testing/reader.ts';
 
 const readme = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
@@ -40,6 +42,27 @@ describeWithNamespaces('the demo', () => {
       expect(loses!.shown.join('\n')).toContain('AcknowledgedWriteLost');
       await expectOutput(`cd ~\n${loses!.text}`, loses!.shown, 1);
       await expectOutput(waits!.text, waits!.shown, 0);
+    },
+    RUN_MS,
+  );
+});
+
+describeWith('docker', canMakeStandIns())('the shop', () => {
+  const images = new StandInImages();
+  beforeAll(() => images.make(), RUN_MS);
+  afterAll(() => images.remove());
+
+  test(
+    'never reconnects to Redis, and no alert would say so',
+    async () => {
+      const [{ text, shown } = { text: '', shown: [] }] = blocksUnder('Break what a service depends on');
+      const commands = text.split('\n');
+      await expectOutput(['cd ~', ...commands.slice(0, -1)].join('\n'), [], 0);
+      images.useIn(join(reader.home, 'my-shop'));
+      // The widths of the table's columns depend on its figures, so of a row only the result is compared.
+      const lines = shown.slice(1).map((line) => line.replace(/^([✔✘]) {2}(\w+) +(\w+) .*/, '$1  $2 …$3 …'));
+      expect(lines.join('\n')).toMatch(/never reconnected.*no alert would fire/s);
+      await expectOutput(commands.at(-1)!, lines, 1);
     },
     RUN_MS,
   );

@@ -89,6 +89,11 @@ test('rows without an effect, without a baseline or without a run show no figure
   ]);
 });
 
+test('a reason that all rows give is said once', () => {
+  const rows = (['kill', 'slow'] as const).map((fault) => unrunRow({ ...attempt, fault }, [`redis ${fault}: why`]));
+  expect(dependencyTable(rows, { width: 120, colors: createColors(false) })).toMatch(/verdict\n {2}all rows: why$/);
+});
+
 test.each([
   [['kv/smoke', '--dependencies'], 'kv does not run from one'],
   [['kv', '--only', 'redis'], 'takes the load of one scenario'],

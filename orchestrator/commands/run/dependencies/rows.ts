@@ -1,5 +1,6 @@
 /** Reads from the record of a run what its row says. Pure. */
 
+import { counted } from '../../../../basics/counted.ts';
 import { listText } from '../../../../basics/list_text.ts';
 import type { AlertIfFaultLasted, ClientsRecord, RunRecord } from '../../../model/index.ts';
 import { formatDuration, reasonsOf, sawText } from '../../../model/index.ts';
@@ -115,5 +116,7 @@ function alertSentence(
   if (unknown.length === 0) return `${start}, and no alert would fire`;
   const names = unknown.slice(0, NAMED_MAX).map(({ alert }) => alert);
   const listed = listText(unknown.length > NAMED_MAX ? [...names, `${unknown.length - NAMED_MAX} more`] : names);
-  return `${start}; whether an alert would fire is open, since ${listed} could not be judged (${names[0]}: ${unknown[0]!.reason})`;
+  const silent = alerts.length - unknown.length;
+  const others = silent === 0 ? '' : `; ${counted(silent, 'other')} would stay silent`;
+  return `${start}; whether an alert would fire is open, since ${listed} could not be judged (${unknown[0]!.reason})${others}`;
 }

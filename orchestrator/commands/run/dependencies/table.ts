@@ -1,6 +1,8 @@
 /** Formats the rows of `run --dependencies`: a table, the findings, and the result. */
 
 import { counted } from '../../../../basics/counted.ts';
+import { groupBy } from '../../../../basics/group_by.ts';
+import { listText } from '../../../../basics/list_text.ts';
 import { printableLine } from '../../../../basics/printable.ts';
 import { wrap } from '../../../../basics/wrap.ts';
 import { formatDuration, shareText } from '../../../model/index.ts';
@@ -18,9 +20,7 @@ export function dependencyTable(rows: readonly DependencyRow[], { width, colors 
     if (line === 0) return colors.dim(cell);
     return column === 0 ? paints[rows[line - 1]!.result](cell) : cell;
   });
-  const findings = GRAVEST_FIRST.flatMap((outcome) =>
-    rows.filter(({ result }) => result === outcome).flatMap((row) => row.findings),
-  ).map((sentence) => `  ${wrap(printableLine(sentence), width - 2, 4)}`);
+  const findings = sentences(rows).map((sentence) => `  ${wrap(printableLine(sentence), width - 2, 4)}`);
   const count = (outcome: Outcome) => rows.filter(({ result }) => result === outcome).length;
   const worst = GRAVEST_FIRST.find((outcome) => count(outcome) > 0)!;
   const lacking = rows.filter(({ lacksAlert }) => lacksAlert).length;
@@ -32,6 +32,21 @@ export function dependencyTable(rows: readonly DependencyRow[], { width, colors 
   ];
   const word = paints[worst](colors.bold(`${OUTCOMES[worst].symbol} ${OUTCOMES[worst].word}`));
   return [table, '', `${word}  ${counted(rows.length, 'fault')}: ${counts.join(', ')}`, ...findings].join('\n');
+}
+
+/** Returns the findings, the gravest first. A reason that several rows give is said once. */
+function sentences(rows: readonly DependencyRow[]): string[] {
+  const all = GRAVEST_FIRST.flatMap((outcome) => rows.filter(({ result }) => result === outcome)).flatMap(
+    ({ service, fault, findings }) =>
+      findings.map((whole) => {
+        const name = `${service} ${fault}`;
+        return { name, whole, reason: whole.startsWith(`${name}: `) ? whole.slice(name.length + 2) : whole };
+      }),
+  );
+  return [...groupBy(all, ({ reason }) => reason)].map(([reason, same]) => {
+    if (same.length === 1) return same[0]!.whole;
+    return `${same.length === rows.length ? 'all rows' : listText(same.map(({ name }) => name))}: ${reason}`;
+  });
 }
 
 function cells(row: DependencyRow): string[] {
