@@ -244,6 +244,8 @@ export interface SystemMetrics {
   readonly path: string;
   /** A name of `ports`; the first one when absent. */
   readonly port?: string;
+  /** The label `job` of the nodes' series; the system's name when absent. */
+  readonly job?: string;
   /** The scrape interval in whole seconds; 1 when absent. */
   readonly intervalSeconds?: number;
   /** The scrape timeout. It is at most the interval, which is also the default. */

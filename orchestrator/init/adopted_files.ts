@@ -32,7 +32,7 @@ export function scenarioName(script: string): string {
 }
 
 function manifestText(name: string, home: string, adoption: Adoption): string {
-  const { compose, command, targets, metricsPath, ruleFiles, script } = adoption;
+  const { compose, command, targets, metrics, ruleFiles, script } = adoption;
   const path = (file: string) => pathFromHome(home, file);
   const fields = {
     version: 1,
@@ -44,7 +44,7 @@ function manifestText(name: string, home: string, adoption: Adoption): string {
       prometheus: compose.prometheus && path(compose.prometheus),
     },
     elsewhere: targets && { targets },
-    metrics: metricsPath && { path: metricsPath },
+    metrics: metrics && { path: metrics.path, job: metrics.job === name ? undefined : metrics.job },
     files: ruleFiles.length === 0 ? undefined : { rules: ruleFiles.map(path) },
     defaultScenario: scenarioName(script),
   };

@@ -2,14 +2,14 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { ComposeNodes } from '../../api/system.ts';
+import type { ComposeNodes, SystemMetrics } from '../../api/system.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { ComposeProject, FileRule } from '../inputs/index.ts';
 import { type Layout, layoutOf, namedEndpoint, readProject, readScrapeJobs, whyLeftOut } from '../inputs/index.ts';
 import { GamedayError, shellWord } from '../model/index.ts';
 import { chooseNodes, contextsAround, endpointWord, mountedConfiguration, mountedRules } from './compose_nodes.ts';
-import { calledEntries, portOf, strayAddress } from './entry_choice.ts';
+import { calledEntries, localAddress, portOf, strayAddress } from './entry_choice.ts';
 import type { HomeOptions } from './home.ts';
 import { chooseEntry, filesWithApplication } from './load_target.ts';
 import type { Repository } from './repository.ts';
@@ -35,7 +35,7 @@ export interface Adoption extends Pick<HomeOptions, 'command' | 'targets'> {
   readonly ruleFiles: readonly string[];
   readonly rules: readonly FileRule[];
   /** It is absent if the nodes are not scraped. */
-  readonly metricsPath?: string | undefined;
+  readonly metrics?: Pick<SystemMetrics, 'path' | 'job'> | undefined;
   /** Its paths are absolute. */
   readonly compose?: ComposeNodes;
   readonly layout?: Layout;
@@ -62,7 +62,7 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
   const common = { script, otherScripts, ruleFiles, rules };
   const nodes =
     files === undefined || project === undefined
-      ? { command, targets, metricsPath: metricsPathOutside(request, repository, rules), notes: [] }
+      ? { command, targets, metrics: metricsOutside(request, repository, common), notes: [] }
       : await inCompose(files, project, common, request, repository);
   assertAddressable(script, { project, targets }, workingDirectory);
   const defect = request.script === undefined ? await whyUnusable(script, home) : undefined;
@@ -70,18 +70,27 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
   return { ...common, ...nodes, notes: [...ofScript, ...nodes.notes, ...unusedRules(request, repository, ruleFiles)] };
 }
 
-/** Returns the path at which the team's Prometheus scrapes the first target's port, or else the usual one for rules. */
-function metricsPathOutside(
-  { targets: [target] = [] }: AdoptionRequest,
+/**
+ * Returns the path and the job with which the team's Prometheus scrapes the application's port. Otherwise it returns the
+ * usual path, and the most frequent job of the rules.
+ */
+function metricsOutside(
+  { targets }: AdoptionRequest,
   repository: Repository,
-  rules: readonly FileRule[],
-): string | undefined {
-  const usual = rules.length > 0 ? '/metrics' : undefined;
-  if (target === undefined || rules.length === 0) return usual;
-  const ports = [{ target: portOf(target), published: String(portOf(target)) }];
-  const onHost = { name: 'host', services: { [new URL(target).hostname]: { ports } } };
+  { script, rules }: Pick<Adoption, 'script' | 'rules'>,
+): Adoption['metrics'] {
+  if (rules.length === 0) return undefined;
+  const address = targets?.[0] ?? localAddress(script);
+  const scraped = address === undefined ? undefined : scrapeAt(address, repository);
+  const job = scraped?.labels.job ?? jobsNamedBy(rules)[0];
+  return { path: scraped?.path ?? '/metrics', ...(job !== undefined && job !== 'gameday' && { job }) };
+}
+
+function scrapeAt(url: string, repository: Repository) {
+  const ports = [{ target: portOf(url), published: String(portOf(url)) }];
+  const onHost = { name: 'host', services: { [new URL(url).hostname]: { ports } } };
   const jobs = repository.prometheusFiles().flatMap((file) => readScrapeJobs(file, onHost));
-  return jobs.find(({ port }) => port === portOf(target))?.path ?? usual;
+  return jobs.find(({ port }) => port === portOf(url));
 }
 
 function unusedRules(
@@ -124,7 +133,7 @@ async function inCompose(
   { script, rules }: Pick<Adoption, 'script' | 'rules'>,
   request: AdoptionRequest,
   repository: Repository,
-): Promise<Pick<Adoption, 'compose' | 'layout' | 'metricsPath' | 'notes'>> {
+): Promise<Pick<Adoption, 'compose' | 'layout' | 'metrics' | 'notes'>> {
   const { service: chosen, workingDirectory } = request;
   const entry =
     chosen === undefined
@@ -151,7 +160,7 @@ async function inCompose(
   const layout = layoutOf(project, prometheus, { compose, metrics });
   const stray = chosen === undefined ? strayAddress(project, script) : undefined;
   const guess = `No service is at ${stray}, which the script names, so the load goes to ${entry.service}: --service chooses another.`;
-  return { compose, layout, metricsPath, notes: [...(stray ? [guess] : []), ...composeNotes(layout, request)] };
+  return { compose, layout, metrics, notes: [...(stray ? [guess] : []), ...composeNotes(layout, request)] };
 }
 
 /** Chooses the configuration that the project mounts, or else the first one that scrapes or probes a service of a run. */

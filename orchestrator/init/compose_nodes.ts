@@ -35,9 +35,11 @@ export function chooseNodes(
     service,
     port: behind.find((each) => each.service === service)?.port ?? mainPort(services[service]!) ?? port,
   }));
+  const isBehindWatched = watched.some(({ service }) => behind.some((each) => each.service === service));
   const all = [
     ...(onlyPassesOn(entry.service) && watched.length + behind.length > 0 ? [] : [entry]),
-    ...(watched.length > 0 ? watched : [...behind, ...called.filter(isOwn)]),
+    ...(isBehindWatched ? [] : behind),
+    ...(watched.length > 0 ? watched : called.filter(isOwn)),
   ];
   return all.filter((one) => all.find(({ service }) => service === one.service) === one);
 }

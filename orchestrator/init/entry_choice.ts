@@ -77,6 +77,11 @@ export function strayAddress(project: ComposeProject, script: string): string | 
   return stray.find((url) => url !== undefined)?.origin.replace(/host\.docker\.internal|0\.0\.0\.0/, 'localhost');
 }
 
+/** Returns the first address on this machine that the script names. */
+export function localAddress(script: string): string | undefined {
+  return writtenAddresses(script).map(localUrl).find(Boolean)?.origin;
+}
+
 function localUrl(address: string): URL | undefined {
   const url = URL.parse(address.includes('://') ? address.replace(/^ws/, 'http') : `http://${address}`);
   return url !== null && isThisMachine(url.hostname) ? url : undefined;

@@ -10,7 +10,6 @@ import { nearestName } from './home.ts';
 import { checkedName, checkedNodeOptions, type Destination, type InitOptions, pathWord } from './options.ts';
 import { Repository } from './repository.ts';
 import { summarize } from './summary.ts';
-import { jobsNamedBy } from './team_rules.ts';
 import { type CreatedHome, writeFiles } from './writing.ts';
 
 /** Either the repository to adopt, or a note that says why the template is written instead. */
@@ -101,12 +100,8 @@ function scriptNamed(word: string, workingDirectory: string): string {
   throw new GamedayError('USAGE', `--script ${word}: expected a k6 script that ends with .js, .mjs or .ts`);
 }
 
-/**
- * Names the system after its folder. Outside Compose a system's name is also its job, so there the job in the rules is
- * preferred.
- */
-export function suggestedName({ layout, rules }: Adoption, folder: string, taken: readonly string[]): string {
-  const [job] = layout === undefined ? jobsNamedBy(rules) : [];
-  const name = nearestName(job ?? basename(folder));
+/** Names the system after the job of its nodes, or else after its folder. */
+export function suggestedName({ metrics }: Adoption, folder: string, taken: readonly string[]): string {
+  const name = nearestName(metrics?.job ?? basename(folder));
   return [...taken, 'gameday'].includes(name) ? `my-${name}` : name;
 }

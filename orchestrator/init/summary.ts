@@ -3,6 +3,7 @@
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
 import { isJob, lackingAlerts, notJudgedLine } from '../inputs/index.ts';
+import type { AlertNotJudged } from '../model/index.ts';
 import { addressVariables } from '../programs/index.ts';
 import type { Adoption } from './adoption.ts';
 import { calledEntries } from './entry_choice.ts';
@@ -10,7 +11,7 @@ import { pathWord, type Surroundings } from './options.ts';
 import type { Summary } from './writing.ts';
 
 export function summarize(surroundings: Surroundings, system: string, adoption: Adoption): Summary {
-  const { compose, layout, script, ruleFiles, rules, notes } = adoption;
+  const { compose, layout, metrics, script, ruleFiles, rules, notes } = adoption;
   const paths = (files: readonly string[]) => listText(files.map((file) => pathWord(surroundings, file)));
   const rows: [string, string][] = [];
   if (compose !== undefined && layout !== undefined) {
@@ -19,20 +20,21 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
     rows.push(['nodes', `${counted(layout.nodes.length, 'container')} of ${services}, from ${files}`]);
   }
   rows.push(['load', `${paths([script])}${loadText(adoption)}`]);
-  const jobs = [...new Set(layout?.scrapes.map(({ labels, path }) => `${path} as job="${labels.job}"`))];
+  const ofNodes = metrics && [{ path: metrics.path, labels: { job: metrics.job ?? system, instance: 'node' } }];
+  const scrapes = layout?.scrapes ?? ofNodes ?? [];
+  const jobs = [...new Set(scrapes.map(({ labels, path }) => `${path} as job="${labels.job}"`))];
   if (jobs.length > 0)
     rows.push(['metrics', `${listText(jobs)}${compose?.prometheus ? `, from ${paths([compose.prometheus])}` : ''}`]);
   const alerts = `${counted(rules.filter(({ alert }) => alert).length, 'alert')} in ${paths(ruleFiles)}`;
   rows.push(['rules', ruleFiles.length === 0 ? 'none were found: k6 alone judges the load' : alerts]);
   const breakable = layout?.started.filter((name) => !isJob(name, layout));
   if (breakable !== undefined) rows.push(['faults', `can strike ${listText(breakable)}`]);
-  return { rows, notes: [...notes, ...lackNotes(system, adoption)] };
+  const targets = scrapes.map(({ labels }) => labels);
+  return { rows, notes: [...notes, ...lackNotes(lackingAlerts(rules, targets))] };
 }
 
 /** Names the alerts that will make a run inconclusive. The user has to accept that they are not judged. */
-function lackNotes(system: string, { layout, rules }: Adoption): string[] {
-  const targets = layout?.scrapes.map(({ labels }) => labels) ?? [{ job: system, instance: 'node' }];
-  const lacking = lackingAlerts(rules, targets);
+function lackNotes(lacking: readonly AlertNotJudged[]): string[] {
   if (lacking.length === 0) return [];
   return [
     `A run will be inconclusive, since it has no series for ${counted(lacking.length, 'alert')}. To accept that, add to the scenario's \`criteria\`:`,

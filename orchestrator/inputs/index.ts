@@ -23,7 +23,7 @@ export { type Layout, layoutOf, namedEndpoint, type ReplicaPort, readLayout, rep
 export { containersOf, isAwaitedJob, isJob, isMeantToLast } from './compose/members.ts';
 export type { ComposeProject, Mount, Service } from './compose/project.ts';
 export { DEFAULT_FILES, listedFiles, readProject } from './compose/reading.ts';
-export { hasBackingName, isBacking, isOtherProtocol, isProxy, takesNoLoad } from './compose/roles.ts';
+export { hasBackingName, isBacking, isOtherProtocol, isProxy, runsProxy, takesNoLoad } from './compose/roles.ts';
 export { PrometheusContainer } from './compose/scrape_container.ts';
 export { readRulePatterns, timesAtHome } from './compose/scrape_file.ts';
 export { Hosts, isSameReplica, type Replica } from './compose/scrape_hosts.ts';

@@ -25,7 +25,7 @@ export interface RoutesRecord {
   readonly all: readonly Route[];
   /** The services under test. One of them has to get load, whichever service the script calls. */
   readonly tested: readonly string[];
-  /** Present if the script may call other services than those. It lacks what could not be measured. */
+  /** Present if there are several, or if the script may call others. It lacks what could not be measured. */
   readonly intakes?: readonly Intake[];
 }
 

@@ -83,6 +83,7 @@ export function newRecord({
     arguments: words,
     repeat,
     ...(loaded.manifest.metrics && { scrapeIntervalMs: scrapeTimes(loaded.manifest.metrics).intervalMs }),
+    ...(loaded.manifest.metrics?.job && { jobs: [loaded.manifest.metrics.job] }),
     seed,
     gamedayVersion,
     tools: {},

@@ -31,6 +31,7 @@ import { withCheckerReasons } from './checker_reasons.ts';
 import { concludeRun } from './conclusion.ts';
 import { judgeAlert, judgeCriterion } from './evaluate.ts';
 import type { AlertFacts, Load } from './evidence/inputs.ts';
+import { idleServices } from './evidence/intake.ts';
 import { ExistingSystem } from './existing_queries.ts';
 import { faultWindows, hasLoaded, judgedPhases } from './facts.ts';
 import { readHeartbeats } from './heartbeat.ts';
@@ -103,8 +104,9 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
   const context = { options, asked, configuration, rules, liveRules, teamRules, phases };
   const { criteria, machine, load, ifFaultsLasted } = await onStoredSeries(options, async (api) => {
     const judged = await judgeAll(api, context);
-    const criteria = await withLacks(api, record, rules, judged.criteria);
-    return { ...judged, criteria, load: await readLoad(api, options) };
+    const load = await readLoad(api, options);
+    const idle = load === null ? [] : idleServices(record, load.traffic);
+    return { ...judged, criteria: await withLacks(api, record, rules, judged.criteria, idle), load };
   });
   const results = withSlowPages(record, withCheckerReasons(record, criteria));
   const verdict = concludeRun({ record, results, alerts: await alertFacts(rules), load, machine });

@@ -33,10 +33,11 @@ interface Case {
   readonly beside?: string;
   readonly labels?: Labels;
   readonly record?: Partial<RunRecord>;
+  readonly idle?: readonly string[];
 }
 
 /** Returns the new reason of an alert that was left open or fired, or undefined if its result stays. */
-async function reasonOf(expr: string, { firedFor, beside = 'jobs_total > 9', labels, record }: Case = {}) {
+async function reasonOf(expr: string, { firedFor, beside = 'jobs_total > 9', labels, record, idle = [] }: Case = {}) {
   const recording = { record: 'job:requests', expr: 'sum by (job) (http_requests_total)' };
   const groups = [{ name: 'g', rules: [recording, { alert: 'A', expr, labels }, { alert: 'B', expr: beside }] }];
   const rules = parseRules([{ name: 'rules.yml', text: JSON.stringify({ groups }) }], 1000);
@@ -48,7 +49,7 @@ async function reasonOf(expr: string, { firedFor, beside = 'jobs_total > 9', lab
     { alert: 'B', result: 'pass', firing: [] },
   ] as unknown as CriterionResult[];
   const run = { manifestFile: 'system.ts', startedAt: 0, phases: [], scenario: {}, ...record } as RunRecord;
-  const [result] = await withLacks(api, run, rules, results);
+  const [result] = await withLacks(api, run, rules, results, idle);
   if (result === results[0]) return undefined;
   expect(result).toMatchObject({ result: 'inconclusive', couldFire: undefined });
   return result!.reason;
@@ -91,6 +92,18 @@ test('a counter of errors is lacking if its exporter was left out', async () => 
   const record = { unscraped: [{ job: 'cache', address: 'redis-exporter:9121', reason: 'it is outside the project' }] };
   expect(await reasonOf('redis_rejected_connections_total > 0', { record })).toContain('no series of the job cache');
   expect(await reasonOf('payment_errors_total > 0', { record })).toBeUndefined();
+});
+
+test('an alert on the requests of a service without load cannot pass', async () => {
+  const nodes = [{ index: 0, url: 'http://127.0.0.1:20000', target: API }];
+  const record = { nodes, routes: { all: [{ address: '*:20000', service: 'shop' }] } } as unknown as RunRecord;
+  const ratio = 'sum(rate(http_requests_total{code="500"}[1m])) / sum(rate(http_requests_total[1m])) > 0.1';
+  for (const expr of [ratio, 'job:requests{job="api"} > 9', 'request_errors_total{job="api"} > 0']) {
+    expect(await reasonOf(expr, { record, idle: ['shop'] })).toContain('not_judged: there is no sign of load on shop');
+    expect(await reasonOf(expr, { record, idle: ['worker'] })).toBeUndefined();
+  }
+  expect(await reasonOf('jobs_total > 9', { record, idle: ['shop'] })).toBeUndefined();
+  expect(await reasonOf(ratio, { record, idle: ['shop'], firedFor: {} })).toBeUndefined();
 });
 
 test('a firing stands unless the lack has caused it', async () => {

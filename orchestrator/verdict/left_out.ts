@@ -1,7 +1,9 @@
 /**
  * What Gameday left out cannot pass. This finds the system's own alerts that had no series because the run lacks a job,
- * a label or a service, and makes them undecided. A counter of errors that does not exist yet is no such case.
+ * a label or a service, or that are about the requests of a service without load, and makes them undecided. A counter of
+ * errors that does not exist yet is no such case.
  */
+import { listText } from '../../basics/list_text.ts';
 import {
   type AlertingRule,
   dependencies,
@@ -17,7 +19,7 @@ import {
   selectorsOf,
   targetMatchers,
 } from '../inputs/index.ts';
-import { type CriterionResult, isOwnRule, type RunRecord, type UnscrapedTarget } from '../model/index.ts';
+import { type CriterionResult, isOwnRule, type RunRecord, routeOf, type UnscrapedTarget } from '../model/index.ts';
 import type { PromApi } from '../programs/index.ts';
 import { isAboutErrors, mismatches, OUTCOME } from './error_series.ts';
 import { tolerated } from './rule_reader.ts';
@@ -29,6 +31,8 @@ type Labels = Readonly<Record<string, string>>;
 const OF_THE_RUN = /^(k6|gameday)[_:]|^ALERTS/;
 /** Matches the labels that say where a system is deployed. */
 const DEPLOYMENT = /^(env|environment|stage|cluster|namespace|region|zone|datacenter|dc)$/;
+/** Matches the metrics of the requests that a service answers. */
+const OF_REQUESTS = /^(?!.*client).*(request|response|http|grpc)/;
 
 interface Lack {
   /** Short enough for `not_judged`: `the run has no target with job="node"`. */
@@ -38,6 +42,8 @@ interface Lack {
   readonly remedy: string;
   /** Set if the system itself may have stopped exporting the metric, which is for `absent` to report. */
   readonly mayBeFault?: true;
+  /** What the lack has done to the alert; by default it has left it without series. */
+  readonly effect?: string;
 }
 
 interface RuleLack extends Lack {
@@ -47,11 +53,13 @@ interface RuleLack extends Lack {
   readonly leavesNothing: boolean;
 }
 
+/** @param idle the services of a Compose project that got no load */
 export async function withLacks(
   api: Api,
   record: RunRecord,
   rules: RuleSet,
   results: readonly CriterionResult[],
+  idle: readonly string[],
 ): Promise<readonly CriterionResult[]> {
   // A run leaves nothing out of the project's own systems, nor of an existing system.
   if (record.manifestFile === undefined || record.observed !== undefined) return results;
@@ -60,7 +68,7 @@ export async function withLacks(
   const readsMetrics = (rule: AlertingRule) =>
     systemSelectors(rule, rules).some(({ name }) => name !== 'up' && !rules.recordings.has(name!));
   const judged = results.filter(({ result }) => result !== 'inconclusive').flatMap(ownRules);
-  const finder = await LackFinder.open(api, record, judged.length > 0 && !judged.some(readsMetrics));
+  const finder = await LackFinder.open(api, record, judged.length > 0 && !judged.some(readsMetrics), idle);
   const changed: CriterionResult[] = [];
   for (const result of results) {
     const found = await tolerated(() => Promise.all(ownRules(result).map((rule) => finder.ofRule(rule, rules))));
@@ -87,7 +95,7 @@ function undecided(result: CriterionResult, ofRules: readonly (readonly RuleLack
   if (lack === undefined || causes.includes(undefined)) return result;
   const line = notJudgedLine({ alert, reason: lack.what });
   const accept = byDefault ? `add \`${line}\` to the scenario's criteria` : `write its criterion as \`${line}\``;
-  const reason = `it had no series, since ${lack.what}${lack.detail ? ` (${lack.detail})` : ''}: ${lack.remedy}; to pass without it, ${accept}`;
+  const reason = `${lack.effect ?? 'it had no series'}, since ${lack.what}${lack.detail ? ` (${lack.detail})` : ''}: ${lack.remedy}; to pass without it, ${accept}`;
   return { ...result, result: 'inconclusive', couldFire: undefined, subjects: undefined, reason };
 }
 
@@ -105,6 +113,7 @@ interface Scraped {
   readonly dead: readonly Labels[];
   /** Whether alerts on `up` are the only ones of the system that were judged. They show nothing of its metrics. */
   readonly isOnlyUpJudged: boolean;
+  readonly idle: readonly string[];
 }
 
 class LackFinder {
@@ -119,7 +128,12 @@ class LackFinder {
     this.#scraped = scraped;
   }
 
-  static async open(api: Api, record: RunRecord, isOnlyUpJudged: boolean): Promise<LackFinder> {
+  static async open(
+    api: Api,
+    record: RunRecord,
+    isOnlyUpJudged: boolean,
+    idle: readonly string[],
+  ): Promise<LackFinder> {
     const end = endOf(record);
     const targets = await api.query(`max_over_time(up{job!="gameday"}[${Math.ceil(end - record.startedAt)}ms])`, end);
     const having = (up: number) => targets.filter(({ value }) => value === up).map(({ labels }) => labels);
@@ -128,6 +142,7 @@ class LackFinder {
       live: having(1),
       dead: having(0),
       isOnlyUpJudged,
+      idle,
     });
   }
 
@@ -138,12 +153,36 @@ class LackFinder {
     const own = selectorsOf(rule.expression).filter(({ name }) => !OF_THE_RUN.test(name ?? ''));
     const leavesNothing = own.every(({ text }) => empty.some((each) => each.text === text));
     const lacks: RuleLack[] = [];
-    for (const selector of empty) {
-      const lack = await this.#ofSelector(selector, rules.recordings.get(selector.name!));
+    for (const selector of all) {
+      const recordings = rules.recordings.get(selector.name!);
+      const lack =
+        (await this.#lackingLoad(selector)) ??
+        (empty.includes(selector) ? await this.#ofSelector(selector, recordings) : undefined);
       const isRequired = needs(rule, rules).selectors.some(({ text }) => text === selector.text);
       if (lack !== undefined) lacks.push({ ...lack, selector, isRequired, leavesNothing });
     }
     return lacks;
+  }
+
+  /** Explains a metric of requests that only services without load could have. It shows their scrapes and health checks at most. */
+  async #lackingLoad(selector: Selector): Promise<Lack | undefined> {
+    const { live, idle } = this.#scraped;
+    if (idle.length === 0 || !OF_REQUESTS.test(selector.name!)) return undefined;
+    const series = await this.#find(`{__name__=${JSON.stringify(selector.name)}}`);
+    const having = live.filter(({ job, instance }) =>
+      series.some((labels) => (labels.job ?? job) === job && (labels.instance ?? instance) === instance),
+    );
+    const isChosen = (labels: Labels) => targetMatchers(selector).every((matcher) => meets(labels, matcher));
+    const services = (having.some(isChosen) ? having : live)
+      .filter(isChosen)
+      .map((labels) => serviceOf(labels, this.#record));
+    if (services.length === 0 || !services.every((service) => idle.includes(service))) return undefined;
+    return {
+      effect: 'it was not put to the test',
+      what: `there is no sign of load on ${listText([...new Set(services)])}`,
+      remedy: 'let the script send requests that get there',
+      mayBeFault: true,
+    };
   }
 
   /** @param recordings the rules that record the selector's metric, if it is not scraped */
@@ -175,7 +214,7 @@ class LackFinder {
     const detail = isFound || jobs.length === 0 ? undefined : `its jobs are ${jobs.join(', ')}`;
     if (this.#record.teamIntervals !== undefined) return { detail, remedy: 'scrape such a target in prometheus.yml' };
     const ofCompose = 'name your prometheus.yml in `compose.prometheus` or the job in `compose.jobs`';
-    const otherwise = isFound ? 'take the label out of the rule' : "use the manifest's `name` as the job";
+    const otherwise = isFound ? 'take the label out of the rule' : "name the job in the manifest's `metrics.job`";
     return { detail, remedy: this.#record.backend === 'compose' ? ofCompose : otherwise };
   }
 
@@ -240,6 +279,14 @@ function lackingLabel(selector: Selector, series: readonly Labels[]): Lack | und
     remedy: 'correct the rule, or let the run have such a series',
     ...(!DEPLOYMENT.test(unmet.label) && { mayBeFault: true }),
   };
+}
+
+/** Returns the Compose service of a target. It is empty unless the target is a node. */
+function serviceOf(labels: Labels, { nodes, routes }: RunRecord): string {
+  const node = nodes.find(({ index, target = { node: String(index) } }) =>
+    Object.entries(target).every(([name, value]) => labels[name] === value),
+  );
+  return routeOf(routes, node?.url ?? '')?.service ?? '';
 }
 
 function endOf({ phases, startedAt }: RunRecord): number {

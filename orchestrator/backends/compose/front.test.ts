@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
@@ -150,11 +153,14 @@ test('/etc/hosts gives the names of this machine', () => {
   expect(Object.keys(localAliases(text))).toEqual(['localhost', 'shop.example', 'six']);
 });
 
-test('names with underscores that k6 cannot tell apart get the ports of the copy', () => {
+test('names with underscores that k6 cannot tell apart stay, and get the ports of the copy', () => {
   const source = `${withDefault('http://user_service:8082/a')} __ENV.CART_URL || 'http://cart_service:8082/b'`;
-  const { values, reach } = plan(source, { entry: 'user_service:8082' });
+  const { values, reach, warnings } = plan(source, { entry: 'user_service:8082' });
   expect(Object.values(values[0]!).map(reach).sort()).toEqual(['cart_service:8082', 'user_service:8082']);
-  expect(reach('cart_service:8082')).toBe('outside');
+  expect(Object.values(values[0]!).map((url) => new URL(url).hostname)).toEqual(['user_service', 'cart_service']);
+  expect(warnings).toEqual([]);
+  const fixed = plan(source.replace('__ENV.CART_URL ||', ''), { entry: 'user_service:8082' });
+  expect(fixed.warnings).toEqual([expect.stringContaining('cannot be led to cart_service:8082')]);
 });
 
 const REPLICAS = {
@@ -185,4 +191,16 @@ test('an extension, which may ignore `hosts`, gets the port of the copy', () => 
 test('a proxy is not the service under test, also if it is a node', () => {
   expect(plan('', { nodes: ['nginx', 'api'] }).routes.tested).toEqual(['api']);
   expect(plan('', { nodes: ['nginx'] }).routes.tested).toEqual(['api', 'orders', 'user_service', 'cart_service']);
+});
+
+test('a proxy is also known by its command, and by the image that it is built from', () => {
+  const context = mkdtempSync(join(tmpdir(), 'front-'));
+  writeFileSync(join(context, 'Dockerfile'), 'FROM node AS pages\nFROM --platform=linux/amd64 caddy:2-alpine\n');
+  writeFileSync(join(context, 'api.Dockerfile'), 'FROM nginx AS pages\nFROM node\n');
+  const api = { expose: ['3000'], build: { context, dockerfile: 'api.Dockerfile' } };
+  const tested = [{ build: { context } }, { image: 'tools', command: ['/usr/bin/traefik', '--api'] }].map(
+    (web) => plan('', { services: { api, web }, nodes: ['web:80', 'api'], entry: 'web:80' }).routes.tested,
+  );
+  rmSync(context, { recursive: true });
+  expect(tested).toEqual([['api'], ['api']]);
 });

@@ -8,6 +8,7 @@ import {
   type Layout,
   type ReplicaPort,
   replicaPorts,
+  runsProxy,
   scriptFile,
 } from '../../inputs/index.ts';
 import { type HostPort, hostPortOf, isLoopbackName, type RoutesRecord } from '../../model/index.ts';
@@ -82,7 +83,8 @@ export async function openFront(
   const { front, routes } = planFront(layout, script, publications);
   journal.update({ routes });
   await copy.states();
-  const places = [layout.entry, ...layout.nodes, ...callsOf(layout, script).map(({ place }) => place)];
+  const proxies = layout.nodes.filter(({ service }) => !routes.tested.includes(service));
+  const places = [layout.entry, ...proxies, ...callsOf(layout, script).map(({ place }) => place)];
   const called = places.map(({ service }) => service).filter((service) => layout.started.includes(service));
   return {
     ...front,
@@ -100,7 +102,7 @@ export function planFront(
     publications.find((each) => each.service === service && each.replica === replica && each.port === port)!.published;
   const main = mainAddress(layout, script);
   const calls = callsOf(layout, script);
-  // k6 cannot tell these hosts apart, so their variables get the ports of the copy.
+  // k6 cannot tell these hosts apart, so their variables keep the names and get the ports of the copy.
   const unmapped = calls.filter((call) => !isLoopbackName(call.host) && keyOf(call, calls) === undefined);
   const moved = movedVariables(layout, script, unmapped, portOf);
   const values = mainValues(layout, script, main, calls, portOf).map((each) => ({ ...moved, ...each }));
@@ -119,8 +121,12 @@ export function planFront(
     ...(calls.some(({ host, port }) => host === '[::1]' && sharedPorts.includes(port)) ? ['::1'] : []),
   ];
   const all = [...map].map(([address, place]) => ({ address, service: place.service, ...nodeOf(layout, place) }));
+  const unreached = unmapped.filter(
+    ({ host }) => !Object.values(values[0]!).some((value) => hostPortOf(value)?.host === host),
+  );
+  const warnings = [...warningsOf(layout, script, main), ...new Set(unreached.map(unreachedWarning))];
   return {
-    front: { values, hosts, named, refused, warnings: warningsOf(layout, script, main) },
+    front: { values, hosts, named, refused, warnings },
     routes: { all, tested: testedServices(layout) },
   };
 }
@@ -148,7 +154,7 @@ function mainValues(
   const replicas = isEntry(layout, place) ? replicaPorts(layout.project, place) : [place];
   if (ONLY_EXTENSIONS.test(source)) return replicas.map((each) => atPort(each, '127.0.0.1'));
   if (kept && !isLoopbackName(kept.host) && keyOf(kept, calls) === undefined)
-    return replicas.map((each) => atPort(each, 'localhost'));
+    return replicas.map((each) => atPort(each));
   const first = kept && value.replace(/\/+$/, '').endsWith(path) ? main.values : valuesAt(main, origin.origin + path);
   // `hosts` is the same for all virtual users, so the other replicas differ by their ports.
   const choosesReplicas = calls.some((call) => call.place.service === place.service && call.place.replica > 0);
@@ -168,7 +174,7 @@ function movedVariables(
     if (call === undefined || !layout.started.includes(call.place.service)) return [];
     const isUnmapped = unmapped.some(({ host, port }) => host === call.host && port === call.port);
     return isUnmapped
-      ? [[name, value.replace(new RegExp(`${call.host}(:\\d+)?`, 'i'), `localhost:${portOf(call.place)}`)]]
+      ? [[name, value.replace(new RegExp(`${call.host}(:\\d+)?`, 'i'), `${call.host}:${portOf(call.place)}`)]]
       : [];
   });
   return Object.fromEntries(pairs);
@@ -200,6 +206,10 @@ function warningsOf(layout: Layout, script: Script, { variables, values, kept }:
   ];
 }
 
+function unreachedWarning({ host, port }: Call): string {
+  return `k6 cannot be led to ${host}:${port}, since that name has an underscore: let the script take this address from a variable`;
+}
+
 function nodeOf({ nodes }: Layout, { service, replica }: ReplicaPort): { node?: number } {
   if (nodes.filter((node) => node.service === service).length < 2) return {};
   return { node: nodes.findIndex((node) => node.service === service && node.replica === replica) };
@@ -209,7 +219,7 @@ function nodeOf({ nodes }: Layout, { service, replica }: ReplicaPort): { node?: 
 function testedServices(layout: Layout): string[] {
   const { project, nodes, started } = layout;
   const ofNodes = [...new Set(nodes.map(({ service }) => service))];
-  const isBehind = (name: string) => !isProxy(name, project.services[name]!);
+  const isBehind = (name: string) => !isProxy(name, project.services[name]!) && !runsProxy(project.services[name]!);
   const own = started.filter((name) => !isBacking(project.services[name]!) && !isJob(name, layout));
   return [ofNodes.filter(isBehind), own.filter(isBehind)].find((some) => some.length > 0) ?? ofNodes;
 }

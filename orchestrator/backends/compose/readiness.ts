@@ -18,10 +18,22 @@ const POLL_MS = 250;
 /** Returns true, or the reason why a container is not ready. */
 export type Probe = () => Promise<true | string>;
 
+/**
+ * Returns the answer to a GET of an `http:` URL. A port that has only TLS closes the connection or answers 400, and is then
+ * asked with TLS. The port is the run's own, so its certificate does not matter.
+ */
+async function answerAt(url: string, timeoutMs: number, signal?: AbortSignal): Promise<number | Error> {
+  const plain = await httpAnswer(url, timeoutMs, signal);
+  if (typeof plain === 'number' ? plain !== 400 : plain.name === 'AbortError') return plain;
+  const tls = { servername: 'localhost', rejectUnauthorized: false };
+  const secure = await httpAnswer(url.replace('http:', 'https:'), timeoutMs, signal, tls);
+  return typeof secure === 'number' ? secure : plain;
+}
+
 /** Counts a container as ready when a GET succeeds. */
 export function succeeds(url: string): Probe {
   return async () => {
-    const answer = await httpAnswer(url, ANSWER_MS);
+    const answer = await answerAt(url, ANSWER_MS);
     return isSuccess(answer) || `GET ${url} ${typeof answer === 'number' ? `answered ${answer}` : 'got no answer'}`;
   };
 }
@@ -48,17 +60,23 @@ export function answers(address: string, path = '/'): Probe {
   return async () => (await answersPlainly()) || (await answersTls()) || `no answer at ${address}`;
 }
 
-/** The client of a node whose manifest has no path for readiness. */
+/** The client of a node in the run's copy of a project. */
 export class ProbedClient extends NodeClient {
   readonly #probe: Probe;
+  readonly #probeUrl: string | undefined;
 
   constructor(manifest: SystemManifest, url: string, probe: Probe) {
     super(manifest, url);
     this.#probe = probe;
+    this.#probeUrl = manifest.paths?.probe && url + manifest.paths.probe;
   }
 
   override readiness(): Promise<true | string> {
     return this.#probe();
+  }
+
+  override async serves(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
+    return this.#probeUrl !== undefined && isSuccess(await answerAt(this.#probeUrl, timeoutMs, signal));
   }
 }
 

@@ -20,7 +20,7 @@ interface Stats {
 
 /**
  * Starts to follow the tested services, and the others that the script calls. Docker ends the streams when it removes the containers.
- * @returns undefined if the script calls only tested services
+ * @returns undefined if the script calls the only tested service and no other
  */
 export async function followReception(
   { project }: Layout,
@@ -28,8 +28,9 @@ export async function followReception(
   tested: readonly string[],
   containerOf: (service: string) => string,
 ): Promise<Reception | undefined> {
-  const before = [...new Set(called)].filter((service) => !tested.includes(service));
-  if (before.length === 0) return undefined;
+  const others = called.filter((service) => !tested.includes(service));
+  if (others.length === 0 && tested.length === 1) return undefined;
+  const before = [...new Set(others.length > 0 ? others : called)];
   const engine = await engineAddress();
   const follow = (service: string) =>
     Array.from({ length: replicasOf(project.services[service]!) }, (_, replica) =>

@@ -7,6 +7,7 @@ import {
   type AlertingRule,
   dependencies,
   type LabelMatcher,
+  type LoadedScenario,
   type RuleSet,
   reactionTime,
   rulesOf,
@@ -57,7 +58,7 @@ async function copyExisting(
   const data = { from: window.from - warmUpMs(criteriaRules(scenario, rules), rules), to: window.to };
   const copy = await copyFromSource(
     existing,
-    scenario,
+    { ...loaded, scenario },
     rules,
     data,
     (what) => emit({ type: 'judging', what }),
@@ -127,7 +128,7 @@ function unlessRefused<T>(work: () => T): T | undefined {
 
 async function copyFromSource(
   { prometheus, match, timeoutMs = 30_000, samplesMax }: ExistingSystem,
-  scenario: Scenario,
+  { scenario, manifest }: Pick<LoadedScenario, 'scenario' | 'manifest'>,
   rules: RuleSet,
   data: Span,
   onProgress: (what: string) => void,
@@ -148,7 +149,7 @@ async function copyFromSource(
       data,
       onProgress,
       matchers: match,
-      system: scenario.system,
+      system: manifest.metrics?.job ?? scenario.system,
       samplesMax,
     });
   } catch (error) {

@@ -96,6 +96,17 @@ describe('an application that is not in the Compose file', () => {
     expect(manifest()).toContain("elsewhere: { targets: ['http://localhost:8080'] },\n  metrics: { path: '/stats' }");
   });
 
+  test.each([
+    ['--targets', 'http://localhost:8080'],
+    ['--command', `${process.execPath} server.js`],
+  ])('keeps the job and the path of its prometheus.yml with %s', async (...flag) => {
+    const prometheus = scraping('host.docker.internal:8080').replace('all', 'shop_api');
+    writeRepository(shop, { 'monitoring/prometheus.yml': prometheus, 'server.js': '' });
+    const { stdout } = await gameday('init', '--script', 'k6/load.js', ...flag);
+    expect(manifest()).toContain("metrics: { path: '/stats', job: 'shop_api' }");
+    expect(stdout).not.toContain('inconclusive');
+  });
+
   test('is not looked for at a deployed address', async () => {
     const script = SCRIPT.replace('http://localhost:8080', 'https://shop.example.org');
     const { stderr } = await init({ 'compose.yaml': composeFile(DB), 'k6/load.js': script });
@@ -152,6 +163,17 @@ test.each<[string, Files, string]>([
       'lb/shop.conf': 'upstream shop {\n server one:3000;\n server two:3000;\n # server old:3000;\n}',
     },
     "services: ['one:3000', 'two:3000'], entry: 'lb'",
+  ],
+  [
+    'the service behind the proxy, though only a worker is scraped',
+    {
+      'compose.yaml': composeFile(
+        "lb: { image: nginx, ports: ['8080:80'], depends_on: [api] }",
+        ...['api', 'worker'].map((name) => `${name}: { build: ., expose: [3000] }`),
+      ),
+      'monitoring/prometheus.yml': scraping('worker:3000'),
+    },
+    "services: ['api', 'worker'], entry: 'lb'",
   ],
   [
     'a proxy itself, if what is behind it speaks no HTTP',

@@ -25,7 +25,7 @@ export function declareRules(command: Command, cli: Cli): void {
         .argParser(scrapeInterval)
         .default(SCRAPE_INTERVAL_MS, durationLiteral(SCRAPE_INTERVAL_MS)),
     )
-    .option('--job <name>', "Label `job` of the nodes in your Prometheus (default: the system's name)", jobName)
+    .option('--job <name>', 'Label `job` of the nodes in your Prometheus (default: as in a run)', jobName)
     .option('--nodes <count>', 'Number of targets that the job must have (default: as in the last day)', integerFrom(1))
     .option('--runbook-base <url>', 'Start of the links to runbooks: the URL of your repository', linkBase)
     .option('--dashboard-base <url>', 'Start of the links to dashboards: the URL of your Grafana', linkBase)

@@ -1,9 +1,9 @@
 /** Tells the team's own services from the proxies before them, and from the programs that they rely on. */
 
 import type { Service } from './project.ts';
-import { mainPort, programOf, tcpPorts } from './services.ts';
+import { dockerfileOf, mainPort, programOf, tcpPorts } from './services.ts';
 
-const PROXY = /^(nginx.*|openresty|haproxy|caddy|envoy|traefik|kong|varnish)$/;
+const PROXY = /^(nginx.*|openresty|haproxy|caddy|envoy|traefik|kong|varnish|apisix|krakend)$/;
 const PROXY_NAME = /^((reverse[-_])?proxy|(api[-_])?gateway|lb|load[-_]?balancer|edge|ingress)$/;
 
 /** Programs that a service relies on, and that have an HTTP interface which a script may call on purpose. */
@@ -28,6 +28,13 @@ const OWN = /^(api|app|service|backend|gateway|demo|consumer|producer|worker)$/;
 
 export function isProxy(name: string, service: Service): boolean {
   return PROXY.test(programOf(service)) || PROXY.test(name) || PROXY_NAME.test(name);
+}
+
+/** Whether the command or the last stage of the build is that of a proxy. Such a service may also be a team's front end. */
+export function runsProxy(service: Service): boolean {
+  const [first = ''] = service.entrypoint ?? service.command ?? [];
+  const base = [...dockerfileOf(service).matchAll(/^\s*FROM\s+(?:--\S+\s+)*(\S+)/gim)].at(-1)?.[1] ?? '';
+  return [first, base].some((image) => PROXY.test(programOf({ image })));
 }
 
 /** Whether the image or the ports show a database, a broker or a tool, which is not the service under test. */

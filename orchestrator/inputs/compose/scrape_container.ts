@@ -1,11 +1,11 @@
 /** The container of a team's Prometheus, which a run does not start: its version, its flags and the files that it sees. */
 
-import { existsSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { readText } from '../../files/index.ts';
 import type { ComposeProject, Service } from './project.ts';
-import { programOf } from './services.ts';
+import { dockerfileOf, programOf } from './services.ts';
 import { isFields, mappings } from './yaml_file.ts';
 
 const USUAL_FILE = '/etc/prometheus/prometheus.yml';
@@ -53,9 +53,7 @@ export class PrometheusContainer {
 
   /** The major version in the tag of the image, or of the image that it is built from. `latest` says none. */
   get version(): number | undefined {
-    const { image = '', build } = this.service ?? {};
-    const dockerfile = build?.context && join(build.context, build.dockerfile ?? 'Dockerfile');
-    const text = dockerfile && existsSync(dockerfile) ? readText(dockerfile) : image;
+    const text = dockerfileOf(this.service ?? {}) || (this.service?.image ?? '');
     const [, major] = /prometheus[\w-]*:v?(\d)(?!\d)/.exec(text) ?? [];
     return major === undefined ? undefined : Number(major);
   }

@@ -44,7 +44,7 @@ export function planScrapes({ file, metrics, jobs }: ScrapeSources, hosts: Hosts
       Number(target!.places.length > 1) * 4 + Number(path !== metrics?.path) * 2 + Number(port !== place.port);
     const own = listed.filter((scrape) => isSameReplica(scrape, place) && !scrape.target!.isProbe);
     if (own.length > 0 || metrics === undefined) return own.toSorted((a, b) => rank(a) - rank(b))[0];
-    const labels = { job: jobs?.[place.service] ?? place.service, instance: instanceName(hosts, place) };
+    const labels = { job: jobs?.[place.service] ?? metrics.job ?? place.service, instance: instanceName(hosts, place) };
     return { ...place, path: metrics.path, labels };
   });
   const others = listed.filter((scrape) => !ofNodes.includes(scrape));

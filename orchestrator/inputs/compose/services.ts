@@ -1,7 +1,7 @@
 /** Reads from a Compose project the roles of its services, their ports, and the addresses that lead to them. */
 
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { textOrEmpty } from '../../files/index.ts';
 import { isLocalName } from '../../model/index.ts';
 import type { ComposeProject, Port, Service } from './project.ts';
 
@@ -76,21 +76,14 @@ export function mainPort(service: Service): number | undefined {
     ...(service.expose ?? []),
     service.environment?.PORT,
     healthRequest(service)?.port,
-    exposedByDockerfile(service),
+    /^\s*EXPOSE\s+(\d+)/im.exec(dockerfileOf(service))?.[1],
   ];
   return candidates.map((port) => Number.parseInt(String(port), 10)).find((port) => port > 0);
 }
 
-function exposedByDockerfile({ build }: Service): string | undefined {
-  if (build?.context === undefined) return undefined;
-  try {
-    return /^\s*EXPOSE\s+(\d+)/im.exec(
-      readFileSync(resolve(build.context, build.dockerfile ?? 'Dockerfile'), 'utf8'),
-    )?.[1];
-  } catch {
-    // The context is a URL, or the file is missing, which the build reports.
-    return undefined;
-  }
+/** Returns the text of the service's Dockerfile. It is empty if the context is a URL, or if the file is missing. */
+export function dockerfileOf({ build }: Service): string {
+  return build?.context === undefined ? '' : textOrEmpty(resolve(build.context, build.dockerfile ?? 'Dockerfile'));
 }
 
 /**

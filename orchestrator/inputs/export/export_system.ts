@@ -65,13 +65,14 @@ export async function exportSystemRules(
       objective.value,
     ]),
   );
-  const { runbookBase, dashboardBase, scrapeInterval: scrapeIntervalMs, job = manifest.name } = request;
+  const written = manifest.metrics?.job ?? manifest.name;
+  const { runbookBase, dashboardBase, scrapeInterval: scrapeIntervalMs, job = written } = request;
   const asked = {
     objectives,
     runbookBase,
     dashboardBase,
     scrapeIntervalMs,
-    job: { written: manifest.name, actual: job },
+    job: { written, actual: job },
   };
   const own = sources.filter(({ name }) => manifest.files.rules.some((file) => name === join(systems.home, file)));
   const nodes = manifest.metrics && nodeAlert(place, { system: manifest.name, job, count: request.nodes }, own);

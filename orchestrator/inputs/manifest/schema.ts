@@ -104,6 +104,7 @@ const FIELDS = {
     object({
       path: URL_PATH,
       port: optional(text()),
+      job: optional(text()),
       intervalSeconds: optional(whole(1, SCRAPE_SECONDS_MAX)),
       timeoutSeconds: optional(whole(1, SCRAPE_SECONDS_MAX)),
       // A system must not supply the metrics of the checkers, the orchestrator, k6 or Prometheus.
@@ -236,6 +237,8 @@ function* inconsistencies(manifest: SystemManifest): Iterable<string> {
     if (port !== undefined && !known.includes(port))
       yield `\`${path}\` is "${port}": \`${path.startsWith('backing') ? 'backing.ports' : 'ports'}\` has ${known.join(', ')}${suggestion(port, known)}`;
   }
+  if (metrics?.job === 'gameday')
+    yield '`metrics.job` is "gameday", which is the job of the run itself: choose another';
   const { timeoutSeconds = 1, intervalSeconds = timeoutSeconds } = metrics ?? {};
   if (timeoutSeconds > intervalSeconds)
     yield `\`metrics.timeoutSeconds\` is ${timeoutSeconds}, \`metrics.intervalSeconds\` is ${intervalSeconds}: requires timeout ≤ interval`;

@@ -109,7 +109,7 @@ async function trafficCharts(api: RangeQueries, traffic: Traffic, window: QueryW
 
 async function nodesChart({ api, subject }: ChartInput, window: QueryWindow): Promise<Drawn> {
   // Take the lowest value of each step, so that a short outage is visible in a long range too.
-  const up = `min_over_time(up{job=${JSON.stringify(subject.system)}}[${window.stepMs + window.scrapeIntervalMs}ms])`;
+  const up = `min_over_time(up{job=${JSON.stringify(subject.job ?? subject.system)}}[${window.stepMs + window.scrapeIntervalMs}ms])`;
   const series = [
     { name: 'down', color: 'bad', values: await line(api, `sum(1 - ${up})`, window) },
     { name: 'up', color: 'good', values: await line(api, `sum(${up})`, window) },
@@ -143,7 +143,7 @@ export async function dashboardCharts(input: ChartInput, dashboard: DashboardMod
     dashboard?.rows.map((row) => ({ ...row, panels: row.panels.filter((panel) => !isForReport(panel)) })) ?? [];
   const collected =
     dashboard === undefined
-      ? await collectOwnMetrics(api, window, subject.system, subject.record?.().jobs)
+      ? await collectOwnMetrics(api, window, subject.job ?? subject.system, subject.record?.().jobs)
       : (await collectPanels([{ ...dashboard, rows }], api, window)).dashboards[0];
   const shown = collected ? withoutEmptyPanels(collected) : undefined;
   const panels = (shown?.rows ?? []).flatMap((row) =>

@@ -17,7 +17,7 @@ export async function takeReadings(api: Monitoring['api'], subject: Subject, bef
   const traffic = (await findTraffic(api, subject.traffic)) ?? before;
   // Without the range, a node that is no longer scraped would keep its last value for five minutes.
   const up = await api.query(
-    `last_over_time(up{job=${JSON.stringify(subject.system)}}[${5 * subject.scrapeIntervalMs}ms])`,
+    `last_over_time(up{job=${JSON.stringify(subject.job ?? subject.system)}}[${5 * subject.scrapeIntervalMs}ms])`,
   );
   const nodes = up.map(({ labels, value }) => ({ node: labels.node ?? labels.instance ?? '', isUp: value === 1 }));
   nodes.sort((one, other) => one.node.localeCompare(other.node, 'en', { numeric: true }));

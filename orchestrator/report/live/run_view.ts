@@ -46,6 +46,7 @@ export class LiveView {
     this.#journal = journal;
     this.#page = new LivePage({
       system,
+      job: record.jobs?.[0],
       dashboards,
       runbooks,
       home: record.home,

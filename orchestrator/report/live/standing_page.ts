@@ -43,6 +43,7 @@ export function standingPage({ root, home, manifest, nodes, directory, address, 
     manifest: { metrics, paths },
     subject: {
       system: name,
+      job: metrics?.job,
       title: `Standing cluster ${name}`,
       facts: [counted(nodes.length, 'node'), 'times in UTC'],
       dashboards: [...own, join(root, 'grafana/dashboards/cluster.json')],

@@ -8,8 +8,9 @@ import type { AlertWatch, AlertWatchOptions } from './alert_watch.ts';
 import type { Traffic } from './traffic.ts';
 
 export interface Subject {
-  /** The system's name, which is also the label `job` of its nodes. */
   readonly system: string;
+  /** The label `job` of the nodes; the system's name when absent. */
+  readonly job?: string | undefined;
   readonly title: string;
   /** Short facts for the line under the headline. */
   readonly facts: readonly string[];

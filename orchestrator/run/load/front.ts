@@ -12,7 +12,7 @@ export interface Front {
   /** The IP addresses to which k6 must not connect. */
   readonly refused: readonly string[];
   readonly warnings: readonly string[];
-  /** Present if the script calls a service, such as a proxy, that may answer without the services under test. */
+  /** Present if a service that the script calls, such as a proxy, may answer without one of the services under test. */
   readonly reception?: Reception | undefined;
 }
 
@@ -23,7 +23,7 @@ export interface Step extends Span {
 
 /** The bytes that each container has received so far. The lists grow during the run. */
 export interface Reception {
-  /** The containers that the script calls in place of the tested ones. */
+  /** The containers that the script calls. */
   readonly before: readonly (readonly Step[])[];
   /** The replicas of each tested service. */
   readonly tested: ReadonlyMap<string, readonly (readonly Step[])[]>;

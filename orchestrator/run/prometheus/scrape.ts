@@ -68,7 +68,7 @@ export function nodeTarget(
   metrics: SystemMetrics,
   system: string,
 ): TargetGroup {
-  const { path, port } = metrics;
+  const { path, port, job = system } = metrics;
   const { intervalMs, timeoutMs } = scrapeTimes(metrics);
   const { protocol, hostname, host } = new URL(url);
   const own = port === undefined ? undefined : place.ports[port];
@@ -80,7 +80,7 @@ export function nodeTarget(
   return {
     targets: [address],
     labels: {
-      job: system,
+      job,
       node: String(index),
       instance: instanceOf(url),
       __metrics_path__: decodeURIComponent(pathname),

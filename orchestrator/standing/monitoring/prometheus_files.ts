@@ -39,7 +39,7 @@ export function writeStandingFiles(
   const rules = [
     ...files.rules.map((file) => linkedRules(join(home, file))),
     ...seriesRules(manifest),
-    nodeRules(root, { system: name, job: name }),
+    nodeRules(root, { system: name, job: metrics?.job ?? name }),
   ];
   const { configFile } = writePrometheusFiles(root, directory, [], rules, (document) => {
     delayRules(document, metrics);

@@ -12,23 +12,36 @@ const DIRECT_MIN = 0.1;
 /** The least growth per second that counts. It is about one request in five seconds, or this share of the idle rate. */
 const GROWTH_MIN = { bytes: 50, requests: 0.2, share: 0.05 };
 
-export function intakeFindings({ routes, faults }: RunRecord, { requests }: Traffic): Finding[] {
+function requestsByService({ routes }: RunRecord, { requests }: Traffic) {
+  return requests.flatMap(({ address = '', all }) => {
+    const service = routeOf(routes, address)?.service;
+    return service === undefined || all === 0 ? [] : [{ service, all }];
+  });
+}
+
+/** Returns the tested services that the script did not call, and that took in no more under load than after it. */
+export function idleServices(record: RunRecord, traffic: Traffic): string[] {
+  const { tested = [], intakes = [] } = record.routes ?? {};
+  const called = requestsByService(record, traffic).map(({ service }) => service);
+  return tested.filter((name) => {
+    const own = intakes.filter(({ service }) => service === name);
+    return !called.includes(name) && own.length > 0 && !own.some(hasGrown);
+  });
+}
+
+export function intakeFindings(record: RunRecord, traffic: Traffic): Finding[] {
+  const { routes, faults } = record;
   if (routes === undefined) return [];
   const { tested, intakes } = routes;
-  const rows = requests.flatMap(({ address = '', all }) => {
-    const service = routeOf(routes, address)?.service;
-    return service === undefined ? [] : [{ service, all }];
-  });
+  const rows = requestsByService(record, traffic);
+  const idle = idleServices(record, traffic);
+  const ofIdle = idle.length === 0 ? [] : [shown(`there is no sign of load on ${listText(idle)}`)];
   const before = rows.filter(({ service }) => !tested.includes(service));
   const direct = sum(rows) - sum(before);
-  if (direct >= sum(rows) * DIRECT_MIN || (direct > 0 && intakes === undefined)) return [];
+  if (direct >= sum(rows) * DIRECT_MIN || (direct > 0 && intakes === undefined)) return ofIdle;
   const proxies = listText([...new Set(before.map(({ service }) => service))]);
   const signs = tested.flatMap((name) => intakes?.find((each) => each.service === name && hasGrown(each)) ?? []);
-  const idle = tested.filter((name) => !signs.some(({ service }) => service === name));
-  if (signs.length > 0) {
-    const rest = idle.length === 0 ? '' : `; there is no sign of load on ${listText(idle)}`;
-    return [shown(`behind ${proxies}, ${listText(signs.map(intakeText))}${rest}`)];
-  }
+  if (signs.length > 0) return [shown(`behind ${proxies}, ${listText(signs.map(intakeText))}`), ...ofIdle];
   const measured = tested.flatMap((name) => intakes?.findLast(({ service }) => service === name) ?? []);
   if (measured.length === 0)
     return [

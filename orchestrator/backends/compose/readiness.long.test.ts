@@ -1,0 +1,36 @@
+/** The probes of a node whose port has only TLS. It needs `openssl`. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer as createTlsServer } from 'node:https';
+import { type AddressInfo, createServer } from 'node:net';
+import { expect, test } from '@jest/globals';
+import type { SystemManifest } from '../../../api/system.ts';
+import { describeWith } from '../../../basics/testing/needs.ts';
+import { ProbedClient, succeeds } from './readiness.ts';
+
+describeWith('openssl', spawnSync('openssl', ['version']).status === 0)('a port with only TLS', () => {
+  test.each([
+    ['closes a plain connection', ''],
+    ['answers a plain request with 400', 'HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n'],
+  ])('is asked with TLS if it %s', async (_, refusal) => {
+    const request = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=shop -keyout -';
+    const pem = execFileSync('openssl', request.split(' '), { stdio: 'pipe' });
+    const secure = createTlsServer({ key: pem, cert: pem }, ({ url }, response) =>
+      response.writeHead(url === '/ready' ? 200 : 503).end(),
+    );
+    const server = createServer((socket) =>
+      socket.once('readable', () => {
+        const start: Buffer = socket.read();
+        if (start.includes('GET /')) return void socket.end(refusal);
+        socket.unshift(start);
+        secure.emit('connection', socket);
+      }),
+    );
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const client = new ProbedClient({ paths: { probe: '/ready' } } as SystemManifest, url, succeeds(`${url}/ready`));
+    const answers = [await client.readiness(), await client.serves(10_000), await succeeds(`${url}/other`)()];
+    server.close();
+    expect(answers).toEqual([true, true, expect.stringContaining('answered 503')]);
+  });
+});
