@@ -23,6 +23,8 @@ interface Printed {
 }
 
 const ACTIONS = ['start', 'die', 'oom', 'health_status'];
+/** Runs a command, and ends its process group when stdin ends. So it does not outlive this process, even after a SIGKILL. */
+const UNTIL_STDIN_ENDS = 'exec 3<&0; (read -r line <&3; kill 0) >/dev/null & exec "$@"';
 
 export class ContainerEvents {
   readonly #child: ChildProcess;
@@ -34,10 +36,11 @@ export class ContainerEvents {
     const filters = ['type=container', ...ACTIONS.map((action) => `event=${action}`)];
     const words = [...ofCopy(copy), ...filters.flatMap((filter) => ['--filter', filter])];
     // With `--since`, Docker also reports what happens while the command starts. The command must not get the terminal's Ctrl-C.
-    const child = spawn('docker', ['events', '--since', '1', '--format', '{{json .}}', ...words], {
+    const command = ['docker', 'events', '--since', '1', '--format', '{{json .}}', ...words];
+    const child = spawn('/bin/sh', ['-c', UNTIL_STDIN_ENDS, 'sh', ...command], {
       env: process.env,
       detached: true,
-      stdio: ['ignore', 'pipe', 'ignore'],
+      stdio: ['pipe', 'pipe', 'ignore'],
     });
     this.#child = child;
     createInterface(child.stdout).on('line', (line) => this.#read(line));
