@@ -49,7 +49,8 @@ function composeFile(port: number): string {
     volumes: [...system, `${process.execPath}:/node:ro`, './api:/app', 'data:/data'],
   };
   const prometheus = { image: 'prom/prometheus', profiles: ['watch'], volumes: ['./monitoring:/etc/prometheus'] };
-  return JSON.stringify({ name: NAME, services: { api, prometheus }, volumes: { data: { name: `${NAME}-data` } } });
+  const services = { api, common: { build: 'common', scale: 0 }, prometheus };
+  return JSON.stringify({ name: NAME, services, volumes: { data: { name: `${NAME}-data` } } });
 }
 
 describeWith('docker', process.platform === 'linux' && works('compose', 'version') && works('ps'))(
@@ -83,15 +84,24 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
       expect(await surroundings(copy)).toEqual(before);
       expect(existsSync(join(playground.runDirectory, 'compose'))).toBe(false);
       expect(playground.processes()).toEqual([]);
+      await until(() => spawnSync('pgrep', ['-f', `events .*=${copy}`]).status === 1);
     }
 
     beforeAll(async () => {
       port = await freePort();
       // Two blocks of zeros are an empty archive.
       docker(['import', '-', `${NAME}-base`], Buffer.alloc(1024));
-      const files = { 'api/Dockerfile': `FROM ${NAME}-base\nENV A=1\n`, 'api/server.cjs': SERVER, '.env': 'ERRORS=0' };
-      writeRepository(shop, { ...files, 'compose.yaml': composeFile(port) });
+      writeRepository(shop, {
+        'common/Dockerfile': `FROM ${NAME}-base\nENV A=1\n`,
+        'api/Dockerfile': `FROM ${NAME}-common\nENV B=1\n`,
+        'api/server.cjs': SERVER,
+        '.env': 'ERRORS=0',
+        'compose.yaml': composeFile(port),
+      });
+      docker([...own, 'build', 'common']);
       docker([...own, 'up', '--detach', '--build', '--scale', 'api=1']);
+      // A run has to build the image from which that of the api starts.
+      docker(['rmi', `${NAME}-common`]);
       before = await until(() => surroundings().catch(() => undefined), { everyMs: 250 });
       expect(await playground.run('init', shop)).toMatchObject({ code: 0 });
     });
@@ -147,15 +157,16 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
       await expectNothingLeft(run.said);
     });
 
-    test.each(['starting api', 'running for'])(
+    test.each(['building', 'starting api', 'running for'])(
       'leaves nothing after a SIGKILL at "%s" and `down --all`',
       async (moment) => {
         const run = playground.start('run', ...system);
         await run.says(moment, RUN_MS);
         run.signal('SIGKILL');
         await run.ended;
-        expect((await playground.run('down', '--all')).stdout).toContain('removed the Compose project');
-        await expectNothingLeft(run.said);
+        const { stdout } = await playground.run('down', '--all');
+        expect(stdout).toContain('removed the Compose project');
+        await expectNothingLeft(stdout);
       },
     );
   },

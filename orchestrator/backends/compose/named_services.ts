@@ -20,6 +20,7 @@ import { reservePorts } from '../../programs/index.ts';
 import type { Cluster, ClusterDriver, ClusterOptions, RunContext } from '../../run/index.ts';
 import { hookDriver } from '../elsewhere/source.ts';
 import { Addresses, portsToPublish } from './addresses.ts';
+import { withBaseImages } from './base_images.ts';
 import { containerCluster, labelledCluster } from './container_cluster.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
@@ -102,14 +103,17 @@ async function startCopy(
   };
   try {
     const mounts = new OwnMounts(layout, place.folder);
-    const project = withSecret(ownCopy({ name: place.name, layout, publications, mounts }), options.dataDirectory);
+    const plain = ownCopy({ name: place.name, layout, publications, mounts });
+    const { copy: buildable, bases } = withBaseImages(plain, layout, place.folder);
+    const project = withSecret(buildable, options.dataDirectory);
     const onEventsLost = () => run.journal.update({ inconclusive: [...run.journal.record.inconclusive, EVENTS_LOST] });
     copy = new RunningCopy(project, place, { ...options, projectDirectory, onEventsLost });
-    const built = layout.started.filter((name) => layout.project.services[name]!.build !== undefined);
+    const built = Object.keys(project.services).filter((name) => project.services[name]!.build !== undefined);
     if (built.length > 0)
-      await obtainImages(place, run.options.images, () => {
+      await obtainImages(place, run.options.images, async () => {
         say(`building ${listText(built)}`);
-        return copy!.compose('build');
+        for (const base of bases) await copy!.compose('build', base);
+        await copy!.compose('build');
       });
     say(`starting ${listText(layout.started)} as the project ${place.name}`);
     await fillMounts(copy, mounts, options.signal);

@@ -93,7 +93,7 @@ export function networkOwner({ services }: ComposeProject, name: string): string
 }
 
 /** An image that the project builds gets a tag of the copy, also in the services that only use it. */
-function imageOf(name: string, replica: number, { layout, name: copy }: CopyOptions) {
+export function imageOf(name: string, replica: number, { layout, name: copy }: Pick<CopyOptions, 'layout' | 'name'>) {
   const { services } = layout.project;
   const { image, build } = services[name]!;
   const builder =

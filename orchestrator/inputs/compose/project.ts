@@ -18,7 +18,15 @@ export interface Network {
 
 export interface Service {
   readonly image?: string;
-  readonly build?: { readonly context?: string; readonly dockerfile?: string };
+  readonly pull_policy?: string;
+  readonly build?: {
+    readonly context?: string;
+    readonly dockerfile?: string;
+    readonly dockerfile_inline?: string;
+    readonly args?: Readonly<Record<string, string | null>>;
+    readonly tags?: readonly string[];
+    readonly additional_contexts?: Texts;
+  };
   readonly command?: readonly string[] | null;
   readonly entrypoint?: readonly string[] | null;
   readonly container_name?: string;
