@@ -30,6 +30,7 @@ export type {
   Cluster,
   ClusterNode,
   ClusterOptions,
+  ExitDetails,
   NodeNetwork,
   NodeState,
   ReadyOptions,

@@ -120,9 +120,9 @@ faults: [{ name: loses, at: 2s, misbehave: all, as: lose-writes, heal_after: 5s 
 });
 
 test.each([
-  ['lost its pod', 'delete pod kv-2'.split(' ')],
-  ['exited with code 137', ['exec', 'kv-2', '--', 'sh', '-c', 'kill -KILL -1']],
-])('a node that unexpectedly %s comes back, and the run does not pass', async (how, words) => {
+  ['unexpectedly lost its pod', 3, 'delete pod kv-2'.split(' ')],
+  ['exited with code 137', 1, ['exec', 'kv-2', '--', 'sh', '-c', 'kill -KILL -1']],
+])('a node that %s comes back, and the run ends with code %d', async (how, code, words) => {
   const namespace = await playground.makeNamespace();
   const file = scenario(
     'kv',
@@ -132,8 +132,8 @@ test.each([
   await run.says('running for', START_MS);
   // The shell may end with its container.
   await playground.kubectl.run(words).catch(() => undefined);
-  expect((await run.ended).code).toBe(3);
-  expect(playground.record().inconclusive).toEqual([expect.stringContaining(`node 2 unexpectedly ${how}`)]);
+  expect((await run.ended).code).toBe(code);
+  expect(playground.record().verdict!.reasons).toContainEqual(expect.stringContaining(`node 2 ${how}`));
   expect(run.said).toContain('3 nodes have the same state');
 });
 

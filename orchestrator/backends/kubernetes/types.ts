@@ -57,6 +57,7 @@ export interface Ending {
   readonly exitCode: number;
   readonly reason?: string;
   readonly message?: string;
+  readonly finishedAt?: string | null;
 }
 
 export interface ContainerStatus {

@@ -18,6 +18,8 @@ export interface PodOptions {
   readonly domain: string;
   readonly faultToken: string | undefined;
   readonly emit: (event: RunEvent) => void;
+  /** Called if a node ends and the cluster may be to blame. */
+  readonly onLost: (name: string, how: string) => void;
 }
 
 /** The interval at which pods are polled, to find those that the cluster has ended. */
@@ -32,7 +34,7 @@ export function podDriver(pods: PodOptions): ClusterDriver {
 }
 
 async function connect(
-  { kubectl, mark, domain, faultToken, emit }: PodOptions,
+  { kubectl, mark, domain, faultToken, emit, onLost }: PodOptions,
   options: ClusterOptions,
 ): Promise<Cluster> {
   const { manifest, count, logDirectory } = options;
@@ -61,8 +63,9 @@ async function connect(
     const pods = await kubectl.list<Pod>(['pods', `--selector=${RUN_LABEL}=${mark},${ROLE_LABEL}=node`]);
     const byName = new Map(pods.map((pod) => [pod.metadata.name, pod]));
     for (const [index, node] of all.entries()) {
-      const how = await seen[index]!(byName.get(node.place.pod));
-      if (how !== undefined) emit({ type: 'nodeEnded', name: node.name, how });
+      const end = await seen[index]!(byName.get(node.place.pod));
+      if (typeof end === 'string') onLost(node.name, end);
+      else if (end !== undefined) options.onUnexpectedExit(node, { code: end.code, signal: null }, end);
     }
   };
   const ended = new AbortController();

@@ -3,13 +3,18 @@ import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import type { NodeFaultSet, SystemManifest } from '../../../../api/system.ts';
 import { until } from '../../../../basics/until.ts';
-import type { Ending } from '../../../programs/index.ts';
-import type { ClusterNode, NodeState } from '../../../run/index.ts';
+import { causeIn, type Ending } from '../../../programs/index.ts';
+import type { ClusterNode, ExitDetails, NodeState } from '../../../run/index.ts';
 import { NodeClient, untilOutOfService } from '../../../run/index.ts';
 import type { Kubectl } from '../kubectl.ts';
 import type { PodPlace } from '../layout.ts';
 import { endingText } from '../obstacles.ts';
 import type { Pod } from '../types.ts';
+
+/** The reasons that Kubernetes gives if a container's own program has ended. A machine that restarts leaves another. */
+const OWN_ENDS = ['Completed', 'Error', 'OOMKilled'];
+
+type Crash = ExitDetails & { readonly code: number };
 
 export interface PodNodeOptions {
   readonly kubectl: Kubectl;
@@ -108,9 +113,10 @@ export class PodNode implements ClusterNode {
 
   /**
    * Call before listing the pods, so that a fault injected in between is not taken for an unexpected end.
-   * @returns a function that takes the listed pod, releases it if it is gated, and describes an unexpected end of the node
+   * @returns a function that takes the listed pod, releases it if it is gated, and reports an unexpected end of the node. That is
+   * a sentence if the cluster may be to blame.
    */
-  watch(): (pod: Pod | undefined) => Promise<string | undefined> {
+  watch(): (pod: Pod | undefined) => Promise<string | Crash | undefined> {
     const before = this.#incarnation;
     return async (pod) => {
       if (pod === undefined || this.#state === 'stopped' || this.#incarnation !== before) return undefined;
@@ -122,7 +128,11 @@ export class PodNode implements ClusterNode {
       if (now.restarts === before.restarts) return undefined;
       await this.saveLog('--previous');
       const ending = pod.status.containerStatuses?.[0]?.lastState?.terminated;
-      return `unexpectedly ${ending === undefined ? 'ended' : endingText(ending)}`;
+      if (ending === undefined) return 'unexpectedly ended';
+      const { exitCode: code, reason = '', message = '', finishedAt } = ending;
+      if (!OWN_ENDS.includes(reason) || !finishedAt) return `unexpectedly ${endingText(ending)}`;
+      const how = endingText({ ...ending, message: '' });
+      return { code, how, at: Date.parse(finishedAt), cause: causeIn(message) };
     };
   }
 

@@ -67,11 +67,11 @@ async function runOnPods({ record, mark, faultToken, remoteWrite }: Order, journ
   const tools = await obtain(['k6', 'prometheus', 'kubectl']);
   journal.update({ tools: { k6: tools.get('k6')!.version, prometheus: tools.get('prometheus')!.version } });
   const kubectl = new Kubectl(tools.get('kubectl')!.path, undefined, record.kubernetes!.namespace);
-  const emit = (event: RunEvent) => {
-    // Kubernetes may restart the node before any alert fires, so its end makes the run inconclusive.
-    if (event.type === 'nodeEnded')
-      journal.update({ inconclusive: [...journal.record.inconclusive, `${event.name} ${event.how}`] });
-    send({ event: event.type === 'fault' ? { ...event, at: Date.now() } : event });
+  const emit = (event: RunEvent) => send({ event: event.type === 'fault' ? { ...event, at: Date.now() } : event });
+  // Kubernetes may restart the node before any alert fires, so its loss makes the run inconclusive.
+  const onLost = (name: string, how: string) => {
+    journal.update({ inconclusive: [...journal.record.inconclusive, `${name} ${how}`] });
+    emit({ type: 'nodeEnded', name, how });
   };
   const loaded = { scenario, manifest, home: systems.home, file: record.scenarioPath, warnings: [] };
   const options = {
@@ -83,6 +83,6 @@ async function runOnPods({ record, mark, faultToken, remoteWrite }: Order, journ
     directories: new RunDirectories(work),
     signal: new AbortController().signal,
   };
-  const driver = podDriver({ kubectl, mark, faultToken, emit, domain: serviceDomain() });
+  const driver = podDriver({ kubectl, mark, faultToken, emit, onLost, domain: serviceDomain() });
   await runLive({ options, journal, registry: runRegistry(journal.directory), tools }, driver);
 }
