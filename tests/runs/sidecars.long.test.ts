@@ -64,6 +64,22 @@ test('an exporter that dies under load is named, and the run fails', async () =>
 }, 180_000);
 
 testOnLinux(
+  'a node that dies after `resume` has taken it over fails the run',
+  async () => {
+    const run = await runUnderLoad();
+    await until(() => existsSync(join(playground.runDirectory, 'resume.json')));
+    run.signal('SIGKILL');
+    await run.ended;
+    const resumed = playground.start('resume', playground.runDirectory);
+    await resumed.says('running for');
+    process.kill(pidIn(playground.runDirectory, 'node 1')!, 'SIGKILL');
+    expect((await resumed.ended).code).toBe(1);
+    expect(playground.record().exits).toMatchObject([{ name: 'node 1' }]);
+  },
+  180_000,
+);
+
+testOnLinux(
   '`resume` takes the sidecars over, and ends them',
   async () => {
     const run = await runUnderLoad();

@@ -191,12 +191,18 @@ export class ProcessNode implements ClusterNode {
     const incarnation = new Incarnation(child, registry);
     this.#incarnation = incarnation;
     this.#lastStarted = child;
-    void child.exited.then((status) => {
+    this.watchForExit();
+    await this.#sidecars.start(commands.sidecars);
+  }
+
+  /** Reports it if the node's current command ends by itself. An adopted one is polled, which keeps this process alive. */
+  watchForExit(): void {
+    const incarnation = this.#incarnation!;
+    void incarnation.command.exited.then((status) => {
       incarnation.commandEnded();
       if (incarnation !== this.#ending && incarnation !== this.#endExpected)
-        this.#options.onUnexpectedExit(this, status, { cause: causeIn(child.logTail(LOG_LINES)) });
+        this.#options.onUnexpectedExit(this, status, { cause: causeIn(this.logTail(LOG_LINES)) });
     });
-    await this.#sidecars.start(commands.sidecars);
   }
 
   #commands(): Commands {

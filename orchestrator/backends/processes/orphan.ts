@@ -115,7 +115,10 @@ export class Orphan implements KilledRun {
       const child = this.#process(node.name);
       if (child !== undefined) node.adopt(child);
       // Resume even if the command is not paused: the orchestrator may have died after pausing only some of the processes.
-      if (node.state !== 'stopped') node.resume();
+      if (node.state !== 'stopped') {
+        node.resume();
+        node.watchForExit();
+      }
       if (!this.#wasEnded(node)) continue;
       // A node that still runs may be in the middle of its shutdown.
       await node.terminate(stopTimeoutMs(options.manifest), options.signal);
