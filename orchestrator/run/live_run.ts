@@ -129,7 +129,10 @@ class LiveRun {
       version: journal.record.gamedayVersion,
       scenario,
       nodes: options.loaded.manifest.metrics === undefined ? undefined : processesOf(scenario),
-      scrapedNodes: options.loaded.manifest.compose?.prometheus === undefined ? undefined : () => this.#teamNodes,
+      scrapedNodes:
+        options.loaded.manifest.compose?.prometheus === undefined
+          ? undefined
+          : () => this.#teamNodes - (this.#team?.undiscoveredNodes ?? 0),
       scrapeIntervalMs: scrapeTimes(options.loaded.manifest.metrics).intervalMs,
       checkers: expectedCheckers(options.loaded.manifest),
       probed: isProbed(options.loaded.manifest),

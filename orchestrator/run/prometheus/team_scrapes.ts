@@ -58,6 +58,8 @@ const AS_ANY_NODE = { honor_timestamps: false, fallback_scrape_protocol: 'Promet
 const DISCOVERY_POLL_MS = 500;
 /** A stopped container stays a target for at least this long, so that rules without `for` see it down. */
 const SEEN_DOWN_MS = 2500;
+/** Prometheus hands on a changed list of targets only every 5 s, and then waits for the target's turn. */
+const REDISCOVERY_MS = 7000;
 
 export class TeamScrapes {
   readonly #plan: ScrapePlan;
@@ -68,6 +70,9 @@ export class TeamScrapes {
   readonly #listed: Listed[] = [];
   readonly #withdrawn = new Set<Listed>();
   readonly #stoppedAt = new Map<Listed, number>();
+  /** When each target that had vanished was listed again. */
+  readonly #returnedAt = new Map<Listed, number>();
+  readonly #vanished = new Set<Listed>();
   readonly #written = new Map<string, string>();
   #files = 0;
   #proxy: ScrapeProxy | undefined;
@@ -85,6 +90,13 @@ export class TeamScrapes {
 
   get listed(): readonly Listed[] {
     return this.#listed.filter((each) => !this.#withdrawn.has(each));
+  }
+
+  /** The number of nodes that run again after a stop, and that Prometheus may not have discovered yet. */
+  get undiscoveredNodes(): number {
+    const lateMs = REDISCOVERY_MS + scrapeTimes(this.#metrics).intervalMs;
+    const isRecent = (each: Listed) => performance.now() < (this.#returnedAt.get(each) ?? -lateMs) + lateMs;
+    return this.listed.filter((each) => each.node !== undefined && !this.#stoppedAt.has(each) && isRecent(each)).length;
   }
 
   /** Returns what the judge has to know of the scrapes. */
@@ -231,6 +243,7 @@ export class TeamScrapes {
     const container = listed.target?.discovered.whileRunning;
     if (container === undefined || !this.#containers.isStopped(container)) {
       this.#stoppedAt.delete(listed);
+      if (this.#vanished.delete(listed)) this.#returnedAt.set(listed, performance.now());
       return false;
     }
     if (!this.#stoppedAt.has(listed)) this.#stoppedAt.set(listed, performance.now());
@@ -238,7 +251,8 @@ export class TeamScrapes {
       .filter(({ expr }) => /\bup\b/.test(expr))
       .map((rule) => parsePrometheusDuration(rule.for ?? '') ?? 0);
     const neededMs = SEEN_DOWN_MS + Math.max(0, ...waits.filter((ms) => ms < container.refreshMs));
-    return performance.now() - this.#stoppedAt.get(listed)! > neededMs;
+    if (performance.now() - this.#stoppedAt.get(listed)! > neededMs) this.#vanished.add(listed);
+    return this.#vanished.has(listed);
   }
 
   #keep(name: string, text: string): string {

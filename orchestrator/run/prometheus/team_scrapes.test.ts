@@ -1,0 +1,42 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, jest, test } from '@jest/globals';
+import { temporaryFolder } from '../../../basics/testing/folders.ts';
+import { layoutOf } from '../../inputs/compose/layout.ts';
+import { TeamScrapes } from './team_scrapes.ts';
+
+const folder = temporaryFolder();
+afterEach(() => void jest.useRealTimers());
+
+test('a replica that starts again is not expected until Prometheus can have discovered it', async () => {
+  jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate', 'queueMicrotask'] });
+  const file = join(folder, 'prometheus.yml');
+  writeFileSync(file, 'scrape_configs: [{ job_name: api, dns_sd_configs: [{ names: [api], type: A, port: 3000 }] }]');
+  const project = { name: 'shop', services: { api: { image: 'api', expose: ['3000'], scale: 2 } } };
+  let isDown = false;
+  const team = new TeamScrapes(
+    {
+      layout: layoutOf(project, file, { compose: { file: '', services: ['api'] } }),
+      folder,
+      publishedPort: () => undefined,
+      ipOf: ({ replica }) => `172.30.0.${replica + 2}`,
+      isStopped: ({ replica }) => isDown && replica === 1,
+    },
+    [],
+  );
+  await team.start();
+  const after = (ms: number) => {
+    jest.advanceTimersByTime(ms);
+    return { listed: JSON.parse(readFileSync(team.listed[0]!.file, 'utf8')).length, excused: team.undiscoveredNodes };
+  };
+  try {
+    expect(after(1000)).toEqual({ listed: 2, excused: 0 });
+    isDown = true;
+    expect(after(4000)).toEqual({ listed: 1, excused: 0 });
+    isDown = false;
+    expect(after(6000)).toEqual({ listed: 2, excused: 1 });
+    expect(after(3000)).toEqual({ listed: 2, excused: 0 });
+  } finally {
+    await team.stop();
+  }
+});
