@@ -60,3 +60,15 @@ test("packets are lost on the machine's own loopback only if that fault is named
   expect(losesPackets(fakeManifest({ links }), { faults: ['packet_loss'] }, [])).toBe(true);
   expect(losesPackets(fakeManifest({ links, network: 'isolated' }), {}, [])).toBe(true);
 });
+
+test('on Compose, latency is tried only if it is named', () => {
+  const containers = { members: [], refusals: new Map(), networks: new Map() };
+  const manifest = { ...fakeManifest(), containers };
+  const kinds = (faults?: ['latency']) =>
+    new Capabilities(manifest, { faults }, [])
+      .space()
+      .choices({})
+      .faults.map(({ kind }) => kind);
+  expect(kinds()).not.toContain('latency');
+  expect(kinds(['latency'])).toContain('latency');
+});

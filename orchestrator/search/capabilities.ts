@@ -4,7 +4,7 @@ import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
 import { isOffered, kindNamed, kindsOffered, WORKLOADS, type Workload } from '../../loadtests/workloads/list.ts';
 import { claimsOf, missingFor, searchSpaceOf } from '../inputs/index.ts';
-import type { TrialResult } from '../model/index.ts';
+import type { TrialResult, WithContainers } from '../model/index.ts';
 import {
   type ConnectionMethods,
   canBeIsolated,
@@ -50,7 +50,7 @@ export interface Unavailable {
 }
 
 export class Capabilities {
-  readonly #manifest: SystemManifest;
+  readonly #manifest: WithContainers;
   readonly #restrictions: Restrictions;
   readonly #scripts: readonly Load[];
   readonly #varied: Space['varied'];
@@ -211,7 +211,12 @@ export class Capabilities {
     const named = this.#namedFaults(parameters);
     // Without namespaces, losing packets takes a rule on the loopback that the whole machine uses.
     const sharesLoopback = this.#manifest.start !== undefined && !canBeIsolated(this.#manifest);
-    const isUsual = (kind: FaultKind) => !ONLY_IF_NAMED.includes(kind) && !(kind === 'packet_loss' && sharesLoopback);
+    // Between containers, latency takes Go and further permissions of Docker.
+    const needsFilters = this.#manifest.containers !== undefined;
+    const isUsual = (kind: FaultKind) =>
+      !ONLY_IF_NAMED.includes(kind) &&
+      !(kind === 'packet_loss' && sharesLoopback) &&
+      !(kind === 'latency' && needsFilters);
     return TRIAL_FAULTS.filter((kind) => named?.includes(kind) ?? isUsual(kind));
   }
 

@@ -19,3 +19,8 @@ test('nothing counts that was read through a bridge which had failed', () => {
   const error = { code: 'MANIFEST_ANSWER', message: 'in the manifest, `readAll` returned 1' };
   expect(result({ error })).toMatchObject({ objections: [], judged: [], problem: error.message });
 });
+
+test('a trial is not clean if a container has crashed and runs again', () => {
+  const exits = [{ name: 'api:1', how: 'exited with code 134', wasRestarted: true }];
+  expect(result({ exits }).problem).toBe('api:1 exited with code 134, and no fault had ended it');
+});

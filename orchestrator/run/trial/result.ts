@@ -11,14 +11,14 @@ import {
   tookEffect,
 } from '../../model/index.ts';
 
-type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'casualties' | 'servesNobody' | 'error'>;
+type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'casualties' | 'exits' | 'servesNobody' | 'error'>;
 
 /** @param notAsked the checkers that had nothing to judge, such as that of equal states in a cluster of one */
 export function trialResult(
   record: Recorded,
   notAsked: ReadonlySet<string>,
 ): Omit<TrialResult, 'seconds' | 'directory' | 'methods' | 'hasLeader'> {
-  const { casualties, error } = record;
+  const { casualties, exits = [], error } = record;
   // The checkers may have read through a bridge that had failed. An ordinary run has no verdict then, either.
   const checkers = error === undefined ? record.checkers : undefined;
   const judged = CHECKERS.filter((checker) => recordedResult(checkers, checker) != null);
@@ -33,7 +33,10 @@ export function trialResult(
     why === undefined || notAsked.has(name) ? [] : [[name, why] as const],
   );
   const byKind = groupBy(record.faults.filter(tookEffect), ({ kind }) => kind);
+  // The casualties have only the nodes that stay down, and none that Docker has started again.
+  const crashes = casualties === undefined ? exits.filter(({ isAllowed }) => !isAllowed) : [];
   const problems = [
+    ...crashes.map(({ name, how }) => `${name} ${how}, and no fault had ended it`),
     ...(error === undefined ? lastingDamage(record) : [errorText(error)]),
     ...record.faults.filter(hasFailedToHeal).map((fault) => `fault "${injectionName(fault)}" ${fault.error}`),
   ];
