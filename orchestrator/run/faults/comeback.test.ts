@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
 import type { RunRecord } from '../../model/index.ts';
 import { type Unready, withComeback } from './comeback.ts';
+import { readTallies } from './tallies.ts';
 import type { Tally } from './way_back.ts';
 
 const FAULT = { name: 'dies', kind: 'kill', target: 'db', injectedAt: 5000, healedAt: 8000, recoveredAt: 8500 };
@@ -98,4 +99,25 @@ test('a container that stays unready fails the run, unless its start is known to
     text: expect.stringMatching(/^worker .* had not come back 20s after/),
   });
   expect(notBack(30_000)).toBeUndefined();
+});
+
+test('a later silence of the metrics does not hide that the clients are not served', () => {
+  const silence = { name: 'mute', kind: 'silence', target: 'orchestrator', injectedAt: 11_000, healedAt: 12_000 };
+  expect(comeback(load(failing(20, 10)), { faults: [FAULT, silence] })[0]!.notBack?.result).toBe('fail');
+});
+
+test('the checks decide if k6 counts no requests', () => {
+  const until = (second: number) => comeback([], { checks: load(failing(second, 1), 'the check "a"', 1) })[0]!;
+  expect(until(10).clientsServedAt).toBe(10_000);
+  expect(until(20).notBack).toEqual({ result: 'fail', text: expect.stringContaining('checks failed') });
+});
+
+test("the operations of Gameday's library count, and not its requests", async () => {
+  const series = (labels: object) => [{ labels, points: [[1000, 7]], histograms: [] }];
+  const samples = async (selector: string) => {
+    if (selector.startsWith('k6_operations_total')) return series({ operation: 'read', outcome: 'ok' });
+    return selector.startsWith('k6_http_reqs_total') ? series({ status: '404' }) : [];
+  };
+  const { requests } = await readTallies({ samples } as never, { from: 0 } as never);
+  expect(requests).toEqual([{ name: 'the operation read', at: 1000, served: 7, failed: 0 }]);
 });

@@ -33,7 +33,7 @@ export async function unreadyOf(members: readonly ClusterNode[]): Promise<Unread
 /** Returns the record of each healed fault with what the clients saw. A fault that ends while another is in force is left out. */
 export function withComeback(record: RunRecord, tallies: Tallies, unready: Unready): FaultRecord[] {
   const { faults, load, scenario } = record;
-  const injected = faults.filter((fault) => fault.injectedAt !== undefined);
+  const injected = faults.filter((fault) => fault.injectedAt !== undefined && !isHarmless(fault));
   const calmUntil = Math.min(...injected.map(({ injectedAt }) => injectedAt!));
   // k6 may wait much longer than the load lasts for requests that hang.
   const loadEnd = Math.min(load!.to!, load!.from + scenario.load.durationMs);
@@ -58,6 +58,11 @@ export function withComeback(record: RunRecord, tallies: Tallies, unready: Unrea
       stuck(fault, record, unready) ?? ('wrong' in back ? unserved(readyAgain, record, times, back) : undefined);
     return [notBack === undefined ? served : { ...served, notBack }];
   });
+}
+
+/** The clients cannot notice that Gameday's own metrics are silent. */
+function isHarmless({ kind, target }: FaultRecord): boolean {
+  return kind === 'silence' && target === 'orchestrator';
 }
 
 function isHealed(fault: FaultRecord): fault is Healed {

@@ -22,16 +22,20 @@ const COUNTERS: Readonly<Record<string, (labels: Labels) => boolean>> = {
   k6_ws_sessions_total: ({ status }) => status === '101',
 };
 
+/** Gameday's library says itself whether an operation was served. It may retry a request, or expect a status such as 404. */
+const OPERATIONS: typeof COUNTERS = { k6_operations_total: ({ outcome }) => outcome === 'ok' };
+
 export async function readTallies(api: Pick<PromApi, 'samples'>, load: LoadRecord): Promise<Tallies> {
   const now = Date.now();
   const read = (metric: string) => api.samples(`${metric}${OF_LOAD}`, now, now - load.from + EARLY_MS);
   const requests: Tally[] = [];
-  for (const [metric, isServed] of Object.entries(COUNTERS)) {
+  const hasOperations = (await read('k6_operations_total')).length > 0;
+  for (const [metric, isServed] of Object.entries(hasOperations ? OPERATIONS : COUNTERS)) {
     for (const { labels, points, histograms } of await read(metric)) {
       // A status that the script names may be one that it provokes.
       if (!isServed(labels) && load.namedStatuses?.includes(Number(labels.status))) continue;
       const counts = [...points, ...histograms.map(([at, { count }]) => [at, Number(count)] as const)];
-      const name = requestName(labels);
+      const name = hasOperations ? `the operation ${labels.operation}` : requestName(labels);
       for (const [at, count] of changes(counts, load, 0))
         requests.push({
           name,

@@ -39,7 +39,11 @@ const AVOIDED = { shown: 5, none: 3 };
 const SILENCE_MS = 4000;
 const PUSH_MS = 1500;
 
-export function wayBack({ requests, checks }: Tallies, times: Times): WayBack {
+export function wayBack(tallies: Tallies, times: Times): WayBack {
+  const { checks } = tallies;
+  // In a protocol whose requests k6 does not count, such as that of Redis, only the checks show what was served.
+  const hasRequests = tallies.requests.length > 0;
+  const requests = hasRequests ? tallies.requests : checks;
   const { calmUntil, injectedAt, healedAt, until } = times;
   const before = between(requests, 0, calmUntil);
   const limit = usualLimit(before);
@@ -52,7 +56,8 @@ export function wayBack({ requests, checks }: Tallies, times: Times): WayBack {
   const hasRecovered = avoided >= AVOIDED.shown || (served > 0 && until - badUntil >= badUntil - healedAt);
   if (!hasRecovered && bad.length > 0) {
     const isLasting = avoided < AVOIDED.none && sum(after, 'failed') > FAILED_FEW;
-    return { wrong: `${sum(after, 'failed')} of ${counted(total(after), 'request')} failed`, isLasting };
+    const failed = hasRequests ? `${sum(after, 'failed')} of ${counted(total(after), 'request')}` : 'checks';
+    return { wrong: `${failed} failed`, isLasting };
   }
   const wrong = silence(requests, times) ?? brokenKind(requests, times) ?? brokenKind(checks, times);
   if (wrong !== undefined) return { wrong, isLasting: true };
