@@ -7,6 +7,7 @@ import { within } from '../../../basics/within.ts';
 import {
   containersOf,
   healthRequest,
+  isSameReplica,
   LABELLED_FILE,
   type Layout,
   labelledTargets,
@@ -170,14 +171,16 @@ async function readyCluster(
 /** Probes the manifest's path, or else the health check's URL, or else the metrics. The node may count other requests as errors. */
 function neededAt(place: ReplicaPort, layout: Layout, addresses: Addresses, path?: string): Needed {
   const { project, scrapes, scrapeSources } = layout;
-  const isSame = (each: ReplicaPort) => each.service === place.service && each.replica === place.replica;
   const health = healthRequest(project.services[place.service]!);
-  const open = scrapeSources.file === undefined ? scrapes.find(isSame) : undefined;
+  const open = scrapeSources.file === undefined ? scrapes.find((each) => isSameReplica(each, place)) : undefined;
   const request = path === undefined ? (health ?? open) : { port: place.port, path };
   const probe =
     request === undefined
       ? answersAnywhere(place, layout, addresses)
-      : succeeds(`http://${addresses.of({ ...place, port: request.port })}${request.path}`);
+      : succeeds(
+          `http://${addresses.of({ ...place, port: request.port })}${request.path}`,
+          request === health ? health.host : undefined,
+        );
   return { service: serviceOfReplica(place), probe, isHealthCheck: health !== undefined && request === health };
 }
 

@@ -1,11 +1,13 @@
-/** The probes of a node whose port has only TLS. It needs `openssl`. */
+/** The probes of a container, against servers with TLS or a virtual host. It needs `openssl`. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { createServer as createHttpServer } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
 import { describeWith } from '../../../basics/testing/needs.ts';
+import { healthRequest } from '../../inputs/compose/services.ts';
 import { ProbedClient, succeeds } from './readiness.ts';
 
 describeWith('openssl', spawnSync('openssl', ['version']).status === 0)('a port with only TLS', () => {
@@ -33,4 +35,18 @@ describeWith('openssl', spawnSync('openssl', ['version']).status === 0)('a port 
     server.close();
     expect(answers).toEqual([true, true, expect.stringContaining('answered 503')]);
   });
+});
+
+test('a health check is repeated with its own host name, and a redirect is a success for it alone', async () => {
+  const server = createHttpServer(({ headers, url }, response) => {
+    const status = headers.host === 'localhost:8000' ? 200 : 403;
+    response.writeHead(url === '/moved' ? 301 : status).end();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const { host, path } = healthRequest({ healthcheck: { test: ['CMD-SHELL', 'curl -f http://localhost:8000/up'] } })!;
+  const probes = [succeeds(url + path, host), succeeds(`${url}/moved`, host), succeeds(`${url}/moved`)];
+  const answers = await Promise.all(probes.map((probe) => probe()));
+  server.close();
+  expect(answers).toEqual([true, true, expect.stringContaining('answered 301')]);
 });

@@ -22,18 +22,23 @@ export type Probe = () => Promise<true | string>;
  * Returns the answer to a GET of an `http:` URL. A port that has only TLS closes the connection or answers 400, and is then
  * asked with TLS. The port is the run's own, so its certificate does not matter.
  */
-async function answerAt(url: string, timeoutMs: number, signal?: AbortSignal): Promise<number | Error> {
-  const plain = await httpAnswer(url, timeoutMs, signal);
+async function answerAt(url: string, timeoutMs: number, signal?: AbortSignal, host?: string): Promise<number | Error> {
+  const headers = host === undefined ? {} : { host };
+  const plain = await httpAnswer(url, timeoutMs, signal, { headers });
   if (typeof plain === 'number' ? plain !== 400 : plain.name === 'AbortError') return plain;
-  const tls = { servername: 'localhost', rejectUnauthorized: false };
+  const tls = { headers, servername: 'localhost', rejectUnauthorized: false };
   const secure = await httpAnswer(url.replace('http:', 'https:'), timeoutMs, signal, tls);
   return typeof secure === 'number' ? secure : plain;
 }
 
-/** Counts a container as ready when a GET succeeds. */
-export function succeeds(url: string): Probe {
+/**
+ * Counts a container as ready when a GET succeeds.
+ * @param healthHost the host name that its health check asks for. For that check a redirect is a success, as for `curl -f`.
+ */
+export function succeeds(url: string, healthHost?: string): Probe {
   return async () => {
-    const answer = await answerAt(url, ANSWER_MS);
+    const answer = await answerAt(url, ANSWER_MS, undefined, healthHost);
+    if (healthHost !== undefined && typeof answer === 'number' && answer < 400) return true;
     return isSuccess(answer) || `GET ${url} ${typeof answer === 'number' ? `answered ${answer}` : 'got no answer'}`;
   };
 }

@@ -62,11 +62,18 @@ export function publishedAs({ published }: Port): number[] {
   return Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
 }
 
+interface HealthRequest {
+  /** The header `Host`, such as `localhost:8000`. */
+  readonly host: string;
+  readonly port: number;
+  readonly path: string;
+}
+
 /** Returns the HTTP request that the service's health check makes. */
-export function healthRequest({ healthcheck }: Service): { readonly port: number; readonly path: string } | undefined {
-  const request = /(?<!https:\/\/)\b(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?(\/[\w./?=&%-]*)(?![\w$])/;
-  const [, port = '80', path] = request.exec(healthcheck?.test?.join(' ') ?? '') ?? [];
-  return path === undefined ? undefined : { port: Number(port), path };
+export function healthRequest({ healthcheck }: Service): HealthRequest | undefined {
+  const request = /(?<!https:\/\/)\b((?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?)(\/[\w./?=&%-]*)(?![\w$])/;
+  const [, host = '', port = '80', path] = request.exec(healthcheck?.test?.join(' ') ?? '') ?? [];
+  return path === undefined ? undefined : { host, port: Number(port), path };
 }
 
 /** Returns the port on which the service most likely serves its clients. */
