@@ -43,8 +43,9 @@ export async function compare(cases: readonly Case[]): Promise<Comparison[]> {
     const ask = (asked: readonly Answer[], phases: (of: Case) => number[]) =>
       askOracle(tools.get('promtool')!.path, asked, setting, phases);
     const first = await ask(answers, () => [0, Math.floor(setting.scrapeSeconds / 2) + 1]);
-    // Two phases may miss the one in which Prometheus agrees.
-    all.push(...first.filter((each) => !isWrong(each)), ...(await ask(first.filter(isWrong), allPhases)));
+    // Two phases may miss that Prometheus itself differs by phase.
+    const open = first.filter(({ result }) => result !== 'right');
+    all.push(...first.filter((each) => !open.includes(each)), ...(await ask(open, allPhases)));
   }
   return all;
 }
