@@ -55,7 +55,7 @@ describeWith('docker', canMakeStandIns())('the shop', () => {
   test(
     'never reconnects to Redis, and no alert would say so',
     async () => {
-      const [{ text, shown } = { text: '', shown: [] }] = blocksUnder('Break what a service depends on');
+      const { text, shown } = blocksUnder('Break what a service depends on')[0]!;
       const commands = text.split('\n');
       await expectOutput(['cd ~', ...commands.slice(0, -1)].join('\n'), [], 0);
       images.useIn(join(reader.home, 'my-shop'));

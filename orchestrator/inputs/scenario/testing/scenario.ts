@@ -27,7 +27,7 @@ export const manifest: SystemManifest = {
   files: { rules: [], ruleTests: [], dashboards: [], readme: '' },
 };
 
-const alert = (name: string, rangeMs: number, forMs: number, metrics: string[] = []): AlertShape => ({
+export const alert = (name: string, rangeMs: number, forMs: number, metrics: string[] = []): AlertShape => ({
   name,
   rangeMs,
   forMs,
