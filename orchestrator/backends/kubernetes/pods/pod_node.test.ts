@@ -1,4 +1,4 @@
-import { expect, jest, test } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import { PodNode } from './pod_node.ts';
 
 const finishedAt = '2026-01-01T00:00:05Z';
@@ -23,7 +23,7 @@ test.each([
 ])('%s', async (_, later, end) => {
   const place = { index: 0, url: 'http://kv-0:80', ports: {} };
   const node = new PodNode({ index: 0, place, manifest: { ports: [] } } as never);
-  jest.spyOn(node, 'saveLog').mockResolvedValue(undefined);
+  node.saveLog = async () => {};
   expect(await node.watch()(pod('first', 0))).toBeUndefined();
   expect(await node.watch()(later)).toEqual(end);
 });
