@@ -38,6 +38,11 @@ const events = (...seconds: number[]): System => ({ events: (now) => seconds.fil
 const restarts = (...seconds: number[]): System => ({
   start_time: (now) => loadAt / 1000 + (seconds.findLast((at) => at <= now) ?? -3),
 });
+/** A gauge that rises by `size` at each of the seconds. */
+const stairs =
+  (start: number, size: number, ...seconds: number[]): Value =>
+  (now) =>
+    start + size * seconds.filter((at) => at <= now).length;
 const ramping = (errorShare: number): System => ({
   'requests code 200': counter((second) => 2 * second * (1 - errorShare)),
   'requests code 500': counter((second) => 2 * second * errorShare),
@@ -68,6 +73,8 @@ const SLOW = 'histogram_quantile(0.99, rate(seconds_bucket{J}[5m])) > 1 for 10m'
 const RESTARTED = 'time() - start_time{J} < 60';
 const MEAN = 'rate(request_seconds_sum{J}[5m]) / rate(request_seconds_count{J}[5m])';
 const MEMORY = 'memory{J} > 500 for 5m';
+const RESIDENT = 'process_resident_memory_bytes{J}';
+const FILES = 'open_files{J} > 200 for 5m';
 const STALE = 'time() - beat{J} > 60 for 2m';
 /** Gives the rule's group an interval that is longer than the run. */
 const RARELY = ' every 1m';
@@ -105,6 +112,49 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
   ['noisy memory', MEMORY, { memory: (now) => 100 + noise(now) }, /^pass/],
   ['noise around the limit', MEMORY, { memory: (now) => 500 + noise(now) }, /^pass/],
   ['memory that levels off', MEMORY, { memory: (now) => 100 - 40 * 0.85 ** now }, /^pass/],
+  ['a leak in two steps', FILES, { open_files: stairs(20, 5, 12, 27) }, /^inconclusive .*kept its trend/],
+  ['a leak in uneven steps', FILES, { open_files: stairs(20, 5, 3, 5, 13, 26) }, /^inconclusive .*kept its trend/],
+  ['a pool that has filled', FILES, { open_files: stairs(20, 5, 2, 3, 6, 12) }, /^pass/],
+  ['a slowest request', 'seconds_max{J} > 2 for 5m', { seconds_max: stairs(0, 0.1, 3, 11, 28) }, /^pass/],
+  [
+    'a warm-up in jumps',
+    `${RESIDENT} > 300 for 5m`,
+    { process_resident_memory_bytes: stairs(60, 3, 3, 11, 28) },
+    /^pass/,
+  ],
+  [
+    'a leak in jumps',
+    `${RESIDENT} > 900 for 5m`,
+    { process_resident_memory_bytes: stairs(60, 40, 3, 11, 28) },
+    /^inconclusive .*kept its trend/,
+  ],
+  [
+    'a trend of a new process',
+    `deriv(${RESIDENT}[1h]) > 0.1 for 1h`,
+    { process_resident_memory_bytes: counter(() => 0.4) },
+    /^inconclusive .*kept its trend/,
+  ],
+  [
+    'a heap between two collections',
+    'jvm_memory_used_bytes{J} > 400 for 2m',
+    { 'jvm_memory_used_bytes id Eden': counter(() => 5) },
+    /^pass/,
+  ],
+  [
+    'a queue that the load fills',
+    'queue{J} > 500 for 5m',
+    { queue: counter(() => 3) },
+    /^inconclusive .*kept its trend/,
+  ],
+  ['a disk that fills without load', 'used{J} > 900 for 5m', { used: (now) => 300 + 2 * now }, /^fail .*after 10 min/],
+  ['an age that a job may renew', 'age{J} > 900 for 5m', { age: (now) => 300 + now }, /^inconclusive .*kept its trend/],
+  ['a count that moved in one step', 'rate(events{J}[5m]) > 1 for 5m', { events: stairs(0, 90, 20) }, /^inconclusive/],
+  [
+    'a count that moved after the load',
+    'rate(events{J}[5m]) > 0.1 for 5m',
+    { events: stairs(0, 90, 34) },
+    /^inconclusive/,
+  ],
   ['memory that grows', MEMORY, { memory: (now) => 100 + now + noise(now) }, /^inconclusive .*kept its trend/],
   [
     'a disk that begins to fill',
@@ -204,6 +254,7 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
   ['a series that never was', 'absent(up{J}) for 5m', {}, /^inconclusive .*no series ever matched/],
   ['as last week', 'rate(requests{J}[5m]) < rate(requests{J}[5m] offset 1w) / 2', silentAfter(30), /^pass/],
   ['less than last week', 'rate(requests{J}[5m]) < rate(requests{J}[5m] offset 1w) / 2', silentAfter(14), /^fail/],
+  ['too many samples', 'count_over_time(up{J}[2y]) < 1', { up: () => 1 }, /^inconclusive .*million samples/],
   ['a subquery', `max_over_time((${ratio('5m')})[1h:1m]) > 0.05`, failing, /^fail/],
   ['a quiet subquery', `max_over_time((${ratio('5m')})[1h:1m]) > 0.05`, healthy, /^pass/],
   ['minutes counted by a subquery', 'count_over_time((up{J} == 0)[1h:1m]) > 50', { up: () => 0 }, /^fail/],
@@ -276,6 +327,13 @@ test('the verdict has the rule as it is written, and says which intervals were a
   const changes = ({ evidence }: Verdict) => evidence!.find(({ kind }) => kind === 'changes')!.findings.at(-1)!.text;
   expect(changes(calm)).toMatch(/^what the run measured was continued for A0, .*\d$/);
   expect(changes(faulty)).toMatch(/assuming that your Prometheus scrapes and evaluates every 15 s$/);
+});
+
+test('the evidence names growth that was taken for a warm-up', () => {
+  const { findings } = calm.evidence!.find(({ kind }) => kind === 'changes')!;
+  expect(findings.filter(({ text }) => text.includes('warm-up'))).toMatchObject([
+    { text: expect.stringMatching(`^${alertOf('a warm-up in jumps')}: .* at that pace it would fire after 1\\d min`) },
+  ]);
 });
 
 test('a firing in a fault has the times until it would begin and end', () => {

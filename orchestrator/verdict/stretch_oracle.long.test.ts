@@ -1,18 +1,22 @@
 /** `stretch: auto` on runs of 20 to 60 s, against Prometheus' rule manager on hours of the same behaviour. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from '@jest/globals';
-import { drawCases } from './testing/oracle/cases.ts';
+import { drawCases, SETTINGS, type Setting } from './testing/oracle/cases.ts';
 import { type Comparison, compare, comparisonText, isWrong } from './testing/oracle/comparison.ts';
 import { readAlerts } from './testing/oracle/rules.ts';
 
 const SEED = 1;
 const CASES_PER_ALERT = 8;
 
+/** One setting without a fault and one with it. */
+const SPREAD = [SETTINGS[1]!, SETTINGS[4]!].map((setting): Setting => ({ ...setting, isSpread: true }));
+
 const alerts = readAlerts([readFileSync(new URL('testing/oracle/usual.rules.yml', import.meta.url), 'utf8')]);
 
 let comparisons: Comparison[];
 beforeAll(async () => {
-  comparisons = await compare(drawCases(alerts, CASES_PER_ALERT, SEED).filter(({ isSeenWhole }) => isSeenWhole));
+  const cases = [...drawCases(alerts, CASES_PER_ALERT, SEED), ...drawCases(alerts, 2, SEED, SPREAD)];
+  comparisons = await compare(cases.filter(({ isSeenWhole }) => isSeenWhole));
 }, 600_000);
 
 test.each(alerts.map(({ name }) => name))('in Prometheus, %s fires in some cases and not in others', (name) => {

@@ -15,6 +15,7 @@ export function changeFindings({ record, results, load }: EvidenceInput): Findin
     ...(record.observed?.renamed ?? []),
     ...(record.observed?.notJudged ?? []).map((criterion) => `${criterion} was left out: no fault was injected`),
     ...byFactor.map(({ alert, stretch }) => `${alert} was judged with time stretched ${stretch} times`),
+    ...results.flatMap(({ alert, caveat }) => (caveat === undefined ? [] : `${alert}: ${caveat}`)),
     ...lengthenedData(results, record.teamIntervals !== undefined),
     ...(load?.traffic.isTagged ? [`HTTP requests of the script got the tag \`${ADDRESS_TAG}\``] : []),
   ];

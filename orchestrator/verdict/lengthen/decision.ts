@@ -24,7 +24,10 @@ export interface Answer {
 
 export type Decision = { readonly rule: RuleFacts } & Pick<CriterionResult, 'result' | 'reason'> &
   Partial<
-    Pick<CriterionResult, 'couldFire' | 'subjects' | 'firing' | 'faultsActive' | 'stretch' | 'stretched' | 'ifLasted'>
+    Pick<
+      CriterionResult,
+      'couldFire' | 'subjects' | 'firing' | 'faultsActive' | 'stretch' | 'stretched' | 'ifLasted' | 'caveat'
+    >
   >;
 
 /** One rule in one situation. */
@@ -68,9 +71,10 @@ function mustBeSilent(
   const needed = cases.filter(({ situation }) => situation.fault === during);
   const objection = doubt(cases) ?? (late && { rule: late.rule, result: 'inconclusive' as const, reason: late.late! });
   const [last] = needed.slice(-1) as [Case];
+  const [caveat] = cases.flatMap(({ outlook }) => (outlook.kind === 'silent' && outlook.caveat) || []);
   const remarks = [basis(last, run), ...last.answer.remarks].join('; ');
   const reason = `${supposing(last.situation)}, it would stay silent${blindness(needed) || ', and it could have fired'} (${remarks})`;
-  return objection ?? inability(needed, run) ?? { rule: last.answer.rule, result: 'pass', reason };
+  return objection ?? inability(needed, run) ?? { rule: last.answer.rule, result: 'pass', reason, caveat };
 }
 
 function mustFire({ during }: Criterion, answers: readonly Answer[], cases: readonly Case[], run: RunFacts): Decision {

@@ -11,9 +11,9 @@ import {
   type Traits,
 } from '../../inputs/index.ts';
 import type { Span } from '../../model/index.ts';
-import { type Look, listReadings, type Reading, type Window } from './readings.ts';
+import { type Look, listReadings, type Reading } from './readings.ts';
 import type { Segment, Timeline } from './timeline.ts';
-import type { Ticks, Track } from './tracks.ts';
+import type { Ticks, Track, Window } from './tracks.ts';
 
 /** A gauge with a trend, and a counter that a rule reads without a range, go on for at least this long. */
 export const GROWTH_MS = 3_600_000;
@@ -61,6 +61,7 @@ export function windowOf({ from, to }: Span, ticks: Ticks): Window {
 export function lookOf({ rule, rules, traits, scrapeMs, ticks }: Subject): Look {
   const cycleMs = Math.max(scrapeMs, rule.group.intervalMs);
   return {
+    tickMs: ticks.grid.stepMs,
     cycleTicks: Math.max(1, Math.round(cycleMs / ticks.grid.stepMs)),
     keepsTrends: traits.followsTrend,
     streak: ruleSpan(rule, rules) === 0 ? Math.ceil(rule.forMs / cycleMs) + 1 : undefined,

@@ -5,7 +5,8 @@ import type { Interval, Span } from '../../model/index.ts';
 import { formatDuration, lengthOf } from '../../model/index.ts';
 import { judgeCriterion, type QueriedRule } from '../evaluate.ts';
 import { tolerated } from '../rule_reader.ts';
-import { GROWTH_MS, type Layout, layOut, lookOf, type Subject, windowOf } from './layout.ts';
+import { WARM_UP_MS } from './growth.ts';
+import { type Layout, layOut, lookOf, type Subject, windowOf } from './layout.ts';
 import type { ErrorsAbsent } from './measured.ts';
 import type { WithoutOwnScrapes } from './own_scrapes.ts';
 import { listReadings, type Reading } from './readings.ts';
@@ -25,8 +26,8 @@ export interface Fires {
 
 export type Outlook =
   | Fires
-  /** With `isBlinded` the fault takes away the series that the rule reads. */
-  | { readonly kind: 'silent'; readonly lastedMs: number; readonly isBlinded?: true }
+  /** With `isBlinded` the fault takes away the series that the rule reads. `caveat` names growth that was not continued. */
+  | { readonly kind: 'silent'; readonly lastedMs: number; readonly isBlinded?: true; readonly caveat?: string }
   /** The rule may or may not fire. */
   | { readonly kind: 'unknown'; readonly because: string }
   /** The rule could not have fired. `missing` is a selector that matched nothing. */
@@ -45,8 +46,7 @@ export interface Question {
 
 export async function findOutlook(question: Question): Promise<Outlook> {
   const found = await tolerated(() => compareReadings(question));
-  if ('value' in found) return found.value;
-  return { kind: found.mayHaveFired ? 'unknown' : 'unable', because: found.because };
+  return 'value' in found ? found.value : { kind: 'unknown', because: found.because };
 }
 
 async function compareReadings(question: Question): Promise<Outlook> {
@@ -63,8 +63,13 @@ async function compareReadings(question: Question): Promise<Outlook> {
     const other = await store(tried, layOut(tried, situation, reading));
     return toFires(await other.firings(), other.layout, question);
   };
+  let caveat: string | undefined;
   for (const reading of others) {
     const fires = await tryOut(subject, reading);
+    if (reading.kind === 'warm-up') {
+      caveat = fires && disagreement(reading, true, fires, situation);
+      continue;
+    }
     if (firesInTime(fires) === firesInTime(first)) {
       if (reading.isSettled && firesInTime(fires)) first = fires;
       continue;
@@ -76,7 +81,8 @@ async function compareReadings(question: Question): Promise<Outlook> {
   }
   if (corrected?.isCertain === false && firesInTime(await tryOut(question.subject, likeliest)) !== firesInTime(first))
     return { kind: 'unknown', because: OWN_SCRAPES };
-  return first ?? silence(trial, queried, question);
+  const outlook = first ?? (await silence(trial, queried, question));
+  return outlook.kind === 'silent' ? { ...outlook, caveat } : outlook;
 }
 
 const OWN_SCRAPES =
@@ -128,15 +134,12 @@ async function silence(trial: Trial, own: QueriedRule, { errors, situation }: Qu
 const CAPPED =
   'its quantile was beyond the largest bucket of the histogram, so the true value is unknown: add buckets above the limit';
 
-/** Most processes have stopped growing after this time. */
-const WARM_UP_MS = 120_000;
-
 /** Says on what the answer depends, and which run would give one: what repeats shows three times in one three times as long. */
 function disagreement(reading: Reading, doesFire: boolean, { afterMs }: Fires, situation: Situation): string {
   const metric = `\`${reading.metric}\``;
   const fires = `it would fire after ${formatDuration(Math.max(0, afterMs))}`;
   const { played, settlingFrom } = situation;
-  const leastMs = reading.kind === 'trend' ? WARM_UP_MS : 30_000;
+  const leastMs = reading.kind === 'trend' || reading.kind === 'warm-up' ? WARM_UP_MS : 30_000;
   const length = formatDuration(
     Math.max(leastMs, Math.ceil((3 * (played.to - (settlingFrom ?? played.from))) / 10_000) * 10_000),
   );
@@ -144,7 +147,9 @@ function disagreement(reading: Reading, doesFire: boolean, { afterMs }: Fires, s
   const run = situation.fault === undefined ? load : `a fault of ${length}`;
   switch (reading.kind) {
     case 'trend':
-      return `${fires} if ${metric} ${doesFire ? 'kept its trend' : 'stayed as it is'}, and not within ${formatDuration(GROWTH_MS)} otherwise: ${run} would show whether it levels off`;
+      return `${fires} if ${metric} ${doesFire ? 'kept its trend' : 'stayed as it is'}, and not otherwise: ${run} would show whether it levels off`;
+    case 'warm-up':
+      return `${metric} grew in jumps, which was taken for a warm-up; at that pace ${fires}, and ${run} would tell`;
     case 'once':
       return `${fires} ${doesFire ? 'unless' : 'if'} what ${metric} did once came again and again: ${run} would show whether it does`;
     case 'last':

@@ -4,34 +4,18 @@
  */
 
 import { groupBy } from '../../../basics/group_by.ts';
-import {
-  commonPeriod,
-  isAbrupt,
-  isDrifting,
-  lateTrendSlope,
-  levelChanges,
-  mean,
-  meanBounds,
-  median,
-  type Slice,
-  trendSlope,
-  unevenness,
-} from './shapes.ts';
-import { familyOf, increments, type Track } from './tracks.ts';
-
-/** The ticks after `from`, up to and including `to`. */
-export interface Window {
-  readonly from: number;
-  readonly to: number;
-}
+import { growthIn } from './growth.ts';
+import { commonPeriod, isAbrupt, levelChanges, mean, meanBounds, median, type Slice, unevenness } from './shapes.ts';
+import { familyOf, increments, type Track, type Window } from './tracks.ts';
 
 export interface Reading {
   /**
    * `whole` repeats all that was measured, and `period` its whole periods. `phase` scrapes these at other moments. `bound`
    * takes the lowest or highest pace that fits. `once` leaves out what happened only once, and `last` keeps the state
-   * that came last. `peak` keeps the one between two ramps, and `streak` a value that noise may keep by chance. `trend` lets gauges go on rising or falling.
+   * that came last. `peak` keeps the one between two ramps, and `streak` a value that noise may keep by chance.
+   * `trend` lets gauges go on rising or falling, and `warm-up` the memory of a new process, too.
    */
-  readonly kind: 'whole' | 'period' | 'phase' | 'bound' | 'once' | 'last' | 'peak' | 'streak' | 'trend';
+  readonly kind: 'whole' | 'period' | 'phase' | 'bound' | 'once' | 'last' | 'peak' | 'streak' | 'trend' | 'warm-up';
   readonly window: Window;
   /** A tick of the window that the team's Prometheus scrapes. */
   readonly scrapedAt: number;
@@ -68,6 +52,7 @@ const STATE_TICKS_MIN = 2;
 
 /** How a rule looks at its series. */
 export interface Look {
+  readonly tickMs: number;
   /** The ticks after which the team's scrapes and evaluations repeat. */
   readonly cycleTicks: number;
   /** Whether trends go on in every reading, as they must for a rule that asks about them. */
@@ -78,12 +63,8 @@ export interface Look {
 
 /** Returns the readings, the likeliest first. */
 export function listReadings(tracks: readonly Track[], window: Window, look: Look): [Reading, ...Reading[]] {
-  const { cycleTicks, keepsTrends, streak } = look;
-  const gauges = tracks.filter(({ kind }) => kind === 'gauge');
-  const steady = trendsIn(gauges, window, trendSlope);
-  const trends = new Map([...trendsIn(gauges, window, lateTrendSlope), ...steady]);
-  const held = gauges.filter((track) => trends.has(track) || isDrifting(levelsIn(track, window)));
-  const slopes = new Map(held.map((track) => [track, (keepsTrends && steady.get(track)) || 0]));
+  const { tickMs, cycleTicks, keepsTrends, streak } = look;
+  const { assumed: slopes, possible, warmingUp } = growthIn(tracks, window, tickMs, keepsTrends);
   const whole: Reading = { kind: 'whole', window, scrapedAt: window.to, slopes };
   const signals = signalsIn(tracks, window, slopes);
   const uneven = signals.filter(({ isLevel, unevenness }) => isLevel || unevenness > JITTER_MAX);
@@ -91,32 +72,17 @@ export function listReadings(tracks: readonly Track[], window: Window, look: Loo
   const [first, ...more] =
     period === undefined ? [whole, ...bounds(signals, whole)] : periodic(uneven, period, whole, cycleTicks);
   const single = period === undefined ? signals : signals.filter((signal) => !uneven.includes(signal));
-  const rising = [...trends.keys()].find((track) => slopes.get(track) === 0);
   // A few events may fit a long period by chance.
   const mayBeNoise = period === undefined || 2 * period > window.to - window.from;
   const byChance = mayBeNoise && streak !== undefined ? streaks(signals, whole, streak) : [];
   const others = [...episodes(single, whole), ...more, ...byChance];
   const key = ({ window: { from, to }, scrapedAt }: Reading) => `${from} ${to} ${scrapedAt}`;
   const distinct = [...groupBy([first!, ...others], key).values()].map(([reading]) => reading!).slice(1);
-  const trend: Reading[] = rising
-    ? [{ ...first!, kind: 'trend', slopes: new Map([...slopes, ...trends]), metric: rising.labels.__name__ }]
-    : [];
-  return [first!, ...distinct, ...trend];
-}
-
-function levelsIn({ values }: Track, { from, to }: Window): number[] {
-  return [...values.subarray(from + 1, to + 1)];
-}
-
-/** A gauge that fell back earlier in the run, as a heap does at each collection, has no trend in a few seconds. */
-function trendsIn(gauges: readonly Track[], window: Window, findSlope: typeof trendSlope): Map<Track, number> {
-  const found = gauges.map((track) => [track, findSlope(levelsIn(track, window))] as const);
-  const hasFallenBack = ({ values }: Track, slope: number) =>
-    values.some(
-      (value, tick) =>
-        tick > 0 && tick <= window.to && (values[tick - 1]! - value) / slope > (window.to - window.from) / 2,
-    );
-  return new Map(found.filter(([track, slope]) => slope !== 0 && !hasFallenBack(track, slope)));
+  const growing = (kind: Reading['kind'], trends: Reading['slopes']): Reading[] =>
+    [...trends.keys()]
+      .slice(0, 1)
+      .map(({ labels }) => ({ ...first!, kind, slopes: new Map([...slopes, ...trends]), metric: labels.__name__ }));
+  return [first!, ...distinct, ...growing('trend', possible), ...growing('warm-up', warmingUp)];
 }
 
 /** Returns the signals that vary, the most uneven first. */

@@ -152,3 +152,20 @@ export function lateTrendSlope(numbers: readonly number[]): number {
   }
   return 0;
 }
+
+/** Fewer numbers do not show that steps go on. */
+const STEPS_LENGTH_MIN = 15;
+
+/** Like `trendSlope`, for numbers that move one way in steps of any size, from their first half to their end. */
+export function stepSlope(numbers: readonly number[]): number {
+  const { length } = numbers;
+  const [first, middle, last] = [numbers[0]!, numbers[Math.floor(length / 2) - 1]!, numbers.at(-1)!];
+  const rise = last - first;
+  const steps = numbers.map((each, place) => (place === 0 ? 0 : (each - numbers[place - 1]!) / rise));
+  // Beside the steps, the numbers may waver.
+  const places = [...steps.keys()].filter((place) => steps[place]! > 0.05);
+  const longestPause = Math.max(0, ...places.slice(1).map((place, i) => place - places[i]!));
+  const goesOn = length - 1 - places.at(-1)! < longestPause && (last - middle) / rise >= 1 / 5;
+  const isOneWay = steps.every((step) => step > -0.1) && (middle - first) / rise > 0.05;
+  return length >= STEPS_LENGTH_MIN && goesOn && isOneWay ? rise / length : 0;
+}

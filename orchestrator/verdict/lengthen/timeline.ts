@@ -3,8 +3,8 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import type { HistogramBucket, WrittenSample, WrittenSeries } from '../../programs/index.ts';
 import { exponentialHistogram, keyOf } from '../../programs/index.ts';
-import type { Reading, Window } from './readings.ts';
-import type { Track } from './tracks.ts';
+import type { Reading } from './readings.ts';
+import type { Track, Window } from './tracks.ts';
 
 /** A window of the run that is played, or repeated, for some ticks. In an empty window nothing changes. */
 export interface Segment {

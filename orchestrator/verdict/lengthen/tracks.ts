@@ -38,6 +38,12 @@ export interface KindHints {
   readonly rated: ReadonlySet<string>;
 }
 
+/** The ticks after `from`, up to and including `to`. */
+export interface Window {
+  readonly from: number;
+  readonly to: number;
+}
+
 /** The ticks of a run, with tick 0 at `fromMs`. */
 export class Ticks {
   readonly grid: Grid;

@@ -11,6 +11,8 @@ export interface Behaviour {
   readonly hidesZero: boolean;
   /** The part of an event that each counter has at the start, in [0, 1). */
   readonly head: number;
+  /** Whether a second instance, which stays healthy, exports the same series. */
+  readonly hasReplica?: boolean;
   /** A factor around 1 for each second, by which requests come unevenly. It does not apply to a shape's own rhythm. */
   readonly unevenness?: (second: number) => number;
 }
@@ -58,7 +60,10 @@ export function scrape(behaviour: Behaviour, id: string, timeline: Timeline, sec
       const up = seriesOf({ __name__: 'up', job });
       for (const [i, second] of seconds.entries()) up[i] = isDown(second) ? 0 : 1;
     }
-  return [...found.values()];
+  if (!behaviour.hasReplica) return [...found.values()];
+  const healthy = { ...behaviour, hasReplica: false, shape: { text: '', at: () => 0, period: 0 } };
+  const replica = scrape(healthy, id, { ...timeline, to: timeline.from }, seconds);
+  return [...found.values(), ...replica.map((each) => ({ ...each, labels: { ...each.labels, replica: 'b' } }))];
 }
 
 /** Follows one source second by second, and returns what each scrape sees; NaN without a series. */

@@ -12,6 +12,8 @@ export interface Setting extends Intervals {
   readonly loadSeconds: number;
   /** Set if the system's metrics have no `# TYPE`. */
   readonly isUntyped?: true;
+  /** Set if a healthy replica runs beside each system, and alerts and recordings have groups with their own `interval`. */
+  readonly isSpread?: true;
   /** With a fault, the shape holds only during it. */
   readonly fault?: { readonly name: string; readonly from: number; readonly to: number };
 }
@@ -38,11 +40,11 @@ export interface Case {
 const REQUESTS_PER_SECOND = [2, 10, 20, 50];
 
 /** Returns `count` cases for each alert, and none for an alert that no single quantity of one instance turns. */
-export function drawCases(alerts: readonly Alert[], count: number, seed: number): Case[] {
+export function drawCases(alerts: readonly Alert[], count: number, seed: number, settings = SETTINGS): Case[] {
   return alerts.flatMap((alert, index) => {
     const kinds = new Set<string>();
     return Array.from({ length: count }, (_, i) => `A${index}_${i}`).flatMap((id) => {
-      const drawn = drawCase(id, alert, kinds, new Prng(seed).fork(id));
+      const drawn = drawCase(id, alert, kinds, settings, new Prng(seed).fork(id));
       if (drawn !== undefined) kinds.add(drawn.kind);
       return drawn ?? [];
     });
@@ -50,12 +52,18 @@ export function drawCases(alerts: readonly Alert[], count: number, seed: number)
 }
 
 /** Prefers a kind of shape that the alert has not had. */
-function drawCase(id: string, alert: Alert, used: ReadonlySet<string>, prng: Prng): Case | undefined {
+function drawCase(
+  id: string,
+  alert: Alert,
+  used: ReadonlySet<string>,
+  settings: readonly Setting[],
+  prng: Prng,
+): Case | undefined {
   const sources = sourcesOf(alert);
   const lever = findLever(alert, sources, prng.pick(REQUESTS_PER_SECOND), prng);
   if (lever === undefined) return undefined;
   // No team scrapes so rarely that a range of its rules has fewer than two samples.
-  const usable = SETTINGS.filter(({ scrapeSeconds }) => 2 * scrapeSeconds <= Math.max(30, shortestRangeSeconds(alert)));
+  const usable = settings.filter(({ scrapeSeconds }) => 2 * scrapeSeconds <= Math.max(30, shortestRangeSeconds(alert)));
   const source = sources[lever.source]!;
   const setting = prng.pick(usable.filter(({ fault }) => fault === undefined || source.kind !== 'timestamp'));
   const { fault, loadSeconds } = setting;
@@ -72,7 +80,7 @@ function drawCase(id: string, alert: Alert, used: ReadonlySet<string>, prng: Prn
     alert,
     setting,
     kind,
-    behaviour: { ...behaviour, unevenness },
+    behaviour: { ...behaviour, unevenness, hasReplica: setting.isSpread },
     isSeenWhole: 2 * shape.period <= seconds,
   };
 }

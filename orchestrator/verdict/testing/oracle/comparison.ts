@@ -74,9 +74,18 @@ function judgeShortRun(binary: string, cases: readonly Case[], setting: Setting)
     { alert: id, ...others },
     ...(fault ? [{ alert: id, expect: 'firing', during: fault.name, stretch: 'auto' } as const] : []),
   ];
+  const groupsOf = ({ alert, id }: Case) => {
+    const group = groupOfCase(alert, id);
+    if (!setting.isSpread) return [group];
+    return group.rules.map((rule, i) => ({
+      name: `${id} ${i}`,
+      interval: `${setting.evaluationSeconds}s`,
+      rules: [rule],
+    }));
+  };
   return judgeStored({
     binary,
-    rules: JSON.stringify({ groups: cases.map(({ alert, id }) => groupOfCase(alert, id)) }),
+    rules: JSON.stringify({ groups: cases.flatMap(groupsOf) }),
     series: cases
       .flatMap(({ behaviour, id }) => scrape(behaviour, id, timeline, seconds))
       .map(({ labels, values }) => ({ labels, value: (second) => values[second + IDLE_SECONDS] ?? null })),
@@ -84,7 +93,8 @@ function judgeShortRun(binary: string, cases: readonly Case[], setting: Setting)
     others,
     teamIntervals: {
       scrapeMs: setting.scrapeSeconds * 1000,
-      evaluationMs: setting.evaluationSeconds * 1000,
+      // promtool has one interval for all groups, so only the judge gets another for rules without their own.
+      evaluationMs: setting.isSpread ? 5000 : setting.evaluationSeconds * 1000,
       byJob: {},
     },
     isCounter: setting.isUntyped ? undefined : surprisingTypes(cases),

@@ -56,7 +56,7 @@ export function shortestRangeSeconds(alert: Alert): number {
  * Returns a rule group with the alert under the name `id`. So that many cases share one Prometheus, each selector asks
  * for the instance `id`, and recorded names begin with `id`. Everything else stays as it is written.
  */
-export function groupOfCase(alert: Alert, id: string): object {
+export function groupOfCase(alert: Alert, id: string): { name: string; rules: object[] } {
   const own = (text: string) => {
     const editsIn = (node: SyntaxNode): Edit[] => {
       if (node.name !== 'VectorSelector') return children(node).flatMap(editsIn);

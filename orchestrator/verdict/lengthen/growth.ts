@@ -1,0 +1,62 @@
+/** Finds the gauges that rise or fall in a window, and says how sure it is that they go on. Pure. */
+
+import { isDrifting, lateTrendSlope, stepSlope, trendSlope } from './shapes.ts';
+import type { Track, Window } from './tracks.ts';
+
+/** Each map has the change of a gauge in one tick. */
+export interface Growth {
+  /** The gauges that do not repeat their values: with 0 they keep the last one. */
+  readonly assumed: ReadonlyMap<Track, number>;
+  /** The gauges that may go on rising or falling, or may level off. */
+  readonly possible: ReadonlyMap<Track, number>;
+  /** The memory that grew a little and in jumps, as it does in every new process. */
+  readonly warmingUp: ReadonlyMap<Track, number>;
+}
+
+/** Most processes have stopped growing after this time. */
+export const WARM_UP_MS = 120_000;
+/** Memory that grows by more than this share in the later half of a window is not only warming up. */
+const WARM_UP_SHARE_MAX = 0.2;
+
+const MEMORY = /^(process_.*(memory|heap|working_set)|nodejs_(heap|external)|(go|jvm|dotnet|container)_.*mem)/;
+/** The pool of a heap that each collection empties. */
+const GARBAGE = /eden|nursery|young|^new$/i;
+/** The highest value so far rises in steps on any system. */
+const EXTREME = /_(max|peak)(_|$)/;
+
+/** @param keepsTrends whether the rule asks about trends, so that a steady one goes on */
+export function growthIn(tracks: readonly Track[], window: Window, tickMs: number, keepsTrends: boolean): Growth {
+  const [assumed, possible, warmingUp] = [new Map<Track, number>(), new Map<Track, number>(), new Map<Track, number>()];
+  for (const track of tracks.filter(({ kind }) => kind === 'gauge')) {
+    const { __name__: name = '', id, pool, space, quantile } = track.labels;
+    const levels = [...track.values.subarray(window.from + 1, window.to + 1)];
+    const isMemory = MEMORY.test(name);
+    const mayWarmUp = isMemory && levels.length * tickMs < WARM_UP_MS;
+    const isGarbage = isMemory && GARBAGE.test(id ?? pool ?? space ?? '');
+    const lasting = (slope: number) => (isGarbage || hasFallenBack(track, slope, window) ? 0 : slope);
+    const steady = lasting(trendSlope(levels));
+    const smooth = steady || lasting(lateTrendSlope(levels));
+    const slope = smooth || (EXTREME.test(name) || quantile !== undefined ? 0 : lasting(stepSlope(levels)));
+    const goesOn = steady !== 0 && ((keepsTrends && !mayWarmUp) || isIndependent(track, steady, tickMs));
+    if (slope !== 0 || isDrifting(levels)) assumed.set(track, goesOn ? steady : 0);
+    if (slope === 0 || goesOn) continue;
+    const isSlight = levels.at(-1)! < (1 + WARM_UP_SHARE_MAX) * levels[Math.floor(levels.length / 2)]!;
+    (mayWarmUp && smooth === 0 && isSlight ? warmingUp : possible).set(track, slope);
+  }
+  return { assumed, possible, warmingUp };
+}
+
+/** A gauge that fell back earlier in the run, as a heap does at each collection, has no trend in a few seconds. */
+function hasFallenBack({ values }: Track, slope: number, { from, to }: Window): boolean {
+  return values.some((value, tick) => tick > 0 && tick <= to && (values[tick - 1]! - value) / slope > (to - from) / 2);
+}
+
+/**
+ * Whether the gauge kept its pace in each tick before, in and after the load. A queue, a pool or a cache that the load
+ * fills does not. An age does, but some job may renew it.
+ */
+function isIndependent({ values, bornAt }: Track, slope: number, tickMs: number): boolean {
+  const isNear = (change: number, usual: number) => Math.abs(change / usual - 1) < 0.25;
+  const isAge = [tickMs / 60_000, tickMs / 1000, tickMs].some((tick) => isNear(Math.abs(slope), tick));
+  return !isAge && values.every((value, tick) => tick <= bornAt || isNear(value - values[tick - 1]!, slope));
+}
