@@ -267,6 +267,8 @@ export interface ComposeNodes {
   readonly services: readonly string[];
   /** The service that takes the load, such as `nginx` or `api:8080/v1`; the first of `services` when absent. */
   readonly entry?: string;
+  /** The services of which one has to get load; `services` without what looks like a proxy when absent. */
+  readonly tested?: readonly string[];
   /** A `prometheus.yml`, whose jobs scrape the run's containers. */
   readonly prometheus?: string;
   /** The label `job` by service, for those that `prometheus` lacks; the service's name when absent. */

@@ -4,7 +4,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { ComposeProject, Endpoint, Service } from '../inputs/index.ts';
-import { endpointAt, isProxy, mainPort, PrometheusContainer, readRulePatterns, runsK6 } from '../inputs/index.ts';
+import { isProxy, mainPort, PrometheusContainer, placeAt, readRulePatterns, runsK6 } from '../inputs/index.ts';
 import { type Entry, ownServices } from './entry_choice.ts';
 import { readOrEmpty } from './repository.ts';
 
@@ -56,7 +56,7 @@ function upstreams(project: ComposeProject, proxy: Service): Endpoint[] {
   );
   const text = files.map(readOrEmpty).join('\n');
   const addresses = text.replaceAll(NO_UPSTREAM, '').match(/\b[a-z][\w.-]*:\d+\b/gi) ?? [];
-  const named = addresses.flatMap((address) => endpointAt(project, address) ?? []);
+  const named = addresses.flatMap((address) => placeAt({ project }, address) ?? []);
   const needed = Object.keys(proxy.depends_on ?? {}).flatMap((service) => {
     const port = mainPort(project.services[service] ?? {});
     return port === undefined ? [] : [{ service, port }];

@@ -3,19 +3,20 @@
 import {
   type ComposeProject,
   type Endpoint,
-  endpointAt,
   hasBackingName,
   isBacking,
   isOtherProtocol,
   isProxy,
-  isThisMachine,
   type Layout,
   mainPort,
+  placeAt,
   runsK6,
   takesNoLoad,
   tcpPorts,
+  usualServices,
   whyLeftOut,
 } from '../inputs/index.ts';
+import { hostPortOfUrl, isLocalName } from '../model/index.ts';
 import { addressVariables, writtenAddresses } from '../programs/index.ts';
 
 export type Entry = Layout['entry'];
@@ -25,11 +26,11 @@ const BESIDE = /(^|[-_])(front-?end|ui|client|docs|worker|migrat\w+|seed\w*|init
 const APPLICATION = /(^|[-_])(api|app|backend|gateway|server|service|web)\d*$/i;
 
 /** Returns the team's own services and its proxies, among those that `docker compose up` starts. */
-export function ownServices({ services }: ComposeProject): string[] {
-  return Object.entries(services)
-    .filter(([name, service]) => whyLeftOut(name, service) === undefined && !service.profiles?.length)
-    .filter(([name, service]) => !isBacking(service) && !hasBackingName(name))
-    .map(([name]) => name);
+export function ownServices(project: ComposeProject): string[] {
+  return usualServices(project).filter((name) => {
+    const service = project.services[name]!;
+    return whyLeftOut(name, service) === undefined && !isBacking(service) && !hasBackingName(name);
+  });
 }
 
 /** Returns the addresses that the project's k6 services give to the script. */
@@ -43,7 +44,7 @@ function givenAddresses({ services }: ComposeProject, script: string): string[] 
 export function calledEntries(project: ComposeProject, script: string): Entry[] {
   const given = givenAddresses(project, script);
   const entries = [...given, ...writtenAddresses(script)].flatMap((address) => {
-    const endpoint = endpointAt(project, address);
+    const endpoint = placeAt({ project }, address);
     if (endpoint === undefined || !takesLoad(project, endpoint)) return [];
     const path = given.includes(address) ? /^\w+:\/\/[^/]+(.*?)\/*$/.exec(address)?.[1] : undefined;
     return [{ ...endpoint, path: path ?? '' }];
@@ -62,7 +63,7 @@ function takesLoad({ services }: ComposeProject, { service, port }: Endpoint): b
  */
 export function strayAddress(project: ComposeProject, script: string): string | undefined {
   const isServed = (address: string) => {
-    const endpoint = endpointAt(project, address);
+    const endpoint = placeAt({ project }, address);
     // A proxy that a run leaves out still shows that the application is in the project.
     return endpoint && (takesLoad(project, endpoint) || isProxy(endpoint.service, project.services[endpoint.service]!));
   };
@@ -84,7 +85,7 @@ export function localAddress(script: string): string | undefined {
 
 function localUrl(address: string): URL | undefined {
   const url = URL.parse(address.includes('://') ? address.replace(/^ws/, 'http') : `http://${address}`);
-  return url !== null && isThisMachine(url.hostname) ? url : undefined;
+  return url !== null && isLocalName(url.hostname) ? url : undefined;
 }
 
 /** Whether two addresses name the same port of the same machine. */
@@ -115,6 +116,5 @@ export function candidateEntries(project: ComposeProject, stray: string | undefi
 }
 
 export function portOf(url: string): number {
-  const { port, protocol } = new URL(url);
-  return Number(port || (protocol === 'https:' ? 443 : 80));
+  return hostPortOfUrl(new URL(url)).port;
 }

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
-import { type ComposeProject, endpointAt } from '../inputs/index.ts';
+import { type ComposeProject, placeAt } from '../inputs/index.ts';
 import { GamedayError } from '../model/index.ts';
 import { addressVariables, filesOf, sourcesOf, unresolvedImports, writtenAddresses } from '../programs/index.ts';
 import { mountedScripts } from './compose_nodes.ts';
@@ -82,7 +82,7 @@ function isAddressable(script: string, { project, targets = [] }: Reach): boolea
     return true;
   return writtenAddresses(script).some(
     (address) =>
-      (project !== undefined && endpointAt(project, address) !== undefined) ||
+      (project !== undefined && placeAt({ project }, address) !== undefined) ||
       (targets.length === 1 && isSameServer(targets[0]!, address)),
   );
 }

@@ -17,7 +17,7 @@ export async function readAlerts(
 ): Promise<Alerts> {
   const manifests = system === undefined ? await systems.manifests() : [await systems.manifest(system)];
   const own = manifests.flatMap(({ files }) => files.rules);
-  const series = manifests.flatMap(seriesRules);
+  const series = manifests.flatMap((manifest) => seriesRules(manifest));
   return (await readRules(root, knownRuleFiles(root, systems.home, own), series)).alerts;
 }
 

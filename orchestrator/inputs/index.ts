@@ -12,6 +12,7 @@ export {
 export type { OwnInput } from './checkers/own/checker.ts';
 export { states } from './checkers/replicas.ts';
 export { type Dependencies, dependenciesOf } from './compose/dependencies.ts';
+export { type Aliases, Hosts, isSameReplica, placeAt, type Replica, type ReplicaPort } from './compose/hosts.ts';
 export {
   LABELLED_FILE,
   LABELLED_PROJECT,
@@ -19,23 +20,19 @@ export {
   labelledTargets,
   readLabelledLayout,
 } from './compose/labels.ts';
-export { type Layout, layoutOf, namedEndpoint, type ReplicaPort, readLayout, replicaPorts } from './compose/layout.ts';
+export { type Layout, layoutOf, namedEndpoint, readLayout, replicaPorts } from './compose/layout.ts';
 export { containersOf, isAwaitedJob, isJob, isMeantToLast } from './compose/members.ts';
 export type { ComposeProject, Mount, Service } from './compose/project.ts';
 export { DEFAULT_FILES, listedFiles, readProject } from './compose/reading.ts';
-export { hasBackingName, isBacking, isOtherProtocol, isProxy, runsProxy, takesNoLoad } from './compose/roles.ts';
+export { hasBackingName, isBacking, isOtherProtocol, isProxy, takesNoLoad } from './compose/roles.ts';
 export { PrometheusContainer } from './compose/scrape_container.ts';
 export { readRulePatterns, timesAtHome } from './compose/scrape_file.ts';
-export { Hosts, isSameReplica, type Replica } from './compose/scrape_hosts.ts';
 export { readScrapeJobs, type ScrapeJob, scrapeSettings, type TeamTarget, withFiles } from './compose/scrape_jobs.ts';
 export { instanceName, planScrapes, type Scrape, type ScrapePlan } from './compose/scrape_plan.ts';
 export {
   type Endpoint,
-  endpointAt,
-  HOST_NAMES,
   healthRequest,
   hostNamesOf,
-  isThisMachine,
   mainPort,
   programOf,
   publishedAs,
@@ -43,8 +40,10 @@ export {
   replicasOf,
   runsK6,
   tcpPorts,
+  usualServices,
   whyLeftOut,
 } from './compose/services.ts';
+export { testedOf } from './compose/tested.ts';
 export { type Fields, isFields, mappings } from './compose/yaml_file.ts';
 export { type ExportRequest, exportSystemRules } from './export/export_system.ts';
 export { readRunHistory } from './history/files.ts';
@@ -94,6 +93,7 @@ export { lackingAlerts, lackingProgram, lackingTarget, meets, notJudgedLine, tar
 export { comparisonOf, limitExpression } from './rules/limit.ts';
 export { LINKS, type LinkBases, withLinkBases } from './rules/link_bases.ts';
 export { type ScenarioCheck, scenarioFinder } from './rules/links.ts';
+export { withNodeNumbers } from './rules/node_numbers.ts';
 export { nodeRules } from './rules/node_rules.ts';
 export { lowIsBad } from './rules/required_series.ts';
 export {

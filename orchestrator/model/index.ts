@@ -85,7 +85,7 @@ export {
   isolationOf,
   losesPacketsOnlyIfIsolated,
 } from './isolation.ts';
-export { jobMatcher } from './jobs.ts';
+export { anyOf, jobMatcher } from './jobs.ts';
 export { parseLabels } from './kubernetes_labels.ts';
 export { type DialledLink, dialledLinks, hasLinks, type Link } from './links.ts';
 export { baseUrl, instanceOf, urlOf, withCredentials, withoutPassword } from './node_address.ts';
@@ -122,6 +122,7 @@ export { backendOf, flagWords, kubernetesFacts, repeatCommand, runCommandText } 
 export {
   type HostPort,
   hostPortOf,
+  hostPortOfUrl,
   type Intake,
   isDeployedName,
   isLocalName,
@@ -160,7 +161,7 @@ export {
   type Scenario,
   type SimulatorPlan,
 } from './scenario.ts';
-export { nodeMatchers, type UnscrapedTarget } from './scrape_targets.ts';
+export { nodeMatchers, pathLabels, type UnscrapedTarget } from './scrape_targets.ts';
 export {
   noticeMs,
   QUERY_OFFSET_MS,

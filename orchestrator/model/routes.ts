@@ -25,6 +25,8 @@ export interface RoutesRecord {
   readonly all: readonly Route[];
   /** The services under test. One of them has to get load, whichever service the script calls. */
   readonly tested: readonly string[];
+  /** The tested services to which each proxy leads. */
+  readonly behind?: Readonly<Record<string, readonly string[]>>;
   /** Present if there are several, or if the script may call others. It lacks what could not be measured. */
   readonly intakes?: readonly Intake[];
 }
@@ -64,7 +66,11 @@ export function hostPortOf(address: string, scheme = 'http'): HostPort | undefin
   const isSecure = /^(https|wss)$/i.test(written);
   const url = URL.parse(`${isSecure ? 'https' : 'http'}://${rest}`);
   if (url === null || !/^[\w.[\]:-]+$/.test(url.hostname)) return undefined;
-  return { host: url.hostname, port: Number(url.port || (isSecure ? 443 : 80)) };
+  return hostPortOfUrl(url);
+}
+
+export function hostPortOfUrl({ hostname, port, protocol }: URL): HostPort {
+  return { host: hostname, port: Number(port || (protocol === 'https:' ? 443 : 80)) };
 }
 
 /** Chooses among the keys of `hosts` as k6 does: the text itself, or else the longest pattern with `*` that fits it. */

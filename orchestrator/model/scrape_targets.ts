@@ -17,3 +17,10 @@ export function nodeMatchers(node: {
   const nameOf = (label: string) => (/^[a-z_]\w*$/i.test(label) ? label : JSON.stringify(label));
   return labels.map(([label, value]) => `${nameOf(label)}=${JSON.stringify(value)}`).join(', ');
 }
+
+/** Returns the labels that make Prometheus ask a target for a path such as `/stats?format=text`. */
+export function pathLabels(path: string): Record<string, string> {
+  const { pathname, searchParams } = new URL(path, 'http://localhost');
+  const query = [...searchParams].map(([name, value]) => [`__param_${name}`, value]);
+  return { __metrics_path__: decodeURIComponent(pathname), ...Object.fromEntries(query) };
+}

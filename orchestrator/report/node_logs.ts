@@ -21,7 +21,10 @@ function implicatedNodes(criterion: CriterionResult, { nodes, faults, checkers }
   // A node may have fired thousands of times.
   const places = new Map(firing.map(({ labels: { node, instance } }) => [`${node} ${instance}`, { node, instance }]));
   const labelled = [...places.values()].flatMap(({ node, instance }) =>
-    nodes.filter(({ index, url }) => node === `${index}` || url.endsWith(`//${instance}`)),
+    nodes.filter(
+      ({ index, url, target }) =>
+        node === `${index}` || url.endsWith(`//${instance}`) || (target !== undefined && target.instance === instance),
+    ),
   );
   if (labelled.length > 0) return labelled.map(({ index }) => index);
   if (provenBy !== undefined) return provenBy.nodes;

@@ -2,7 +2,8 @@
 
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
 import { messageOf } from '../../basics/message_of.ts';
-import type { Grid } from '../model/index.ts';
+import { withNodeNumbers } from '../inputs/index.ts';
+import type { Grid, NodeRecord } from '../model/index.ts';
 import type { MatrixSeries, PromApi } from '../programs/index.ts';
 import type { DashboardModel, PanelModel, Target } from './dashboards.ts';
 import { formatLegend, interpolate, legendLabels, promDuration, type QueryWindow } from './interpolate.ts';
@@ -67,6 +68,11 @@ export function windowOf(from: number, to: number, scrapeIntervalMs = 1000): Que
   const stepMs = scrapes * scrapeIntervalMs;
   const points = Math.max(1, Math.floor((to - from) / stepMs));
   return { from, to: from + points * stepMs, end: to, stepMs, scrapeIntervalMs };
+}
+
+/** Returns queries whose series have the label `node` also in a run that scraped as a team's `prometheus.yml` says. */
+export function byNode(api: RangeQueries, nodes: readonly NodeRecord[] = []): RangeQueries {
+  return { queryRange: (expr, ...rest) => api.queryRange(withNodeNumbers(expr, nodes), ...rest) };
 }
 
 export function promGrid(window: QueryWindow): Grid {

@@ -5,7 +5,7 @@ import { formatValue } from '../model/index.ts';
 import { AttemptTally, type FailedAttempts } from './attempts.ts';
 import { type Figures, measureLoad } from './figures.ts';
 import { Latencies } from './latencies.ts';
-import type { RangeQueries } from './panels.ts';
+import { byNode, type RangeQueries } from './panels.ts';
 import { isRising, loadSpan, type NamedSpan, offeredIn, splitIntoPeriods } from './periods.ts';
 
 /** What clients saw in a period. Rates are per second, times in seconds. A figure without data is NaN. */
@@ -88,7 +88,7 @@ export async function collectPerformance(
     // The scenario's rate counts iterations, and one may make several requests.
     offered: figures.counted === 'requests' ? Number.NaN : offeredIn(record, span),
     ...service,
-    ...(await queryAtEnd(api, RESOURCE_QUERIES, span)),
+    ...(await queryAtEnd(api && byNode(api, record.nodes), RESOURCE_QUERIES, span)),
   });
   const parts: Period[] = [];
   for (const tally of tallies) {

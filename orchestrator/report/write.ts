@@ -25,7 +25,7 @@ import { loadAssets } from './page/assets.ts';
 import { renderComparison } from './page/comparison.ts';
 import type { PageInput } from './page/input.ts';
 import { withFigures } from './page/tiles.ts';
-import { collectPanels, type Panels, type RangeQueries, windowOf } from './panels.ts';
+import { byNode, collectPanels, type Panels, type RangeQueries, windowOf } from './panels.ts';
 import { collectPerformance } from './performance.ts';
 import { loadReference, type Reference } from './reference.ts';
 import { loadRunbooks } from './runbooks.ts';
@@ -96,7 +96,8 @@ async function queryPanels(options: ReportOptions, problems: string[]): Promise<
   if (options.prometheus === undefined) return null;
   const { from, to } = reportWindow(options.record);
   const window = windowOf(from, to, options.scrapeIntervalMs);
-  const panels = await collectPanels(await readDashboards(options.dashboards, problems), options.prometheus, window);
+  const api = byNode(options.prometheus, options.record.nodes);
+  const panels = await collectPanels(await readDashboards(options.dashboards, problems), api, window);
   const own = options.ownMetricsOf && (await ownMetrics(options, window, options.ownMetricsOf, problems));
   const all = panels.dashboards.flatMap((dashboard) => dashboard.rows.flatMap((row) => row.panels));
   for (const panel of all)
@@ -107,7 +108,7 @@ async function queryPanels(options: ReportOptions, problems: string[]): Promise<
 
 async function ownMetrics({ prometheus, record }: ReportOptions, window: QueryWindow, job: string, problems: string[]) {
   try {
-    return await collectOwnMetrics(prometheus!, window, job, record.jobs);
+    return await collectOwnMetrics(byNode(prometheus!, record.nodes), window, job, record.jobs);
   } catch (error) {
     problems.push(`The metrics of ${job} could not be drawn: ${messageOf(error)}`);
     return null;

@@ -199,7 +199,8 @@ class LiveRun {
       this.#rehearsal?.configure(document);
     };
     const rewrite = rewriterOf(this.#journal.record);
-    const { configFile } = writePrometheusFiles(root, path, files, seriesRules(manifest), change, rewrite);
+    const series = seriesRules(manifest, this.#journal.record.nodes);
+    const { configFile } = writePrometheusFiles(root, path, files, series, change, rewrite);
     writeTargets(path, this.#targets());
     this.#prometheus = await startPrometheus({
       binary: this.#tools.get('prometheus')!.path,

@@ -4,12 +4,13 @@ import type { SystemMetrics } from '../../../api/system.ts';
 import {
   type Endpoint,
   healthRequest,
+  isSameReplica,
   type Layout,
   type ReplicaPort,
   replicaPorts,
   tcpPorts,
 } from '../../inputs/index.ts';
-import { scrapeTimes } from '../../model/index.ts';
+import { pathLabels, scrapeTimes } from '../../model/index.ts';
 import type { TargetGroup } from '../../run/index.ts';
 import type { Publication } from './own_copy.ts';
 
@@ -37,6 +38,11 @@ export function portsToPublish(layout: Layout, called: readonly Endpoint[] = [])
   ];
 }
 
+/** Returns the port on loopback that leads to a container's port. */
+export function publishedPort(publications: readonly Publication[], place: ReplicaPort): number | undefined {
+  return publications.find((each) => isSameReplica(each, place) && each.port === place.port)?.published;
+}
+
 export class Addresses {
   readonly #layout: Layout;
   readonly #publications: readonly Publication[];
@@ -47,37 +53,28 @@ export class Addresses {
   }
 
   /** Returns an address such as `127.0.0.1:20480`. */
-  of({ service, replica, port }: ReplicaPort): string {
-    const found = this.#publications.find(
-      (each) => each.service === service && each.replica === replica && each.port === port,
-    );
-    return `127.0.0.1:${found!.published}`;
+  of(place: ReplicaPort): string {
+    return `127.0.0.1:${publishedPort(this.#publications, place)!}`;
   }
 
   /** The other published ports of a node's container, named by their numbers in it. */
-  otherPorts({ service, replica, port }: ReplicaPort): Record<string, number> {
-    const others = this.#publications.filter(
-      (each) => each.service === service && each.replica === replica && each.port !== port,
-    );
+  otherPorts(node: ReplicaPort): Record<string, number> {
+    const others = this.#publications.filter((each) => isSameReplica(each, node) && each.port !== node.port);
     return Object.fromEntries(others.map((each) => [String(each.port), each.published]));
   }
 
+  /** Returns the nodes' targets for a manifest without `compose.prometheus`. */
   scrapeTargets(metrics: SystemMetrics | undefined): TargetGroup[] {
     const { intervalMs, timeoutMs } = scrapeTimes(metrics);
-    return this.#layout.scrapes.map((scrape) => {
-      const { pathname, searchParams } = new URL(scrape.path, 'http://localhost');
-      return {
-        targets: [this.of(scrape)],
-        labels: {
-          __metrics_path__: decodeURIComponent(pathname),
-          ...Object.fromEntries([...searchParams].map(([name, value]) => [`__param_${name}`, value])),
-          ...scrape.labels,
-          // Only nodes have a number. Prometheus treats an empty label as absent.
-          node: String(scrape.node ?? ''),
-          __scrape_interval__: `${intervalMs}ms`,
-          __scrape_timeout__: `${timeoutMs}ms`,
-        },
-      };
-    });
+    return this.#layout.scrapes.map((scrape) => ({
+      targets: [this.of(scrape)],
+      labels: {
+        ...pathLabels(scrape.path),
+        ...scrape.labels,
+        node: String(scrape.node),
+        __scrape_interval__: `${intervalMs}ms`,
+        __scrape_timeout__: `${timeoutMs}ms`,
+      },
+    }));
   }
 }

@@ -2,12 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
+import type { Aliases } from '../../inputs/compose/hosts.ts';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
 import { hostPortOf, matchingKey, routeOf } from '../../model/routes.ts';
 import { portsToPublish } from './addresses.ts';
 import { callsOf, planFront } from './front.ts';
-import { type Hosts, localAliases } from './host_map.ts';
+import { localAliases } from './host_map.ts';
 import { scriptVariables, type Values } from './script_address.ts';
 
 const ports = (...pairs: string[]) =>
@@ -29,7 +30,7 @@ interface Given {
   readonly k6?: Values;
   readonly environment?: Values;
   readonly shell?: Values;
-  readonly hosts?: Hosts;
+  readonly hosts?: Aliases;
 }
 
 function plan(source: string, given: Given = {}) {
@@ -139,7 +140,7 @@ test.each<[string, Given, string]>([
   expect([url, 'https://localhost', 'https://www.shop.test'].map(reach)).toEqual(['outside', 'nginx:443', 'nginx:443']);
 });
 
-test.each<Hosts>([
+test.each<Aliases>([
   { 'shop.example.org': '127.0.0.1:8082' },
   { 'shop.example.org:443': '127.0.0.1:8082' },
   { '*.example.org': '[::1]:8082' },

@@ -1,16 +1,7 @@
 /** Leads a script into the run's copy of a project. The script keeps its URLs, and k6's option `hosts` changes where it connects. */
 
 import { textOrEmpty } from '../../files/index.ts';
-import {
-  isBacking,
-  isJob,
-  isProxy,
-  type Layout,
-  type ReplicaPort,
-  replicaPorts,
-  runsProxy,
-  scriptFile,
-} from '../../inputs/index.ts';
+import { type Layout, type ReplicaPort, replicaPorts, scriptFile, testedOf } from '../../inputs/index.ts';
 import { type HostPort, hostPortOf, isLoopbackName, type RoutesRecord } from '../../model/index.ts';
 import {
   hostOf,
@@ -22,6 +13,7 @@ import {
   variablesIn,
 } from '../../programs/index.ts';
 import type { Front, RunContext } from '../../run/index.ts';
+import { publishedPort } from './addresses.ts';
 import { type Call, hostMap, K6_HOST, keyOf, localAliases } from './host_map.ts';
 import type { Publication } from './own_copy.ts';
 import { followReception } from './received_bytes.ts';
@@ -98,8 +90,7 @@ export function planFront(
   script: Script,
   publications: readonly Publication[],
 ): { readonly front: Front; readonly routes: RoutesRecord } {
-  const portOf = ({ service, replica, port }: ReplicaPort) =>
-    publications.find((each) => each.service === service && each.replica === replica && each.port === port)!.published;
+  const portOf = (place: ReplicaPort) => publishedPort(publications, place)!;
   const main = mainAddress(layout, script);
   const calls = callsOf(layout, script);
   // k6 cannot tell these hosts apart, so their variables keep the names and get the ports of the copy.
@@ -127,7 +118,7 @@ export function planFront(
   const warnings = [...warningsOf(layout, script, main), ...new Set(unreached.map(unreachedWarning))];
   return {
     front: { values, hosts, named, refused, warnings },
-    routes: { all, tested: testedServices(layout) },
+    routes: { all, ...testedOf(layout) },
   };
 }
 
@@ -213,13 +204,4 @@ function unreachedWarning({ host, port }: Call): string {
 function nodeOf({ nodes }: Layout, { service, replica }: ReplicaPort): { node?: number } {
   if (nodes.filter((node) => node.service === service).length < 2) return {};
   return { node: nodes.findIndex((node) => node.service === service && node.replica === replica) };
-}
-
-/** Returns the nodes' services without proxies. If all nodes are proxies, it returns the team's other services, if it has any. */
-function testedServices(layout: Layout): string[] {
-  const { project, nodes, started } = layout;
-  const ofNodes = [...new Set(nodes.map(({ service }) => service))];
-  const isBehind = (name: string) => !isProxy(name, project.services[name]!) && !runsProxy(project.services[name]!);
-  const own = started.filter((name) => !isBacking(project.services[name]!) && !isJob(name, layout));
-  return [ofNodes.filter(isBehind), own.filter(isBehind)].find((some) => some.length > 0) ?? ofNodes;
 }

@@ -1,25 +1,15 @@
-/** Finds where an address leads in the user's own project, and maps all such addresses to the ports of the run's copy. */
+/** Maps all addresses that lead into the user's own project to the ports of the run's copy. */
 
 import {
+  type Aliases,
+  Hosts,
   hostNamesOf,
   type Layout,
-  publishedAs,
+  placeAt,
   type ReplicaPort,
   replicaNames,
-  replicasOf,
-  tcpPorts,
 } from '../../inputs/index.ts';
-import {
-  type HostPort,
-  hostPortOf,
-  isLocalName,
-  isLoopbackName,
-  LOCAL_DOMAINS,
-  matchingKey,
-} from '../../model/index.ts';
-
-/** Entries in the form of k6's option `hosts`, such as `{ 'shop.example.org:443': '127.0.0.1:8443' }`. */
-export type Hosts = Readonly<Record<string, string>>;
+import { type HostPort, hostPortOf, isLoopbackName, LOCAL_DOMAINS } from '../../model/index.ts';
 
 /** The host names that k6 accepts in its option `hosts`. Compose also allows underscores. */
 export const K6_HOST = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/i;
@@ -29,45 +19,10 @@ export interface Call extends HostPort {
 }
 
 /** Returns the names that a file in the form of /etc/hosts gives to this machine. */
-export function localAliases(text: string): Hosts {
+export function localAliases(text: string): Aliases {
   const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim().toLowerCase().split(/\s+/));
   const names = lines.flatMap(([address = '', ...rest]) => (isLoopbackName(address) ? rest : []));
   return Object.fromEntries(names.map((name) => [name, '127.0.0.1']));
-}
-
-/** Lists the ports of the host that the project publishes. A started service comes before one that is left out. */
-function publishedPorts({ project, started }: Layout): (readonly [number, ReplicaPort])[] {
-  return [...new Set([...started, ...Object.keys(project.services)])].flatMap((service) => {
-    const described = project.services[service]!;
-    return tcpPorts(described).flatMap((each) =>
-      // Replicas take the ports of a range one after the other.
-      publishedAs(each).map((number, position) => {
-        const replica = position < replicasOf(described) ? position : 0;
-        return [number, { service, port: each.target, replica }] as const;
-      }),
-    );
-  });
-}
-
-export function publishedAt(layout: Layout, port: number): ReplicaPort | undefined {
-  return publishedPorts(layout).find(([number]) => number === port)?.[1];
-}
-
-/**
- * Returns the container's port to which the address leads at the user's, or undefined if it is outside the project.
- * @param aliases the script's own `hosts`, and the names of /etc/hosts
- */
-export function placeAt(layout: Layout, { host, port }: HostPort, aliases: Hosts): ReplicaPort | undefined {
-  const { project } = layout;
-  const keys = Object.keys(aliases);
-  const alias = aliases[matchingKey(keys, `${host}:${port}`) ?? matchingKey(keys, host) ?? ''];
-  const [, aliasHost = alias ?? '', aliasPort = port] = /^([^:]*|\[.*\]):(\d+)$/.exec(alias ?? '') ?? [];
-  const published = isLoopbackName(aliasHost) || isLocalName(host) ? publishedAt(layout, Number(aliasPort)) : undefined;
-  const hasName = (names: readonly string[]) => names.some((name) => name.toLowerCase() === host);
-  const service = Object.keys(project.services).find((name) => hasName(hostNamesOf(project, name)));
-  if (service === undefined || service === published?.service || isLoopbackName(host)) return published;
-  const replicas = [...Array(replicasOf(project.services[service]!)).keys()];
-  return { service, port, replica: replicas.find((each) => hasName(replicaNames(project, service, each))) ?? 0 };
 }
 
 /**
@@ -88,7 +43,7 @@ export interface MapOptions {
   /** The addresses in the project that the script names. */
   readonly calls: readonly Call[];
   /** The script's own `hosts`. */
-  readonly ownHosts: Hosts;
+  readonly ownHosts: Aliases;
   /** The ports on which k6 also has to reach another machine, such as a login server. */
   readonly sharedPorts: readonly number[];
 }
@@ -103,7 +58,7 @@ export function hostMap(
 ): Map<string, ReplicaPort> {
   const { project, started, entry } = layout;
   const local = ['127.0.0.1', '0.0.0.0', ...LOCAL_DOMAINS.flatMap((domain) => [domain, `*.${domain}`])];
-  const ofHost = publishedPorts(layout)
+  const ofHost = new Hosts(project, started).published
     .toReversed()
     .flatMap(([port, place]) =>
       (sharedPorts.includes(port) ? local : ['*']).map((host) => [`${host}:${port}`, place] as const),
@@ -115,7 +70,7 @@ export function hostMap(
   });
   const ofScript = Object.entries(ownHosts).flatMap(([key, value]) => {
     const target = /:\d+$/.test(value) ? hostPortOf(value) : undefined;
-    const place = target && isLoopbackName(target.host) ? publishedAt(layout, target.port) : undefined;
+    const place = target && isLoopbackName(target.host) ? placeAt(layout, value) : undefined;
     return place === undefined ? [] : [[key, place] as const];
   });
   const named = calls.flatMap((call) => {

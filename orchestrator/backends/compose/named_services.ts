@@ -29,7 +29,7 @@ import { OwnMounts } from './mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
 import { expectationsOf, type Needed, succeeds, untilContainersReady } from './readiness.ts';
 import { claimCopy, removeCopy } from './removal.ts';
-import { type ContainerState, RunningCopy } from './running_copy.ts';
+import { RunningCopy } from './running_copy.ts';
 import { withScrapedContainers } from './scraped_containers.ts';
 import { answersAnywhere } from './scraped_readiness.ts';
 import { scriptVariables } from './script_address.ts';
@@ -162,7 +162,9 @@ async function readyCluster(
   const needed = [...ofNodes, ...proxies.map((place) => neededAt(place, layout, addresses))];
   options.onReady(0, targets.length);
   const states = await untilContainersReady(copy, needed, options, expectationsOf(layout, run.options.loaded));
-  for (const message of warningsOf(states)) run.options.emit({ type: 'warning', message });
+  const unhealthy = states.filter(({ health }) => health === 'unhealthy').map(({ service }) => service);
+  for (const service of new Set(unhealthy))
+    run.options.emit({ type: 'warning', message: `the health check of ${service} fails` });
   record(run, layout);
   const cluster = await containerCluster({ layout, copy, targets, needed }, options, run);
   return { ...cluster, scrapeTargets: addresses.scrapeTargets(manifest.metrics) };
@@ -184,17 +186,10 @@ function neededAt(place: ReplicaPort, layout: Layout, addresses: Addresses, path
   return { service: serviceOfReplica(place), probe, isHealthCheck: health !== undefined && request === health };
 }
 
-function warningsOf(states: readonly ContainerState[]): Set<string> {
-  const broken = states.flatMap(({ service, health }) => {
-    return health === 'unhealthy' ? `the health check of ${service} fails` : [];
-  });
-  return new Set(broken);
-}
-
 /** Notes what the judge and the report need to know of the containers. */
 function record({ journal }: RunContext, { nodes, scrapes }: Layout): void {
   journal.update({
-    jobs: scrapes.length === 0 ? undefined : [...new Set(scrapes.map(({ labels }) => labels.job!))],
+    jobs: scrapes.length === 0 ? undefined : [...new Set(scrapes.flatMap(({ labels }) => labels.job ?? []))],
     backendFacts: [['Containers', nodes.map((node, index) => `node ${index}: ${serviceOfReplica(node)}`).join(', ')]],
   });
 }

@@ -37,8 +37,9 @@ export async function followReception(
       followContainer(engine, containerOf(serviceOfReplica({ service, replica }))),
     );
   // A container in the network namespace of its proxy would be credited with all that the proxy receives.
-  const owners = before.map((service) => networkOwner(project, service));
-  const apart = tested.filter((service) => !owners.includes(networkOwner(project, service)));
+  const isApart = (service: string) =>
+    before.every((other) => other === service || networkOwner(project, other) !== networkOwner(project, service));
+  const apart = tested.filter(isApart);
   return { before: before.flatMap(follow), tested: new Map(apart.map((service) => [service, follow(service)])) };
 }
 

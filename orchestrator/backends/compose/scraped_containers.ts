@@ -3,6 +3,7 @@
 import { isSameReplica, type Layout } from '../../inputs/index.ts';
 import { docker } from '../../programs/index.ts';
 import type { Cluster } from '../../run/index.ts';
+import { publishedPort } from './addresses.ts';
 import { ContainerNode } from './container_node.ts';
 import type { Publication } from './own_copy.ts';
 
@@ -25,8 +26,7 @@ export async function withScrapedContainers(
     scrapedContainers: {
       layout,
       folder,
-      publishedPort: (place) =>
-        publications.find((each) => isSameReplica(each, place) && each.port === place.port)?.published,
+      publishedPort: (place) => publishedPort(publications, place),
       ipOf: (replica) => ips[members.findIndex(({ container }) => isSameReplica(container, replica))],
       isStopped: (replica) =>
         members.some(({ container, state }) => isSameReplica(container, replica) && state === 'stopped'),

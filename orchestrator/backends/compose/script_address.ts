@@ -1,6 +1,15 @@
 /** Decides the value of the variable from which a script takes its address. The team's own value stays if it fits the run. */
 
-import { type Layout, mainPort, publishedAs, type ReplicaPort, runsK6, tcpPorts } from '../../inputs/index.ts';
+import {
+  type Aliases,
+  type Layout,
+  mainPort,
+  placeAt,
+  publishedAs,
+  type ReplicaPort,
+  runsK6,
+  tcpPorts,
+} from '../../inputs/index.ts';
 import { hostPortOf, isDeployedName } from '../../model/index.ts';
 import {
   type AddressVariable,
@@ -10,7 +19,7 @@ import {
   namedAddresses,
   variableAddress,
 } from '../../programs/index.ts';
-import { type Call, type Hosts, placeAt, publishedAt } from './host_map.ts';
+import type { Call } from './host_map.ts';
 
 export type Values = Readonly<Record<string, string>>;
 
@@ -21,9 +30,9 @@ export interface Script {
   readonly environment: Values;
   readonly shell: NodeJS.ProcessEnv;
   /** Its own option `hosts`. */
-  readonly ownHosts: Hosts;
+  readonly ownHosts: Aliases;
   /** That option together with the names of /etc/hosts. */
-  readonly aliases: Hosts;
+  readonly aliases: Aliases;
 }
 
 export interface MainAddress {
@@ -42,8 +51,7 @@ export function scriptVariables(layout: Layout): Record<string, string> {
   const isKept = (name: string, value: string) => {
     if (name.startsWith('K6_')) return false;
     if (!value.includes('://') && (/^(\/|\d+$)/.test(value) || !isAddressName(name))) return true;
-    const address = hostPortOf(value);
-    return address !== undefined && placeAt(layout, address, {}) !== undefined;
+    return placeAt(layout, value) !== undefined;
   };
   return Object.fromEntries(
     variables.flatMap(([name, value]) => (value && isKept(name, value) ? [[name, value.replaceAll('$$', '$')]] : [])),
@@ -52,9 +60,8 @@ export function scriptVariables(layout: Layout): Record<string, string> {
 
 /** Returns the call of an address, if it leads into the project. */
 export function callOf(layout: Layout, { aliases }: Script, written: string): Call | undefined {
-  const address = hostPortOf(written);
-  const place = address && placeAt(layout, address, aliases);
-  return place && { ...address, place };
+  const place = placeAt(layout, written, aliases);
+  return place && { ...hostPortOf(written)!, place };
 }
 
 /** Whether the place is the manifest's entry. An entry on the usual port of its service stands for all its ports. */
@@ -93,7 +100,7 @@ export function mainAddress(layout: Layout, script: Script): MainAddress {
 /** A public name on the very port of the entry is taken for a site of its proxy. The connection goes to the copy in any case. */
 function virtualHost(layout: Layout, written: string): Call | undefined {
   const address = hostPortOf(written);
-  const place = address && publishedAt(layout, address.port);
+  const place = address && placeAt(layout, `localhost:${address.port}`);
   const isSite = place?.service === layout.entry.service && place.port === layout.entry.port;
   return isSite && !isDeployedName(address!.host) ? { ...address!, place } : undefined;
 }

@@ -61,7 +61,7 @@ function whyTool({ services }: ComposeProject, name: string): string | undefined
 }
 
 /** Whether a service waits for another, or has one of its host names in a variable or in its command. */
-function refersTo(project: ComposeProject, caller: string, name: string): boolean {
+export function refersTo(project: ComposeProject, caller: string, name: string): boolean {
   const { depends_on: needed = {}, environment = {}, command } = project.services[caller]!;
   const texts = [...Object.values(environment), ...(command ?? [])];
   const hosts = texts.flatMap((text) => text?.match(/(?<=^|\/\/|[@,=])[\w.-]+(?=$|[:/,])/g) ?? []);

@@ -8,7 +8,8 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { IS_CLONE, PROJECT_ROOT } from '../../../basics/installation.ts';
 import { GamedayError } from '../../model/index.ts';
 import { docker } from '../../programs/index.ts';
-import type { Layout, ReplicaPort } from './layout.ts';
+import type { ReplicaPort } from './hosts.ts';
+import type { Layout } from './layout.ts';
 import type { ComposeProject } from './project.ts';
 
 /** The name of the file in a system's home. The system's name is its profile. */

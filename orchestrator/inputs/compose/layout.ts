@@ -4,18 +4,12 @@ import { resolve } from 'node:path';
 import type { ComposeNodes, SystemMetrics } from '../../../api/system.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { GamedayError } from '../../model/index.ts';
+import { Hosts, type ReplicaPort } from './hosts.ts';
 import type { ComposeProject, Service } from './project.ts';
 import { readProject } from './reading.ts';
 import { readPrometheusFile } from './scrape_file.ts';
-import { Hosts } from './scrape_hosts.ts';
 import { planScrapes, type ScrapePlan, type ScrapeSources } from './scrape_plan.ts';
-import { type Endpoint, mainPort, replicasOf, whyLeftOut } from './services.ts';
-
-/** A port of one container. */
-export interface ReplicaPort extends Endpoint {
-  /** The index of the container within its service, from 0. */
-  readonly replica: number;
-}
+import { type Endpoint, mainPort, replicasOf, usualServices, whyLeftOut } from './services.ts';
 
 export interface Layout extends ScrapePlan {
   readonly project: ComposeProject;
@@ -24,6 +18,8 @@ export interface Layout extends ScrapePlan {
   readonly nodes: readonly ReplicaPort[];
   /** Where the load goes, with the path of its base URL. */
   readonly entry: Endpoint & { readonly path: string };
+  /** The manifest's `compose.tested`. */
+  readonly tested?: readonly string[] | undefined;
   /** Set if labels mark the nodes, as `labels.ts` says. It has the servers of the manifest's backing service. */
   readonly labelled?: { readonly backing: readonly ReplicaPort[] };
   readonly scrapeSources: ScrapeSources;
@@ -47,7 +43,7 @@ export async function readLayout(described: Described, home: string): Promise<La
  * @throws USAGE
  */
 export function layoutOf(project: ComposeProject, prometheus: string | undefined, described: Described): Layout {
-  const { services, entry: entryWord = services[0]! } = described.compose;
+  const { services, tested, entry: entryWord = services[0]! } = described.compose;
   const endpoints = services.map((word) => namedEndpoint(project, word));
   const names = endpoints.map(({ service }) => service);
   const twice = names.find((name, place) => names.indexOf(name) < place);
@@ -55,6 +51,11 @@ export function layoutOf(project: ComposeProject, prometheus: string | undefined
   const entry = namedEndpoint(project, entryWord);
   const started = startedServices(project, [...names, entry.service]);
   for (const name of started) assertIsolable(name, project.services[name]!);
+  const lacking = tested?.find((name) => !started.includes(name));
+  if (lacking !== undefined)
+    throw mistake(
+      `\`compose.tested\` names ${lacking}, which a run does not start: choose among ${started.join(', ')}`,
+    );
   const nodes = endpoints.flatMap((endpoint) => replicaPorts(project, endpoint));
   const file = prometheus === undefined ? undefined : readPrometheusFile(prometheus, project);
   const scrapeSources = { file, metrics: described.metrics, jobs: described.compose.jobs };
@@ -63,6 +64,7 @@ export function layoutOf(project: ComposeProject, prometheus: string | undefined
     started,
     nodes,
     entry,
+    tested,
     scrapeSources,
     ...planScrapes(scrapeSources, new Hosts(project, started), nodes),
   };
@@ -94,10 +96,10 @@ export function namedEndpoint({ services }: ComposeProject, word: string): Layou
  * Returns the services that `docker compose up` starts, the named ones, and their dependencies. Services that a run
  * never starts are left out.
  */
-function startedServices({ services }: ComposeProject, named: readonly string[]): string[] {
+function startedServices(project: ComposeProject, named: readonly string[]): string[] {
+  const { services } = project;
   const canStart = (name: string) => services[name] !== undefined && whyLeftOut(name, services[name]) === undefined;
-  const usual = Object.keys(services).filter((name) => (services[name]!.profiles ?? []).length === 0);
-  const started = new Set([...named, ...usual].filter(canStart));
+  const started = new Set([...named, ...usualServices(project)].filter(canStart));
   for (const name of started)
     for (const needed of Object.keys(services[name]!.depends_on ?? {}).filter(canStart)) started.add(needed);
   return [...started];

@@ -5,10 +5,10 @@
 
 import { parse } from 'yaml';
 import { parsePrometheusDuration } from '../../model/index.ts';
+import { type Hosts, networksOf, type Replica } from './hosts.ts';
 import type { PrometheusContainer } from './scrape_container.ts';
-import { type Hosts, networksOf, type Replica } from './scrape_hosts.ts';
 import type { Labels } from './scrape_relabelling.ts';
-import { mainPort, publishedAs, replicaNames, tcpPorts } from './services.ts';
+import { mainPort, publishedAs, replicaNames, replicasOf, tcpPorts } from './services.ts';
 import { type Fields, isFields, mappings, texts } from './yaml_file.ts';
 
 export interface Discovered {
@@ -76,6 +76,7 @@ function ofDns(name: string, { type = 'SRV', port, refresh_interval }: Fields, h
 function ofDocker(replica: Replica, settings: Fields, hosts: Hosts): Discovered[] {
   const { project } = hosts;
   const service = project.services[replica.service]!;
+  if (replicasOf(service) === 0) return [];
   const name = replicaNames(project, replica.service, replica.replica)[0]!;
   const networks = networksOf(project, replica.service);
   const labels: Labels = {

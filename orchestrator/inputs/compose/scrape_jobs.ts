@@ -1,11 +1,11 @@
 /** Finds out which containers the targets of a team's `prometheus.yml` are, and which targets a run has to leave out. */
 
 import { messageOf } from '../../../basics/message_of.ts';
-import type { UnscrapedTarget } from '../../model/index.ts';
+import { hostPortOfUrl, type UnscrapedTarget } from '../../model/index.ts';
+import { Hosts, type Replica, type ReplicaPort } from './hosts.ts';
 import type { ComposeProject } from './project.ts';
 import { type Discovered, discover, NOT_MOUNTED } from './scrape_discovery.ts';
 import { isFileSetting, type PrometheusFile, readPrometheusFile } from './scrape_file.ts';
-import { Hosts, type Replica } from './scrape_hosts.ts';
 import { type Labels, relabelled } from './scrape_relabelling.ts';
 import { type Endpoint, whyLeftOut } from './services.ts';
 import { type Fields, isFields, mappings, texts } from './yaml_file.ts';
@@ -16,7 +16,7 @@ const ITSELF = ['localhost:9090', '127.0.0.1:9090', '0.0.0.0:9090'];
 export interface Route {
   readonly url: URL;
   /** Several if the address is the name of a service with replicas. */
-  readonly places: readonly (Replica & Endpoint)[];
+  readonly places: readonly ReplicaPort[];
 }
 
 export interface TeamTarget extends Route {
@@ -79,7 +79,7 @@ export function findTargets(file: PrometheusFile, hosts: Hosts): TeamTargets {
 
 function targetsOfJob(job: Fields, around: Surroundings): (TeamTarget | UnscrapedTarget)[] {
   const tokenUrl = isFields(job.oauth2) ? new URL(String(job.oauth2.token_url)) : undefined;
-  const login = tokenUrl && { url: tokenUrl, places: around.hosts.behind(tokenUrl) };
+  const login = tokenUrl && { url: tokenUrl, places: around.hosts.behind(hostPortOfUrl(tokenUrl)) };
   const obstacle = obstacleOfJob(job, login, around);
   return discover(job, around.hosts, around.file.container).flatMap((discovered): (TeamTarget | UnscrapedTarget)[] => {
     if ('reason' in discovered) return [{ job: String(job.job_name), ...discovered }];
@@ -90,7 +90,7 @@ function targetsOfJob(job: Fields, around: Surroundings): (TeamTarget | Unscrape
     if (url === null || /[/@]/.test(named.address))
       return [{ ...named, address: 'a target', reason: 'its address is not `host:port`' }];
     url.pathname = all.__metrics_path__ ?? '';
-    const places = around.hosts.behind(url);
+    const places = around.hosts.behind(hostPortOfUrl(url));
     const reason = whyUnreached({ url, places }, around) ?? whyUnprobed(all.__param_target, around) ?? obstacle;
     if (reason !== undefined) return [{ ...named, address: discovered.whileRunning?.service ?? named.address, reason }];
     // Prometheus 2 completes an address without a port.

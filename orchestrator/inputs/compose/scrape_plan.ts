@@ -2,15 +2,13 @@
 
 import type { ComposeNodes, SystemMetrics } from '../../../api/system.ts';
 import type { UnscrapedTarget } from '../../model/index.ts';
+import { type Hosts, isSameReplica, type ReplicaPort } from './hosts.ts';
 import type { PrometheusFile } from './scrape_file.ts';
-import { type Hosts, isSameReplica, type Replica } from './scrape_hosts.ts';
 import { findTargets, type TeamTarget } from './scrape_jobs.ts';
 import type { Labels } from './scrape_relabelling.ts';
-import { type Endpoint, replicaNames, replicasOf } from './services.ts';
+import { replicaNames, replicasOf } from './services.ts';
 
-type Place = Replica & Endpoint;
-
-export interface Scrape extends Place {
+export interface Scrape extends ReplicaPort {
   readonly path: string;
   /** The labels of the target's series. */
   readonly labels: Labels;
@@ -24,7 +22,7 @@ export interface ScrapePlan {
   /** One entry for each container that may answer a target. */
   readonly scrapes: readonly Scrape[];
   /** The ports at which jobs get their tokens. */
-  readonly logins: readonly Place[];
+  readonly logins: readonly ReplicaPort[];
   readonly leftOut: readonly UnscrapedTarget[];
 }
 
@@ -34,7 +32,11 @@ export interface ScrapeSources {
   readonly jobs?: ComposeNodes['jobs'];
 }
 
-export function planScrapes({ file, metrics, jobs }: ScrapeSources, hosts: Hosts, nodes: readonly Place[]): ScrapePlan {
+export function planScrapes(
+  { file, metrics, jobs }: ScrapeSources,
+  hosts: Hosts,
+  nodes: readonly ReplicaPort[],
+): ScrapePlan {
   const { targets = [], leftOut = [] } = file === undefined ? {} : findTargets(file, hosts);
   const listed = targets.flatMap((target) =>
     target.places.map((place): Scrape => ({ ...place, path: target.url.pathname, labels: target.labels, target })),
@@ -53,7 +55,7 @@ export function planScrapes({ file, metrics, jobs }: ScrapeSources, hosts: Hosts
 }
 
 /** Returns `api:8080`, or `shop-api-2:8080` for one of several replicas. */
-export function instanceName({ project }: Hosts, { service, replica, port }: Place): string {
+export function instanceName({ project }: Hosts, { service, replica, port }: ReplicaPort): string {
   const isAlone = replicasOf(project.services[service]!) === 1;
   return `${isAlone ? service : replicaNames(project, service, replica)[0]}:${port}`;
 }

@@ -1,21 +1,13 @@
-/** Reads from a Compose project the roles of its services, their ports, and the addresses that lead to them. */
+/** Reads from a Compose project the roles of its services, their ports and their names. */
 
 import { resolve } from 'node:path';
 import { textOrEmpty } from '../../files/index.ts';
-import { isLocalName } from '../../model/index.ts';
 import type { ComposeProject, Port, Service } from './project.ts';
 
 /** A port in the containers of a service. */
 export interface Endpoint {
   readonly service: string;
   readonly port: number;
-}
-
-/** Names by which a client on the host, or in another container, reaches the published ports. */
-export const HOST_NAMES = ['localhost', '127.0.0.1', '0.0.0.0', 'host.docker.internal'];
-
-export function isThisMachine(host: string): boolean {
-  return HOST_NAMES.includes(host) || isLocalName(host);
 }
 
 /** Matches load generators and monitoring programs, which a run replaces with its own. */
@@ -45,6 +37,11 @@ export function whyLeftOut(name: string, service: Service): string | undefined {
   if (service.use_api_socket || mounts.some(({ source = '' }) => ENGINE_SOCKET.test(source)))
     return "Docker's socket gives control of your other containers";
   return replicasOf(service) === 0 ? 'the Compose file asks for no replicas' : undefined;
+}
+
+/** Returns the services that need no profile. */
+export function usualServices({ services }: ComposeProject): string[] {
+  return Object.keys(services).filter((name) => !services[name]!.profiles?.length);
 }
 
 export function replicasOf({ deploy, scale }: Service): number {
@@ -108,22 +105,4 @@ export function hostNamesOf(project: ComposeProject, name: string): string[] {
   const aliases = Object.values(service.networks ?? {}).flatMap((network) => network?.aliases ?? []);
   const replicas = Array.from({ length: replicasOf(service) }, (_, replica) => replicaNames(project, name, replica));
   return [name, ...(service.hostname === undefined ? [] : [service.hostname]), ...aliases, ...replicas.flat()];
-}
-
-/**
- * Returns the service and port behind an address such as `localhost:8080` or `http://api:3000/v1`, or undefined if it
- * is outside the project.
- */
-export function endpointAt(project: ComposeProject, address: string): Endpoint | undefined {
-  const url = URL.parse(address.includes('://') ? address : `http://${address}`);
-  if (url === null) return undefined;
-  const port = Number(url.port || (/^(https|wss):/.test(url.protocol) ? 443 : 80));
-  // Services of different profiles may have one port or name. The one that `docker compose up` starts is meant.
-  const hasProfile = ([, { profiles = [] }]: [string, Service]) => Number(profiles.length > 0);
-  for (const [name, service] of Object.entries(project.services).sort((a, b) => hasProfile(a) - hasProfile(b))) {
-    if (hostNamesOf(project, name).some((host) => host.toLowerCase() === url.hostname)) return { service: name, port };
-    const published = tcpPorts(service).find((each) => publishedAs(each).includes(port));
-    if (published !== undefined && isThisMachine(url.hostname)) return { service: name, port: published.target };
-  }
-  return undefined;
 }

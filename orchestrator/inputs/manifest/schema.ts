@@ -65,6 +65,7 @@ const FIELDS = {
       file: union([FILE, list(FILE, 1)]),
       services: list(text(), 1),
       entry: optional(text()),
+      tested: optional(list(text(), 1)),
       prometheus: optional(FILE),
       jobs: optional(record(text())),
     }),

@@ -8,7 +8,15 @@ import { collectOwnMetrics } from '../own_metrics.ts';
 import { toChartData } from '../page/charts.ts';
 import type { ChartData, ChartSeries, Mark } from '../page/data.ts';
 import { tileValue } from '../page/tiles.ts';
-import { collectPanels, gridTimes, onGrid, promGrid, type RangeQueries, withoutEmptyPanels } from '../panels.ts';
+import {
+  byNode,
+  collectPanels,
+  gridTimes,
+  onGrid,
+  promGrid,
+  type RangeQueries,
+  withoutEmptyPanels,
+} from '../panels.ts';
 import type { Firing } from './alert_watch.ts';
 import type { LiveCharts, LivePanel, Tile } from './data.ts';
 import type { Subject } from './subject.ts';
@@ -137,7 +145,8 @@ function isForReport({ kind, targets }: PanelModel): boolean {
  * nodes that changes.
  */
 export async function dashboardCharts(input: ChartInput, dashboard: DashboardModel | undefined): Promise<LiveCharts> {
-  const { subject, api, span, now } = input;
+  const { subject, span, now } = input;
+  const api = byNode(input.api, subject.record?.().nodes);
   const window = liveWindow(span, now, subject.scrapeIntervalMs);
   const rows =
     dashboard?.rows.map((row) => ({ ...row, panels: row.panels.filter((panel) => !isForReport(panel)) })) ?? [];

@@ -22,6 +22,8 @@ interface Given {
   readonly faults?: readonly Partial<FaultRecord>[];
   /** The requests that went straight to the service, beside 150 to the proxy. */
   readonly direct?: number;
+  /** The requests that went straight to another tested service, which shows that load. */
+  readonly beside?: number;
 }
 
 function findingsOf({
@@ -31,19 +33,25 @@ function findingsOf({
   requests = [],
   faults = [],
   direct = 0,
+  beside = 0,
 }: Given) {
   const times = { load: { from, to: LOAD_SECONDS * 1000 }, faults } as unknown as RunRecord;
-  const reception = { before: [stepsOf(proxy)], tested: new Map([['api', bytes.map(stepsOf)]]) };
+  const replicas = { api: bytes.map(stepsOf), auth: beside > 0 ? [stepsOf(proxy)] : [] };
+  const reception = { before: [stepsOf(proxy)], tested: new Map(Object.entries(replicas)) };
   const intakes = intakesOf(reception, new Map([['api', requests.map(stepsOf)]]), times);
   const all = [
     { address: '*:80', service: 'nginx' },
     { address: 'api:3000', service: 'api' },
+    { address: 'auth:80', service: 'auth' },
   ];
   const { record, load } = inputOf({
-    record: JSON.parse(JSON.stringify({ routes: { all, tested: ['api'], intakes } })),
+    record: JSON.parse(
+      JSON.stringify({ routes: { all, tested: ['api', 'auth'], behind: { nginx: ['api'] }, intakes } }),
+    ),
     requests: [
       { address: 'http://shop.test', all: 150 },
       { address: 'http://api:3000', all: direct },
+      { address: 'http://auth', all: beside },
     ],
   });
   return intakeFindings(record, load!.traffic);
@@ -71,6 +79,7 @@ test.each<[string, Given]>([
       faults: [{ injectedAt: 3000, recoveredAt: 15_000 }],
     },
   ],
+  ['load beside direct requests to another service', { bytes: [(second) => loaded(200, second)], beside: 150 }],
   ['requests through a Unix socket', { bytes: [() => SCRAPE], requests: [(second) => 1 + loaded(10, second)] }],
 ])('%s is a sign of load', (_, given) => {
   expect(findingsOf(given)).toEqual([
@@ -101,6 +110,7 @@ test.each<[string, readonly Given[]]>([
       },
     ],
   ],
+  ['direct requests to another service', [5, 150, 1000].map((beside) => ({ bytes: [() => SCRAPE], beside }))],
   ['one request of the script that goes around the proxy', [{ bytes: [() => SCRAPE], direct: 1 }]],
 ])('%s is no sign of load', (_, variants) => {
   const text = expect.stringMatching(/^nginx answered, but there is no sign that the load reached api .*host name/);

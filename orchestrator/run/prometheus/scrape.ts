@@ -8,6 +8,7 @@ import {
   GamedayError,
   instanceOf,
   parsePrometheusDuration,
+  pathLabels,
   SCRAPE_MS,
   type ScrapeTimes,
   scrapeTimes,
@@ -74,8 +75,6 @@ export function nodeTarget(
   const own = port === undefined ? undefined : place.ports[port];
   // The path of the node's URL belongs to its first port.
   const isFirstPort = own === undefined || new URL(`${protocol}//${hostname}:${own}`).host === host;
-  const { pathname, searchParams } = new URL(isFirstPort ? baseUrl(url) + path : path, url);
-  const query = [...searchParams].map(([name, value]) => [`__param_${name}`, value]);
   const address = own === undefined ? host : `${hostname}:${own}`;
   return {
     targets: [address],
@@ -83,8 +82,7 @@ export function nodeTarget(
       job,
       node: String(index),
       instance: instanceOf(url),
-      __metrics_path__: decodeURIComponent(pathname),
-      ...Object.fromEntries(query),
+      ...pathLabels(isFirstPort ? baseUrl(url) + path : path),
       __scrape_interval__: `${intervalMs}ms`,
       __scrape_timeout__: `${timeoutMs}ms`,
       ...(protocol === 'https:' ? { __scheme__: 'https' } : {}),

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { MODULE_ENDING } from '../../../basics/installation.ts';
+import { hostPortOfUrl } from '../../model/index.ts';
 import type { Routes } from './scrape_proxy_thread.ts';
 
 const THREAD = new URL(`./scrape_proxy_thread${MODULE_ENDING}`, import.meta.url);
@@ -18,6 +19,7 @@ export async function startScrapeProxy(routes: Routes): Promise<ScrapeProxy> {
 }
 
 /** Returns the `host:port` for which Prometheus asks the proxy when it requests the URL. */
-export function proxiedAddress({ hostname, port, protocol }: URL): string {
-  return `${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`;
+export function proxiedAddress(url: URL): string {
+  const { host, port } = hostPortOfUrl(url);
+  return `${host}:${port}`;
 }

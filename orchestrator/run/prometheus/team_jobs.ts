@@ -16,7 +16,7 @@ import {
   timesAtHome,
   withFiles,
 } from '../../inputs/index.ts';
-import type { ScrapeTimes } from '../../model/index.ts';
+import { anyOf, type ScrapeTimes } from '../../model/index.ts';
 import { relabelTaken } from './taken_names.ts';
 
 export interface JobContext {
@@ -74,8 +74,7 @@ export function jobOfRun(targets: readonly TeamTarget[], context: JobContext): F
 /** The proxy refuses other addresses, but it does not see what an exporter is asked to probe if the request has TLS. */
 function keepOnly(targets: readonly TeamTarget[]): Fields {
   const pairs = targets.map(({ relabelled }) => `${relabelled.__address__};${relabelled.__param_target ?? ''}`);
-  const regex = [...new Set(pairs)].map((pair) => pair.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|');
-  return { action: 'keep', source_labels: ['__address__', '__param_target'], regex };
+  return { action: 'keep', source_labels: ['__address__', '__param_target'], regex: anyOf([...new Set(pairs)]) };
 }
 
 /** A target may have its own interval as a label, which would override that of the job. */

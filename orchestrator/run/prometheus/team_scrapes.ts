@@ -23,7 +23,13 @@ import {
   type TeamTarget,
   timesAtHome,
 } from '../../inputs/index.ts';
-import { type NodeRecord, parsePrometheusDuration, type RunRecord, scrapeTimes } from '../../model/index.ts';
+import {
+  type NodeRecord,
+  parsePrometheusDuration,
+  pathLabels,
+  type RunRecord,
+  scrapeTimes,
+} from '../../model/index.ts';
 import type { TargetGroup } from './files.ts';
 import { proxiedAddress, type ScrapeProxy, startScrapeProxy } from './scrape_proxy.ts';
 import { relabelTaken } from './taken_names.ts';
@@ -100,7 +106,7 @@ export class TeamScrapes {
   }
 
   /** Returns what the judge has to know of the scrapes. */
-  facts(nodes: readonly NodeRecord[]): Pick<RunRecord, 'nodes' | 'jobs' | 'teamIntervals' | 'unscraped'> {
+  facts(nodes: readonly NodeRecord[]): Pick<RunRecord, 'nodes' | 'teamIntervals' | 'unscraped'> {
     const { evaluationMs, scrapeMs } = this.#containers.layout.scrapeSources.file!;
     const { scrapes, leftOut } = this.#plan;
     const byJob = scrapes.flatMap(({ labels, target }) =>
@@ -111,7 +117,6 @@ export class TeamScrapes {
         const target = scrapes.find((scrape) => scrape.node === node.index)?.labels;
         return { ...node, target, scraped: target === undefined ? false : undefined };
       }),
-      jobs: scrapes.length === 0 ? undefined : [...new Set(scrapes.flatMap(({ labels }) => labels.job ?? []))],
       teamIntervals: { evaluationMs, scrapeMs, byJob: Object.fromEntries(byJob) },
       unscraped: leftOut.length === 0 ? undefined : leftOut,
     };
@@ -206,9 +211,7 @@ export class TeamScrapes {
     const { target, node } = scrape;
     const file = this.#keep('targets.json', '[]');
     const address = this.#addressOf(scrape);
-    const { pathname, searchParams } = new URL(scrape.path, 'http://localhost');
-    const query = Object.fromEntries([...searchParams].map(([name, value]) => [`__param_${name}`, value]));
-    const request = Object.entries(target?.relabelled ?? { ...query, __metrics_path__: decodeURIComponent(pathname) });
+    const request = Object.entries(target?.relabelled ?? pathLabels(scrape.path));
     const labels = target === undefined ? scrape.labels : { job: 'gameday', instance: address, node: String(node) };
     const hidden = Object.fromEntries(request.filter(([name]) => /^__(param_|scheme__|metrics_path__)/.test(name)));
     this.#listed.push({ group: { targets: [address], labels: { ...hidden, ...labels } }, labels, file, node });

@@ -9,6 +9,8 @@ import { sum } from './requests.ts';
 
 /** If this share of the requests went straight to the tested services, k6's own counts are the evidence. */
 const DIRECT_MIN = 0.1;
+/** From this share of the requests on, the script's own calls may explain that a service took in more. */
+const CALLED_MIN = 0.01;
 /** The least growth per second that counts. It is about one request in five seconds, or this share of the idle rate. */
 const GROWTH_MIN = { bytes: 50, requests: 0.2, share: 0.05 };
 
@@ -36,26 +38,34 @@ export function intakeFindings(record: RunRecord, traffic: Traffic): Finding[] {
   const rows = requestsByService(record, traffic);
   const idle = idleServices(record, traffic);
   const ofIdle = idle.length === 0 ? [] : [shown(`there is no sign of load on ${listText(idle)}`)];
-  const before = rows.filter(({ service }) => !tested.includes(service));
-  const direct = sum(rows) - sum(before);
-  if (direct >= sum(rows) * DIRECT_MIN || (direct > 0 && intakes === undefined)) return ofIdle;
-  const proxies = listText([...new Set(before.map(({ service }) => service))]);
-  const signs = tested.flatMap((name) => intakes?.find((each) => each.service === name && hasGrown(each)) ?? []);
+  const takes = (services: readonly string[], share: number) =>
+    sum(rows.filter(({ service }) => services.includes(service))) >= sum(rows) * share;
+  const before = [...new Set(rows.map(({ service }) => service))].filter((service) => !tested.includes(service));
+  const uncalled = tested.filter((name) => !takes([name], CALLED_MIN));
+  // Requests that go straight to one service say nothing of another, which the script reaches only through a proxy.
+  const hidden = uncalled.filter((name) =>
+    before.some((proxy) => takes([proxy], DIRECT_MIN) && routes.behind?.[proxy]?.includes(name)),
+  );
+  const isDirect = takes(tested, DIRECT_MIN) || (intakes === undefined && !takes(before, 1));
+  if (isDirect && hidden.length === 0) return ofIdle;
+  const awaited = hidden.length === 0 ? tested : uncalled;
+  const proxies = listText(before);
+  const signs = awaited.flatMap((name) => intakes?.find((each) => each.service === name && hasGrown(each)) ?? []);
   if (signs.length > 0) return [shown(`behind ${proxies}, ${listText(signs.map(intakeText))}`), ...ofIdle];
-  const measured = tested.flatMap((name) => intakes?.findLast(({ service }) => service === name) ?? []);
+  const measured = awaited.flatMap((name) => intakes?.findLast(({ service }) => service === name) ?? []);
   if (measured.length === 0)
     return [
       missing(
-        `the requests went to ${proxies}, and nothing shows whether they reached ${listText(tested)}: name the service that ` +
-          'the script calls in `compose.entry`, leave some seconds of load and of `settle` without a fault, or let the service count its requests',
+        `the requests went to ${proxies}, and nothing shows whether they reached ${listText(awaited)}: name the service that ` +
+          'the script tests in `compose.tested`, leave some seconds of load and of `settle` without a fault, or let the service count its requests',
       ),
     ];
   const calm =
     faults.length === 0 ? '' : '; only the load outside faults counts, so the first fault may have to start later';
   return [
     missing(
-      `${proxies} answered, but there is no sign that the load reached ${listText(tested)} (${listText(measured.map(intakeText))}): ` +
-        `let the script use a host name and a path that ${proxies} passes on and does not cache, or name the service that it tests in \`compose.services\`${calm}`,
+      `${proxies} answered, but there is no sign that the load reached ${listText(awaited)} (${listText(measured.map(intakeText))}): ` +
+        `let the script use a host name and a path that ${proxies} passes on and does not cache, or name the services that it tests in \`compose.tested\`${calm}`,
     ),
   ];
 }
