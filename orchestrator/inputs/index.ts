@@ -27,7 +27,7 @@ export { DEFAULT_FILES, listedFiles, readProject } from './compose/reading.ts';
 export { hasBackingName, isBacking, isOtherProtocol, isProxy, takesNoLoad } from './compose/roles.ts';
 export { PrometheusContainer } from './compose/scrape_container.ts';
 export { readRulePatterns, timesAtHome } from './compose/scrape_file.ts';
-export { readScrapeJobs, type ScrapeJob, scrapeSettings, type TeamTarget, withFiles } from './compose/scrape_jobs.ts';
+export { readScrapeJobs, scrapeSettings, type TeamTarget, withFiles } from './compose/scrape_jobs.ts';
 export { instanceName, planScrapes, type Scrape, type ScrapePlan } from './compose/scrape_plan.ts';
 export {
   type Endpoint,

@@ -39,7 +39,7 @@ export async function readLabelledLayout(manifest: SystemManifest, home: string)
  * Both count from 0.
  * @throws COMPOSE
  */
-export function labelledLayout(project: ComposeProject, manifest: Pick<SystemManifest, 'name' | 'backing'>): Layout {
+function labelledLayout(project: ComposeProject, manifest: Pick<SystemManifest, 'name' | 'backing'>): Layout {
   const services = Object.entries(project.services);
   const labelled = (label: string): ReplicaPort[] =>
     services

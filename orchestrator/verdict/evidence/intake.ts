@@ -48,7 +48,7 @@ export function intakeFindings(record: RunRecord, traffic: Traffic): Finding[] {
   );
   const isDirect = takes(tested, DIRECT_MIN) || (intakes === undefined && !takes(before, 1));
   if (isDirect && hidden.length === 0) return ofIdle;
-  const awaited = hidden.length === 0 ? tested : uncalled;
+  const awaited = hidden.length > 0 && uncalled.length < tested.length ? hidden : tested;
   const proxies = listText(before);
   const signs = awaited.flatMap((name) => intakes?.find((each) => each.service === name && hasGrown(each)) ?? []);
   if (signs.length > 0) return [shown(`behind ${proxies}, ${listText(signs.map(intakeText))}`), ...ofIdle];
