@@ -30,7 +30,8 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
   const breakable = layout?.started.filter((name) => !isJob(name, layout));
   if (breakable !== undefined) rows.push(['faults', `can strike ${listText(breakable)}`]);
   const targets = scrapes.map(({ labels }) => labels);
-  return { rows, notes: [...notes, ...lackNotes(lackingAlerts(rules, targets))] };
+  const scrapeConfigs = layout?.scrapes.flatMap(({ target }) => target?.job ?? []);
+  return { rows, notes: [...notes, ...lackNotes(lackingAlerts(rules, targets, scrapeConfigs))] };
 }
 
 /** Names the alerts that will make a run inconclusive. The user has to accept that they are not judged. */

@@ -18,6 +18,14 @@ test.each([
   expect(reasonOf(expr)).toBe(reason);
 });
 
+test.each([{ honor_labels: true }, { metric_relabel_configs: [{ source_labels: ['queue'], target_label: 'job' }] }])(
+  'with %j, only a run knows the jobs of the series',
+  (job) => {
+    const rules = ['failures', 'up', 'node_load1'].map((alert) => ({ alert, expr: `${alert}{job="other"} > 1` }));
+    expect(lackingAlerts(rules, [{ job: 'api' }], [job]).map(({ alert }) => alert)).toEqual(['up', 'node_load1']);
+  },
+);
+
 test('the line for a scenario is valid YAML whatever its reason has', () => {
   const reason = 'no a="b, c\'s" or d: {e}';
   expect(parse(notJudgedLine({ alert: 'Disk full', reason }))).toEqual([{ alert: 'Disk full', not_judged: reason }]);

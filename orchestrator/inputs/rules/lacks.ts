@@ -60,8 +60,18 @@ export function lackingProgram({ name }: Selector): string | undefined {
 /**
  * Foresees the alerts that will have no series. A run may find more, since only it knows the metrics and their labels.
  * @param targets the labels of each target that a run scrapes
+ * @param jobs the entries of `scrape_configs` that have those targets
  */
-export function lackingAlerts(rules: readonly FileRule[], targets: readonly Labels[]): AlertNotJudged[] {
+export function lackingAlerts(
+  rules: readonly FileRule[],
+  targets: readonly Labels[],
+  jobs: readonly Readonly<Record<string, unknown>>[] = [],
+): AlertNotJudged[] {
+  // These settings give series a job or an instance that no target has.
+  const hasOtherLabels = jobs.some(
+    ({ honor_labels, metric_relabel_configs = [] }) =>
+      honor_labels === true || /"target_label":"(job|instance)"/.test(JSON.stringify(metric_relabel_configs)),
+  );
   const lackOf = ({ expr }: FileRule, followed: readonly string[]): string | undefined => {
     const expression = readExpression(expr);
     const selectors = expression.unreadAt === undefined ? selectorsOf(expression) : [];
@@ -73,6 +83,7 @@ export function lackingAlerts(rules: readonly FileRule[], targets: readonly Labe
         return each.every(Boolean) ? each[0] : undefined;
       }
       if (/^(k6|gameday)[_:]|^ALERTS/.test(name ?? '')) return undefined;
+      if (hasOtherLabels && name !== 'up' && lackingProgram(selector) === undefined) return undefined;
       const namesJob = targetMatchers(selector).some(({ operator }) => operator === '=');
       return lackingTarget(selector, targets) ?? (namesJob ? undefined : lackingProgram(selector));
     });
