@@ -182,6 +182,9 @@ test("tiles show the operations' figures, and the verdict's alerts where no Prom
   expect(shown({ ...record, simulated: 'a model', verdict: { criteria } } as unknown as RunRecord).at(-1)).toBe(1);
   const stretched = [...criteria, { alert: 'C', firing: [{}], stretch: 60 }];
   expect(shown({ ...record, verdict: { criteria: stretched } } as unknown as RunRecord).at(-1)).toBe(2);
+  const supposed = { ...record, verdict: { criteria: [{ alert: 'C', firing: [{}], stretch: 60, ifLasted: {} }] } };
+  const { rows } = withFigures(panels, figures, supposed as unknown as RunRecord)!.dashboards[0]!;
+  expect(rows[0]!.panels.at(-1)!.title).toBe('Alerts that would fire');
 });
 
 test('a load that left nothing has no figures', async () => {

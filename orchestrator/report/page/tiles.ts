@@ -49,7 +49,8 @@ export function withFigures(panels: Panels | null, figures: Figures | null, reco
       description: `${panel.description} ${source}`,
     });
     const fired = panel.title === 'Alerts that fired' && reads('ALERTS') ? unwatchedAlerts(record, panels) : undefined;
-    if (fired !== undefined) return withValue(fired, 'From the verdict.');
+    const title = record.verdict?.criteria.some(({ ifLasted }) => ifLasted) ? 'Alerts that would fire' : panel.title;
+    if (fired !== undefined) return { ...withValue(fired, 'From the verdict.'), title };
     if (!values.has(panel.title) || !reads('k6_operation')) return panel;
     const value = values.get(panel.title) ?? Number.NaN;
     if (Number.isNaN(value)) return { ...panel, description: `${panel.description} From k6's series.` };

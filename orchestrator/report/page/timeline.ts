@@ -114,12 +114,13 @@ function distinct(bars: readonly Bar[]): Bar[] {
 }
 
 /** The bars of a criterion, solid if it failed. For a checker they show both when the violation happened and when it was found. */
-function criterionBars({ result, expect, firing, pending, provenBy, expr }: CriterionResult, axis: Span): Bar[] {
+function criterionBars(criterion: CriterionResult, axis: Span): Bar[] {
+  const { result, expect, firing, pending, provenBy, expr, ifLasted } = criterion;
   const kind = result === 'fail' ? 'firing' : 'noted';
   // Hide the pending spans of a criterion that passed without firing.
   const waiting = result === 'pass' && firing.length === 0 ? [] : mergedBars(pending, 'pending', 'pending');
-  const allowed = expect === 'firing' ? 'firing, as it must' : 'firing, as it may';
-  const fired = result === 'pass' ? allowed : 'firing';
+  const state = ifLasted ? 'would fire' : 'firing';
+  const fired = result === 'pass' ? `${state}, as it ${expect === 'firing' ? 'must' : 'may'}` : state;
   const text = expr.includes('gameday_checker_pending') ? 'found' : fired;
   if (provenBy === undefined) return [...waiting, ...mergedBars(firing, kind, text)];
   return [...proofBars(provenBy, kind, expr, axis), ...mergedBars(firing, 'found', 'found')];
