@@ -44,6 +44,7 @@ import { machineSeries } from './machine.ts';
 import { inOrder } from './order.ts';
 import { RULES_AT_ONCE, RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
 import { scrapeGaps } from './scrapes.ts';
+import { withShortTimeout } from './short_timeout.ts';
 import { withSlowPages } from './slow_pages.ts';
 import { Stretch, storeStretched, stretchableSelectors } from './stretch.ts';
 import { slowTraces } from './traces/slowest.ts';
@@ -106,7 +107,8 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
     const judged = await judgeAll(api, context);
     const load = await readLoad(api, options);
     const idle = load === null ? [] : idleServices(record, load.traffic);
-    return { ...judged, criteria: await withLacks(api, record, rules, judged.criteria, idle), load };
+    const criteria = await withLacks(api, record, rules, judged.criteria, idle);
+    return { ...(await withShortTimeout(api, record, { ...judged, criteria })), machine: judged.machine, load };
   });
   const results = withSlowPages(record, withCheckerReasons(record, criteria));
   const verdict = concludeRun({ record, results, alerts: await alertFacts(rules), load, machine });
