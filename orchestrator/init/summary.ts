@@ -30,7 +30,7 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
   const breakable = layout?.started.filter((name) => !isJob(name, layout));
   if (breakable !== undefined) rows.push(['faults', `can strike ${listText(breakable)}`]);
   const targets = scrapes.map(({ labels }) => labels);
-  const scrapeConfigs = layout?.scrapes.flatMap(({ target }) => target?.job ?? []);
+  const scrapeConfigs = layout?.scrapes.flatMap(({ target }) => (target ? [target.job] : []));
   return { rows, notes: [...notes, ...lackNotes(lackingAlerts(rules, targets, scrapeConfigs))] };
 }
 

@@ -31,7 +31,7 @@ test.each([
   ['no scrape is late', 'latency', [], [], KEPT],
 ])('if %s', async (_, kind, late, refusing, expected) => {
   const query = async (expr: string) =>
-    (expr.includes('>=') ? late : refusing).map((instance) => ({ labels: { instance }, value: 5 }));
+    (expr.includes('>=') ? late : refusing).map((instance) => ({ labels: { instance }, value: 5, timeMs: 0 }));
   const faults = [{ name: 'f', kind, target: 'redis', injectedAt: 5000, healedAt: 13_000 }];
   const record = { teamIntervals: {}, nodes: [], faults } as unknown as RunRecord;
   const { criteria, ifFaultsLasted } = await withShortTimeout({ query }, record, ANSWERS);
