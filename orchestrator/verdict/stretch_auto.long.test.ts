@@ -259,6 +259,7 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
   ['a quiet subquery', `max_over_time((${ratio('5m')})[1h:1m]) > 0.05`, healthy, /^pass/],
   ['minutes counted by a subquery', 'count_over_time((up{J} == 0)[1h:1m]) > 50', { up: () => 0 }, /^fail/],
   ['a trend', 'predict_linear(free{J}[6h], 86400) < 0', { free: (second) => 1e3 - second }, /^fail/],
+  ['a trend that soon ends', 'predict_linear(free{J}[6h], 86400) < 0 for 1h', { free: (now) => 45 - now }, /^fail/],
   ['a factor and an instant', DOWN, { up: () => 1 }, /^unable .*use `stretch: auto`/, { stretch: 100 }],
   ['the same factor and a range', ERRORS, failing, /^fail/, { stretch: 100 }],
 ];

@@ -91,6 +91,8 @@ export function layOut(subject: Subject, situation: Situation, reading: Reading 
     Math.min(MOMENTS_MS_MAX, lengthTicks * lookOf(subject).cycleTicks * tickMs) + 2 * lengthTicks * tickMs;
   const hasTrend = [...(reading?.slopes.values() ?? [])].some((slope) => slope !== 0);
   const growthMs = hasTrend || subject.readsTotals ? GROWTH_MS : 0;
+  // A disk that is full within a minute has no trend any more when the range has filled.
+  const fillingMs = hasTrend && traits.followsTrend ? memoryMs / 2 : memoryMs;
   const lasting: Segment[] = [
     once(played),
     ...(reading ? [{ window: reading.window, reading, ticks: inTicks(reactionMs + momentsMs + growthMs) }] : []),
@@ -113,7 +115,7 @@ export function layOut(subject: Subject, situation: Situation, reading: Reading 
     clockAt: past.window.from,
     scrapedAtMs,
     lasting: { from, to: from + lengthMs(lasting) },
-    countsFromMs: isFault || traits.isRising ? from : from + memoryMs,
+    countsFromMs: isFault || traits.isRising ? from : from + fillingMs,
     hasPast,
     endMs: startMs + lengthMs(segments),
     enoughMs: Math.min(reactionMs / STEPS, densestNeedMs(subject)),
