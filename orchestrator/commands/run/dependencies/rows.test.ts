@@ -14,20 +14,24 @@ interface Changes {
   readonly fault?: object;
   readonly notJudged?: readonly object[];
   readonly result?: Result;
+  readonly loadUntil?: number;
+  readonly hasCrashed?: true;
 }
 
 function row(outcomes: Record<string, AlertIfFaultLasted['outcome'] | undefined>, changes: Changes = {}) {
-  const { clients, fault, notJudged, result = 'pass' } = changes;
+  const { clients, fault, notJudged, result = 'pass', loadUntil = 47_000, hasCrashed } = changes;
   const alerts = Object.entries(outcomes).flatMap(([alert, outcome]) =>
     outcome === undefined ? [] : { alert, outcome, reason: 'why', ...(outcome === 'fires' && { afterMs: 135_000 }) },
   );
-  const reasons = result === 'pass' ? [] : ['the reason'];
+  const reasons = result === 'pass' ? [] : ['the reason', ...(hasCrashed ? ['api exited with code 1'] : [])];
   const record = {
     id: 'run',
     scenario: { notJudged, objectives: { recovery: { value: 30 } } },
     faults: [{ name: 'dies', injectedAt: 5000, healedAt: 13_000, recoveredAt: 14_000, effect: 'it died', ...fault }],
     clients: { ...CLIENTS, ...clients },
     inconclusive: [],
+    load: { to: loadUntil },
+    exits: hasCrashed && [{ name: 'api', how: 'exited with code 1' }],
     verdict: { result, criteria: [], reasons, ifFaultsLasted: [{ fault: 'dies', alerts }] },
   };
   return readRow(attempt, record as unknown as RunRecord, { tested: ['api'], alerts: Object.keys(outcomes) });
@@ -67,6 +71,22 @@ test('the service is blamed only if all containers were ready again', () => {
   ]);
   const { findings } = row({ Errors: 'fires' }, { clients, result: 'fail', fault: { recoveredAt: undefined } });
   expect(findings[0]).toMatch(/^the system did not come back/);
+});
+
+test('a service that stays away is described by what the run saw', () => {
+  const findings = (kind: 'slow' | 'failing', changes: Changes = {}) =>
+    row(
+      { Errors: 'fires' },
+      { clients: { backAt: undefined, stillWrong: { kind, text: 'why' } }, result: 'fail', ...changes },
+    ).findings;
+  expect(findings('slow')).toEqual([expect.stringMatching(/^api never recovered/)]);
+  expect(findings('failing', { hasCrashed: true })[1]).toBe('redis kill: api exited with code 1');
+  expect(findings('failing', { loadUntil: 16_000 })).toEqual(['redis kill: the reason']);
+});
+
+test('a row without an alert has no tick', () => {
+  const table = dependencyTable([row({ Down: 'silent' })], { width: 120, colors: createColors(false) });
+  expect(table).toMatch(/^! {2}redis .*^✔ PASS {2}1 fault: 1 pass; 1 would raise no alert$/ms);
 });
 
 test('rows without an effect, without a baseline or without a run show no figures', () => {

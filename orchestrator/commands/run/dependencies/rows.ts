@@ -51,8 +51,11 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
   const alerts = alertsIfLasting(record, subject);
   const isSilent = alerts.length > 0 && alerts.every(({ outcome }) => outcome === 'silent');
   const stayedAway = awaySentence(attempt, record, subject);
-  // After a service has stayed away, alerts and checks fail for that same reason.
-  const [reason] = stayedAway === undefined ? reasonsOf(verdict) : [];
+  // After a service has stayed away, alerts and checks fail for that same reason. Only a crash says more.
+  const crashes = (record.exits ?? []).filter(({ isAllowed }) => !isAllowed).map(({ name, how }) => `${name} ${how}`);
+  const reasons = reasonsOf(verdict);
+  const crash = reasons.find(({ text }) => crashes.some((each) => text.startsWith(each)));
+  const reason = crash ?? (stayedAway === undefined ? reasons[0] : undefined);
   return {
     ...attempt,
     result,
@@ -92,14 +95,19 @@ function alertsIfLasting({ verdict, scenario, faults }: RunRecord, subject: Subj
 
 function awaySentence({ service, fault }: Attempt, record: RunRecord, { tested }: Subject): string | undefined {
   const { stillWrong } = record.clients!;
-  if (stillWrong === undefined || record.verdict!.result !== 'fail') return undefined;
+  if (stillWrong === undefined || record.verdict!.result !== 'fail' || !hasWaited(record)) return undefined;
   const waited = formatDuration(record.scenario.objectives.recovery!.value * 1000);
   // Unless all containers were ready again, the dependency itself may be what has not come back.
   const hasReturned = record.faults[0]!.recoveredAt !== undefined;
   const headline = hasReturned
-    ? `${listText(tested)} never ${fault === 'kill' ? 'reconnected' : 'recovered'}`
+    ? `${listText(tested)} never ${fault === 'kill' && stillWrong.kind !== 'slow' ? 'reconnected' : 'recovered'}`
     : 'the system did not come back';
   return `${headline} after ${service} was ${STATES[fault]}: ${waited} later, ${stillWrong.text}`;
+}
+
+/** A script may end its load before the service has had its time to come back. */
+function hasWaited({ load, faults, scenario }: RunRecord): boolean {
+  return (load?.to ?? 0) - faults[0]!.healedAt! >= scenario.objectives.recovery!.value * 1000;
 }
 
 function alertSentence(

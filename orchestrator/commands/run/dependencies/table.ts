@@ -12,26 +12,28 @@ import type { Page } from '../ending.ts';
 import type { DependencyRow } from './rows.ts';
 
 const HEAD = ['', 'service', 'fault', 'failed', 'p95', 'first alert, if it lasted', 'came back'];
+/** Takes the place of the tick in a row that passes with a finding, such as a missing alert. */
+const NOTE = '!';
 const GRAVEST_FIRST: readonly Outcome[] = ['fail', 'inconclusive', 'none', 'pass'];
 
 export function dependencyTable(rows: readonly DependencyRow[], { width, colors }: Page): string {
   const paints = { ...resultPaints(colors), none: colors.red };
   const table = columns([HEAD, ...rows.map(cells)], (cell, column, line) => {
     if (line === 0) return colors.dim(cell);
-    return column === 0 ? paints[rows[line - 1]!.result](cell) : cell;
+    if (column > 0) return cell;
+    return cell === NOTE ? colors.yellow(cell) : paints[rows[line - 1]!.result](cell);
   });
   const findings = sentences(rows).map((sentence) => `  ${wrap(printableLine(sentence), width - 2, 4)}`);
   const count = (outcome: Outcome) => rows.filter(({ result }) => result === outcome).length;
   const worst = GRAVEST_FIRST.find((outcome) => count(outcome) > 0)!;
   const lacking = rows.filter(({ lacksAlert }) => lacksAlert).length;
-  const counts = [
-    ...(['pass', 'fail', 'inconclusive', 'none'] as const)
-      .filter((outcome) => count(outcome) > 0)
-      .map((outcome) => `${count(outcome)} ${outcome === 'none' ? 'without a verdict' : outcome}`),
-    ...(lacking === 0 ? [] : [`${lacking} without an alert`]),
-  ];
+  const counts = (['pass', 'fail', 'inconclusive', 'none'] as const)
+    .filter((outcome) => count(outcome) > 0)
+    .map((outcome) => `${count(outcome)} ${outcome === 'none' ? 'without a verdict' : outcome}`);
+  const unalerted = lacking === 0 ? '' : colors.yellow(`; ${lacking} would raise no alert`);
   const word = paints[worst](colors.bold(`${OUTCOMES[worst].symbol} ${OUTCOMES[worst].word}`));
-  return [table, '', `${word}  ${counted(rows.length, 'fault')}: ${counts.join(', ')}`, ...findings].join('\n');
+  const result = `${word}  ${counted(rows.length, 'fault')}: ${counts.join(', ')}${unalerted}`;
+  return [table, '', result, ...findings].join('\n');
 }
 
 /** Returns the findings, the gravest first. A reason that several rows give is said once. */
@@ -50,8 +52,8 @@ function sentences(rows: readonly DependencyRow[]): string[] {
 }
 
 function cells(row: DependencyRow): string[] {
-  const { service, fault, result, clients, run } = row;
-  const names = [OUTCOMES[result].symbol, service, fault];
+  const { service, fault, result, clients, run, findings } = row;
+  const names = [result === 'pass' && findings.length > 0 ? NOTE : OUTCOMES[result].symbol, service, fault];
   if (clients === undefined) return [...names, '–', '–', '–', run === undefined ? 'not run' : 'not judged'];
   const { before, during } = clients;
   const byChecks = during.failed === 0 && during.failedChecks > 0;
