@@ -8,9 +8,10 @@ export function loadName({ script, workload, sendTo }: LoadPlan): string {
   return `workload ${workload}${sendTo === undefined ? '' : ` to ${sendTo === 'any' ? 'any node' : 'the leader'}`}`;
 }
 
-/** Describes a load, such as `150/s for 60 s` or `500 operations, 50 at a time`. */
-export function formatLoad({ ratePerSecond, durationMs, closed, ofPeak, own, clients }: LoadPlan): string {
-  const seconds = formatSeconds(durationMs / 1000);
+/** Describes a load, such as `150/s for 60 s` or `500 operations, 50 at a time`. `judge: recovery` ends it early. */
+export function formatLoad(load: LoadPlan, judge?: string): string {
+  const { ratePerSecond, durationMs, closed, ofPeak, own, clients } = load;
+  const seconds = `${judge === 'recovery' ? 'at most ' : ''}${formatSeconds(durationMs / 1000)}`;
   if (own !== undefined && ratePerSecond === 0) return `the script's own${durationMs === 0 ? '' : `, for ${seconds}`}`;
   if (clients !== undefined)
     return `${counted(clients, 'client')}${ratePerSecond === 0 ? '' : `, at most ${ratePerSecond}/s,`} for ${seconds}`;

@@ -39,6 +39,15 @@ test('what is wrong is said in words, each reason once, and what was met is fold
   expect(folded).toContain('| KvNoLeader |');
 });
 
+test('with `judge: recovery`, the service is back when its clients are', () => {
+  const record = interruptedRecord();
+  const clients = { backAt: record.faults[0]!.injectedAt! + 9000 } as RunRecord['clients'];
+  const scenario = { ...record.scenario, judge: 'recovery' as const };
+  const text = renderMarkdown({ record: { ...record, scenario, clients }, ...rest });
+  expect(text).toContain('service back after 9 s');
+  expect(text).toMatch(/for at most \d+ s/);
+});
+
 test('an interrupted run says so, and claims no recovery that nobody saw', () => {
   const text = renderMarkdown({ record: interruptedRecord(), ...rest });
   expect(text).toContain('service not back, not all nodes ready again');

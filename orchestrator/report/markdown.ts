@@ -90,7 +90,8 @@ function faults({ record }: ReportInput): string[] {
     const name = asWritten(injectionName(fault));
     if (fault.injectedAt === undefined)
       return `- ${name}: ${asWritten(what)} was not injected${fault.error === undefined ? '' : `: ${asWritten(fault.error)}`}`;
-    const { injectedAt, clientsServedAt, serviceRecoveredAt = clientsServedAt, recoveredAt, isPermanent } = fault;
+    const { injectedAt, recoveredAt, isPermanent } = fault;
+    const serviceRecoveredAt = fault.serviceRecoveredAt ?? fault.clientsServedAt ?? record.clients?.backAt;
     const [which, since] = isPermanent ? ['remaining nodes', 'injection'] : ['nodes', 'heal'];
     const service =
       serviceRecoveredAt === undefined ? 'not back' : `back after ${tookText(injectedAt, serviceRecoveredAt)}`;
@@ -181,7 +182,7 @@ export function renderMarkdown(input: ReportInput): string {
   const headline = alertHeadline(record);
   const from = startedFromText(record);
   const setup = setupWords(record).map((word) => `, ${asWritten(word)}`);
-  const load = `${describeNodes(scenario)}${from === false ? '' : ` ${asWritten(from)}`}${setup.join('')}, ${record.observed === undefined ? formatLoad(scenario.load) : 'an existing system'}`;
+  const load = `${describeNodes(scenario)}${from === false ? '' : ` ${asWritten(from)}`}${setup.join('')}, ${record.observed === undefined ? formatLoad(scenario.load, scenario.judge) : 'an existing system'}`;
   return [
     `### ${emoji} ${word}: ${asWritten(scenario.title)}`,
     '',

@@ -36,7 +36,7 @@ import {
   summary,
   warnOfLeftovers,
 } from '../command.ts';
-import { type DependencyRow, readRow, type Subject, unrunRow } from './rows.ts';
+import { type DependencyRow, hasFailedEarly, readRow, type Subject, unrunRow } from './rows.ts';
 import { type Attempt, BREAKS, ROW_MS, rowName, rowScenario } from './scenarios.ts';
 import { dependencyTable } from './table.ts';
 
@@ -162,7 +162,11 @@ async function runRows(sweep: Sweep): Promise<Results> {
         results.rows.push(unrunRow(attempt, [`${attempt.service} ${attempt.fault}: ${error.message}`]));
       });
       if (plan === undefined) continue;
-      const run = await runOne(context, plan, options);
+      let run = await runOne(context, plan, options);
+      if (hasFailedEarly(run.record) && !context.signals.signal.aborted) {
+        note(context, '\nan alert would fire if the seconds after the heal lasted: once more, with time to recover');
+        run = await runOne(context, await planRow(sweep, writeScenario(sweep, attempt, results.rows, true)), options);
+      }
       results.runs.push(run);
       results.rows.push({ ...readRow(attempt, run.record, subject), scenario: file });
       // A system that does not start, or does not serve its load, would do the same in every row.
@@ -174,13 +178,19 @@ async function runRows(sweep: Sweep): Promise<Results> {
   return results;
 }
 
-function writeScenario({ context, base, flags }: Sweep, attempt: Attempt, earlier: readonly DependencyRow[]): string {
+function writeScenario(
+  { context, base, flags }: Sweep,
+  attempt: Attempt,
+  earlier: readonly DependencyRow[],
+  isPatient = false,
+): string {
   const { data } = context.directories;
   const { document } = parseYamlText(readYamlText(resolve(base.home, base.file)));
   const text = rowScenario(document!.toJS(ALL_ALIASES) as ScenarioSource, attempt, {
     target: serviceTarget(attempt.service, base.manifest),
     isUsed: earlier.some(({ service, clients }) => service === attempt.service && clients?.isNoticed),
     ci: flags.ci,
+    isPatient,
   });
   const folder = join(data.base, 'dependencies');
   const file = join(folder, `${rowName(attempt)}.yaml`);

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { createColors } from '../../../../basics/text_stream.ts';
 import type { AlertIfFaultLasted, ClientsRecord, Result, RunRecord } from '../../../model/index.ts';
 import { commandLine } from '../../testing/command_line.ts';
-import { readRow, unrunRow } from './rows.ts';
+import { hasFailedEarly, readRow, unrunRow } from './rows.ts';
 import { dependencyTable } from './table.ts';
 
 const attempt = { service: 'redis', fault: 'kill' } as const;
@@ -36,6 +36,22 @@ function row(outcomes: Record<string, AlertIfFaultLasted['outcome'] | undefined>
   };
   return readRow(attempt, record as unknown as RunRecord, { tested: ['api'], alerts: Object.keys(outcomes) });
 }
+
+test('only a failure that rests on the first seconds after the heal asks for a longer run', () => {
+  const supposed = { result: 'fail', ifLasted: {} };
+  const isEarly = (criteria: object[], to = 19_000, evidence: object[] = []) =>
+    hasFailedEarly({
+      scenario: { objectives: { recovery: { value: 30 } } },
+      faults: [{ healedAt: 13_000 }],
+      load: { to },
+      verdict: { criteria, evidence },
+    } as unknown as RunRecord);
+  expect(isEarly([supposed])).toBe(true);
+  expect(isEarly([])).toBe(false);
+  expect(isEarly([supposed], 47_000)).toBe(false);
+  expect(isEarly([supposed, { result: 'fail' }])).toBe(false);
+  expect(isEarly([supposed], 19_000, [{ result: 'fail' }])).toBe(false);
+});
 
 test('a missing alert is a finding', () => {
   expect(row({ Down: 'silent', Slow: 'silent' })).toMatchObject({

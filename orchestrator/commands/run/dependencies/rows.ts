@@ -72,6 +72,17 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
   };
 }
 
+/**
+ * Returns whether a row failed only by alerts that would fire if its last seconds lasted, while the system still had
+ * time to recover. A worker may wait longer before it reconnects than the clients do.
+ */
+export function hasFailedEarly({ verdict, scenario, faults, load }: RunRecord): boolean {
+  const failed = verdict?.criteria.filter(({ result }) => result === 'fail') ?? [];
+  if (failed.length === 0 || !failed.every(({ ifLasted }) => ifLasted !== undefined)) return false;
+  if (verdict!.evidence?.some(({ result }) => result === 'fail')) return false;
+  return load!.to! < faults[0]!.healedAt! + scenario.objectives.recovery!.value * 1000;
+}
+
 /** The load of a row ends by itself, so another `duration` would not make it longer. */
 function withSettleHint(reason: string): string {
   return /\ba load of\b|\blonger\b/.test(reason)

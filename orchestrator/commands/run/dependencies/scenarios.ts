@@ -36,13 +36,16 @@ interface RowOptions {
   /** Whether an earlier row has shown that the load uses the service. */
   readonly isUsed: boolean;
   readonly ci: boolean;
+  /** Whether the load goes on for all the time that the recovery may take. */
+  readonly isPatient?: boolean;
 }
 
 /** @param base the scenario as it is written. Its faults, and the criteria and objectives that go with them, are left out. */
-export function rowScenario(base: ScenarioSource, attempt: Attempt, { target, isUsed, ci }: RowOptions): string {
+export function rowScenario(base: ScenarioSource, attempt: Attempt, options: RowOptions): string {
+  const { target, isUsed, ci, isPatient } = options;
   const { service, fault } = attempt;
   const recovery = base.objectives?.recovery ?? RECOVERY;
-  const settle = base.settle ?? durationLiteral(CALM_MS);
+  const settle = isPatient ? recovery : (base.settle ?? durationLiteral(CALM_MS));
   const afterMs = parseDuration(recovery)! + Math.max(CALM_MS, parseDuration(settle)!);
   const durationMs = BEFORE_MS + FAULT_MS + afterMs + SLACK_MS;
   const rate = (ci ? base.ci?.load?.rate : undefined) ?? base.load.rate;
