@@ -1,9 +1,15 @@
-/** What the clients saw of the fault of a scenario with `judge: recovery`. */
+/** What the clients saw of a fault, and whether they were served again. */
 import { formatDuration } from './duration.ts';
-import type { EpochMs } from './verdict.ts';
+import type { Finding } from './evidence.ts';
 
 /** The clients are back when they have been served as before the fault for this long. */
 export const CALM_MS = 4000;
+
+/** What had not come back after a heal, be it the clients or a container. */
+export interface NotBack extends Finding {
+  /** Set if the clients were only served slowly, which a busy machine may explain. */
+  readonly isSlow?: true;
+}
 
 export interface Served {
   readonly requests: number;
@@ -26,10 +32,6 @@ export interface ClientsRecord {
   readonly isNoticed: boolean;
   /** Set if requests waited from the first half of the fault until the heal. A longer fault may reach a timeout. */
   readonly hasHung?: true;
-  /** The time from which the clients were served as before; absent if they never were. */
-  readonly backAt?: EpochMs;
-  /** Without `backAt`: what was still wrong at the end. */
-  readonly stillWrong?: { readonly kind: 'failing' | 'slow' | 'hanging'; readonly text: string };
 }
 
 /** Formats a share as whole percent. Only none is 0 %, and only all is 100 %. */

@@ -28,7 +28,7 @@ export type {
   OwnCheckersSource,
   StateComparison,
 } from './checkers.ts';
-export { CALM_MS, type ClientsRecord, type Served, sawText, shareText } from './clients.ts';
+export { CALM_MS, type ClientsRecord, type NotBack, type Served, sawText, shareText } from './clients.ts';
 export {
   type ContainerName,
   type Containers,
@@ -116,7 +116,6 @@ export {
   RUN_FILES,
   type RunRecord,
   sampledText,
-  type TeamIntervals,
 } from './record.ts';
 export { backendOf, flagWords, kubernetesFacts, repeatCommand, runCommandText } from './repetition.ts';
 export {

@@ -4,9 +4,8 @@ import type { SystemManifest } from '../../api/system.ts';
 import type { Program } from '../../tools/programs/types.ts';
 import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
-import type { ClientsRecord } from './clients.ts';
+import type { ClientsRecord, NotBack } from './clients.ts';
 import type { ErrorRecord } from './error.ts';
-import type { Finding } from './evidence.ts';
 import type { ExitRecord } from './exits.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import type { InterruptionSignal } from './interruption.ts';
@@ -303,10 +302,10 @@ export interface FaultRecord {
   readonly healedAt?: EpochMs;
   /** When a client's request first succeeded again, through any node. */
   readonly serviceRecoveredAt?: EpochMs;
-  /** With the manifest's `compose`: from when on after the heal the load's requests were served as before the faults. */
+  /** With the manifest's `compose` or `judge: recovery`: from when on after the heal the clients were served as before. */
   readonly clientsServedAt?: EpochMs;
-  /** With the manifest's `compose`: what had not come back at the end, be it the clients or a container. */
-  readonly notBack?: Finding;
+  /** With the manifest's `compose` or `judge: recovery`: what had not come back in the end. */
+  readonly notBack?: NotBack;
   /** When all nodes were ready again after the heal, apart from those that are lost. It is not before `clientsServedAt`. */
   readonly recoveredAt?: EpochMs;
   /** The number of ready nodes just before the injection, such as `3/3`. */

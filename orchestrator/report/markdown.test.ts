@@ -41,9 +41,9 @@ test('what is wrong is said in words, each reason once, and what was met is fold
 
 test('with `judge: recovery`, the service is back when its clients are', () => {
   const record = interruptedRecord();
-  const clients = { backAt: record.faults[0]!.injectedAt! + 9000 } as RunRecord['clients'];
+  const faults = record.faults.map((fault) => ({ ...fault, clientsServedAt: fault.injectedAt! + 9000 }));
   const scenario = { ...record.scenario, judge: 'recovery' as const };
-  const text = renderMarkdown({ record: { ...record, scenario, clients }, ...rest });
+  const text = renderMarkdown({ record: { ...record, scenario, faults }, ...rest });
   expect(text).toContain('service back after 9 s');
   expect(text).toMatch(/for at most \d+ s/);
 });

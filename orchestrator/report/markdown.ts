@@ -90,8 +90,7 @@ function faults({ record }: ReportInput): string[] {
     const name = asWritten(injectionName(fault));
     if (fault.injectedAt === undefined)
       return `- ${name}: ${asWritten(what)} was not injected${fault.error === undefined ? '' : `: ${asWritten(fault.error)}`}`;
-    const { injectedAt, recoveredAt, isPermanent } = fault;
-    const serviceRecoveredAt = fault.serviceRecoveredAt ?? fault.clientsServedAt ?? record.clients?.backAt;
+    const { injectedAt, clientsServedAt, serviceRecoveredAt = clientsServedAt, recoveredAt, isPermanent } = fault;
     const [which, since] = isPermanent ? ['remaining nodes', 'injection'] : ['nodes', 'heal'];
     const service =
       serviceRecoveredAt === undefined ? 'not back' : `back after ${tookText(injectedAt, serviceRecoveredAt)}`;

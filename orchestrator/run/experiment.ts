@@ -21,6 +21,8 @@ import type { ClusterDriver, RunContext } from './backend.ts';
 import { assertMethods } from './bridge/in_run.ts';
 import type { CheckerMetrics } from './checkers/metrics.ts';
 import { runCheckers } from './checkers/stage.ts';
+import { unreadyOf, withComeback } from './clients/comeback.ts';
+import { readTallies } from './clients/pushed_counts.ts';
 import { ClientWatch } from './clients/watch.ts';
 import { ExitLog } from './cluster/exit_log.ts';
 import { checkFinalHealth } from './cluster/final_health.ts';
@@ -28,9 +30,7 @@ import { nodeRecords } from './cluster/node_records.ts';
 import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
 import { faultStep } from './events.ts';
-import { unreadyOf, withComeback } from './faults/comeback.ts';
 import { RunFaults } from './faults/run_faults.ts';
-import { readTallies } from './faults/tallies.ts';
 import type { Heal } from './faults/types.ts';
 import { LoadChain } from './load/chain.ts';
 import { optionWarnings } from './load/option_warnings.ts';
@@ -78,6 +78,7 @@ export class Experiment {
   #cluster: Cluster | undefined;
   #load: LoadChain | undefined;
   #clients: ClientWatch | undefined;
+  #sampled: ReturnType<ClientWatch['finish']>;
   #loadStartedAt = 0;
 
   constructor(context: RunContext, driver: ClusterDriver, watcher: Watcher) {
@@ -157,7 +158,7 @@ export class Experiment {
     try {
       await chain.follow();
       await chain.finish(leftMs());
-      clients?.finish();
+      this.#sampled = clients?.finish();
       const message = warnWhenBusy();
       if (message !== undefined) emit({ type: 'warning', message });
     } catch (error) {
@@ -175,15 +176,18 @@ export class Experiment {
     this.#faults.assertLinked();
   }
 
-  /** Records whether and when a Compose project came back from its faults. Call it after `recover`. */
+  /** Records whether and when the system came back, with `judge: recovery` or on a Compose project. Call it after `recover`. */
   async noteComeback(api: PromApi): Promise<void> {
     const { options, journal } = this.#context;
     const { scenario, manifest } = options.loaded;
-    if (manifest.compose === undefined || scenario.judge !== undefined || scenario.faults.length === 0) return;
+    const { load, faults } = journal.record;
     // Other backends may run the nodes of a manifest with `compose`.
-    if (this.cluster.nodes[0]!.containerName === undefined) return;
-    const [tallies, unready] = await Promise.all([readTallies(api, journal.record.load!), unreadyOf(this.cluster.all)]);
-    for (const outcome of withComeback(journal.record, tallies, unready)) {
+    const isProject = manifest.compose !== undefined && this.cluster.nodes[0]!.containerName !== undefined;
+    const usesCounts = isProject && scenario.judge === undefined && faults.length > 0;
+    const seen = usesCounts ? { tallies: await readTallies(api, load!), until: load!.to! } : this.#sampled;
+    if (seen === undefined) return;
+    const unready = await unreadyOf(remainingNodes(this.cluster.all, faults));
+    for (const outcome of withComeback(journal.record, seen.tallies, seen.until, unready)) {
       journal.fault(outcome);
       this.#watcher.fault?.(outcome);
     }

@@ -33,8 +33,7 @@ export function faultWindows(record: RunRecord, windowEnd: number): FaultWindow[
     if (fault.injectedAt === undefined) return [];
     if (fault.isPermanent) return [permanentWindow(record, fault, allowedMs, windowEnd)];
     const healed = fault.healedAt ?? windowEnd;
-    const clientsBackAt = record.clients === undefined ? 0 : (record.clients.backAt ?? Number.POSITIVE_INFINITY);
-    const recoveredAt = Math.max(fault.recoveredAt ?? Number.POSITIVE_INFINITY, clientsBackAt);
+    const recoveredAt = (fault.notBack ? undefined : fault.recoveredAt) ?? Number.POSITIVE_INFINITY;
     const recovered = Math.min(recoveredAt, healed + allowedMs);
     return [{ name: fault.name, from: fault.injectedAt, healedAt: healed, to: Math.max(healed, recovered) }];
   });

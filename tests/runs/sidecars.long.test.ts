@@ -64,7 +64,7 @@ test('an exporter that dies under load is named, and the run fails', async () =>
 }, 180_000);
 
 testOnLinux(
-  'a node that dies after `resume` has taken it over fails the run',
+  'a node and a sidecar that die after `resume` has taken them over fail the run',
   async () => {
     const run = await runUnderLoad();
     await until(() => existsSync(join(playground.runDirectory, 'resume.json')));
@@ -72,9 +72,11 @@ testOnLinux(
     await run.ended;
     const resumed = playground.start('resume', playground.runDirectory);
     await resumed.says('running for');
-    process.kill(pidIn(playground.runDirectory, 'node 1')!, 'SIGKILL');
+    const names = ['exporter of node 0', 'node 1'];
+    for (const name of names) process.kill(pidIn(playground.runDirectory, name)!, 'SIGKILL');
     expect((await resumed.ended).code).toBe(1);
-    expect(playground.record().exits).toMatchObject([{ name: 'node 1' }]);
+    const { exits = [] } = playground.record();
+    expect(exits.map(({ name }) => name).sort()).toEqual(names);
   },
   180_000,
 );

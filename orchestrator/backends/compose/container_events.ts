@@ -6,8 +6,6 @@ import { orUndefined } from '../../files/index.ts';
 import { ofCopy } from './removal.ts';
 
 export interface ContainerEvent {
-  /** The container's id. */
-  readonly id: string;
   /** Such as `start`, `die`, `oom` or `health_status: unhealthy`. */
   readonly action: string;
   /** Only for `die`. */
@@ -64,6 +62,6 @@ export class ContainerEvents {
     if (printed?.Actor === undefined) return;
     const { Action: action, Actor, timeNano } = printed;
     const exitCode = Number(Actor.Attributes.exitCode);
-    this.#listeners.get(Actor.ID)?.({ id: Actor.ID, action, exitCode, dockerTime: (timeNano / 1e9).toFixed(6) });
+    this.#listeners.get(Actor.ID)?.({ action, exitCode, dockerTime: (timeNano / 1e9).toFixed(6) });
   }
 }

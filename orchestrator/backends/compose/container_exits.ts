@@ -1,11 +1,11 @@
 /** Reports each container that ends by itself, with its exit code and the cause from its log. */
 
-import { withoutSecrets } from '../../model/index.ts';
 import { causeIn, docker } from '../../programs/index.ts';
 import type { ClusterOptions } from '../../run/index.ts';
 import { LOG_LINES } from '../../run/index.ts';
 import type { ContainerEvent } from './container_events.ts';
 import type { ContainerNode } from './container_node.ts';
+import { logTail } from './running_copy.ts';
 
 /** Docker reports that the kernel has killed a process for lack of memory, and then that the container has ended, if it has. */
 const OOM_TO_END_MS = 2000;
@@ -27,7 +27,7 @@ export class ContainerExits {
     this.#report = report;
   }
 
-  hear(node: ContainerNode, event: Omit<ContainerEvent, 'id'>): void {
+  hear(node: ContainerNode, event: ContainerEvent): void {
     if (event.action === 'oom') this.#noteOutOfMemory(node, event.dockerTime);
     if (!node.hear(event)) return;
     const isOutOfMemory = this.#forgetOutOfMemory(node);
@@ -77,9 +77,8 @@ export class ContainerExits {
 async function causeOf({ container }: ContainerNode, dockerTime: string | undefined): Promise<string | undefined> {
   // Docker takes the last lines first and applies the time to them, so the lines of a new start must fit in as well.
   const until = dockerTime === undefined ? [] : ['--until', dockerTime];
-  const words = ['logs', '--tail', String(5 * LOG_LINES), ...until, container.id];
-  const log = await docker(words, { withStderr: true }).catch(() => '');
-  return causeIn(withoutSecrets(log).split('\n').slice(-LOG_LINES).join('\n'));
+  const log = await logTail(container.id, 5 * LOG_LINES, until).catch(() => '');
+  return causeIn(log.split('\n').slice(-LOG_LINES).join('\n'));
 }
 
 function stateOf({ container }: ContainerNode): Promise<State> {

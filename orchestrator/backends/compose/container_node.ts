@@ -104,7 +104,7 @@ export class ContainerNode implements ClusterNode {
   }
 
   /** Takes note of an event of the container, and returns whether it is a new end that no fault has ordered. */
-  hear({ action, exitCode }: Pick<ContainerEvent, 'action' | 'exitCode'>): boolean {
+  hear({ action, exitCode }: ContainerEvent): boolean {
     if (action.startsWith('health_status')) this.#isHealthy = action.endsWith(' healthy');
     if (action === 'start') {
       this.#exitCode = undefined;

@@ -177,12 +177,12 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
         /^crashes exited with code 1 \d+s after the load began, .* fault "dies".*Docker started it again.*lost the cache/,
         /^quits exited with code 0 /,
         /^swells ran out of memory and exited with code 137 /,
-        /^the clients were not served again after the fault "dies" \(kill cache\)/,
+        /^the service did not come back after the fault "dies" \(kill cache\)/,
       ].map((pattern) => expect.stringMatching(pattern));
       expect(failures()).toEqual(expected);
       const again = await playground.run('recheck', playground.runDirectory);
       expect(again.stdout).toContain('QUEUE_URL is not set');
-      expect(again.stdout).toContain('the clients were not served again');
+      expect(again.stdout).toContain('the service did not come back');
       expect(again.code).toBe(1);
     },
     RUN_MS,

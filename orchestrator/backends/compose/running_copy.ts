@@ -165,6 +165,7 @@ function healthCheckOf({
   return { command: form === 'CMD' ? words : [...Shell, ...words], timeoutMs };
 }
 
-async function logTail(container: string, lines: number): Promise<string> {
-  return withoutSecrets(await docker(['logs', '--tail', String(lines), container], { withStderr: true }));
+/** @param more further words for `docker logs` */
+export async function logTail(container: string, lines: number, more: readonly string[] = []): Promise<string> {
+  return withoutSecrets(await docker(['logs', '--tail', String(lines), ...more, container], { withStderr: true }));
 }

@@ -191,12 +191,17 @@ export class ProcessNode implements ClusterNode {
     const incarnation = new Incarnation(child, registry);
     this.#incarnation = incarnation;
     this.#lastStarted = child;
-    this.watchForExit();
+    this.#watchCommand();
     await this.#sidecars.start(commands.sidecars);
   }
 
-  /** Reports it if the node's current command ends by itself. An adopted one is polled, which keeps this process alive. */
+  /** Reports it if an adopted command or sidecar ends by itself. They are polled, which keeps this process alive. */
   watchForExit(): void {
+    this.#watchCommand();
+    for (const name of Object.keys(this.#options.manifest.sidecars ?? {})) this.#sidecars.watchForExit(name);
+  }
+
+  #watchCommand(): void {
     const incarnation = this.#incarnation!;
     void incarnation.command.exited.then((status) => {
       incarnation.commandEnded();

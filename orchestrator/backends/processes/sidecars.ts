@@ -61,17 +61,23 @@ export class Sidecars {
   }
 
   async start(commands: ReadonlyMap<string, NodeCommand>): Promise<void> {
-    const { node, launch, registry, onUnexpectedExit } = this.#options;
+    const { node, launch, registry } = this.#options;
     for (const [name, command] of commands) {
       const child = await launch(sidecarName(name, node), command, this.#logFileOf(name));
-      const incarnation = new Incarnation(child, registry);
-      this.#started.set(name, { incarnation, child });
-      void child.exited.then((status) => {
-        incarnation.commandEnded();
-        if (!this.#isEnding && this.#started.get(name)?.child === child)
-          onUnexpectedExit(child.name, status, causeIn(child.logTail(LOG_LINES)));
-      });
+      this.#started.set(name, { incarnation: new Incarnation(child, registry), child });
+      this.watchForExit(name);
     }
+  }
+
+  /** Reports it if the sidecar ends by itself. An adopted one is polled, which keeps this process alive. */
+  watchForExit(name: string): void {
+    const sidecar = this.#started.get(name);
+    const { node, onUnexpectedExit } = this.#options;
+    void sidecar?.incarnation.command.exited.then((status) => {
+      sidecar.incarnation.commandEnded();
+      if (!this.#isEnding && this.#started.get(name) === sidecar)
+        onUnexpectedExit(sidecarName(name, node), status, causeIn(sidecar.child?.logTail(LOG_LINES) ?? ''));
+    });
   }
 
   /** Takes over the sidecars that an earlier command of Gameday started. */

@@ -229,9 +229,7 @@ export function renderFaults({ record, panels }: ReportInput): Markup | false {
   if (record.faults.length === 0) return false;
   const origin = loadStart(record);
   const { to } = reportWindow(record);
-  const rows = record.faults.map((fault) =>
-    faultRow({ clientsServedAt: record.clients?.backAt, ...fault }, origin, to, panels !== null),
-  );
+  const rows = record.faults.map((fault) => faultRow(fault, origin, to, panels !== null));
   return html`<section id="faults"><h2>Faults and recoveries</h2>${renderTable(
     FAULT_COLUMNS,
     rows,

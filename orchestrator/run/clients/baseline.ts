@@ -1,31 +1,29 @@
-/** How the clients were served before a fault, and whether they are served worse at another time. Pure. */
+/** How the clients were served before a fault, and whether they are served worse during it. Pure. */
 
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
-import { type ClientsRecord, formatDuration, shareText } from '../../model/index.ts';
-import type { Outcome, Request, Samples, Timed } from './samples.ts';
+import { shareText } from '../../model/index.ts';
+import type { Outcome, Samples } from './samples.ts';
+import type { Timed } from './tallies.ts';
+import { FAILED_FEW, USUAL } from './way_back.ts';
 
-export type Wrong = NonNullable<ClientsRecord['stillWrong']>;
 export type Results = Pick<Samples, 'requests' | 'checks'>;
 
 /** One way in which clients can be served badly, with how often it happened. */
 interface Symptom {
-  readonly kind: Wrong['kind'];
   /** The end of a sentence that begins with a share. */
   readonly words: string;
   readonly all: number;
-  readonly bad: readonly Timed[];
-  /** Whether the script may provoke it. */
-  readonly mayBeMeant?: boolean;
+  readonly bad: number;
+  /** Whether it may be frequent in a healthy system. */
+  readonly mayBeUsual?: boolean;
+  readonly leastShare?: number;
 }
 
 /** A request is slow if it takes this much longer than the 95th percentile of its kind did before. */
 const SLOW = { factor: 1.5, plusMs: 300 };
-/** The share of slow requests that is always usual, since that many lie above the 95th percentile. */
-const SLOW_USUAL = 0.05;
 /** A system is unhealthy if more than this share fails, and more than `FAILED_FEW` requests or checks. */
 const FAILED_MAX = 0.05;
-const FAILED_FEW = 2;
 /** Fewer requests than this say nothing about their kind. */
 export const REQUESTS_MIN = 3;
 
@@ -53,65 +51,44 @@ export class Baseline {
     if (Math.max(requests.length, checks.length) < REQUESTS_MIN)
       return `only ${counted(requests.length, 'request')} ended before the fault: give the script more virtual users`;
     const sick = this.#symptoms.find(
-      ({ kind, mayBeMeant, all, bad }) =>
-        kind === 'failing' && !mayBeMeant && bad.length > Math.max(FAILED_FEW, all * FAILED_MAX),
+      ({ mayBeUsual, all, bad }) => !mayBeUsual && bad > Math.max(FAILED_FEW, all * FAILED_MAX),
     );
-    return sick && `${describe(sick).text} before any fault: make the load pass without one first`;
+    const advice = 'make the load pass without one first';
+    return sick && `${shareText(sick.bad, sick.all)} ${sick.words} before any fault: ${advice}`;
   }
 
   usualMs({ name }: Timed): number {
     return this.#p95MsByName.get(name) ?? this.#p95Ms;
   }
 
-  isSlow(request: Request): boolean {
+  isSlow(request: Timed): boolean {
     return request.to - request.from > this.usualMs(request) * SLOW.factor + SLOW.plusMs;
   }
 
-  /** Returns what is worse than before, beyond chance, and when it last happened. */
-  worseIn(results: Results): (Wrong & { readonly lastAt: number }) | undefined {
-    const worse = this.#symptomsOf(results).filter((symptom) => symptom.bad.length > this.#tolerated(symptom));
-    if (worse.length === 0) return undefined;
-    const lastAt = worse.flatMap(({ bad }) => bad).reduce((last, { to }) => Math.max(last, to), 0);
-    return { ...describe(worse[0]!), lastAt };
+  /** Whether anything is worse than before, beyond chance. */
+  isWorse(results: Results): boolean {
+    return this.#symptomsOf(results).some((symptom) => symptom.bad > this.#tolerated(symptom));
   }
 
   /** What never happened before is not tolerated. Otherwise three standard deviations are, but never all. */
-  #tolerated({ kind, words, all }: Symptom): number {
+  #tolerated({ words, all, leastShare = 0 }: Symptom): number {
     const before = this.#symptoms.find((each) => each.words === words);
-    const share = Math.max((before?.bad.length ?? 0) / (before?.all || 1), kind === 'slow' ? SLOW_USUAL : 0);
+    const share = Math.max((before?.bad ?? 0) / (before?.all || 1), leastShare);
     return share === 0 ? 0 : Math.min(all * share + 3 * Math.sqrt(all * share) + 1, (all * (1 + share)) / 2);
   }
 
   #symptomsOf({ requests, checks }: Results): Symptom[] {
-    const ofRequests = (isBad: (request: Request) => boolean) => ({
-      all: requests.length,
-      bad: requests.filter(isBad),
-    });
-    const ofCheck = ([name, some]: [string, Outcome[]]): Symptom => ({
-      kind: 'failing',
-      words: `of the checks "${name}" failed`,
+    const among = (some: readonly Outcome[], isBad: (each: Outcome) => boolean | undefined) => ({
       all: some.length,
-      bad: some.filter(({ isFailed }) => isFailed),
+      bad: some.filter(isBad).length,
     });
-    const usual = formatDuration(this.#p95Ms);
+    const hasFailed = ({ isFailed, isRejected }: Outcome) => isFailed && !isRejected;
+    const kinds = [...groupBy(checks, ({ name }) => name)];
     return [
-      { kind: 'failing', words: 'of the requests failed', ...ofRequests((each) => each.isFailed && !each.isRejected) },
-      {
-        kind: 'failing',
-        words: 'of the requests were rejected',
-        mayBeMeant: true,
-        ...ofRequests(({ isRejected }) => isRejected),
-      },
-      ...[...groupBy(checks, ({ name }) => name)].map(ofCheck),
-      {
-        kind: 'slow',
-        words: `of the requests took much longer than the ${usual} before`,
-        ...ofRequests((request) => this.isSlow(request)),
-      },
+      { words: 'of the requests failed', ...among(requests, hasFailed) },
+      { words: 'were rejected', mayBeUsual: true, ...among(requests, ({ isRejected }) => isRejected) },
+      ...kinds.map(([name, some]) => ({ words: `of ${name} failed`, ...among(some, hasFailed) })),
+      { words: 'were slow', mayBeUsual: true, leastShare: USUAL.slow, ...among(requests, (each) => this.isSlow(each)) },
     ];
   }
-}
-
-function describe({ kind, words, all, bad }: Symptom): Wrong {
-  return { kind, text: `${shareText(bad.length, all)} ${words}` };
 }

@@ -2,11 +2,13 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { CALM_MS, type ClientsRecord, type Scenario } from '../../model/index.ts';
+import { CALM_MS, type Scenario } from '../../model/index.ts';
 import type { K6, K6Options } from '../../programs/index.ts';
 import type { Journal } from '../journal.ts';
 import { experienceOf } from './experience.ts';
 import { SampleReader } from './samples.ts';
+import type { Tallies } from './tallies.ts';
+import { hasSeenEnough, wayBack } from './way_back.ts';
 
 /** k6 buffers its samples. */
 const DELAY_MS = 500;
@@ -30,7 +32,8 @@ export class ClientWatch {
   readonly #journal: Journal;
   readonly #k6: Pick<K6, 'end'>;
   readonly #reader: SampleReader;
-  #seen: ClientsRecord | undefined;
+  /** The time up to which the samples count, once no more are needed. */
+  #seenUntil: number | undefined;
 
   constructor(journal: Journal, k6: Pick<K6, 'end'>) {
     this.#journal = journal;
@@ -40,22 +43,18 @@ export class ClientWatch {
 
   /** Call it about once a second while the load runs. */
   poll(): void {
-    const { faults, scenario } = this.#journal.record;
-    const { healedAt = Number.POSITIVE_INFINITY, recoveredAt } = faults[0]!;
     const now = Date.now() - DELAY_MS;
-    const isFinal = now > healedAt + scenario.objectives.recovery!.value * 1000 + CALM_MS;
-    if (this.#seen === undefined) {
-      const seen = this.#look(now, isFinal);
-      const isBack = seen?.backAt !== undefined && recoveredAt !== undefined;
-      const hasSettled = isBack && now - Math.max(seen.backAt!, recoveredAt) >= scenario.settleMs;
-      if ((isBack ? hasSettled : isFinal) || seen?.noBaseline !== undefined) this.#seen = seen;
-    }
-    if (this.#seen !== undefined) void this.#k6.end();
+    if (this.#seenUntil === undefined && this.#isDecided(now)) this.#seenUntil = now;
+    if (this.#seenUntil !== undefined) void this.#k6.end();
   }
 
-  /** Records what the clients saw. Call it when the load has ended. */
-  finish(): void {
-    this.#journal.update({ clients: this.#seen ?? this.#look(this.#journal.record.load!.to!, true) });
+  /** Records what the clients saw during the fault, and returns what decides whether they came back. Call it after the load. */
+  finish(): { readonly tallies: Tallies; readonly until: number } | undefined {
+    const until = this.#seenUntil ?? this.#journal.record.load!.to!;
+    if (this.#seenUntil === undefined) this.#reader.read();
+    const seen = this.#look(until);
+    this.#journal.update({ clients: seen?.clients });
+    return seen && { tallies: seen.tallies, until };
   }
 
   /** Removes the samples, which are large and hold whole URLs. */
@@ -63,10 +62,24 @@ export class ClientWatch {
     rmSync(samplesFile(this.#journal), { force: true });
   }
 
-  #look(now: number, isFinal: boolean): ClientsRecord | undefined {
+  #isDecided(now: number): boolean {
     this.#reader.read();
+    const seen = this.#look(now);
+    if (seen === undefined) return false;
+    const { clients, tallies, times } = seen;
+    if (clients.noBaseline !== undefined) return true;
+    const { faults, scenario } = this.#journal.record;
+    const { recoveredAt } = faults[0]!;
+    const back = wayBack(tallies, times);
+    if (typeof back === 'number' && recoveredAt !== undefined && hasSeenEnough(tallies, back, times))
+      return now - Math.max(back, recoveredAt) >= scenario.settleMs;
+    return now > times.healedAt + scenario.objectives.recovery!.value * 1000 + CALM_MS;
+  }
+
+  #look(until: number) {
     const { injectedAt, healedAt } = this.#journal.record.faults[0]!;
-    if (injectedAt === undefined || healedAt === undefined || now < healedAt) return undefined;
-    return experienceOf(this.#reader.samples, { injectedAt, healedAt, now, isFinal });
+    if (injectedAt === undefined || healedAt === undefined || until < healedAt) return undefined;
+    const times = { usual: { from: 0, to: injectedAt }, injectedAt, healedAt, until };
+    return { ...experienceOf(this.#reader.samples, times), times };
   }
 }

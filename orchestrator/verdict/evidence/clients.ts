@@ -1,36 +1,41 @@
-/** The evidence of a run with `judge: recovery`: the clients were served, noticed the fault, and were served again in time. */
+/** The evidence about the clients: they were served again after a fault, and with `judge: recovery` they noticed it. */
 
-import type { ClientsRecord, Finding } from '../../model/index.ts';
-import { formatDuration, sawText } from '../../model/index.ts';
+import type { FaultRecord, Finding } from '../../model/index.ts';
+import { formatDuration, injectionName, sawText } from '../../model/index.ts';
 import { starvation } from '../machine.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
 
-export function clientFindings(input: EvidenceInput): Finding[] {
-  const { clients, faults, scenario } = input.record;
+export function clientFindings({ record }: EvidenceInput): Finding[] {
+  const { clients, faults, scenario } = record;
   if (clients === undefined) return [missing('the load ended before the fault was healed')];
   if (clients.noBaseline !== undefined) return [missing(clients.noBaseline)];
-  if (clients.isNoticed) return [shown(`during the fault ${sawText(clients)}`), wayBack(clients, input)];
-  if (scenario.mayGoUnnoticed) return [shown('the clients did not notice the fault'), wayBack(clients, input)];
-  const doubt = `the clients did not notice the fault, so the load may not use ${faults[0]!.target}`;
-  return [missing(`${doubt}: if it does, write \`may_go_unnoticed: true\``), wayBack(clients, input)];
+  const { target, clientsServedAt, notBack } = faults[0]!;
+  if ((clientsServedAt ?? notBack) === undefined) return [missing('the run ended before the recovery was judged')];
+  if (clients.isNoticed) return [shown(`during the fault ${sawText(clients)}`)];
+  if (scenario.mayGoUnnoticed) return [shown('the clients did not notice the fault')];
+  const doubt = `the clients did not notice the fault, so the load may not use ${target}`;
+  return [missing(`${doubt}: if it does, write \`may_go_unnoticed: true\``)];
 }
 
-function wayBack({ backAt, stillWrong }: ClientsRecord, { record, machine }: EvidenceInput): Finding {
-  const healedAt = record.faults[0]!.healedAt!;
-  const limitMs = record.scenario.objectives.recovery!.value * 1000;
-  const limit = formatDuration(limitMs);
-  if (backAt !== undefined) {
-    const text = `the clients were served as before ${formatDuration(backAt - healedAt)} after the heal`;
-    return backAt - healedAt <= limitMs
-      ? shown(text)
-      : { result: 'fail', text: `${text}, and the objective is ${limit}` };
+/** Returns what speaks against the recovery from a fault. */
+export function comebackFindings(fault: FaultRecord, { record, machine }: EvidenceInput): Finding[] {
+  const { kind, target, healedAt = 0, clientsServedAt = healedAt, notBack } = fault;
+  const { judge, objectives } = record.scenario;
+  const subject = `the fault "${injectionName(fault)}" (${kind} ${target})`;
+  if (record.clients?.noBaseline !== undefined) return [];
+  if (notBack === undefined) {
+    // In other scenarios the alert RecoveryTooSlow judges this, as their criteria say.
+    const limitMs = judge === 'recovery' ? objectives.recovery!.value * 1000 : Number.POSITIVE_INFINITY;
+    if (clientsServedAt - healedAt <= limitMs) return [];
+    const took = `the service came back ${formatDuration(clientsServedAt - healedAt)} after ${subject} was healed`;
+    return [{ result: 'fail', text: `${took}, and the objective is ${formatDuration(limitMs)}` }];
   }
-  const { to = healedAt } = record.load!;
-  if (to - healedAt < limitMs)
-    return missing(
-      `the load ended ${formatDuration(to - healedAt)} after the heal, and ${stillWrong!.text}: make it longer`,
-    );
-  const text = `the service did not come back: ${limit} after the heal, ${stillWrong!.text}`;
-  const busy = stillWrong!.kind === 'slow' && machine && starvation(machine, { from: healedAt, to }, []);
-  return busy ? missing(`${text}; but ${busy}`) : { result: 'fail', text };
+  if (notBack.result !== 'fail')
+    return [missing(`it is open whether the service came back after ${subject}: ${notBack.text}`)];
+  const advice = objectives.recovery
+    ? ''
+    : ' (if it may take longer, state the objective `recovery` and make the load longer)';
+  const text = `the service did not come back after ${subject}: ${notBack.text}${advice}`;
+  const busy = notBack.isSlow && machine && starvation(machine, { from: healedAt, to: record.load!.to! }, []);
+  return [busy ? missing(`${text}; but ${busy}`) : { result: 'fail', text }];
 }

@@ -4,7 +4,8 @@
  */
 import { listText } from '../../../basics/list_text.ts';
 import type { FaultPlan, Finding } from '../../model/index.ts';
-import { durationLiteral, type FaultRecord, injectionName, processesOf, type RunRecord } from '../../model/index.ts';
+import { durationLiteral, type FaultRecord, injectionName, processesOf } from '../../model/index.ts';
+import { comebackFindings } from './clients.ts';
 import { exitFindings } from './exits.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
 import { safetyFaultFindings } from './safety.ts';
@@ -12,22 +13,25 @@ import { safetyFaultFindings } from './safety.ts';
 /** More lost nodes than this are counted instead of named. */
 const NAMED_MAX = 5;
 
-export function faultFindings({ record }: EvidenceInput): Finding[] {
+export function faultFindings(input: EvidenceInput): Finding[] {
+  const { record } = input;
   const { faults: plans } = record.scenario;
   const exits = exitFindings(record);
-  const findings = record.scenario.judge === 'safety' ? safetyFaultFindings : effectFindings;
-  if (plans.length > 0) return [...exits, ...plans.flatMap((plan) => findings(plan, record))];
+  const findings = (plan: FaultPlan) =>
+    record.scenario.judge === 'safety' ? safetyFaultFindings(plan, record) : effectFindings(plan, input);
+  if (plans.length > 0) return [...exits, ...plans.flatMap(findings)];
   return [...exits, shown(record.observed ? 'no fault was injected' : 'the scenario has no faults')];
 }
 
-function effectFindings({ name, repeat, containers }: FaultPlan, { faults, scenario }: RunRecord): Finding[] {
+function effectFindings({ name, repeat, containers }: FaultPlan, input: EvidenceInput): Finding[] {
+  const { faults, scenario } = input.record;
   const nodes = processesOf(scenario);
   const injections = faults.filter((fault) => fault.name === name);
   const objections = [
     ...injections.flatMap((fault) => objection(fault) ?? []),
     ...tooFew(name, repeat?.count ?? 1, injections),
   ];
-  const unserved = injections.flatMap(({ notBack }) => notBack ?? []);
+  const unserved = injections.flatMap((fault) => comebackFindings(fault, input));
   if (objections.length + unserved.length > 0) return [...unserved, ...objections.map(missing)];
   // Older versions did not note the effect.
   const effect = injections.at(-1)!.effect ?? 'injected and healed';

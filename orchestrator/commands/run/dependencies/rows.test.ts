@@ -7,30 +7,38 @@ import { dependencyTable } from './table.ts';
 
 const attempt = { service: 'redis', fault: 'kill' } as const;
 const served = { requests: 100, failed: 0, unanswered: 0, p95Ms: 5, checks: 0, failedChecks: 0 };
-const CLIENTS: ClientsRecord = { before: served, during: { ...served, failed: 61 }, isNoticed: true, backAt: 15_000 };
+const CLIENTS: ClientsRecord = { before: served, during: { ...served, failed: 61 }, isNoticed: true };
 
 interface Changes {
   readonly clients?: Partial<ClientsRecord>;
   readonly fault?: object;
   readonly notJudged?: readonly object[];
   readonly result?: Result;
-  readonly loadUntil?: number;
   readonly hasCrashed?: true;
 }
 
 function row(outcomes: Record<string, AlertIfFaultLasted['outcome'] | undefined>, changes: Changes = {}) {
-  const { clients, fault, notJudged, result = 'pass', loadUntil = 47_000, hasCrashed } = changes;
+  const { clients, fault, notJudged, result = 'pass', hasCrashed } = changes;
   const alerts = Object.entries(outcomes).flatMap(([alert, outcome]) =>
     outcome === undefined ? [] : { alert, outcome, reason: 'why', ...(outcome === 'fires' && { afterMs: 135_000 }) },
   );
   const reasons = result === 'pass' ? [] : ['the reason', ...(hasCrashed ? ['api exited with code 1'] : [])];
   const record = {
     id: 'run',
-    scenario: { notJudged, objectives: { recovery: { value: 30 } } },
-    faults: [{ name: 'dies', injectedAt: 5000, healedAt: 13_000, recoveredAt: 14_000, effect: 'it died', ...fault }],
+    scenario: { notJudged },
+    faults: [
+      {
+        name: 'dies',
+        injectedAt: 5000,
+        healedAt: 13_000,
+        recoveredAt: 15_000,
+        clientsServedAt: 15_000,
+        effect: 'it died',
+        ...fault,
+      },
+    ],
     clients: { ...CLIENTS, ...clients },
     inconclusive: [],
-    load: { to: loadUntil },
     exits: hasCrashed && [{ name: 'api', how: 'exited with code 1' }],
     verdict: { result, criteria: [], reasons, ifFaultsLasted: [{ fault: 'dies', alerts }] },
   };
@@ -81,23 +89,23 @@ test('no alert is missed while requests only wait, since a timeout may raise one
 });
 
 test('the service is blamed only if all containers were ready again', () => {
-  const clients = { backAt: undefined, stillWrong: { kind: 'failing', text: '61 % of the requests failed' } } as const;
-  expect(row({ Errors: 'fires' }, { clients, result: 'fail' }).findings).toEqual([
+  const fault = {
+    clientsServedAt: undefined,
+    notBack: { result: 'fail', text: '30 s later, 61 % of the requests failed' },
+  };
+  expect(row({ Errors: 'fires' }, { fault, result: 'fail' }).findings).toEqual([
     'api never reconnected after redis was down: 30 s later, 61 % of the requests failed',
   ]);
-  const { findings } = row({ Errors: 'fires' }, { clients, result: 'fail', fault: { recoveredAt: undefined } });
+  const { findings } = row({ Errors: 'fires' }, { result: 'fail', fault: { ...fault, recoveredAt: undefined } });
   expect(findings[0]).toMatch(/^the system did not come back/);
 });
 
 test('a service that stays away is described by what the run saw', () => {
-  const findings = (kind: 'slow' | 'failing', changes: Changes = {}) =>
-    row(
-      { Errors: 'fires' },
-      { clients: { backAt: undefined, stillWrong: { kind, text: 'why' } }, result: 'fail', ...changes },
-    ).findings;
-  expect(findings('slow')).toEqual([expect.stringMatching(/^api never recovered/)]);
-  expect(findings('failing', { hasCrashed: true })[1]).toBe('redis kill: api exited with code 1');
-  expect(findings('failing', { loadUntil: 16_000 })).toEqual(['redis kill: the reason']);
+  const findings = (notBack: object, changes: Changes = {}) =>
+    row({ Errors: 'fires' }, { fault: { notBack: { text: 'why', ...notBack } }, result: 'fail', ...changes }).findings;
+  expect(findings({ result: 'fail', isSlow: true })).toEqual([expect.stringMatching(/^api never recovered/)]);
+  expect(findings({ result: 'fail' }, { hasCrashed: true })[1]).toBe('redis kill: api exited with code 1');
+  expect(findings({ result: 'inconclusive' })).toEqual(['redis kill: the reason']);
 });
 
 test('a row without an alert has no tick', () => {

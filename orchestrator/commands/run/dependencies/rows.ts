@@ -3,7 +3,7 @@
 import { counted } from '../../../../basics/counted.ts';
 import { listText } from '../../../../basics/list_text.ts';
 import type { AlertIfFaultLasted, ClientsRecord, RunRecord } from '../../../model/index.ts';
-import { formatDuration, reasonsOf, sawText } from '../../../model/index.ts';
+import { reasonsOf, sawText } from '../../../model/index.ts';
 import { explainOutcome, type Outcome, outcomeOf } from '../../../report/index.ts';
 import { type Attempt, STATES } from './scenarios.ts';
 
@@ -61,7 +61,7 @@ export function readRow(attempt: Attempt, record: RunRecord, subject: Subject): 
     result,
     run: record.id,
     clients,
-    backAfterMs: clients.backAt === undefined ? undefined : clients.backAt - fault.healedAt!,
+    backAfterMs: fault.clientsServedAt && fault.clientsServedAt - fault.healedAt!,
     alerts,
     lacksAlert: clients.isNoticed && !clients.hasHung && isSilent,
     findings: [
@@ -105,20 +105,14 @@ function alertsIfLasting({ verdict, scenario, faults }: RunRecord, subject: Subj
 }
 
 function awaySentence({ service, fault }: Attempt, record: RunRecord, { tested }: Subject): string | undefined {
-  const { stillWrong } = record.clients!;
-  if (stillWrong === undefined || record.verdict!.result !== 'fail' || !hasWaited(record)) return undefined;
-  const waited = formatDuration(record.scenario.objectives.recovery!.value * 1000);
+  const { notBack, recoveredAt } = record.faults[0]!;
+  if (notBack?.result !== 'fail' || record.verdict!.result !== 'fail') return undefined;
   // Unless all containers were ready again, the dependency itself may be what has not come back.
-  const hasReturned = record.faults[0]!.recoveredAt !== undefined;
-  const headline = hasReturned
-    ? `${listText(tested)} never ${fault === 'kill' && stillWrong.kind !== 'slow' ? 'reconnected' : 'recovered'}`
-    : 'the system did not come back';
-  return `${headline} after ${service} was ${STATES[fault]}: ${waited} later, ${stillWrong.text}`;
-}
-
-/** A script may end its load before the service has had its time to come back. */
-function hasWaited({ load, faults, scenario }: RunRecord): boolean {
-  return (load?.to ?? 0) - faults[0]!.healedAt! >= scenario.objectives.recovery!.value * 1000;
+  const headline =
+    recoveredAt === undefined
+      ? 'the system did not come back'
+      : `${listText(tested)} never ${fault === 'kill' && !notBack.isSlow ? 'reconnected' : 'recovered'}`;
+  return `${headline} after ${service} was ${STATES[fault]}: ${notBack.text}`;
 }
 
 function alertSentence(

@@ -2,8 +2,8 @@ import { expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
 import type { RunRecord } from '../../model/index.ts';
 import { type Unready, withComeback } from './comeback.ts';
-import { readTallies } from './tallies.ts';
-import type { Tally } from './way_back.ts';
+import { readTallies } from './pushed_counts.ts';
+import type { Tally } from './tallies.ts';
 
 const FAULT = { name: 'dies', kind: 'kill', target: 'db', injectedAt: 5000, healedAt: 8000, recoveredAt: 8500 };
 
@@ -11,7 +11,7 @@ const FAULT = { name: 'dies', kind: 'kill', target: 'db', injectedAt: 5000, heal
 function load(failed: (second: number) => number | undefined, name = 'GET /items', rate = 10): Tally[] {
   return Array.from({ length: 20 }, (_, place) => place + 1).flatMap((second) => {
     const count = failed(second);
-    return count === undefined ? [] : [{ name, at: second * 1000, served: rate - count, failed: count }];
+    return count === undefined ? [] : [{ name, at: second * 1000, good: rate - count, bad: count }];
   });
 }
 
@@ -25,8 +25,8 @@ interface More {
 function comeback(requests: Tally[], { faults = [FAULT], checks = [], recovery, unready = [] }: More = {}) {
   const objectives = recovery === undefined ? {} : { recovery: { unit: 'seconds', value: recovery } };
   const record = { faults, load: { from: 0, to: 50_000 }, scenario: { load: { durationMs: 20_000 }, objectives } };
-  const tallies = { requests: requests.sort((one, other) => one.at - other.at), checks };
-  return withComeback(record as unknown as RunRecord, tallies, { at: 28_000, members: unready });
+  const tallies = { requests, checks, users: [], iterations: [] };
+  return withComeback(record as unknown as RunRecord, tallies, 50_000, { at: 28_000, members: unready });
 }
 
 const failing = (to: number, count: number | undefined) => (second: number) => (second > 5 && second <= to ? count : 0);
@@ -44,12 +44,14 @@ test.each<[string, Tally[], number]>([
 });
 
 test.each<[string, Tally[], More?]>([
-  ['120 of 120 requests failed', load(failing(20, 10))],
-  ['24 of 120 requests failed', load(failing(20, 2))],
-  ['no request was served in the last 12 s', load(failing(20, undefined))],
+  ['100 % of the requests failed', load(failing(20, 10))],
+  ['20 % of the requests failed', load(failing(20, 2))],
+  ['10 % of the requests failed', load(failing(20, 1)), { faults: [{ ...FAULT, injectedAt: 500 }] }],
+  ['no request had been served for 12 s', load(failing(20, undefined))],
   ['POST /orders kept failing', [...load(() => 0, 'GET /', 100), ...load(failing(20, 1), 'POST /orders', 1)]],
+  ['50 % of POST /orders failed', [...load(() => 0, 'GET /', 1000), ...load(failing(20, 1), 'POST /orders', 2)]],
   ['the check "a" kept failing', load(() => 0), { checks: load(failing(20, 1), 'the check "a"', 1) }],
-  ['120 of 120 requests failed', load(failing(20, 10)), { recovery: 10 }],
+  ['100 % of the requests failed', load(failing(20, 10)), { recovery: 10 }],
 ])('they are not, which fails: %s', (text, ...given) => {
   const [fault] = comeback(given[0], given[1]);
   expect(fault!.notBack).toEqual({ result: 'fail', text: expect.stringContaining(text) });
@@ -85,6 +87,29 @@ test('the last of several faults answers for the end', () => {
   ]);
 });
 
+test('a fault after a permanent one is compared with the time between them', () => {
+  const loss = { name: 'lost', kind: 'kill', target: 'api:1', isPermanent: true, injectedAt: 2000 };
+  const after = (failed: number, injectedAt = 10_000) => {
+    const faults = [loss, { ...FAULT, injectedAt, healedAt: 12_000, recoveredAt: 12_500 }];
+    const requests = load((second) => (second > 12 ? failed : second > 2 ? 3 : 0));
+    return comeback(requests, { faults })[0]!;
+  };
+  expect(after(3)).toMatchObject({ clientsServedAt: 12_000, notBack: undefined });
+  expect(after(10).notBack?.result).toBe('fail');
+  expect(after(3, 4000).notBack).toMatchObject({ result: 'inconclusive', text: expect.stringContaining('leave 8s') });
+});
+
+test('a later permanent fault does not hide that the clients were not served before it', () => {
+  const loss = { name: 'lost', kind: 'kill', target: 'api:1', isPermanent: true, injectedAt: 16_000 };
+  expect(comeback(load(failing(20, 10)), { faults: [FAULT, loss] })[0]!.notBack?.result).toBe('fail');
+  expect(
+    comeback(
+      load((second) => (second > 16 ? 10 : 0)),
+      { faults: [FAULT, loss] },
+    )[0]!.notBack,
+  ).toBeUndefined();
+});
+
 test('a container that stays unready fails the run, unless its start is known to be slow', () => {
   const notBack = (startMs: number) =>
     comeback(
@@ -96,7 +121,7 @@ test('a container that stays unready fails the run, unless its start is known to
     )[0]!.notBack;
   expect(notBack(1000)).toMatchObject({
     result: 'fail',
-    text: expect.stringMatching(/^worker .* had not come back 20s after/),
+    text: expect.stringMatching(/^20 s later, worker .* had not got ready/),
   });
   expect(notBack(30_000)).toBeUndefined();
 });
@@ -119,5 +144,5 @@ test("the operations of Gameday's library count, and not its requests", async ()
     return selector.startsWith('k6_http_reqs_total') ? series({ status: '404' }) : [];
   };
   const { requests } = await readTallies({ samples } as never, { from: 0 } as never);
-  expect(requests).toEqual([{ name: 'the operation read', at: 1000, served: 7, failed: 0 }]);
+  expect(requests).toEqual([{ name: 'the operations "read"', at: 1000, good: 7, bad: 0, isRejected: false }]);
 });
