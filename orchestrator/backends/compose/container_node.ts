@@ -1,6 +1,7 @@
 /** A container as a member of the cluster. Docker's commands inject its faults, and Docker's events say when it ends. */
 
 import type { NodeFaultSet, NodePlace } from '../../../api/system.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { within } from '../../../basics/within.ts';
 import type { ContainerName } from '../../model/index.ts';
 import { docker, type Ending, type ExitStatus, stopContainer } from '../../programs/index.ts';
@@ -206,7 +207,7 @@ export class ContainerNode implements ClusterNode {
   async #checkHealth(): Promise<void> {
     const { initial, signal } = this.#options;
     const { command, timeoutMs } = initial.healthCheck!;
-    const limit = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs + HEALTH_PAUSE_MS)]);
+    const limit = withTimeLimit(signal, timeoutMs + HEALTH_PAUSE_MS);
     this.#isHealthy = await docker(['exec', initial.id, ...command], { signal: limit }).then(
       () => true,
       () => false,
