@@ -76,5 +76,7 @@ function hasGrown({ unit, loaded, idle, noise }: Intake): boolean {
 
 function intakeText({ service, unit, loaded, idle }: Intake): string {
   const rate = (value: number) => grouped(Number(value.toPrecision(2)));
-  return `${service} ${unit === 'bytes' ? 'received' : 'counted'} ${rate(loaded)} ${unit}/s under load and ${rate(idle)} when idle`;
+  // A service may count each request in several metrics, so their sum is no number of requests.
+  const what = unit === 'bytes' ? `received ${rate(loaded)} bytes` : `raised its request counters by ${rate(loaded)}`;
+  return `${service} ${what}/s under load and ${rate(idle)} when idle`;
 }
