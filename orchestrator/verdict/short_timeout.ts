@@ -6,13 +6,12 @@ import { listText } from '../../basics/list_text.ts';
 import type { CriterionResult, FaultRecord, RunRecord, Verdict } from '../model/index.ts';
 import { formatDuration, SCRAPE_MS } from '../model/index.ts';
 import type { PromApi } from '../programs/index.ts';
+import { BLINDED } from './lengthen/decision.ts';
 
 type Answers = Pick<Verdict, 'criteria' | 'ifFaultsLasted'>;
 
 /** The default `scrape_timeout` of Prometheus. */
 const AT_HOME_MS = 10_000;
-/** The words of a reason in lengthen/decision.ts for a rule whose target is down. */
-const BLINDED = 'the fault takes its series away';
 
 export async function withShortTimeout(
   api: Pick<PromApi, 'query'>,

@@ -38,6 +38,8 @@ interface Case<Kind extends Outlook = Outlook> {
 }
 
 const WITHOUT_FAULT = 'it would fire without the fault, too';
+/** The part of a reason that says why a rule whose target is down stays silent. */
+export const BLINDED = 'the fault takes its series away';
 
 export function answerFor(rule: RuleFacts, forecast: Forecast | undefined, outlooks: Answer['outlooks']): Answer {
   return { rule, outlooks, scrapeMs: forecast?.subject.scrapeMs ?? 0, remarks: forecast?.remarks ?? [] };
@@ -127,7 +129,7 @@ export function ifFaultLasted(
 
 function blindness(cases: readonly Case[]): string {
   const isBlinded = cases.some(({ outlook }) => outlook.kind === 'silent' && outlook.isBlinded);
-  return isBlinded ? ', because the fault takes its series away' : '';
+  return isBlinded ? `, because ${BLINDED}` : '';
 }
 
 function certainly(result: Result, answers: readonly Answer[]): Decision | undefined {
