@@ -148,6 +148,11 @@ export interface RunRecord {
   /** The targets of that file that the run left out, or that never answered; absent if there are none. */
   readonly unscraped?: readonly UnscrapedTarget[];
   /**
+   * Each time that discovery lacked a stopped container, until Prometheus was sure to have found it again; absent if
+   * there was none.
+   */
+  readonly undiscovered?: readonly Span[];
+  /**
    * With `stretch: auto`: the metrics whose `# TYPE` differs from what their name suggests, and whether each is a
    * counter. Absent in older records.
    */

@@ -220,7 +220,9 @@ class LiveRun {
     if (scrapedContainers === undefined) return undefined;
     const sources = [...this.#ownRules, ...seriesRules(this.#options.loaded.manifest)];
     const rules = sources.flatMap((source) => readRuleFile(source).groups.flatMap((group) => group.rules));
-    this.#team = new TeamScrapes(scrapedContainers, rules);
+    this.#team = new TeamScrapes(scrapedContainers, rules, (span) =>
+      this.#journal.update({ undiscovered: [...(this.#journal.record.undiscovered ?? []), span] }),
+    );
     this.#journal.update(this.#team.facts(this.#journal.record.nodes));
     return this.#team.start();
   }

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { FaultRecord, RunRecord } from '../model/record.ts';
 import { faultWindows, judgedPhases, runReasons } from './facts.ts';
+import { Scope } from './scope.ts';
 
 const fault = (changes: Partial<FaultRecord> = {}): FaultRecord => ({
   name: 'kill',
@@ -53,6 +54,20 @@ test('a fault lasts until the recovery, but no longer than the objective allows'
   expect(windows(10, { recoveredAt: 4000 })).toEqual([5000]);
   expect(windows(10, { healedAt: undefined, recoveredAt: undefined } as unknown as FaultRecord)).toEqual([30_000]);
   expect(windows(10, { injectedAt: undefined } as unknown as FaultRecord)).toEqual([]);
+});
+
+test('a fault can make a rule fire until Prometheus has found again the container that it took off discovery', () => {
+  const shadowEnd = (undiscovered: RunRecord['undiscovered']) => {
+    const scenario = { objectives: {} } as RunRecord['scenario'];
+    const faults = faultWindows(record({ scenario, faults: [fault({})], undiscovered }), 20_000);
+    const rule = { intervalMs: 0, spanMs: 0, forMs: 0, keepFiringForMs: 0, annotations: {} };
+    const run = { window: { from: 0, to: 20_000 }, faults, scrapeIntervalMs: 0 };
+    const scope = new Scope({ alert: 'Gone', expect: 'silent', outside: 'faults' }, rule as never, run);
+    return scope.silence().at(-1)!.from - scope.shadowMs;
+  };
+  expect(shadowEnd(undefined)).toBe(5000);
+  expect(shadowEnd([{ from: 4500, to: 13_000 }])).toBe(13_000);
+  expect(shadowEnd([{ from: 6000, to: 15_000 }])).toBe(5000);
 });
 
 test.each<[string, Partial<RunRecord>, string[]]>([

@@ -35,7 +35,9 @@ export function faultWindows(record: RunRecord, windowEnd: number): FaultWindow[
     const healed = fault.healedAt ?? windowEnd;
     const recoveredAt = (fault.notBack ? undefined : fault.recoveredAt) ?? Number.POSITIVE_INFINITY;
     const recovered = Math.min(recoveredAt, healed + allowedMs);
-    return [{ name: fault.name, from: fault.injectedAt, healedAt: healed, to: Math.max(healed, recovered) }];
+    const window = { name: fault.name, from: fault.injectedAt, healedAt: healed, to: Math.max(healed, recovered) };
+    const undiscovered = record.undiscovered?.findLast(({ from }) => window.from <= from && from <= healed);
+    return [{ ...window, rediscoveredAt: undiscovered?.to }];
   });
 }
 

@@ -12,6 +12,8 @@ export interface FaultWindow extends Span {
   readonly name: string;
   /** The time of the healing. The rest of the window is the recovery. */
   readonly healedAt?: number;
+  /** Set if the fault took a target off discovery: the time at which Prometheus was sure to have found it again. */
+  readonly rediscoveredAt?: number | undefined;
   /**
    * Set for a fault that is never healed: the labels of each node that it lost. Its window ends with the recovery, and
    * `healedAt` is the end of the run. See permanent_faults.ts.

@@ -133,7 +133,7 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
         '0.75',
         ...system,
       );
-      expect(stdout).toContain('HighErrorRate: fired');
+      expect(stdout).toContain('HighErrorRate: if this lasted, it would fire after');
       expect(code).toBe(1);
       const { scenario, load } = playground.record();
       expect(scenario.load.durationMs).toBe(15_000);

@@ -14,6 +14,7 @@ test('a replica that starts again is not expected until Prometheus can have disc
   writeFileSync(file, 'scrape_configs: [{ job_name: api, dns_sd_configs: [{ names: [api], type: A, port: 3000 }] }]');
   const project = { name: 'shop', services: { api: { image: 'api', expose: ['3000'], scale: 2 } } };
   let isDown = false;
+  const undiscoveredMs: number[] = [];
   const team = new TeamScrapes(
     {
       layout: layoutOf(project, file, { compose: { file: '', services: ['api'] } }),
@@ -23,6 +24,7 @@ test('a replica that starts again is not expected until Prometheus can have disc
       isStopped: ({ replica }) => isDown && replica === 1,
     },
     [],
+    ({ from, to }) => undiscoveredMs.push(to - from),
   );
   await team.start();
   const after = (ms: number) => {
@@ -36,6 +38,7 @@ test('a replica that starts again is not expected until Prometheus can have disc
     isDown = false;
     expect(after(6000)).toEqual({ listed: 2, excused: 1 });
     expect(after(3000)).toEqual({ listed: 2, excused: 0 });
+    expect(undiscoveredMs).toEqual([1000 + 8000]);
   } finally {
     await team.stop();
   }

@@ -28,6 +28,7 @@ import {
   parsePrometheusDuration,
   pathLabels,
   type RunRecord,
+  type Span,
   scrapeTimes,
 } from '../../model/index.ts';
 import type { TargetGroup } from './files.ts';
@@ -78,19 +79,24 @@ export class TeamScrapes {
   readonly #stoppedAt = new Map<Listed, number>();
   /** When each target that had vanished was listed again. */
   readonly #returnedAt = new Map<Listed, number>();
-  readonly #vanished = new Set<Listed>();
+  readonly #vanishedAt = new Map<Listed, number>();
+  readonly #onReturn: (undiscovered: Span) => void;
   readonly #written = new Map<string, string>();
   #files = 0;
   #proxy: ScrapeProxy | undefined;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param rules the system's own rules */
-  constructor(containers: ScrapedContainers, rules: readonly FileRule[]) {
+  /**
+   * @param rules the system's own rules
+   * @param onReturn is called when a target that had vanished is listed again
+   */
+  constructor(containers: ScrapedContainers, rules: readonly FileRule[], onReturn: (undiscovered: Span) => void) {
     const { project, started, scrapeSources, nodes } = containers.layout;
     this.#containers = containers;
     this.#hosts = new Hosts(project, started, containers.ipOf);
     this.#metrics = scrapeSources.metrics;
     this.#rules = rules;
+    this.#onReturn = onReturn;
     this.#plan = planScrapes(scrapeSources, this.#hosts, nodes);
   }
 
@@ -100,9 +106,13 @@ export class TeamScrapes {
 
   /** The number of nodes that run again after a stop, and that Prometheus may not have discovered yet. */
   get undiscoveredNodes(): number {
-    const lateMs = REDISCOVERY_MS + scrapeTimes(this.#metrics).intervalMs;
+    const lateMs = this.#rediscoveryMs;
     const isRecent = (each: Listed) => performance.now() < (this.#returnedAt.get(each) ?? -lateMs) + lateMs;
     return this.listed.filter((each) => each.node !== undefined && !this.#stoppedAt.has(each) && isRecent(each)).length;
+  }
+
+  get #rediscoveryMs(): number {
+    return REDISCOVERY_MS + scrapeTimes(this.#metrics).intervalMs;
   }
 
   /** Returns what the judge has to know of the scrapes. */
@@ -246,7 +256,7 @@ export class TeamScrapes {
     const container = listed.target?.discovered.whileRunning;
     if (container === undefined || !this.#containers.isStopped(container)) {
       this.#stoppedAt.delete(listed);
-      if (this.#vanished.delete(listed)) this.#returnedAt.set(listed, performance.now());
+      this.#noteReturn(listed);
       return false;
     }
     if (!this.#stoppedAt.has(listed)) this.#stoppedAt.set(listed, performance.now());
@@ -254,8 +264,17 @@ export class TeamScrapes {
       .filter(({ expr }) => /\bup\b/.test(expr))
       .map((rule) => parsePrometheusDuration(rule.for ?? '') ?? 0);
     const neededMs = SEEN_DOWN_MS + Math.max(0, ...waits.filter((ms) => ms < container.refreshMs));
-    if (performance.now() - this.#stoppedAt.get(listed)! > neededMs) this.#vanished.add(listed);
-    return this.#vanished.has(listed);
+    const isDue = performance.now() - this.#stoppedAt.get(listed)! > neededMs;
+    if (isDue && !this.#vanishedAt.has(listed)) this.#vanishedAt.set(listed, Date.now());
+    return isDue;
+  }
+
+  #noteReturn(listed: Listed): void {
+    const from = this.#vanishedAt.get(listed);
+    if (from === undefined) return;
+    this.#vanishedAt.delete(listed);
+    this.#returnedAt.set(listed, performance.now());
+    this.#onReturn({ from, to: Date.now() + this.#rediscoveryMs });
   }
 
   #keep(name: string, text: string): string {
