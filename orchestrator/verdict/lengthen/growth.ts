@@ -36,7 +36,8 @@ export function growthIn(tracks: readonly Track[], window: Window, tickMs: numbe
     const lasting = (slope: number) => (isGarbage || hasFallenBack(track, slope, window) ? 0 : slope);
     const steady = lasting(trendSlope(levels));
     const smooth = steady || lasting(lateTrendSlope(levels));
-    const slope = smooth || (EXTREME.test(name) || quantile !== undefined ? 0 : lasting(stepSlope(levels)));
+    const stepwise = stepSlope(levels) || (keepsTrends ? driftSlope(levels) : 0);
+    const slope = smooth || (EXTREME.test(name) || quantile !== undefined ? 0 : lasting(stepwise));
     const goesOn = steady !== 0 && ((keepsTrends && !mayWarmUp) || isIndependent(track, steady, tickMs));
     if (slope !== 0 || isDrifting(levels)) assumed.set(track, goesOn ? steady : 0);
     if (slope === 0 || goesOn) continue;
@@ -44,6 +45,13 @@ export function growthIn(tracks: readonly Track[], window: Window, tickMs: numbe
     (mayWarmUp && smooth === 0 && isSlight ? warmingUp : possible).set(track, slope);
   }
   return { assumed, possible, warmingUp };
+}
+
+/** A window may be too short to show steps. A gauge that moved one way, also in its later half, may still go on. */
+function driftSlope(levels: readonly number[]): number {
+  const [first, middle, last] = [levels[0]!, levels[Math.floor(levels.length / 2) - 1], levels.at(-1)!];
+  const isOneWay = levels.every((level, place) => (level - (levels[place - 1] ?? level)) * (last - first) >= 0);
+  return isOneWay && last !== first && last !== middle ? (last - first) / levels.length : 0;
 }
 
 /** A gauge that fell back earlier in the run, as a heap does at each collection, has no trend in a few seconds. */
