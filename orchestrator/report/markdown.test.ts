@@ -60,6 +60,9 @@ test('an interrupted run says so, and claims no recovery that nobody saw', () =>
   };
   expect(tileText(recovery as unknown as PanelData, interruptedRecord())).toBe('not seen');
   expect(tileText(recovery as unknown as PanelData, syntheticRecord('pass'))).toBe('0 s');
+  const passed = syntheticRecord('pass');
+  const faults = passed.faults.map((fault) => ({ ...fault, notBack: { result: 'fail' as const, text: 'all failed' } }));
+  expect(tileText(recovery as unknown as PanelData, { ...passed, faults })).toBe('not seen');
   expect(text).toContain('NO VERDICT');
   expect(text).toContain('The run was interrupted by SIGINT before it could be judged.');
 });

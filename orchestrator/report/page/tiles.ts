@@ -120,13 +120,17 @@ export function isLatencyUnderFault(panel: PanelData, record: RunRecord): boolea
   return / p\d+$/.test(panel.title) && record.faults.some((fault) => fault.injectedAt !== undefined);
 }
 
-/** The tile's value as text. A recovery that was never observed has the metric 0, which would look perfect, so it is "not seen". */
+/**
+ * The tile's value as text. A recovery is "not seen" if it was never observed, which gives the metric 0, or if only the
+ * containers came back and the clients were not served.
+ */
 export function tileText(panel: PanelData, record: RunRecord): string {
   const { text, value } = tileValue(panel);
   const unseen = record.faults.some(
     ({ injectedAt, recoveredAt }) => injectedAt !== undefined && recoveredAt === undefined,
   );
-  return panel.title === 'Recovery' && unseen && !value ? 'not seen' : text;
+  const isUnserved = record.faults.some(({ notBack }) => notBack !== undefined);
+  return panel.title === 'Recovery' && (isUnserved || (unseen && !value)) ? 'not seen' : text;
 }
 
 /** The tile's title, with a note if a latency includes faults, or the run is incomplete. */
