@@ -3,7 +3,7 @@
  * both times, so they cancel out. Gameday probes the nodes only around faults, and those times are left out.
  */
 
-import { type Intake, nodeMatchers, type RunRecord, routeOf, type Span } from '../../model/index.ts';
+import { type Intake, mean, nodeMatchers, type RunRecord, routeOf, type Span } from '../../model/index.ts';
 import type { PromApi } from '../../programs/index.ts';
 import type { Reception, Step } from './front.ts';
 
@@ -120,10 +120,6 @@ function lower(values: readonly number[], share: number): number[] {
 
 function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
-}
-
-function mean(values: readonly number[]): number {
-  return sum(values) / values.length;
 }
 
 function variance(values: readonly number[]): number {

@@ -5,7 +5,8 @@
  */
 
 import { groupBy } from '../../../basics/group_by.ts';
-import { mean, median } from './shapes.ts';
+import { mean } from '../../model/index.ts';
+import { median } from './shapes.ts';
 import { familyOf, increments, type Track } from './tracks.ts';
 
 /** The fewest increments before the load that show a habit. */

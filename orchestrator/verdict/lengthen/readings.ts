@@ -4,8 +4,9 @@
  */
 
 import { groupBy } from '../../../basics/group_by.ts';
+import { mean } from '../../model/index.ts';
 import { growthIn } from './growth.ts';
-import { commonPeriod, isAbrupt, levelChanges, mean, meanBounds, median, type Slice, unevenness } from './shapes.ts';
+import { commonPeriod, isAbrupt, levelChanges, meanBounds, median, type Slice, unevenness } from './shapes.ts';
 import { familyOf, increments, type Track, type Window } from './tracks.ts';
 
 export interface Reading {

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { commonPeriod, isAbrupt, lateTrendSlope, levelChanges, mean, meanBounds, trendSlope } from './shapes.ts';
+import { mean } from '../../model/index.ts';
+import { commonPeriod, isAbrupt, lateTrendSlope, levelChanges, meanBounds, trendSlope } from './shapes.ts';
 
 const row = (value: (place: number) => number | boolean, length = 30) =>
   Array.from({ length }, (_, place) => Number(value(place)));

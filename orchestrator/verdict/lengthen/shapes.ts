@@ -1,13 +1,11 @@
 /** Finds the shape of a few evenly spaced numbers: a period, a single episode, a trend, the bounds of a mean. Pure. */
 
+import { mean } from '../../model/index.ts';
+
 /** The places from `from` up to, but without, `to`. */
 export interface Slice {
   readonly from: number;
   readonly to: number;
-}
-
-export function mean(numbers: readonly number[]): number {
-  return numbers.reduce((sum, each) => sum + each, 0) / numbers.length;
 }
 
 export function median(numbers: readonly number[]): number {
