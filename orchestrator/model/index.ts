@@ -29,6 +29,7 @@ export type {
   StateComparison,
 } from './checkers.ts';
 export { CALM_MS, type ClientsRecord, type NotBack, type Served, sawText, shareText } from './clients.ts';
+export type { Clue } from './clues.ts';
 export {
   type ContainerName,
   type Containers,

@@ -5,6 +5,7 @@ import type { Program } from '../../tools/programs/types.ts';
 import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ClientsRecord, NotBack } from './clients.ts';
+import type { Clue } from './clues.ts';
 import type { ErrorRecord } from './error.ts';
 import type { ExitRecord } from './exits.ts';
 import type { FaultKind } from './fault_kinds.ts';
@@ -234,6 +235,8 @@ export interface RunRecord {
   /** Set if an error ended the run. A failed criterion is no error; see `verdict`. */
   readonly error?: ErrorRecord;
   readonly verdict?: Verdict;
+  /** The log lines that are new around the failure, the best first. Absent if the run passed, and in older records. */
+  readonly clues?: readonly Clue[];
 }
 
 /** Returns a text such as `sampled 2 %` if the run simulated only a part of its load. */

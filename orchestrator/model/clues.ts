@@ -1,0 +1,16 @@
+/** Clues: the log lines that are new around a failure. */
+import type { EpochMs } from './verdict.ts';
+
+export interface Clue {
+  /** When the line arrived. */
+  readonly at: EpochMs;
+  /** Who logged it, such as `node 0` or `driver`. */
+  readonly source: string;
+  /** The log, relative to the run directory. */
+  readonly file: string;
+  /** The number of the line in that file, from 1. */
+  readonly line: number;
+  readonly text: string;
+  /** The number of lines with the same pattern in all logs, this one included. */
+  readonly count: number;
+}
