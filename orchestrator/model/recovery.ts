@@ -1,0 +1,134 @@
+/** The outage and the recovery of a fault. Metrics, verdict, terminal and reports all take their figures and sentences from here. */
+import { counted } from '../../basics/counted.ts';
+import { formatDuration } from './duration.ts';
+import { losesNodes, recoveryStart } from './permanent_faults.ts';
+import type { FaultRecord } from './record.ts';
+import { intersect, lengthOf, subtract, union } from './spans.ts';
+import type { EpochMs, Span } from './verdict.ts';
+
+/** A time in which the load kept trying and was not served. */
+export interface Outage extends Span {
+  /** What was not served while the rest was: `writes`, `reads`, or a request such as `POST /orders`. */
+  readonly of?: string;
+  /** Set if the load has not seen it end. `to` is then the last failure. */
+  readonly isOpen?: true;
+}
+
+/** What the load saw of a fault. */
+export interface Impact {
+  readonly outages: readonly Outage[];
+  /** The operations or requests that failed from the injection until the recovery. */
+  readonly failed: number;
+  readonly counted: 'operations' | 'requests';
+  /** Set if the objective `recovery` counts only from the heal, as for a Compose project without a probe. */
+  readonly countsFromHeal?: true;
+}
+
+/** A time in which a recovery waited for the nodes of another fault. */
+export interface Hold {
+  readonly from: EpochMs;
+  /** Absent while it lasts. */
+  readonly to?: EpochMs;
+}
+
+export interface Recovery {
+  /** For how long the clients were not served; undefined if neither the load nor a probe has told. */
+  readonly outageMs: number | undefined;
+  /** From the heal until the nodes were ready. Like `fullMs`, it leaves out the wait for other faults. */
+  readonly nodesMs: number | undefined;
+  /** From the heal until the nodes were ready and the clients were served. */
+  readonly fullMs: number | undefined;
+  /** The time that the objective `recovery` limits. */
+  readonly judgedMs: number;
+  /** If false, the times are those so far. */
+  readonly isOver: boolean;
+}
+
+/** Returns the times in which the clients were not served. Without a load, that is the time until a probe succeeded. */
+export function outagesOf({ impact, injectedAt, serviceRecoveredAt }: FaultRecord): readonly Outage[] {
+  if (impact !== undefined) return impact.outages;
+  if (injectedAt === undefined || serviceRecoveredAt === undefined) return [];
+  return [{ from: injectedAt, to: serviceRecoveredAt }];
+}
+
+/**
+ * @param faults all faults of the run
+ * @param now the time up to which a recovery counts that is not over; without it, only what was seen counts
+ */
+export function recoveryOf(fault: FaultRecord, faults: readonly FaultRecord[], now = 0): Recovery {
+  const { impact, recoveredAt, nodesReadyAt = recoveredAt, clientsServedAt = 0, notBack, holds = [] } = fault;
+  const outages = outagesOf(fault);
+  const last = outages.at(-1);
+  const outageMs = impact === undefined && last === undefined ? undefined : totalMs(outages);
+  const judgedOutageMs = impact?.countsFromHeal ? 0 : (outageMs ?? 0);
+  const from = recoveryStart(fault);
+  if (from === undefined)
+    return { outageMs, nodesMs: undefined, fullMs: undefined, judgedMs: judgedOutageMs, isOver: false };
+  const others = timesDown(faults.filter(({ name }) => name !== fault.name));
+  const held = holds.map(({ from, to = Number.POSITIVE_INFINITY }) => ({ from, to }));
+  const nodes = subtract([{ from, to: nodesReadyAt ?? now }], [...held, ...intersect(outages, others)]);
+  // A busy machine may explain that the clients were only served slowly, so the evidence judges that.
+  const isLost = notBack?.result === 'fail' && !notBack.isSlow;
+  const clients = subtract([{ from, to: Math.max(last?.to ?? 0, clientsServedAt, isLost ? now : 0) }], others);
+  const fullMs = totalMs([...nodes, ...clients]);
+  return {
+    outageMs,
+    nodesMs: nodesReadyAt === undefined ? undefined : totalMs(nodes),
+    fullMs,
+    judgedMs: Math.max(judgedOutageMs, fullMs),
+    isOver: recoveredAt !== undefined && notBack === undefined && !(last?.isOpen && last.to > recoveredAt),
+  };
+}
+
+function timesDown(faults: readonly FaultRecord[]): Span[] {
+  return faults.flatMap(({ kind, isPermanent, error, injectedAt: from, healedAt }) => {
+    if (from === undefined || isPermanent || !losesNodes(kind)) return [];
+    return { from, to: healedAt ?? (error === undefined ? Number.POSITIVE_INFINITY : from) };
+  });
+}
+
+function totalMs(spans: readonly Span[]): number {
+  return union(spans).reduce((sum, span) => sum + lengthOf(span), 0);
+}
+
+/** Returns a clause such as `outage of writes for 23 s` or `no outage`; undefined if nothing is known of the clients. */
+export function outageText(fault: FaultRecord): string | undefined {
+  const { impact } = fault;
+  const outages = outagesOf(fault);
+  const time = formatDuration(totalMs(outages));
+  if (impact === undefined) return outages.length === 0 ? undefined : `a probe succeeded after ${time}`;
+  const failures = `${counted(impact.failed, impact.counted.slice(0, -1))} failed`;
+  if (outages.length === 0) return impact.failed === 0 ? 'no outage' : `no full outage, but ${failures}`;
+  const [kind, ...otherKinds] = new Set(outages.map(({ of }) => of));
+  const of = kind === undefined || otherKinds.length > 0 ? '' : ` of ${kind}`;
+  const text = outages.length === 1 ? `outage${of} for ${time}` : `${outages.length} outages${of}, ${time} in all`;
+  return outages.at(-1)!.isOpen ? `${text} and not over` : text;
+}
+
+/** Returns a clause such as `1.4 s after the heal`; undefined if the nodes did not get ready. */
+export function readyAfterText(fault: FaultRecord, faults: readonly FaultRecord[]): string | undefined {
+  const { nodesMs } = recoveryOf(fault, faults);
+  if (nodesMs === undefined) return undefined;
+  const heldMs = (fault.nodesReadyAt ?? fault.recoveredAt!) - recoveryStart(fault)! - nodesMs;
+  const held = heldMs < 1 ? '' : `, not counting ${formatDuration(heldMs)} of waiting for another fault`;
+  return `${formatDuration(nodesMs)} after the ${fault.isPermanent ? 'injection' : 'heal'}${held}`;
+}
+
+/** Says what the clients saw of a fault, and when the nodes were ready again. */
+export function recoveryText(fault: FaultRecord, faults: readonly FaultRecord[]): string {
+  const nodes = fault.isPermanent ? 'remaining nodes' : 'nodes';
+  const after = readyAfterText(fault, faults);
+  const ready = after === undefined ? `not all ${nodes} ready again` : `all ${nodes} ready ${after}`;
+  return [clientsText(fault) ?? [], ready].flat().join('; ');
+}
+
+/** Like `outageText`, with whether the clients were served as before, where a run checks that. */
+export function clientsText(fault: FaultRecord): string | undefined {
+  const { healedAt = 0, clientsServedAt = 0, notBack } = fault;
+  const clauses = [
+    outageText(fault),
+    clientsServedAt > healedAt && `back to normal ${formatDuration(clientsServedAt - healedAt)} after the heal`,
+    notBack?.result === 'fail' && 'never back to normal',
+  ];
+  return clauses.filter(Boolean).join('; ') || undefined;
+}
