@@ -118,6 +118,17 @@ export {
   type RunRecord,
   sampledText,
 } from './record.ts';
+export {
+  clientsText,
+  type Hold,
+  type Impact,
+  type Outage,
+  outagesOf,
+  outageText,
+  readyAfterText,
+  recoveryOf,
+  recoveryText,
+} from './recovery.ts';
 export { backendOf, flagWords, kubernetesFacts, repeatCommand, runCommandText } from './repetition.ts';
 export {
   type HostPort,

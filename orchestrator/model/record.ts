@@ -12,6 +12,7 @@ import type { FaultKind } from './fault_kinds.ts';
 import type { InterruptionSignal } from './interruption.ts';
 import type { PagingRecord } from './paging.ts';
 import type { PeakRecord } from './peak.ts';
+import type { Hold, Impact } from './recovery.ts';
 import type { RoutesRecord } from './routes.ts';
 import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
@@ -308,7 +309,9 @@ export interface FaultRecord {
   readonly lateMs?: number;
   readonly injectedAt?: EpochMs;
   readonly healedAt?: EpochMs;
-  /** When a client's request first succeeded again, through any node. */
+  /** What the load saw of the fault. Absent if there was no load at the time, and in older records. */
+  readonly impact?: Impact;
+  /** Only for a system with a probe: the end of the last outage, or else when a probe first succeeded. */
   readonly serviceRecoveredAt?: EpochMs;
   /** With the manifest's `compose` or `judge: recovery`: from when on after the heal the clients were served as before. */
   readonly clientsServedAt?: EpochMs;
@@ -316,6 +319,10 @@ export interface FaultRecord {
   readonly notBack?: NotBack;
   /** When all nodes were ready again after the heal, apart from those that are lost. It is not before `clientsServedAt`. */
   readonly recoveredAt?: EpochMs;
+  /** When the nodes were ready, if `recoveredAt` is later because of the clients. */
+  readonly nodesReadyAt?: EpochMs;
+  /** The times after the heal in which the recovery waited for another fault; absent if there were none. */
+  readonly holds?: readonly Hold[];
   /** The number of ready nodes just before the injection, such as `3/3`. */
   readonly healthBefore?: string;
   readonly healthAfter?: string;
