@@ -40,8 +40,11 @@ export interface ReportedState {
   readonly entries?: number;
 }
 
-/** Returns a sentence for each violation, or `[]` if there is none. A checker that throws, or takes over 60 s, has no result. */
-export type OwnChecker = (input: OwnCheckerInput) => readonly string[] | Promise<readonly string[]>;
+/** Returns a finding for each violation, or `[]` if there is none. A checker that throws, or takes over 60 s, has no result. */
+export type OwnChecker = (input: OwnCheckerInput) => readonly OwnFinding[] | Promise<readonly OwnFinding[]>;
+
+/** A sentence. If it comes with operations of the input, the verdict says when they happened, and the report marks them. */
+export type OwnFinding = string | { readonly text: string; readonly operations: readonly RecordedOperation[] };
 
 export interface OwnCheckerInput {
   /** The clients' operations, ordered by start. Definite failures are not recorded. */

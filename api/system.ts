@@ -9,7 +9,14 @@ import type { CommandModule } from './commands.ts';
 import type { Connection } from './connection.ts';
 import type { WatchPoll } from './watch.ts';
 
-export type { OwnChecker, OwnCheckerInput, RecordedOperation, ReportedState, SystemCheckers } from './checkers.ts';
+export type {
+  OwnChecker,
+  OwnCheckerInput,
+  OwnFinding,
+  RecordedOperation,
+  ReportedState,
+  SystemCheckers,
+} from './checkers.ts';
 export type { ByParameters, Claims, IsolationLevel, SearchSpace } from './claims.ts';
 export type { CommandHost, CommandModule } from './commands.ts';
 export type { Connection, LogMessages, StoredEntries, TransactionAnswers, TransactionStep } from './connection.ts';

@@ -2,7 +2,7 @@
 import type { Model } from '../api/checkers.ts';
 import type { Claims } from '../api/claims.ts';
 import type { History } from './history/history.ts';
-import type { NodeEntries, Occurrences, Operation, Violation } from './types/findings.ts';
+import type { Mark, NodeEntries, Occurrences, Violation } from './types/findings.ts';
 import type { TitledAnomaly } from './types/transactions.ts';
 
 /** Puts the results of one checker into words. @typeParam R the result, which survives a round trip through JSON */
@@ -26,8 +26,6 @@ export interface HistoryChecker<R = unknown, Input extends HistoryInput = Histor
   tally(result: R): Tally;
   /** Says why finding nothing in this history proves nothing, for example because no write was acknowledged. */
   whyVacuous?(input: Input): NoResult | undefined;
-  /** Lists every operation that is wrong, if the checker knows each one. */
-  cases?(input: Input): readonly Operation[] | undefined;
 }
 
 export interface HistoryInput {
@@ -41,6 +39,8 @@ export interface HistoryInput {
   readonly finalProblem?: NoResult;
   /** The number of operations that the clients began. If it is given, a share of their writes must be acknowledged. */
   readonly attempted?: number | undefined;
+  /** Is called for every operation of a client that is behind a finding. A result describes only the first few. */
+  readonly mark?: Mark | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -92,6 +92,8 @@ export interface Finding {
 export interface Dated {
   /** The clients' operations that prove the cases: one for each, or for some of them. */
   readonly occurrences: Occurrences;
+  /** What the operations are, if they are not the cases themselves: `node 2 lacks 36 writes`. */
+  readonly subject?: string;
   /** What happened at those times, as a participle: `acknowledged`. */
   readonly verb: string;
   /** The clause with a time in it: `at least 13 writes acknowledged in the 2 s before kill are lost`. */

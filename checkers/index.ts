@@ -46,13 +46,14 @@ export {
   type Tally,
 } from './checker.ts';
 export { finalEntries, processName } from './history/final_reads.ts';
-export { eachOperation } from './history/history.ts';
+export { eachOperation, identityOf } from './history/history.ts';
+export { occurrencesOf } from './history/occurrences.ts';
 export { HistoryReader } from './history/read_history.ts';
 export { canonicalEdn } from './jepsen/check.ts';
 export { CHOICES as JEPSEN_CHOICES, DEFAULTS as JEPSEN_DEFAULTS } from './jepsen/settings.ts';
 export { toJepsen } from './jepsen/writing/export.ts';
-export { lacksWrites } from './kinds/durability.ts';
+export { lacksWrites, missingWrites } from './kinds/durability.ts';
 export { HISTORY_CHECKERS } from './kinds/list.ts';
 export { checkLog, type LogCopy } from './messages/log.ts';
 export { checkQueue } from './messages/queue.ts';
-export type { NodeEntries } from './types/findings.ts';
+export type { Mark, MarkedOperation, NodeEntries } from './types/findings.ts';

@@ -3,7 +3,7 @@
 import { FINAL_READER } from '../history/final_reads.ts';
 import { type History, mayHaveWritten, NONE, operationAt } from '../history/history.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
-import type { LinearizabilityResult, Operation, Violation } from '../types/findings.ts';
+import type { LinearizabilityResult, Mark, Operation, Violation } from '../types/findings.ts';
 import { UNDECIDED, VIOLATED, Zones } from './zones.ts';
 
 type Dates = Pick<LinearizabilityResult, 'occurrences' | 'isSeenOnlyAfterLoad'>;
@@ -18,6 +18,7 @@ export function dateViolations(
   keys: readonly number[],
   rowsOf: (key: number) => Int32Array,
   described: readonly Violation[],
+  mark?: Mark,
 ): Dates {
   if (keys.length === 0) return {};
   const { processes, starts, keyNames } = history;
@@ -27,18 +28,33 @@ export function dateViolations(
     const [row] = [...rows].filter((each) => each !== NONE).sort((a, b) => starts[b]! - starts[a]!);
     return row === undefined ? [] : [operationAt(history, row)];
   };
+  const dated = (operations: readonly Operation[], problem: string) => {
+    for (const operation of operations) {
+      const violation = described.find(({ key }) => key === operation.key);
+      const isInWindow = violation?.window.some(
+        ({ process, start }) => process === operation.process && start === operation.start,
+      );
+      mark?.('non-linearizable operation', operation, () =>
+        isInWindow ? violation!.reason : `${problem} entry ${operation.key}`,
+      );
+    }
+    return occurrencesOf(operations);
+  };
   const seen = keys.flatMap((key) =>
     zones.verdicts[key] === VIOLATED
       ? latest(zones.conflict(key, rowsOf(key)).rows)
       : described.filter((violation) => violation.key === keyNames[key]).flatMap(seenByClient),
   );
-  if (seen.length > 0) return { occurrences: occurrencesOf(seen) };
+  if (seen.length > 0) return { occurrences: dated(seen, 'it contradicts earlier operations on') };
   // An entry that needed a search and is not described may have been seen by a client.
   const isKnown = (key: number) =>
     zones.verdicts[key] !== UNDECIDED || described.some((one) => one.key === keyNames[key]);
   if (!keys.every(isKnown)) return {};
   const written = keys.flatMap((key) => latest(rowsOf(key).filter((row) => mayHaveWritten(history, row))));
-  return { occurrences: occurrencesOf(written), isSeenOnlyAfterLoad: true };
+  return {
+    occurrences: dated(written, 'the read after the load contradicts the writes to'),
+    isSeenOnlyAfterLoad: true,
+  };
 }
 
 /** Returns the operation that cannot be explained, unless it is a final read. */

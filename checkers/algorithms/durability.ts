@@ -13,7 +13,7 @@ import {
   READ,
 } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
-import type { DurabilityResult, LostWrite } from '../types/findings.ts';
+import type { DurabilityResult, LostWrite, Mark } from '../types/findings.ts';
 
 /** A result describes this many lost writes, and only counts the others. */
 const DESCRIBED_MAX = 20;
@@ -29,10 +29,16 @@ const DESCRIBED_MAX = 20;
  * This is weaker than linearizability with a final read, but it names the missing write. Of consecutive lost writes
  * only the last is reported, since it would have replaced the others.
  */
-export function checkDurability(history: History, finalState: ReadonlyMap<string, string>): DurabilityResult {
+export function checkDurability(
+  history: History,
+  finalState: ReadonlyMap<string, string>,
+  mark?: Mark,
+): DurabilityResult {
   const begin = performance.now();
   const reason = clockReason(history);
   const { writes, lost } = reason === null ? findLost(history, finalState) : { writes: 0, lost: [] };
+  for (const row of lost)
+    mark?.('lost write', operationAt(history, row), () => describe(history, row, finalState).reason);
   return {
     durable: reason === null ? lost.length === 0 : 'unknown',
     reason,

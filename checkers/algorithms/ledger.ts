@@ -2,7 +2,7 @@
 
 import { type History, OK, operationAt, READ } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
-import type { DurabilityResult, LostWrite } from '../types/findings.ts';
+import type { DurabilityResult, LostWrite, Mark } from '../types/findings.ts';
 import { DESCRIBED_MAX } from './reads.ts';
 
 /** Separates the values of an entry that has several. */
@@ -22,7 +22,7 @@ export function valuesText(values: string): string {
  * Checks that no entry has two values, and that every acknowledged write is stored unchanged. Of two acknowledged
  * writes that conflict, one therefore counts as lost, whatever their order.
  */
-export function checkLedger(history: History, finalState: ReadonlyMap<string, string>): DurabilityResult {
+export function checkLedger(history: History, finalState: ReadonlyMap<string, string>, mark?: Mark): DurabilityResult {
   const begin = performance.now();
   const lost: LostWrite[] = [];
   const lostRows: number[] = [];
@@ -40,16 +40,14 @@ export function checkLedger(history: History, finalState: ReadonlyMap<string, st
     const isIntact = isWrite ? found === value : !values?.includes(SEPARATOR);
     if (isIntact) continue;
     lostWrites += 1;
-    if (isWrite) lostRows.push(row);
-    if (lostWrites > DESCRIBED_MAX) continue;
     const stored = values === null ? 'nothing' : valuesText(values);
-    lost.push({
-      operation,
-      found,
-      reason: !isWrite
-        ? `${key} was written twice: ${stored}`
-        : `node ${node} acknowledged ${JSON.stringify(value)} for ${key}, but ${stored} is stored`,
-    });
+    const reason = isWrite
+      ? `node ${node} acknowledged ${JSON.stringify(value)} for ${key}, but ${stored} is stored`
+      : `${key} was written twice: ${stored}`;
+    if (lostWrites <= DESCRIBED_MAX) lost.push({ operation, found, reason });
+    if (!isWrite) continue;
+    lostRows.push(row);
+    mark?.('lost write', operation, () => reason);
   }
   const seconds = (performance.now() - begin) / 1000;
   const found = { lostWrites, lost, occurrences: occurrencesAt(history, lostRows) };

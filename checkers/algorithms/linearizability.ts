@@ -1,7 +1,7 @@
 /** Checks that every register behaved like a single copy that does one operation at a time. */
 import { availableParallelism } from 'node:os';
 import type { History } from '../history/history.ts';
-import type { LinearizabilityResult, Violation } from '../types/findings.ts';
+import type { LinearizabilityResult, Mark, Violation } from '../types/findings.ts';
 import { dateViolations } from './dating.ts';
 import { groupByKey, type RowsByKey, rowsOf } from './order.ts';
 import { Search, type SearchResult } from './search.ts';
@@ -16,6 +16,7 @@ export interface CheckOptions {
   readonly memoryLimitBytes?: number;
   /** Whether to find the smallest window of the first violations. Default: true. */
   readonly describe?: boolean;
+  readonly mark?: Mark | undefined;
 }
 
 export interface LinearizabilityOptions extends CheckOptions {
@@ -143,7 +144,7 @@ class Check {
       seconds,
       violatingKeys: this.#violated.length,
       violations,
-      ...dateViolations(this.#history, this.#violated, (key) => this.#rows(key), violations),
+      ...dateViolations(this.#history, this.#violated, (key) => this.#rows(key), violations, this.#options.mark),
     };
   }
 

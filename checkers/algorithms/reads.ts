@@ -3,7 +3,7 @@
 import { FINAL_READER } from '../history/final_reads.ts';
 import { clockReason, type History, NONE, operationAt, READ, UNKNOWN } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
-import type { ImpossibleRead, ReadsResult } from '../types/findings.ts';
+import type { ImpossibleRead, Mark, ReadsResult } from '../types/findings.ts';
 
 /** A result describes this many cases, and only counts the others. */
 export const DESCRIBED_MAX = 20;
@@ -12,7 +12,11 @@ export const DESCRIBED_MAX = 20;
 export type JudgeRead = (read: number) => string | null;
 
 /** @param judgeKey called once for each key, with its rows */
-export function checkReads(history: History, judgeKey: (rows: readonly number[]) => JudgeRead): ReadsResult {
+export function checkReads(
+  history: History,
+  judgeKey: (rows: readonly number[]) => JudgeRead,
+  mark?: Mark,
+): ReadsResult {
   const begin = performance.now();
   const reason = clockReason(history);
   const impossible: ImpossibleRead[] = [];
@@ -27,11 +31,15 @@ export function checkReads(history: History, judgeKey: (rows: readonly number[])
       const problem = judgeRead(row);
       if (problem === null) continue;
       count += 1;
-      if (history.processes[row] !== FINAL_READER) ofClients.push(row);
+      const operation = operationAt(history, row);
+      const describe = () => `the read of ${operation.key} at node ${operation.node} ${problem}`;
+      if (operation.process !== FINAL_READER) {
+        ofClients.push(row);
+        mark?.('impossible read', operation, describe);
+      }
       // The keys are judged one after the other, and the earliest reads of all keys are described.
       if (impossible.length === DESCRIBED_MAX && history.starts[row]! >= impossible.at(-1)!.operation.start) continue;
-      const operation = operationAt(history, row);
-      impossible.push({ operation, reason: `the read of ${operation.key} at node ${operation.node} ${problem}` });
+      impossible.push({ operation, reason: describe() });
       impossible.sort((a, b) => a.operation.start - b.operation.start).splice(DESCRIBED_MAX);
     }
   }

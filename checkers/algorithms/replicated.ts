@@ -5,20 +5,21 @@
 
 import { FINAL_READER } from '../history/final_reads.ts';
 import { DELETE, type History, mayHaveWritten, NONE, OK, operationAt } from '../history/history.ts';
-import type { ReadsResult } from '../types/findings.ts';
-import { checkReads } from './reads.ts';
+import type { Mark, ReadsResult } from '../types/findings.ts';
+import { checkReads, type JudgeRead } from './reads.ts';
 
 /** Checks every read. It assumes that each value is written to an entry at most once. */
-export function checkReplicated(history: History): ReadsResult {
+export function checkReplicated(history: History, mark?: Mark): ReadsResult {
   const { values, valueNames } = history;
-  return checkReads(history, (rows) => {
+  const judgeKey = (rows: readonly number[]): JudgeRead => {
     const writes = rows.filter((row) => mayHaveWritten(history, row));
     return (read) => {
       const problem = whyImpossible(history, read, writes);
       const value = values[read]!;
       return problem && `gave ${value === NONE ? 'nothing' : JSON.stringify(valueNames[value])}, ${problem}`;
     };
-  });
+  };
+  return checkReads(history, judgeKey, mark);
 }
 
 /** Describes why a read is impossible. Null if it is possible. */

@@ -2,9 +2,9 @@
 import { listText } from '../../basics/list_text.ts';
 import { type History, NONE, OK, operationAt, READ, UNKNOWN } from '../history/history.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
-import type { DurabilityResult, LostWrite, NodeEntries, ReadsResult } from '../types/findings.ts';
+import type { DurabilityResult, LostWrite, Mark, NodeEntries, ReadsResult } from '../types/findings.ts';
 import { valuesText } from './ledger.ts';
-import { checkReads, DESCRIBED_MAX } from './reads.ts';
+import { checkReads, DESCRIBED_MAX, type JudgeRead } from './reads.ts';
 
 interface Loss {
   readonly state: NodeEntries;
@@ -18,7 +18,7 @@ interface Loss {
  * Several final states are those of nodes of which any may prevail, such as two leaders. If they lack different writes,
  * the smallest loss is a lower bound; if that is none, nothing is concluded.
  */
-export function checkSet(history: History, finalStates: readonly NodeEntries[]): DurabilityResult {
+export function checkSet(history: History, finalStates: readonly NodeEntries[], mark?: Mark): DurabilityResult {
   const begin = performance.now();
   const losses = findLosses(history, finalStates);
   const { state, rows } = losses[0]!;
@@ -27,6 +27,7 @@ export function checkSet(history: History, finalStates: readonly NodeEntries[]):
   );
   const isOpen = !isExact && rows.length === 0;
   const unknown = writeRows(history, UNKNOWN);
+  for (const row of rows) mark?.('lost write', operationAt(history, row), () => describe(history, row, state).reason);
   return {
     durable: isOpen ? 'unknown' : rows.length === 0,
     reason: isOpen ? disagreement(losses) : null,
@@ -40,11 +41,6 @@ export function checkSet(history: History, finalStates: readonly NodeEntries[]):
     lost: rows.slice(0, DESCRIBED_MAX).map((row) => describe(history, row, state)),
     occurrences: occurrencesAt(history, rows),
   };
-}
-
-/** Returns the rows of all writes that `checkSet` counts as lost, earliest first. */
-export function lostRows(history: History, finalStates: readonly NodeEntries[]): readonly number[] {
-  return findLosses(history, finalStates)[0]!.rows;
 }
 
 /** Returns the loss of each final state, the smallest first. */
@@ -77,18 +73,26 @@ function describe(history: History, row: number, state: NodeEntries): LostWrite 
 }
 
 /** Finds entries that nobody wrote, and entries whose value is not the one that was written. */
-export function checkSetValues(history: History): ReadsResult {
+export function checkSetValues(history: History, mark?: Mark): ReadsResult {
   const { kinds, values, valueNames } = history;
   let unwritten = 0;
-  const result = checkReads(history, (rows) => {
+  /** What was read instead, by the row of the write. */
+  const altered = new Map<number, string>();
+  const judgeKey = (rows: readonly number[]): JudgeRead => {
     const write = rows.find((row) => kinds[row] !== READ);
     return (read) => {
       if (values[read] === NONE || (write !== undefined && values[read] === values[write])) return null;
       const gave = `gave ${valuesText(valueNames[values[read]!]!)}`;
-      if (write !== undefined) return `${gave}, but ${JSON.stringify(valueNames[values[write]!])} was written`;
-      unwritten += 1;
-      return `${gave}, but nobody wrote this entry`;
+      if (write === undefined) {
+        unwritten += 1;
+        return `${gave}, but nobody wrote this entry`;
+      }
+      altered.set(write, gave);
+      return `${gave}, but ${JSON.stringify(valueNames[values[write]!])} was written`;
     };
-  });
-  return { ...result, unwritten };
+  };
+  const result = checkReads(history, judgeKey, mark);
+  for (const [row, gave] of altered)
+    mark?.('altered write', operationAt(history, row), () => `a read of this entry ${gave}`);
+  return { ...result, unwritten, alteredWrites: occurrencesAt(history, [...altered.keys()]) };
 }

@@ -4,9 +4,10 @@
  */
 import { groupBy } from '../../basics/group_by.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
-import { ADD, clockReason, type History, OK, operationAt } from '../history/history.ts';
-import type { DurabilityResult, LostWrite, ReadsResult } from '../types/findings.ts';
-import { checkReads, DESCRIBED_MAX, rowsByKey } from './reads.ts';
+import { ADD, clockReason, type History, OK, operationAt, READ, UNKNOWN } from '../history/history.ts';
+import { occurrencesAt } from '../history/occurrences.ts';
+import type { DurabilityResult, LostWrite, Mark, ReadsResult } from '../types/findings.ts';
+import { checkReads, DESCRIBED_MAX, type JudgeRead, rowsByKey } from './reads.ts';
 
 /** The smallest and the largest value that a counter can have shown. */
 interface Range {
@@ -15,9 +16,9 @@ interface Range {
 }
 
 /** Checks that each read lies between the sums of the amounts that it must and may include. Amounts of both signs widen the range. */
-export function checkSums(history: History): ReadsResult {
+export function checkSums(history: History, mark?: Mark): ReadsResult {
   const { nodes, starts, ends, processes, values, valueNames } = history;
-  return checkReads(history, (rows) => {
+  const judgeKey = (rows: readonly number[]): JudgeRead => {
     const counter = new CounterHistory(history, rows);
     return (read) => {
       const { lowest, highest } = counter.possibleRange(nodes[read]!, starts[read]!, ends[read]!, processes[read]!);
@@ -26,7 +27,8 @@ export function checkSums(history: History): ReadsResult {
       const range = lowest === highest ? `only ${lowest} was possible` : `only ${lowest} to ${highest} were possible`;
       return `gave ${value}, and ${range}`;
     };
-  });
+  };
+  return checkReads(history, judgeKey, mark);
 }
 
 /**
@@ -37,6 +39,7 @@ export function checkCounted(history: History, finalState: ReadonlyMap<string, s
   const begin = performance.now();
   const reason = clockReason(history);
   const lost: LostWrite[] = [];
+  const firstSeen: number[] = [];
   let writes = 0;
   let wrong = 0;
   for (const [key, rows] of reason === null ? rowsByKey(history).entries() : []) {
@@ -49,6 +52,7 @@ export function checkCounted(history: History, finalState: ReadonlyMap<string, s
     const last = counter.acknowledged.at(-1);
     if (last === undefined || (value >= lowest && value <= highest)) continue;
     wrong += 1;
+    firstSeen.push(...wrongReads(history, rows, counter, value < lowest).slice(0, 1));
     if (lost.length === DESCRIBED_MAX) continue;
     const what = value < lowest ? `${lowest - value} less than` : `${value - highest} more than`;
     const why = `counter ${name} ends with ${value}, ${what} ${counter.acknowledged.length} acknowledged operations explain`;
@@ -62,7 +66,20 @@ export function checkCounted(history: History, finalState: ReadonlyMap<string, s
     seconds: (performance.now() - begin) / 1000,
     lostWrites: wrong,
     lost,
+    occurrences: occurrencesAt(history, firstSeen),
   };
+}
+
+/** Returns the clients' reads of a counter that were too low, or else those that were too high, earliest first. */
+function wrongReads(history: History, rows: readonly number[], counter: CounterHistory, isTooLow: boolean): number[] {
+  const { kinds, outcomes, nodes, starts, ends, processes, values, valueNames } = history;
+  const wrong = rows.filter((row) => {
+    if (kinds[row] !== READ || outcomes[row] === UNKNOWN || processes[row] === FINAL_READER) return false;
+    const { lowest, highest } = counter.possibleRange(nodes[row]!, starts[row]!, ends[row]!, processes[row]!);
+    const value = BigInt(valueNames[values[row]!] ?? 0);
+    return isTooLow ? value < lowest : value > highest;
+  });
+  return wrong.sort((a, b) => starts[a]! - starts[b]!);
 }
 
 /** Keeps the running sums of the positive and of the negative amounts over time. */

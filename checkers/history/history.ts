@@ -85,6 +85,11 @@ export function operationAt(history: History, row: number): Operation {
   };
 }
 
+/** Returns a text that two copies of one operation share. */
+export function identityOf({ process, start, operation, key, value, steps }: Operation): string {
+  return JSON.stringify([process, start, operation, key, value, steps?.[0]]);
+}
+
 /** Yields the operations of a history in their order. */
 export function* eachOperation(history: History): Iterable<Operation> {
   for (let row = 0; row < history.length; row++) yield operationAt(history, row);

@@ -3,15 +3,15 @@ import { ENTRY_MODELS, type EntryModel } from '../../api/checkers.ts';
 import { counted, grouped } from '../../basics/counted.ts';
 import { checkDurability } from '../algorithms/durability.ts';
 import { checkLedger } from '../algorithms/ledger.ts';
-import { checkSet, lostRows } from '../algorithms/set.ts';
+import { checkSet } from '../algorithms/set.ts';
 import { checkCounted } from '../algorithms/sums.ts';
 import { type HistoryChecker, summarize } from '../checker.ts';
 import { withoutWrites } from '../history/answered.ts';
-import { type History, operationAt } from '../history/history.ts';
+import type { History } from '../history/history.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
-import type { DurabilityResult, NodeEntries } from '../types/findings.ts';
+import type { DurabilityResult, Mark, NodeEntries, Operation } from '../types/findings.ts';
 
-type CheckStates = (history: History, finalStates: readonly NodeEntries[]) => DurabilityResult;
+type CheckStates = (history: History, finalStates: readonly NodeEntries[], mark?: Mark) => DurabilityResult;
 
 const DURABILITY_BY_MODEL: Readonly<Record<EntryModel, CheckStates>> = {
   register: atWorstNode(checkDurability),
@@ -26,12 +26,9 @@ export const durability: HistoryChecker<DurabilityResult> = {
   models: ENTRY_MODELS,
   title: 'Durability',
   input: 'final reads',
-  check: ({ model, history, finalStates }) => DURABILITY_BY_MODEL[model as EntryModel](history, finalStates),
+  check: ({ model, history, finalStates, mark }) =>
+    DURABILITY_BY_MODEL[model as EntryModel](history, finalStates, mark),
   whyVacuous: withoutWrites,
-  cases({ model, history, finalStates }) {
-    if (model !== 'set') return undefined;
-    return lostRows(history, finalStates).map((row) => operationAt(history, row));
-  },
   tally: ({ lostWrites, writes, reason, isExact }) => ({
     noun: 'acknowledged writes lost',
     found: lostWrites,
@@ -55,7 +52,8 @@ export const durability: HistoryChecker<DurabilityResult> = {
       return { text: lossText(result), count, dated: { occurrences: result.occurrences!, verb: 'acknowledged' } };
     if (isCounterResult(result)) {
       const ends = counted(count, 'counter ends', 'counters end');
-      return { text: `${ends} with a value that the acknowledged operations do not explain`, count };
+      const dated = result.occurrences && { occurrences: result.occurrences, verb: 'first seen by clients' };
+      return { text: `${ends} with a value that the acknowledged operations do not explain`, count, dated };
     }
     const [writes, are] = count === 1 ? ['write', 'is'] : ['writes', 'are'];
     const writesOnly = lost.map(({ operation }) => operation).filter(({ operation }) => operation !== 'read');
@@ -83,6 +81,13 @@ export function lacksWrites(model: EntryModel, history: History, state: NodeEntr
   return DURABILITY_BY_MODEL[model](history, [state]).lostWrites > 0;
 }
 
+/** Returns the acknowledged writes that are missing from the entries of one node. A counter does not tell them. */
+export function missingWrites(model: EntryModel, history: History, state: NodeEntries): Operation[] {
+  const missing: Operation[] = [];
+  DURABILITY_BY_MODEL[model](history, [state], (_what, operation) => missing.push(operation));
+  return missing;
+}
+
 function isSetResult({ isExact }: DurabilityResult): boolean {
   return isExact !== undefined;
 }
@@ -98,25 +103,21 @@ function unknownText({ unknownWrites = 0, unknownStored = 0 }: DurabilityResult)
   return `; ${grouped(unknownStored)} of ${grouped(unknownWrites)} with an unknown outcome ${unknownStored === 1 ? 'is' : 'are'} stored`;
 }
 
-/**
- * Whether the result is about counters. A wrong sum shows neither whether an amount was lost or counted twice, nor
- * when.
- */
+/** Whether the result is about counters. A wrong sum does not show whether an amount was lost or counted twice. */
 function isCounterResult({ lost }: DurabilityResult): boolean {
   return lost[0]?.operation.operation === 'add';
 }
 
 /** Checks each final state, and returns the result of the node that lacks the most writes. */
 function atWorstNode(check: typeof checkDurability): CheckStates {
-  return (history, finalStates) => {
-    const results = finalStates.map(({ entries, node }) => {
-      const result = check(history, entries);
-      if (finalStates.length === 1) return result;
-      return {
-        ...result,
-        lost: result.lost.map((lost) => ({ ...lost, reason: `${lost.reason} (read at node ${node})` })),
-      };
-    });
-    return results.reduce((worst, result) => (result.lostWrites > worst.lostWrites ? result : worst));
+  return (history, finalStates, mark) => {
+    if (finalStates.length === 1) return check(history, finalStates[0]!.entries, mark);
+    const losses = finalStates.map(({ entries }) => check(history, entries).lostWrites);
+    const { entries, node } = finalStates[losses.indexOf(Math.max(...losses))]!;
+    const placed = (reason: string) => `${reason} (read at node ${node})`;
+    const result = check(history, entries, (what, operation, reason) =>
+      mark?.(what, operation, () => placed(reason())),
+    );
+    return { ...result, lost: result.lost.map((lost) => ({ ...lost, reason: placed(lost.reason) })) };
   };
 }

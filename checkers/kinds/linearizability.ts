@@ -12,7 +12,7 @@ export const linearizability: HistoryChecker<LinearizabilityResult> = {
   models: ['register'],
   title: 'Linearizability',
   input: 'history',
-  check: ({ history, signal }) => checkLinearizability(history, { signal }),
+  check: ({ history, signal, mark }) => checkLinearizability(history, { signal, mark }),
   // Without any read, every order is possible. Final reads count as reads.
   whyVacuous: (input) =>
     withoutWrites(input) ?? (input.finalStates.length === 0 ? withoutReads(input.history) : undefined),

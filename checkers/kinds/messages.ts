@@ -1,7 +1,7 @@
 /** The checkers of logs and queues. Each reports its own kinds of mistake, so that a caller can tell them apart. */
 import { counted, grouped } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
-import { type HistoryChecker, type HistoryInput, type NoResult, summarize } from '../checker.ts';
+import { type Dated, type HistoryChecker, type HistoryInput, type NoResult, summarize } from '../checker.ts';
 import { withoutWrites } from '../history/answered.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { READ, UNKNOWN } from '../history/history.ts';
@@ -14,12 +14,10 @@ const EXCUSED_SHARE_MAX = 0.05;
 
 type MessageChecker = HistoryChecker<MessagesRecord>;
 
-interface Aspect extends Pick<MessageChecker, 'name' | 'models' | 'title' | 'cases'> {
+interface Aspect extends Pick<MessageChecker, 'name' | 'models' | 'title'> {
   readonly mistakes: readonly MessageMistake[];
   /** The noun for its cases, such as `lost messages`. */
   readonly noun: string;
-  /** The word with which a finding dates its messages: `sent` or `acknowledged`. */
-  readonly verb: string;
   /** Returns the summary if nothing is wrong. */
   cleanText(result: MessagesRecord): string;
   /** Returns the summary if something is wrong. Default: the count of each mistake. */
@@ -27,15 +25,7 @@ interface Aspect extends Pick<MessageChecker, 'name' | 'models' | 'title' | 'cas
   whyVacuous?(input: HistoryInput): NoResult | undefined;
 }
 
-function messageChecker({
-  mistakes,
-  noun,
-  verb,
-  cleanText,
-  wrongText,
-  whyVacuous,
-  ...members
-}: Aspect): MessageChecker {
+function messageChecker({ mistakes, noun, cleanText, wrongText, whyVacuous, ...members }: Aspect): MessageChecker {
   const text =
     wrongText ??
     ((result: MessagesRecord) =>
@@ -44,7 +34,11 @@ function messageChecker({
   return {
     ...members,
     input: 'final reads',
-    check: (input) => inspectRecorded(input).record(mistakes),
+    check(input) {
+      const inspection = inspectRecorded(input);
+      if (input.mark !== undefined) inspection.mark(mistakes, input.mark);
+      return inspection.record(mistakes);
+    },
     whyVacuous: (input) => withoutWrites(input) ?? whyVacuous?.(input),
     tally: (result) => ({ noun, found: found(result), checked: result.operations, undecided: result.reason }),
     summary(result) {
@@ -54,8 +48,8 @@ function messageChecker({
     },
     finding(result) {
       const count = found(result);
-      const occurrences = mistakes.map((each) => result[each]?.occurrences).find(Boolean);
-      return count === 0 ? null : { text: text(result), count, dated: occurrences && { occurrences, verb } };
+      const dated = mistakes.map((each) => datesOf(each, result)).find(Boolean);
+      return count === 0 ? null : { text: text(result), count, dated };
     },
     examples: (result) => ({
       title: `${noun[0]!.toUpperCase()}${noun.slice(1)}`,
@@ -63,6 +57,16 @@ function messageChecker({
       total: found(result),
     }),
   };
+}
+
+function datesOf(mistake: MessageMistake, result: MessagesRecord): Dated | undefined {
+  const occurrences = result[mistake]?.occurrences;
+  if (occurrences === undefined) return undefined;
+  if (mistake === 'lost') return { occurrences, verb: 'acknowledged' };
+  if (mistake === 'neverSent') return { occurrences, verb: 'seen' };
+  if (mistake !== 'disagreeing') return { occurrences, verb: 'sent' };
+  const messages = occurrences.moments.reduce((sum, { count }) => sum + count, 0);
+  return { occurrences, verb: 'sent', subject: `their copies differ in ${counted(messages, 'message')}` };
 }
 
 /** Returns a clause such as `150 of 900 acknowledged messages are lost`. */
@@ -101,11 +105,9 @@ export const messageDelivery = messageChecker({
   title: 'Delivery of messages',
   mistakes: ['lost'],
   noun: 'lost messages',
-  verb: 'acknowledged',
   cleanText: (result) => [lossText(result), excusedText(result.excused)].filter(Boolean).join('; '),
   wrongText: lossText,
   whyVacuous: whyLossIsHidden,
-  cases: (input) => inspectRecorded(input).appendsOf('lost'),
 });
 
 export const messageIntegrity = messageChecker({
@@ -114,7 +116,6 @@ export const messageIntegrity = messageChecker({
   title: 'Integrity of messages',
   mistakes: ['duplicated', 'neverSent'],
   noun: 'unexpected messages',
-  verb: 'sent',
   cleanText: ({ repeated }) =>
     repeated === 0
       ? 'every message that came was sent, and none came twice'
@@ -127,7 +128,6 @@ export const messageOrder = messageChecker({
   title: 'Order of messages',
   mistakes: ['reordered'],
   noun: 'messages out of order',
-  verb: 'sent',
   cleanText: () => 'no message is out of order',
   whyVacuous: ({ claims }) =>
     claims.ordered === false ? { problem: 'no order is claimed', isNotAsked: true } : undefined,
@@ -139,7 +139,6 @@ export const logAgreement = messageChecker({
   title: 'Agreement of logs',
   mistakes: ['disagreeing'],
   noun: 'logs that differ',
-  verb: 'sent',
   cleanText: ({ names }) => `the nodes agree on ${counted(names, 'log')}`,
   whyVacuous: whyNothingCompared,
 });

@@ -5,7 +5,7 @@ import { counted, grouped } from '../../basics/counted.ts';
 import { checkReplicated } from '../algorithms/replicated.ts';
 import { checkSetValues } from '../algorithms/set.ts';
 import { checkSums } from '../algorithms/sums.ts';
-import { type HistoryChecker, summarize } from '../checker.ts';
+import { type Dated, type HistoryChecker, summarize } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
@@ -18,7 +18,7 @@ export const reads: HistoryChecker<ReadsResult> = {
   models: ['counter', 'replicated', 'set'],
   title: 'Possible reads',
   input: 'history',
-  check: ({ model, history }) => (CHECK_BY_MODEL[model] ?? checkReplicated)(history),
+  check: ({ model, history, mark }) => (CHECK_BY_MODEL[model] ?? checkReplicated)(history, mark),
   // The clients of a set need not read, so its final reads are enough.
   whyVacuous: (input) =>
     withoutWrites(input) ??
@@ -41,7 +41,7 @@ export const reads: HistoryChecker<ReadsResult> = {
   finding(result) {
     const { impossibleReads: count, impossible } = result;
     if (count === 0) return null;
-    if (result.unwritten !== undefined) return { text: storedText(result), count };
+    if (result.unwritten !== undefined) return { text: storedText(result), count, dated: storedDates(result) };
     const ofClients = impossible.map(({ operation }) => operation).filter(({ process }) => process !== FINAL_READER);
     const occurrences = result.occurrences ?? (impossible.length === count ? occurrencesOf(ofClients) : undefined);
     return {
@@ -56,6 +56,12 @@ export const reads: HistoryChecker<ReadsResult> = {
     total: impossibleReads,
   }),
 };
+
+/** Dates the wrong entries of a set by the clients' reads that showed them, or else by their writes. */
+function storedDates({ occurrences, alteredWrites }: ReadsResult): Dated | undefined {
+  if (occurrences !== undefined) return { occurrences, verb: 'read' };
+  return alteredWrites && { occurrences: alteredWrites, verb: 'written' };
+}
 
 /** Summarizes the result for a set. */
 function storedText({ impossibleReads, unwritten = 0 }: ReadsResult): string {

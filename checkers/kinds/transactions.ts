@@ -4,6 +4,7 @@ import { listText } from '../../basics/list_text.ts';
 import { type HistoryChecker, type HistoryInput, type NoResult, summarize } from '../checker.ts';
 import { withoutReads, withoutWrites } from '../history/answered.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
+import { operationAt } from '../history/history.ts';
 import { checkListAppend } from '../transactions/check.ts';
 import { countContended } from '../transactions/contention.ts';
 import { ANOMALIES } from '../transactions/levels.ts';
@@ -19,9 +20,12 @@ export const transactions: HistoryChecker<TransactionsResult> = {
   title: 'Isolation',
   // An anomaly among the clients' transactions counts also if the final reads have failed.
   input: 'history',
-  check({ history, claims: { isolation } }) {
+  check({ history, claims: { isolation }, mark }) {
     if (isolation === undefined) throw new Error('no isolation level is claimed: add `claims.isolation`');
-    return checkListAppend(toTransactions(history), isolation);
+    // The id of a recorded transaction is its row, counted from 1.
+    return checkListAppend(toTransactions(history), isolation, (type, { id }, describe) =>
+      mark?.(`anomaly ${type}`, operationAt(history, id! - 1), () => describe().sentences.join(' ')),
+    );
   },
   whyVacuous: (input) =>
     withoutWrites(input) ?? withoutReads(input.history) ?? withoutFinalReads(input) ?? withoutContention(input),
@@ -45,7 +49,9 @@ export const transactions: HistoryChecker<TransactionsResult> = {
     const { occurrences } = result;
     const count = countCases(forbiddenAnomalies(result));
     if (count === 0) return null;
-    return { text: violationText(result), count, dated: occurrences && { occurrences, verb: 'seen' } };
+    const isLoss = forbiddenAnomalies(result).every(({ type }) => type === 'lost-append');
+    const verb = isLoss ? 'acknowledged' : 'in transactions';
+    return { text: violationText(result), count, dated: occurrences && { occurrences, verb } };
   },
   examples(result) {
     const items = forbiddenAnomalies(result).map(({ type, example }) => ({

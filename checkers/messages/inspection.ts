@@ -1,7 +1,8 @@
 /** Collects what the checkers of logs and queues find, and turns it into a result. */
 import type { Claims } from '../../api/claims.ts';
+import { FINAL_READER } from '../history/final_reads.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
-import type { Operation } from '../types/findings.ts';
+import type { Mark, Operation } from '../types/findings.ts';
 import {
   MESSAGE_MISTAKES,
   type MessageFindings,
@@ -12,11 +13,19 @@ import {
 
 const DESCRIBED_MAX = 20;
 
+const MARKS: Readonly<Record<MessageMistake, string>> = {
+  lost: 'lost message',
+  duplicated: 'duplicated message',
+  neverSent: 'message that was never sent',
+  reordered: 'message out of order',
+  disagreeing: 'message on which logs differ',
+};
+
 export type MessageClaims = Pick<Claims, 'delivery' | 'ordered' | 'convergesWithinSeconds'>;
 
 interface Case {
-  /** The append of the message, if the case has one. */
-  readonly append?: Operation | undefined;
+  /** The operations that date the case: appends, or the takes of a message that was never sent. */
+  readonly operations: readonly Operation[];
   describe(): string;
 }
 
@@ -48,9 +57,11 @@ export class Inspection {
     else this.cases.duplicated.push(repeated);
   }
 
-  /** Returns the appends of all cases of the mistake, earliest first. */
-  appendsOf(mistake: MessageMistake): Operation[] {
-    return this.cases[mistake].flatMap(({ append }) => append ?? []).sort((a, b) => a.start - b.start);
+  /** Marks the operations of all cases of these mistakes. */
+  mark(mistakes: readonly MessageMistake[], mark: Mark): void {
+    for (const mistake of mistakes)
+      for (const each of this.cases[mistake])
+        for (const operation of ofClients(each)) mark(MARKS[mistake], operation, each.describe);
   }
 
   result(): MessagesResult {
@@ -76,7 +87,11 @@ export class Inspection {
   #findings(mistake: MessageMistake): MessageFindings {
     const cases = this.cases[mistake];
     const examples = cases.slice(0, DESCRIBED_MAX).map((each) => each.describe());
-    const occurrences = occurrencesOf(this.appendsOf(mistake));
+    const occurrences = occurrencesOf(cases.flatMap(ofClients));
     return { count: cases.length, examples, ...(occurrences && { occurrences }) };
   }
+}
+
+function ofClients({ operations }: Case): Operation[] {
+  return operations.filter(({ process }) => process !== FINAL_READER);
 }

@@ -67,21 +67,27 @@ function inspectLog(inspection: Inspection, appends: readonly Operation[], copie
     counts.acknowledged += acknowledged;
     const describe = () => `node ${append.node} acknowledged ${quoted(message)}, but no node has it in ${log}`;
     for (let count = held.get(message)?.count ?? 0; count < acknowledged; count++)
-      cases.lost.push({ append, describe });
+      cases.lost.push({ operations: [append], describe });
   }
   for (const [message, { count, node }] of held) {
     const { append, appends: sends = 0 } = sent.get(message) ?? {};
     if (count <= sends) continue;
     const has = `${log} at node ${node} has ${quoted(message)}`;
-    if (sends === 0) cases.neverSent.push({ describe: () => `${has}, which nobody sent to it` });
-    else inspection.repeat({ append, describe: () => `${has} ${times(count)}, but it was sent ${times(sends)}` });
+    if (sends === 0) cases.neverSent.push({ operations: [], describe: () => `${has}, which nobody sent to it` });
+    else
+      inspection.repeat({
+        operations: [append!],
+        describe: () => `${has} ${times(count)}, but it was sent ${times(sends)}`,
+      });
   }
   if (inspection.isOrdered) inspectOrder(inspection, sent, [first, ...differing]);
   if (!inspection.mustAgree) return;
   for (const copy of differing) {
     const difference = inspection.isOrdered ? sequenceDifference(first, copy) : contentDifference(first, copy);
     if (difference === undefined) continue;
-    cases.disagreeing.push({ describe: () => `in ${log}, ${difference}` });
+    const messages = new Set(differing.flatMap((other) => differingMessages(first, other, inspection.isOrdered)));
+    const operations = [...messages].flatMap((message) => sent.get(message)?.append ?? []);
+    cases.disagreeing.push({ operations, describe: () => `in ${log}, ${difference}` });
     break;
   }
 }
@@ -107,7 +113,7 @@ function inspectOrder({ cases }: Inspection, sent: ReadonlyMap<string, Sent>, co
       found.add(pair.late);
       const describe = () =>
         `${sentBeforeText(pair)}, but the log ${quoted(name)} at node ${node} has ${quoted(pair.early.message)} first`;
-      cases.reordered.push({ append: pair.late.append, describe });
+      cases.reordered.push({ operations: [pair.late.append], describe });
     }
   }
 }
@@ -117,6 +123,15 @@ function firstDifference({ messages: one }: LogCopy, { messages: other }: LogCop
   const length = Math.max(one.length, other.length);
   for (let index = 0; index < length; index++) if (one[index] !== other[index]) return index;
   return undefined;
+}
+
+/** Returns the messages that one copy has more often than the other, or else those whose positions differ. */
+function differingMessages(one: LogCopy, other: LogCopy, isOrdered: boolean): string[] {
+  const [inOne, inOther] = [heldMessages([one]), heldMessages([other])];
+  const all = [...inOne.keys(), ...inOther.keys()];
+  if (!isOrdered) return all.filter((message) => inOne.has(message) !== inOther.has(message));
+  const uneven = all.filter((message) => inOne.get(message)?.count !== inOther.get(message)?.count);
+  return uneven.length > 0 ? uneven : one.messages.filter((message, index) => message !== other.messages[index]);
 }
 
 function sequenceDifference(one: LogCopy, other: LogCopy): string {

@@ -65,12 +65,13 @@ function inspectTaken(inspection: Inspection, { text, sent, taken }: Queue): voi
   for (const [message, takes] of taken) {
     const gave = () => `${text} gave ${quoted(message)}`;
     const { append, appends = 0 } = sent.get(message) ?? {};
-    if (append === undefined) cases.neverSent.push({ describe: () => `${gave()}, which nobody sent to it` });
+    if (append === undefined)
+      cases.neverSent.push({ operations: takes.slice(0, 1), describe: () => `${gave()}, which nobody sent to it` });
     else if (takes.some(({ end }) => end! < append.start))
-      cases.neverSent.push({ append, describe: () => `${gave()} before it was sent` });
+      cases.neverSent.push({ operations: [append], describe: () => `${gave()} before it was sent` });
     else if (takes.length > appends) {
       const describe = () => `${gave()} ${times(takes.length)}, but it was sent ${times(appends)}`;
-      inspection.repeat({ append, describe });
+      inspection.repeat({ operations: [append], describe });
     }
   }
 }
@@ -103,12 +104,12 @@ function inspectMissing(inspection: Inspection, queue: Queue, overtaken: readonl
   ];
   const lost = isDrained ? candidates.slice(candidates.length - beyond) : [];
   for (const { append, message } of lost)
-    cases.lost.push({ append, describe: () => lostText(queue, message, missing.length) });
+    cases.lost.push({ operations: [append], describe: () => lostText(queue, message, missing.length) });
 
   const isLost = new Set(lost);
   for (const pair of unexplained.filter(({ late }) => !isLost.has(late))) {
     const describe = () => `${sentBeforeText(pair)}, but ${queue.text} gave ${quoted(pair.early.message)} first`;
-    cases.reordered.push({ append: pair.late.append, describe });
+    cases.reordered.push({ operations: [pair.late.append], describe });
   }
 }
 

@@ -2,8 +2,8 @@
 import type { AnomalyExample, AnomalyType } from '../types/transactions.ts';
 
 interface CasesOfType {
-  /** A transaction of each case. */
-  readonly witnesses: number[];
+  /** A transaction of each case, with the words for that case. */
+  readonly witnesses: { readonly witness: number; describe(): AnomalyExample }[];
   size: number;
   describe: () => AnomalyExample;
 }
@@ -15,7 +15,7 @@ export class Cases {
   add(type: AnomalyType, witness: number, describe: () => AnomalyExample, size = 0): void {
     const cases = this.byType.get(type) ?? { witnesses: [], size, describe };
     this.byType.set(type, cases);
-    cases.witnesses.push(witness);
+    cases.witnesses.push({ witness, describe });
     if (size < cases.size) Object.assign(cases, { size, describe });
   }
 }

@@ -5,7 +5,7 @@
 import type { IsolationLevel } from '../../api/claims.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
-import type { Anomaly, AnomalyType, Transaction, TransactionsResult } from '../types/transactions.ts';
+import type { Anomaly, AnomalyExample, AnomalyType, Transaction, TransactionsResult } from '../types/transactions.ts';
 import { Cases } from './cases.ts';
 import { classifyCycle, findCycles } from './cycles.ts';
 import { buildGraph } from './dependencies.ts';
@@ -19,8 +19,13 @@ import { Words } from './words.ts';
  * elements that were read. A transaction of unknown outcome counts as committed if one of its appends was read, and is
  * otherwise left out.
  * @param transactions in any order, with the aborted ones
+ * @param onCase is called with a client's transaction for each forbidden case
  */
-export function checkListAppend(transactions: readonly Transaction[], isolation: IsolationLevel): TransactionsResult {
+export function checkListAppend(
+  transactions: readonly Transaction[],
+  isolation: IsolationLevel,
+  onCase?: (type: AnomalyType, transaction: Transaction, describe: () => AnomalyExample) => void,
+): TransactionsResult {
   const began = performance.now();
   const steps = new Steps(transactions);
   const words = new Words(steps);
@@ -34,10 +39,14 @@ export function checkListAppend(transactions: readonly Transaction[], isolation:
 
   const anomalies = listAnomalies(cases, isolation);
   const forbidden = anomalies.filter(({ isForbidden }) => isForbidden);
-  const witnesses = forbidden
-    .flatMap(({ type }) => cases.byType.get(type)!.witnesses)
-    .map((witness) => transactions[witness]!)
-    .filter(({ process }) => process !== FINAL_READER);
+  const witnesses: Transaction[] = [];
+  for (const { type } of forbidden)
+    for (const { witness, describe } of cases.byType.get(type)!.witnesses) {
+      const transaction = transactions[witness]!;
+      if (transaction.process === FINAL_READER) continue;
+      witnesses.push(transaction);
+      onCase?.(type, transaction, describe);
+    }
   const doubt = versions.ambiguous === NONE ? whyEmpty(steps, versions) : words.ambiguous(versions.ambiguous);
   const reason = forbidden.length > 0 ? null : doubt;
   const outcomes = { ok: 0, refused: 0, unknown: 0 };

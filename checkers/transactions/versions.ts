@@ -159,9 +159,10 @@ export class Versions {
       }
     }
     if (unwritten !== undefined) this.#found('unwritten-element', read, () => this.#words.unwritten(read, unwritten));
-    if (aborted !== NONE) this.#found('G1a', read, () => this.#words.aborted(read, aborted));
+    if (aborted !== NONE) this.#found('G1a', this.#ofClient(read, aborted), () => this.#words.aborted(read, aborted));
     if (duplicate !== undefined) {
-      this.#found('duplicate-elements', read, () => this.#words.duplicate(read, duplicate));
+      const witness = this.#ofClient(read, list.appendOf.get(duplicate)!);
+      this.#found('duplicate-elements', witness, () => this.#words.duplicate(read, duplicate));
       list.isOrdered = false;
     }
     return shown;
@@ -186,7 +187,9 @@ export class Versions {
         list.longest = read;
       } else if (order[position] !== append) {
         list.isOrdered = false;
-        this.#found('incompatible-order', read, () => this.#words.incompatible(longest, read));
+        this.#found('incompatible-order', this.#ofClient(read, order[position]!), () =>
+          this.#words.incompatible(longest, read),
+        );
         return;
       }
     }
@@ -205,7 +208,9 @@ export class Versions {
     if (early === undefined) return;
     list.isOrdered = false;
     const { longest } = list;
-    this.#found('incompatible-order', longest, () => this.#words.outOfTurn(longest, this.earlierOwn[early]!, early));
+    this.#found('incompatible-order', this.#ofClient(longest, early), () =>
+      this.#words.outOfTurn(longest, this.earlierOwn[early]!, early),
+    );
   }
 
   #findLost(list: List, finalRead: number): void {
@@ -217,6 +222,11 @@ export class Versions {
       this.isLost[append] = 1;
       this.#found('lost-append', append, () => this.#words.lost(append, finalRead));
     }
+  }
+
+  /** Returns the step that dates a case. A final read says nothing about the time, so the append stands for it. */
+  #ofClient(read: number, append: number): number {
+    return this.#steps.transactionOf(read).process === FINAL_READER ? append : read;
   }
 
   #found(type: AnomalyType, step: number, describe: () => AnomalyExample): void {

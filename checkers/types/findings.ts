@@ -68,6 +68,18 @@ export interface Occurrences {
   readonly moments: readonly Moment[];
 }
 
+/** A client's operation behind a finding. */
+export interface MarkedOperation {
+  readonly operation: Operation;
+  /** The kind of finding, such as `lost write` or `impossible read`. */
+  readonly what: string;
+  /** Why the operation is marked. */
+  readonly reason: string;
+}
+
+/** Receives an operation behind a finding. The reason is put into words only on demand, since there may be millions. */
+export type Mark = (what: string, operation: Operation, reason: () => string) => void;
+
 /** A set of operations on one key that has no valid sequential order. */
 export interface Violation {
   readonly key: string;
@@ -123,6 +135,8 @@ export interface ReadsResult {
   readonly unwritten?: number;
   /** The impossible reads of clients, without the final reads. Absent in the records of older versions. */
   readonly occurrences?: Occurrences;
+  /** In the model `set`: the writes of the entries that have a wrong value. */
+  readonly alteredWrites?: Occurrences;
 }
 
 export interface LostWrite {
@@ -151,6 +165,9 @@ export interface DurabilityResult {
   readonly unknownWrites?: number;
   readonly unknownStored?: number;
   readonly lost: readonly LostWrite[];
-  /** The lost writes. Absent for counters, whose sum does not tell which write is lost, and in older records. */
+  /**
+   * The lost writes. A counter's sum does not tell which write is lost, so it has the first read of a client that was
+   * wrong in the same direction, if there is one. Absent in older records.
+   */
   readonly occurrences?: Occurrences;
 }

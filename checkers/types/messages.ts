@@ -6,7 +6,7 @@ export interface MessageFindings {
   readonly count: number;
   /** A sentence for each of the first cases. */
   readonly examples: readonly string[];
-  /** The clients' appends of all cases that have one. */
+  /** The clients' appends behind the cases. For a message that was never sent, it is the take. */
   readonly occurrences?: Occurrences;
 }
 

@@ -1,6 +1,12 @@
 /** The checkers' results in `run.json`. The results of the checkers of histories have the types of their library. */
 import type { Claims, ParameterValues, SystemCheckers } from '../../api/system.ts';
-import type { ClockStep, DurabilityResult, LinearizabilityResult, ReadsResult } from '../../checkers/index.ts';
+import type {
+  ClockStep,
+  DurabilityResult,
+  LinearizabilityResult,
+  Occurrences,
+  ReadsResult,
+} from '../../checkers/index.ts';
 
 /** The name of a checker in `inputs/checkers/list.ts`. */
 export type CheckerName = string;
@@ -50,6 +56,17 @@ export interface StateComparison {
   readonly states: readonly NodeState[];
   /** One sentence that explains the result. */
   readonly reason: string;
+  readonly writes?: DifferingWrites;
+}
+
+/** The clients' writes in which replicas differ. Absent if the replicas' entries do not show them, and in older records. */
+export interface DifferingWrites {
+  readonly count: number;
+  /** The nodes that lack acknowledged writes. If none does, the writes are those whose values only some nodes hold. */
+  readonly lacking: readonly number[];
+  /** Whether there may be more, because a later write to an entry hides the earlier ones. */
+  readonly isLowerBound: boolean;
+  readonly occurrences: Occurrences;
 }
 
 /** Whether the replicas came to hold the same after the load. */
@@ -64,6 +81,7 @@ export interface ConvergenceResult {
   /** The number of entries in which they differ, if entries were compared. `differences` describes the first. */
   readonly differentEntries: number;
   readonly differences: readonly string[];
+  readonly writes?: DifferingWrites;
 }
 
 /** Tells a thread where to find a manifest's `ownCheckers`. */
@@ -90,4 +108,6 @@ export interface OwnCheckersResult {
   readonly operations: number;
   readonly seconds: number;
   readonly checks: readonly OwnCheck[];
+  /** The clients' operations that the findings name. */
+  readonly occurrences?: Occurrences;
 }

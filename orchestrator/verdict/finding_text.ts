@@ -27,6 +27,9 @@ export function findingText(finding: Finding, faults: readonly FaultWindow[], lo
   if (dated === undefined) return text;
   const { moments } = dated.occurrences;
   const all = sum(moments);
+  const { subject, ...ofOperations } = dated;
+  if (subject !== undefined)
+    return `${text}; ${findingText({ text: subject, count: all, dated: ofOperations }, faults, loading)}`;
   const beforeFaults = casesBeforeFaults(moments, faults);
   if (sum(beforeFaults) < BEFORE_SHARE_MIN * all)
     return withTime(finding, dated, all, spanText(moments, faults, loading));

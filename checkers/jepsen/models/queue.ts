@@ -105,7 +105,8 @@ function leavesEmpty({ f, outcome, result, error }: Call): boolean {
 }
 
 function casesWithAppend({ cases }: Inspection, mistake: MessageMistake, { calls, unit }: ModelInput): Case[] {
-  return cases[mistake].flatMap(({ append, describe }) => {
+  return cases[mistake].flatMap(({ operations, describe }) => {
+    const append = operations.find(({ operation }) => operation === 'append');
     if (append === undefined) return [];
     const call = calls[append.node]!;
     return [{ calls: [call], describe: () => `${withoutEmptyName(describe())} (enqueued in ${placeOf(call, unit)})` }];

@@ -17,7 +17,7 @@ interface InRuns<R> {
   readonly progress: string;
   /** The gauges that a run exports once the checker has a result, by name. */
   readonly metrics: Readonly<Record<string, { readonly help: string; value(result: R): number }>>;
-  /** The file in the run's directory that gets the checker's `cases`. */
+  /** The file in the run's directory that lists the operations that the checker marks. */
   readonly casesFile?: string;
   /** An optional function of the manifest's `checkers` that it needs, and the question that stays open without it. */
   readonly requires?: { readonly hook: Exclude<keyof SystemCheckers, 'model'>; readonly question: string };

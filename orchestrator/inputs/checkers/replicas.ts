@@ -1,7 +1,9 @@
 /** Explains the results of the two checkers that ask the running nodes. `run/checkers/replicas/` obtains those results. */
 import { ENTRY_MODELS } from '../../../api/checkers.ts';
-import type { Explainer } from '../../../checkers/index.ts';
-import type { ConvergenceResult, StateComparison } from '../../model/index.ts';
+import { counted } from '../../../basics/counted.ts';
+import { listText } from '../../../basics/list_text.ts';
+import type { Dated, Explainer } from '../../../checkers/index.ts';
+import type { ConvergenceResult, DifferingWrites, StateComparison } from '../../model/index.ts';
 
 /** A checker that asks the running nodes. It cannot be repeated after the run. */
 export interface NodesChecker<R = unknown> extends Explainer<R> {
@@ -16,7 +18,8 @@ export const states: NodesChecker<StateComparison> = {
   models: ['register', 'replicated', 'counter', 'ledger'],
   input: 'nodes',
   summary: ({ result, reason }) => ({ result: RESULTS[result], line: reason }),
-  finding: ({ result, reason }) => (result === 'different' ? { text: `after the load, ${reason}`, count: 1 } : null),
+  finding: ({ result, reason, writes }) =>
+    result === 'different' ? { text: `after the load, ${reason}`, count: 1, dated: writes && datesOf(writes) } : null,
 };
 
 export const convergence: NodesChecker<ConvergenceResult> = {
@@ -26,11 +29,18 @@ export const convergence: NodesChecker<ConvergenceResult> = {
   models: [...ENTRY_MODELS, 'list-append', 'queue'],
   input: 'nodes',
   summary: ({ converged, reason }) => ({ result: converged ? 'pass' : 'fail', line: reason }),
-  finding: ({ converged, odd, reason }) =>
-    converged ? null : { text: `after the load, ${reason}`, count: odd.length },
+  finding: ({ converged, odd, reason, writes }) =>
+    converged ? null : { text: `after the load, ${reason}`, count: odd.length, dated: writes && datesOf(writes) },
   examples: ({ differences, differentEntries }) => ({
     title: 'Entries in which the replicas differ',
     items: differences,
     total: differentEntries,
   }),
 };
+
+function datesOf({ count, lacking, isLowerBound, occurrences }: DifferingWrites): Dated {
+  const writes = `${isLowerBound ? 'at least ' : ''}${counted(count, 'write')}`;
+  if (lacking.length === 0) return { occurrences, verb: 'sent', subject: `the nodes disagree on ${writes}` };
+  const who = lacking.length === 1 ? `node ${lacking[0]} lacks` : `nodes ${listText(lacking.map(String))} lack`;
+  return { occurrences, verb: 'acknowledged', subject: `${who} ${writes}` };
+}

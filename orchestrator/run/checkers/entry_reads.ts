@@ -5,7 +5,7 @@ import { lacksWrites } from '../../../checkers/index.ts';
 import { entriesAtBridge } from '../../programs/index.ts';
 import { earlierKeys } from './earlier_keys.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
-import { type FinalReadsOptions, type FinalState, readFinalStates, readNow, toReads } from './final_reads.ts';
+import { type FinalReadsOptions, type FinalState, readEach, readFinalStates, readNow, toReads } from './final_reads.ts';
 import { type LeaderReadsOptions, readAtLeader, readRunning, rolesAtBridge } from './leader_reads.ts';
 import { ReplicaWatch } from './replicas/watch.ts';
 
@@ -17,7 +17,7 @@ export async function readEntries(input: FinalReaderInput): Promise<FinalReads> 
   if (checkers.readAll !== entriesAtBridge) {
     const watch = checkers.state === undefined ? watchEntries(() => readNow(options), input) : undefined;
     const states = await readFinalStates({ ...options, onPoll: (poll) => watch?.note(poll) });
-    return { states, watch, operations: toReads(states, history.keyNames) };
+    return { states, watch, readEach: () => readEach(options), operations: toReads(states, history.keyNames) };
   }
   const atBridge: LeaderReadsOptions = {
     ...options,

@@ -33,6 +33,8 @@ export interface FinalReads {
   readonly states?: readonly NodeEntries[];
   /** Keeps reading until the entries of the nodes agree. It is absent unless every node is read. */
   readonly watch?: Pick<ReplicaWatch<NodeEntries>, 'settle'> | undefined;
+  /** Without `watch`: reads the entries of each node that answers. */
+  readEach?(): Promise<readonly NodeEntries[]>;
   /** A clause that says where the reads were made: `read at node 1, which leads`. */
   readonly text?: string;
 }

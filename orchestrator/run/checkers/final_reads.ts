@@ -99,6 +99,15 @@ export async function readNow(options: FinalReadsOptions): Promise<FinalState[]>
   return states;
 }
 
+/** Reads every running node once, and leaves out those that fail. A stuck node may never answer, so it waits less. */
+export async function readEach(options: FinalReadsOptions): Promise<FinalState[]> {
+  const running = options.nodes.filter(isRunning);
+  const timeoutMs = readTimeoutMs(running.length, options.known) / 3;
+  const read = await Promise.allSettled(running.map((node) => readOne(node, Math.ceil(timeoutMs), options)));
+  options.signal.throwIfAborted();
+  return read.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
+}
+
 /** Returns the timeout for reading this many nodes at once, with this many keys each. */
 export function readTimeoutMs(nodes: number, keys: number): number {
   return READ_MS_MAX + Math.floor((nodes * keys * ENTRY_MS) / 1000) * 1000;

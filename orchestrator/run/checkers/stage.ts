@@ -4,7 +4,7 @@
  * rules have no data and their criteria are inconclusive; `problems` says why.
  */
 
-import { writeFile } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Claims, SystemCheckers, SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
@@ -18,16 +18,19 @@ import {
   missingHook,
 } from '../../inputs/index.ts';
 import type { CheckerName, CheckersRecord, FaultRecord, OwnCheckersSource, RunRecord } from '../../model/index.ts';
+import { RUN_FILES } from '../../model/index.ts';
 import { readEntries } from './entry_reads.ts';
 import type { FinalReader, FinalReads } from './final_reader.ts';
 import { FINAL_FILE, type ReadNode, writeFinalReads } from './final_reads.ts';
 import { readLists } from './list_reads.ts';
 import { hasNothingSucceeded, readCounts, whyIncomplete } from './load_counts.ts';
 import { readLogs } from './log_reads.ts';
+import { Marks } from './marks.ts';
 import type { CheckerMetrics } from './metrics.ts';
 import { drainQueues } from './queue_reads.ts';
 import { checkConvergence } from './replicas/check_convergence.ts';
 import { checkStates } from './replicas/check_states.ts';
+import { findDifferingWrites } from './replicas/differing_writes.ts';
 import type { NodesInput } from './replicas/input.ts';
 import { offersState, watchStates } from './replicas/state_watch.ts';
 import { convergenceTerms, EQUAL_WITHIN_MS, type RunTerms } from './replicas/terms.ts';
@@ -86,6 +89,7 @@ type Outcome = { readonly result: unknown } | NoResult;
 /** The input of the checkers of the history. */
 interface Recorded extends OwnInput {
   readonly watch?: FinalReads['watch'];
+  readonly readEach?: FinalReads['readEach'];
 }
 
 /** The next step for a load whose history has too little of something. */
@@ -109,6 +113,8 @@ function isApplicable(checker: Checker, { model }: SystemCheckers, hasOwn: boole
 /** Runs the stage, and returns `checkers` of `run.json`. Rejects only when it is aborted. */
 export async function runCheckers(options: CheckersStageOptions): Promise<CheckersResult> {
   const { checkers: hooks, claims, own, runDirectory } = options;
+  // A resumed run may have been killed during this stage.
+  await rm(join(runDirectory, RUN_FILES.markedOperations), { force: true });
   const stage = new CheckersStage(options);
   const checkers = CHECKERS_IN_RUN_ORDER.filter((checker) => isApplicable(checker, hooks, own !== undefined));
   const states = checkers.find(({ name }) => name === 'states');
@@ -120,6 +126,7 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
         ? stage.checkNodes(checkConvergence, recorded)
         : checkHistory(checker, recorded, runDirectory),
     );
+  if (!('problem' in recorded)) await stage.dateDifferences(checkers, recorded);
   const { results, problems, finalReads } = stage;
   const history = historyRecord(recorded);
   return { model: hooks.model, claims, history, finalReads, ...ALWAYS_RECORDED, ...results, problems };
@@ -132,16 +139,18 @@ async function checkHistory(
 ): Promise<Outcome> {
   if ('problem' in input) return input;
   if (checker.input === 'final reads' && input.finalProblem !== undefined) return input.finalProblem;
-  const result = await checker.check(input);
-  const { found, undecided } = checker.tally(result);
+  const marks = new Marks();
+  const result = await checker.check({ ...input, mark: marks.add });
+  const { found, undecided, isLowerBound } = checker.tally(result);
   if (undecided != null) return { problem: undecided };
   // A violation always counts. Finding none counts only if there could have been one.
   const vacuous = found > 0 ? undefined : checker.whyVacuous?.(input);
   if (vacuous?.lacks !== undefined) return { problem: `${vacuous.problem}: ${REMEDIES[vacuous.lacks]}` };
   if (vacuous !== undefined) return vacuous;
-  const lines = checker.cases?.(input)?.map((operation) => `${JSON.stringify(operation)}\n`);
-  if (lines !== undefined && checker.casesFile !== undefined)
-    await writeFile(join(runDirectory, checker.casesFile), lines.join(''));
+  await marks.store(runDirectory);
+  // An empty file would say that nothing is lost, which only an exact count can show.
+  if (checker.casesFile !== undefined && (marks.count > 0 || !isLowerBound))
+    await marks.writeOperations(join(runDirectory, checker.casesFile));
   return { result };
 }
 
@@ -227,12 +236,29 @@ class CheckersStage {
       const finalProblem = { problem: `the final state could not be read: ${final.problem}` };
       return { ...common, history: clients, finalStates: [], finalProblem };
     }
-    const { operations, states: finalStates = [], text, watch } = final;
+    const { operations, states: finalStates = [], text, watch, readEach } = final;
     this.finalReads = text;
     return this.#orProblem(async () => {
       writeFinalReads(join(runDirectory, FINAL_FILE), runId, operations);
       const history = await this.#reader.read(this.#paths([FINAL_FILE]), signal);
-      return { ...common, history, finalStates, watch };
+      return { ...common, history, finalStates, watch, readEach };
+    });
+  }
+
+  /** Adds the writes in which the replicas differ to the results that say that they do. */
+  async dateDifferences(checkers: readonly Checker[], { model, history, watch, readEach }: Recorded): Promise<void> {
+    const { results } = this;
+    const failed = checkers.filter(
+      ({ input, name, finding }) => input === 'nodes' && results[name] && finding(results[name]),
+    );
+    if (failed.length === 0) return;
+    // The findings stand without a date.
+    await this.#orProblem(async () => {
+      const replicas = (await watch?.settle(false))?.replicas ?? (await readEach?.()) ?? [];
+      const marks = new Marks();
+      const writes = findDifferingWrites(model, history, replicas, marks.add);
+      for (const { name } of failed) results[name] = { ...(results[name] as object), writes };
+      await marks.store(this.#options.runDirectory);
     });
   }
 

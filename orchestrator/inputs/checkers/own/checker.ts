@@ -35,12 +35,14 @@ export const own: HistoryChecker<OwnCheckersResult, OwnInput> = {
     const line = `${grouped(operations)} operations: ${parts.join('; ')}`;
     return { result: total(checks) > 0 ? 'fail' : 'pass', line, seconds };
   },
-  finding({ checks }) {
+  finding({ checks, occurrences }) {
     const first = checks.find(({ count }) => count > 0);
     if (first === undefined) return null;
     const count = total(checks);
     const more = count === 1 ? '' : ` (and ${counted(count - 1, 'more finding')})`;
-    return { text: `${first.name}: ${first.findings[0]}${more}`, count };
+    const named = occurrences?.moments.reduce((sum, moment) => sum + moment.count, 0) ?? 0;
+    const dated = occurrences && { occurrences, verb: 'sent', subject: `this involves ${counted(named, 'operation')}` };
+    return { text: `${first.name}: ${first.findings[0]}${more}`, count, dated };
   },
   examples: ({ checks }) => ({
     title: "Findings of the manifest's checkers",

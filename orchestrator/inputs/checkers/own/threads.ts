@@ -2,7 +2,7 @@
 import { Worker } from 'node:worker_threads';
 import { MODULE_ENDING } from '../../../../basics/installation.ts';
 import { within } from '../../../../basics/within.ts';
-import type { HistoryInput } from '../../../../checkers/index.ts';
+import { type HistoryInput, identityOf, type Operation, occurrencesOf } from '../../../../checkers/index.ts';
 import type { OwnCheck, OwnCheckersResult, OwnCheckersSource } from '../../../model/index.ts';
 import type { OwnAnswer, OwnTask } from './worker.ts';
 
@@ -15,17 +15,28 @@ export async function runOwnCheckers(
   {
     history,
     finalStates,
+    mark,
     signal = new AbortController().signal,
-  }: Pick<HistoryInput, 'history' | 'finalStates' | 'signal'>,
+  }: Pick<HistoryInput, 'history' | 'finalStates' | 'mark' | 'signal'>,
 ): Promise<OwnCheckersResult> {
   const began = performance.now();
   const checks: OwnCheck[] = [];
+  const named = new Map<string, Operation>();
   for (const name of names) {
     signal.throwIfAborted();
-    const answer = await onThread({ file, name, parameters, history, finalStates }, withinMs, signal);
+    const { marked = [], ...answer } = await onThread(
+      { file, name, parameters, history, finalStates },
+      withinMs,
+      signal,
+    );
     checks.push({ name, count: 0, findings: [], ...answer });
+    for (const { what, operation, reason } of marked) {
+      named.set(identityOf(operation), operation);
+      mark?.(what, operation, () => reason);
+    }
   }
-  return { operations: history.length, seconds: (performance.now() - began) / 1000, checks };
+  const occurrences = occurrencesOf([...named.values()]);
+  return { operations: history.length, seconds: (performance.now() - began) / 1000, checks, occurrences };
 }
 
 async function onThread(task: OwnTask, withinMs: number, signal: AbortSignal): Promise<OwnAnswer> {
