@@ -22,6 +22,7 @@ export type {
   CheckerName,
   CheckersRecord,
   ConvergenceResult,
+  DifferingWrites,
   NodeState,
   OwnCheck,
   OwnCheckersResult,

@@ -27,6 +27,8 @@ export const RUN_FILES = {
   k6Summary: 'k6-summary.json',
   /** The clients' operations, in one file for each k6 process, and the final reads. */
   history: 'history',
+  /** The operations behind the checkers' findings. */
+  markedOperations: 'marked-operations.ndjson',
   /** The nodes' spans. k6's spans are in the history. */
   spans: 'spans.ndjson',
   logs: 'logs',
