@@ -1,0 +1,57 @@
+/** The requests of a load over time, and the spans in which they failed or were slow. */
+import { type Span, union } from '../../model/index.ts';
+import { type Batch, stepOf } from './batches.ts';
+import { RequestTally } from './tally.ts';
+
+export interface Step extends Span {
+  readonly tally: RequestTally;
+}
+
+/** A step is slow if its p95 is this many times that of a quiet step, and this much longer. */
+const SLOW = { factor: 3, seconds: 0.1 };
+
+export class Steps {
+  readonly all: readonly { readonly from: number; to: number; readonly tally: RequestTally }[];
+  readonly #stepMs: number;
+
+  constructor(load: Span) {
+    const stepMs = stepOf(load);
+    this.#stepMs = stepMs;
+    this.all = Array.from({ length: Math.max(1, Math.floor((load.to - load.from) / stepMs)) }, (_, place) => {
+      const from = load.from + place * stepMs;
+      return { from, to: from + stepMs, tally: new RequestTally() };
+    });
+  }
+
+  /** Spreads the requests evenly over their span. The last step grows to hold those that end after it. */
+  add({ from, to, tally }: Batch): void {
+    const end = this.all.at(-1)!;
+    end.to = Math.max(end.to, to);
+    const touched = this.all.slice(this.#placeOf(from), this.#placeOf(to) + 1);
+    let given = 0;
+    for (const step of touched) {
+      const share = step === touched.at(-1) ? 1 : (step.to - from) / (to - from);
+      if (share > given) step.tally.add(tally, share - given);
+      given = share;
+    }
+  }
+
+  failing(): Span[] {
+    return union(this.all.filter(({ tally }) => tally.failed > 0));
+  }
+
+  /** The spans that are much slower than the fastest quarter of the load. */
+  slow(): Span[] {
+    // A refused connection takes no time, which says nothing about the usual speed.
+    const served = this.all.filter(({ tally }) => tally.failed < tally.count);
+    const latencies = served.flatMap(({ tally }) => tally.quantile(0.95) ?? []).sort((a, b) => a - b);
+    const usual = latencies[Math.floor(latencies.length / 4)] ?? 0;
+    const limit = Math.max(usual * SLOW.factor, usual + SLOW.seconds);
+    return union(this.all.filter(({ tally }) => (tally.quantile(0.95) ?? 0) > limit));
+  }
+
+  #placeOf(time: number): number {
+    const place = Math.floor((time - this.all[0]!.from) / this.#stepMs);
+    return Math.max(0, Math.min(this.all.length - 1, place));
+  }
+}
