@@ -201,7 +201,7 @@ export {
   type Targeted,
 } from './targets.ts';
 export type { SlowTraces, TraceSpan, Waterfall } from './traces.ts';
-export { ADDRESS_TAG, OUTSIDE_LOAD } from './traffic.ts';
+export { ADDRESS_TAG, IS_SERVED, OUTSIDE_LOAD, type Tags } from './traffic.ts';
 export type { Objection, TrialResult } from './trial.ts';
 export { TRIAL_FAULTS } from './trial_faults.ts';
 export { durationLiteral, parseDataRate, parseObjective, parseOffset, parsePercent, parseRate } from './units.ts';

@@ -1,4 +1,5 @@
 /** What the clients did, in the form that both k6's samples and its pushed counts can give. All times are epoch milliseconds. */
+import type { Tags } from '../../model/index.ts';
 
 /** The requests, operations or checks of one kind that ended at one time. */
 export interface Tally {
@@ -34,16 +35,7 @@ export interface Tallies extends Users {
   readonly speeds?: readonly Tally[];
 }
 
-export type Tags = Readonly<Record<string, string | undefined>>;
-
-/** For each protocol, whether these are the tags of a request that was served. */
-export const IS_SERVED = {
-  http: ({ status = '', expected_response: expected }: Tags) =>
-    status !== '0' && (expected === undefined ? !/^[45]/.test(status) : expected === 'true'),
-  grpc: ({ status = '0' }: Tags) => status === '0',
-  ws: ({ status }: Tags) => status === '101',
-  operation: ({ outcome }: Tags) => outcome === 'ok',
-};
+export { IS_SERVED, type Tags } from '../../model/index.ts';
 
 /** Leaves out the address and the query, which may hold secrets, and the parts of the path that differ from request to request. */
 export function requestName({ method = '', name, url = '' }: Tags): string {
