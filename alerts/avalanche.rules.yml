@@ -10,8 +10,8 @@ groups:
         annotations:
           summary: Two different checkpoints are certified at one height, so conflicting transactions can both be final.
           description: >-
-            Processes hold evidence of conflicting certificates ({{ $value | printf "%.0f" }} in all). That takes more than a third of the stake, signing both.
-            Stop taking transactions, and keep the data directories: the pairs name everybody who signed twice.
+            Pairs of conflicting certificates: {{ $value | printf "%.0f" }}. More than a third of the stake has signed both. Stop
+            accepting transactions and keep the data directories: the certificates show who signed twice.
           measures: pairs of conflicting certificates
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheConflictingFinality.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -24,8 +24,9 @@ groups:
         annotations:
           summary: A node has signed two contradictory {{ $labels.type }}.
           description: >-
-            Processes hold evidence of equivocation in {{ $labels.type }} ({{ $value | printf "%.0f" }} pairs in all). Less than a third of the stake may
-            do so without harm; with a third finality can stop, beyond it contradict itself. Look in the logs for `equivocation`, which names the culprit.
+            Pairs of contradictory {{ $labels.type }}: {{ $value | printf "%.0f" }}. This is harmless below a third of the stake. At a
+            third finality can stall, and above it conflicting transactions can become final. Search the logs for `equivocation` to find
+            the signer.
           measures: pairs of contradictory messages
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheEquivocation.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -36,10 +37,10 @@ groups:
         expr: sum by (job) (avalanche_transactions_total{job="avalanche", outcome="reversed"}) > 0
         labels: { severity: critical, route: page, system: avalanche }
         annotations:
-          summary: Transactions were accepted, and then a rival became final.
+          summary: Accepted transactions were reversed by conflicting ones.
           description: >-
-            {{ $value | printf "%.0f" }} accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More than
-            15 % of the stake is hostile. Up to 30 % "confirmed" is still safe, and below a third "final": act on these only, until they are found.
+            Accepted transactions reversed: {{ $value | printf "%.0f" }}. More than 15 % of the stake is hostile, so clients cannot rely
+            on "accepted". Until the hostile nodes are found, act only on "confirmed" (safe up to 30 %) or "final" (safe below a third).
           measures: reversed transactions
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheAcceptedReversed.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -50,10 +51,10 @@ groups:
         expr: sum by (job) (avalanche_confirmed_reversed_total{job="avalanche"}) > 0
         labels: { severity: critical, route: page, system: avalanche }
         annotations:
-          summary: Transactions were confirmed, and then a rival became final.
+          summary: Confirmed transactions were reversed by conflicting ones.
           description: >-
-            {{ $value | printf "%.0f" }} confirmed transactions were reversed. More than 30 % of the stake is hostile, and beyond a third not even "final" is
-            safe. Stop taking transactions until they are found.
+            Confirmed transactions reversed: {{ $value | printf "%.0f" }}. More than 30 % of the stake is hostile, and above a third
+            even "final" is unsafe. Stop accepting transactions until the hostile nodes are found.
           measures: reversed transactions
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheConfirmedReversed.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -67,8 +68,8 @@ groups:
         annotations:
           summary: Two transactions that spend the same input are both final.
           description: >-
-            Inputs that the load has spent twice, with two processes that each call another transaction final: {{ $value | printf "%.0f" }}. Finality has
-            contradicted itself, or a process lies to its clients. Keep the data directories, and ask all processes for both transactions.
+            Inputs spent twice: {{ $value | printf "%.0f" }}. Two processes report conflicting transactions as final, so finality is
+            broken or one of them is lying. Keep the data directories, and query every process for both transactions.
           measures: inputs spent twice
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheDoubleSpend.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -79,10 +80,10 @@ groups:
         expr: sum by (job, instance, node) (avalanche_corrupt_records_total{job="avalanche"}) > 0
         labels: { severity: critical, route: page, system: avalanche }
         annotations:
-          summary: Process {{ $labels.node }} has stored records that do not verify.
+          summary: Process {{ $labels.node }} has corrupt records in its archive.
           description: >-
-            {{ $value | printf "%.0f" }} records read from the archive of process {{ $labels.node }} ({{ $labels.instance }}) are not what was stored. It asks the
-            others for what it needs of them. Suspect its disk: check the whole archive, and replace it.
+            Corrupt records on process {{ $labels.node }} ({{ $labels.instance }}): {{ $value | printf "%.0f" }}. It fetches the ones it
+            needs from its peers. The disk may be failing: verify the whole archive, and replace the disk.
           measures: corrupt records
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheCorruptRecord.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -99,10 +100,10 @@ groups:
         for: 2s
         labels: { severity: critical, route: page, system: avalanche }
         annotations:
-          summary: Nothing becomes final any more, although transactions wait for it.
+          summary: Finality has stalled while transactions are pending.
           description: >-
-            No process has seen a new checkpoint for 20 s. A third of the stake or more is away, silent or withholds its ballots. Nothing unsafe happens
-            meanwhile. Count the processes that are up and connected: more than two thirds of the stake are needed.
+            No process has seen a new checkpoint for 20 s. At least a third of the stake is offline or not voting. Safety is not
+            affected. Check which processes are up and connected: finality needs more than two thirds of the stake.
           measures: new checkpoints
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheFinalityStalled.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -115,10 +116,10 @@ groups:
         for: 5s
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
-          summary: Transactions become final later than the objective allows.
+          summary: Time to finality is above the objective.
           description: >-
-            One transaction in twenty takes {{ $value | humanizeDuration }} or more from its submission to its finality. Leaders that are away cost up to a view each:
-            look at the view and at the peers. Otherwise a processor is the limit.
+            The p95 time from submission to finality is {{ $value | humanizeDuration }}. Each offline leader costs up to one view, so
+            check the view and the peers, then CPU usage.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheFinalitySlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/slow
@@ -130,10 +131,10 @@ groups:
         for: 5s
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
-          summary: Transactions are accepted later than the objective allows.
+          summary: Time to acceptance is above the objective.
           description: >-
-            One transaction in twenty takes {{ $value | humanizeDuration }} or more from its submission to its acceptance. Nodes that reject or do not answer
-            cost polls: look at the polls that timed out, and at who is away.
+            The p95 time from submission to acceptance is {{ $value | humanizeDuration }}. Nodes that reject or ignore polls cause extra
+            rounds. Check for poll timeouts and offline nodes.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheAcceptanceSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/slow
@@ -145,10 +146,10 @@ groups:
         for: 5s
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
-          summary: Transactions are confirmed later than the objective allows.
+          summary: Time to confirmation is above the objective.
           description: >-
-            One transaction in twenty takes {{ $value | humanizeDuration }} or more from its submission to its confirmation. With more than 3 % of the stake
-            away, slow or rejecting, clients wait for the checkpoint: look at who is away.
+            The p95 time from submission to confirmation is {{ $value | humanizeDuration }}. If more than 3 % of the stake is offline,
+            slow or rejecting, clients have to wait for the checkpoint. Check for offline nodes.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheConfirmationSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/slow
@@ -161,10 +162,10 @@ groups:
         for: 5s
         labels: { severity: warning, route: ticket, system: avalanche }
         annotations:
-          summary: Process {{ $labels.node }} is not connected to all others.
+          summary: Process {{ $labels.node }} is not connected to all of its peers.
           description: >-
-            Process {{ $labels.node }} ({{ $labels.instance }}) lacks {{ $value | printf "%.0f" }} of its peers. Every node that they host is missing in polls and
-            checkpoints; with a third of the stake away finality stops. /peers says which.
+            Process {{ $labels.node }} ({{ $labels.instance }}) cannot reach {{ $value | printf "%.0f" }} of its peers. Their nodes are
+            missing from polls and checkpoints, and finality stalls once a third of the stake is offline. See /peers.
           measures: missing peers
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalanchePeersAway.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -176,10 +177,11 @@ groups:
           sum by (job, instance, node, reason) (avalanche_message_refused_total{job="avalanche", reason=~"malformed|signature|sender"}) > 0
         labels: { severity: critical, route: page, system: avalanche }
         annotations:
-          summary: Process {{ $labels.node }} receives and refuses invalid messages.
+          summary: Process {{ $labels.node }} is rejecting invalid messages.
           description: >-
-            Messages of peers that process {{ $labels.node }} ({{ $labels.instance }}) left out, by what was wrong ({{ $labels.reason }}): {{ $value | printf "%.0f"
-            }}. A process has another version, or its keys are in other hands. Look for `refused` in the log: it names the peer.
+            Peer messages rejected by process {{ $labels.node }} ({{ $labels.instance }}): {{ $value | printf "%.0f" }}
+            ({{ $labels.reason }}). A peer runs a different version, or its keys are compromised. Search the log for `refused` to find
+            it.
           measures: refused messages
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheMessageRefused.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -194,10 +196,10 @@ groups:
         for: 5s
         labels: { severity: warning, route: ticket, system: avalanche }
         annotations:
-          summary: Process {{ $labels.node }} does not keep up with the others.
+          summary: Process {{ $labels.node }} is falling behind.
           description: >-
-            Process {{ $labels.node }} ({{ $labels.instance }}) is {{ $value | printf "%.0f" }} checkpoints behind, so that its nodes are as good as away. Its
-            processor or its disk is too slow for what it hosts, or it does not catch up after a start.
+            Process {{ $labels.node }} ({{ $labels.instance }}) is {{ $value | printf "%.0f" }} checkpoints behind, so its nodes are
+            effectively offline. Its CPU or disk is too slow, or it is not catching up after a restart.
           measures: checkpoints behind
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheLagging.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -212,10 +214,10 @@ groups:
         for: 5s
         labels: { severity: critical, route: page, system: avalanche }
         annotations:
-          summary: No process of QR-Avalanche exports anything.
+          summary: No QR-Avalanche process is exporting metrics.
           description: >-
-            avalanche_hosted_nodes has been missing on all processes for at least 10 s, so no other rule on them can fire. All are down, or Prometheus reaches
-            none. Look at `up{job="avalanche"}`.
+            avalanche_hosted_nodes has been missing on all processes for at least 10 s, so no other QR-Avalanche alert can fire. All
+            processes are down or unreachable. Check `up{job="avalanche"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheMetricsMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/all-paused
@@ -256,9 +258,10 @@ groups:
         for: 2s
         labels: { severity: warning, route: ticket, system: avalanche }
         annotations:
-          summary: Transactions are refused because processes have too much to do.
+          summary: Processes are overloaded and reject transactions.
           description: >-
-            {{ $value | printf "%.1f" }} requests a second are refused as overload. They have no effect, and clients may send them again. Lower the rate, or add processors.
+            {{ $value | printf "%.1f" }} requests per second are rejected because of overload. They are safe to retry. Lower the rate,
+            or add CPUs.
           measures: refused requests
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheOverloaded.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
@@ -276,9 +279,9 @@ groups:
         for: 3s
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
-          summary: Under overload, fewer transactions succeed than the objective allows.
+          summary: Goodput under overload is below the objective.
           description: >-
-            Clients get {{ $value | humanizePercentage }} of the peak rate, although they offer more. Look at what else uses the processors.
+            Goodput is {{ $value | humanizePercentage }} of the peak rate, although clients send more. Check what else is using the CPU.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheGoodputLow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/overload
@@ -293,9 +296,9 @@ groups:
         for: 3s
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
-          summary: Refused clients wait longer than the objective allows.
+          summary: Rejecting a request takes longer than the objective allows.
           description: >-
-            One refusal in twenty takes {{ $value | humanizeDuration }} or more. Look at the lag of the event loops.
+            The p95 latency of rejected requests is {{ $value | humanizeDuration }}. Check the event loop lag.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheRefusalSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/overload
@@ -306,9 +309,9 @@ groups:
         for: 3s
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
-          summary: The processors of the machine are busier than the objective allows.
+          summary: CPU usage is above the objective.
           description: >-
-            {{ $value | humanizePercentage }} of the processors are in use. Latency rises from here on, and throughput hardly does.
+            CPU usage is {{ $value | humanizePercentage }}. More load will add latency but little throughput.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheProcessorsBusy.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/growth
@@ -337,7 +340,7 @@ groups:
         annotations:
           summary: The use of {{ $labels.resource }} grows faster than the objective allows.
           description: >-
-            At this pace it reaches its limit in {{ $value | humanizeDuration }}. Look at the soak dashboard.
+            At this rate it reaches its limit in {{ $value | humanizeDuration }}. See the soak dashboard.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheResourceGrowing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: avalanche/drills/growth

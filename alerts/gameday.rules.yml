@@ -17,10 +17,10 @@ groups:
         for: 5s
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: Clients get fewer answers than the availability objective allows.
+          summary: Availability is below the objective.
           description: >-
-            {{ $value | humanizePercentage }} of the operations of the last 15 s succeeded within their deadline, retries included.
-            Look at which node and which outcome the failed attempts have (k6_attempts_total).
+            In the last 15 s, {{ $value | humanizePercentage }} of the operations succeeded within their deadline, retries included.
+            Check k6_attempts_total by node and outcome.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvailabilityBelowObjective.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/no-majority
@@ -31,10 +31,10 @@ groups:
             > on () group_left () gameday_objective_recovery_seconds
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: The system takes longer to recover from the fault {{ $labels.fault }} than the objective allows.
+          summary: Recovery from the fault {{ $labels.fault }} takes longer than the objective allows.
           description: >-
-            {{ $value | humanizeDuration }} passed from the injection until clients were served again, or from the heal until every
-            node was ready. Look at which node answers /ready with what reason, and at its log since the fault was healed.
+            Recovery took {{ $value | humanizeDuration }}, from the injection until clients were served again, or from the heal until
+            every node was ready. Check which node was not ready, and read its log from the heal on.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/RecoveryTooSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-faults"
           drill: kv/drills/no-majority
@@ -44,10 +44,9 @@ groups:
         for: 5s
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: Fewer nodes answer Prometheus than the cluster has.
+          summary: A node is down or not being scraped.
           description: >-
-            Nodes that answer: {{ $value | printf "%.0f" }}. A node is down, or it is no longer scraped and whatever it does goes unseen. Look at
-            `up == 0`, and for a node that is not listed there at all, at the target file.
+            Nodes up: {{ $value | printf "%.0f" }}. Check `up == 0`. If a node has no `up` series at all, check the target file.
           measures: nodes that answer
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/TargetMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -61,8 +60,8 @@ groups:
         annotations:
           summary: More than one node acts as the leader.
           description: >-
-            Nodes that say they are the leader: {{ $value | printf "%.0f" }}. Each may acknowledge writes that the others never get. Look at
-            gameday_role_leader for which nodes, and at why the old leader has not stepped down.
+            {{ $value | printf "%.0f" }} nodes claim to be the leader. Each may acknowledge writes that the others never receive.
+            gameday_role_leader shows which nodes; check why the old leader has not stepped down.
           measures: leaders
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/TwoLeaders.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-faults"
@@ -75,10 +74,10 @@ groups:
             > on () (sum(max by (run_id, segment) (last_over_time(k6_planned_operations[4s]))) * on () (1 - gameday_objective_availability_ratio))
         labels: { severity: warning, route: ci, system: gameday }
         annotations:
-          summary: k6 did not start all the operations that the profile asks for.
+          summary: k6 could not keep up the planned rate.
           description: >-
-            {{ $value | printf "%.0f" }} operations were not started, more than may fail: the load was not the one of the scenario, and
-            failures may hide in what was never asked. Look at k6_vus against k6_vus_max and at the processor of this machine.
+            Operations that k6 did not start: {{ $value | printf "%.0f" }}. That is more than are allowed to fail, so the lower load may
+            hide failures. Compare k6_vus with k6_vus_max, and check this machine's CPU usage.
           measures: operations not started
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/LoadIterationsDropped.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -90,10 +89,10 @@ groups:
         for: 5s
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: The load should be running, but k6 sends nothing.
+          summary: The load should be running, but k6 is sending no metrics.
           description: >-
-            Nothing has arrived from k6 for at least 10 s, so no rule on latency, availability or stale reads can fire. k6 has
-            stopped, or its remote write does not arrive. Look at the log of k6.
+            k6 has sent no metrics for at least 10 s, so no alert on latency, availability or stale reads can fire. k6 has stopped, or
+            its remote write is failing. Check k6's log.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/LoadMetricsMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/load-silent
@@ -108,8 +107,8 @@ groups:
         annotations:
           summary: Reads succeed, but the load does not check their results.
           description: >-
-            {{ $value | printf "%.1f" }} reads a second and not one check: the silence of the rules on stale reads says nothing. The
-            load script does not call `check()`, or every read is answered by something that is not the system.
+            {{ $value | printf "%.1f" }} reads per second succeed and none is checked, so stale reads would go unnoticed. The load
+            script does not call `check()`, or something other than the system is answering.
           measures: unchecked reads
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClientChecksMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -121,10 +120,10 @@ groups:
         for: 5s
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: The orchestrator exports nothing, so no rule knows its objective.
+          summary: Gameday's own metrics are missing, so alerts on objectives cannot fire.
           description: >-
-            gameday_phase has been missing for at least 10 s, and the objectives with it: comparisons with an objective that does not
-            exist are silent. The orchestrator has ended, or Prometheus does not reach it. Look at `up{job="gameday"}`.
+            gameday_phase and the objectives have been missing for at least 10 s. Gameday has exited, or Prometheus cannot reach it.
+            Check `up{job="gameday"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GamedayMetricsMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/orchestrator-silent
@@ -151,8 +150,8 @@ groups:
         annotations:
           summary: Writes take longer than the objective allows.
           description: >-
-            The slowest hundredth of the writes takes {{ $value | humanizeDuration }} or more, as the clients see it, retries included.
-            Look at whether one node is slow or all are, and at their disks.
+            Clients see a p99 write latency of {{ $value | humanizeDuration }}, retries included. Check whether one node is slow or all
+            are, then check their disks.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/WriteLatencyHigh.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/no-majority
@@ -166,8 +165,8 @@ groups:
         annotations:
           summary: Linearizable reads take longer than the objective allows.
           description: >-
-            The slowest hundredth of the reads takes {{ $value | humanizeDuration }} or more, as the clients see it, retries included.
-            Look at whether one node is slow or all are, and at their processors.
+            Clients see a p99 read latency of {{ $value | humanizeDuration }}, retries included. Check whether one node is slow or all
+            are, then check their CPU usage.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ReadLatencyHigh.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/no-majority
@@ -178,8 +177,8 @@ groups:
         annotations:
           summary: An acknowledged write was not visible to a later linearizable read.
           description: >-
-            Reads that did not show what had been acknowledged to the same client before: {{ $value | printf "%.0f" }}. A write was
-            lost, or a node answered with old data. Keep the data directories and stop writing.
+            Reads that missed the client's own acknowledged write: {{ $value | printf "%.0f" }}. A write was lost, or a node served
+            stale data. Stop writing, and keep the data directories.
           measures: stale reads
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/StaleRead.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -192,8 +191,8 @@ groups:
         annotations:
           summary: A write that was sent twice with one Idempotency-Key took effect twice.
           description: >-
-            Repeated writes that were answered with another entry than the first time: {{ $value | printf "%.0f" }}. Retries are no
-            longer safe. Look at how many keys the nodes remember, and for how long.
+            Retried writes that returned a different entry: {{ $value | printf "%.0f" }}. Retries are no longer safe. Check how many
+            idempotency keys the nodes keep, and for how long.
           measures: duplicated writes
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/WriteDuplicated.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -211,8 +210,8 @@ groups:
         annotations:
           summary: What the clients saw is not linearizable.
           description: >-
-            Entries whose operations are not linearizable: {{ $value | printf "%.0f" }}. A read was stale, a write was lost, or one took effect
-            twice. The smallest set of operations that contradict each other is in run.json, checkers.linearizability.violations.
+            Entries with a non-linearizable history: {{ $value | printf "%.0f" }}. A read was stale, or a write was lost or applied
+            twice. For the conflicting operations, see the report or checkers.linearizability.violations in run.json.
           measures: entries that are not linearizable
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/NotLinearizable.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -225,10 +224,10 @@ groups:
           (gameday_isolation_anomalies or on () 0 * (gameday_checker_pending{checker="transactions"} == 1)) > 0
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: Transactions were not isolated as the system claims.
+          summary: Transactions violated the claimed isolation level.
           description: >-
-            Anomalies that the claimed isolation level forbids: {{ $value | printf "%.0f" }}. The smallest of each type is in the report,
-            and in run.json, checkers.transactions.anomalies.
+            Anomalies that the claimed isolation level forbids: {{ $value | printf "%.0f" }}. For the smallest example of each type, see
+            the report or checkers.transactions.anomalies in run.json.
           measures: forbidden anomalies
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/IsolationViolated.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -241,10 +240,10 @@ groups:
           (gameday_impossible_reads or on () 0 * (gameday_checker_pending{checker="reads"} == 1)) > 0
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: A client read a value that the node cannot have had.
+          summary: A read returned a value that the writes cannot explain.
           description: >-
-            Reads that were not possible at their time: {{ $value | printf "%.0f" }}. A node showed what nobody had written, or forgot what it had acknowledged.
-            The first of them are in run.json, checkers.reads.impossible.
+            Impossible reads: {{ $value | printf "%.0f" }}. A node returned a value that nobody had written, or forgot an acknowledged
+            write. For examples, see checkers.reads.impossible in run.json.
           measures: impossible reads
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ImpossibleRead.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -257,10 +256,10 @@ groups:
           (gameday_state_hashes_distinct or on () gameday_checker_pending{checker="states"} == 1) > 1
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: The nodes hold different data, although all have applied the same.
+          summary: Nodes hold different data at the same applied index.
           description: >-
-            Different states at one index after the load: {{ $value | printf "%.0f" }}. Which node holds which is in run.json,
-            checkers.states.
+            After the load, the nodes have {{ $value | printf "%.0f" }} different states at the same index. For each node's state, see
+            checkers.states in run.json.
           measures: different states
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/StatesDiverged.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -273,10 +272,10 @@ groups:
           (gameday_replicas_not_converged or on () 0 * (gameday_checker_pending{checker="convergence"} == 1)) > 0
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: A replica stays different from the others.
+          summary: A replica did not converge.
           description: >-
-            Replicas that answer, differ and make no progress after the load: {{ $value | printf "%.0f" }}. Which ones, and in what they
-            differ, is in run.json, checkers.convergence.
+            Replicas that are up but have stopped catching up after the load: {{ $value | printf "%.0f" }}. For the differences, see
+            checkers.convergence in run.json.
           measures: replicas that do not converge
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/NotConverged.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -289,9 +288,10 @@ groups:
           (gameday_own_checker_findings or on () 0 * (gameday_checker_pending{checker="own"} == 1)) > 0
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: A checker of the manifest has found something wrong.
+          summary: One of the manifest's own checkers failed.
           description: >-
-            Findings of the manifest's ownCheckers: {{ $value | printf "%.0f" }}. Their words are in run.json, checkers.own.checks.
+            Problems found by the manifest's ownCheckers: {{ $value | printf "%.0f" }}. For their messages, see checkers.own.checks in
+            run.json.
           measures: findings
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/OwnCheckerFailed.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -306,8 +306,8 @@ groups:
         annotations:
           summary: An acknowledged write is lost.
           description: >-
-            Acknowledged writes of which nothing is left after the load, and which nothing can have replaced: {{ $value | printf "%.0f" }}.
-            Which ones, by whom they were acknowledged and what is there instead is in run.json, checkers.durability.lost.
+            Acknowledged writes lost: {{ $value | printf "%.0f" }}. They were missing after the load, and no other write or delete
+            explains that. For the writes and the nodes that acknowledged them, see checkers.durability.lost in run.json.
           measures: lost writes
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AcknowledgedWriteLost.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -322,8 +322,8 @@ groups:
         annotations:
           summary: An acknowledged message is lost.
           description: >-
-            Acknowledged messages that no node has in its log, or that their queue never gave: {{ $value | printf "%.0f" }}.
-            Each is in lost-messages.ndjson in the directory of the run.
+            Acknowledged messages lost: {{ $value | printf "%.0f" }}. They are in no node's log, or the queue never delivered them.
+            lost-messages.ndjson in the run's directory lists them.
           measures: lost messages
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageLost.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -338,8 +338,8 @@ groups:
         annotations:
           summary: A message is duplicated, or was never sent.
           description: >-
-            Messages that came more often than they were sent: {{ $value | printf "%.0f" }}.
-            Examples are in run.json, checkers.message_integrity.
+            Messages delivered more often than they were sent: {{ $value | printf "%.0f" }}. For examples, see
+            checkers.message_integrity in run.json.
           measures: unexpected messages
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageUnexpected.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -354,8 +354,8 @@ groups:
         annotations:
           summary: Messages are out of order.
           description: >-
-            Messages that came after one that was sent when they had been acknowledged: {{ $value | printf "%.0f" }}.
-            Examples are in run.json, checkers.message_order.
+            Messages out of order: {{ $value | printf "%.0f" }}. Each was overtaken by a message sent after its acknowledgement. For
+            examples, see checkers.message_order in run.json.
           measures: messages out of order
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageReordered.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -370,8 +370,8 @@ groups:
         annotations:
           summary: The nodes disagree on a log.
           description: >-
-            Logs whose copies differ after the load, and have stopped changing: {{ $value | printf "%.0f" }}.
-            Where they differ is in run.json, checkers.log_agreement.
+            Logs whose replicas did not converge after the load: {{ $value | printf "%.0f" }}. For the differences, see
+            checkers.log_agreement in run.json.
           measures: logs that differ
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/LogsDisagree.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
@@ -382,10 +382,10 @@ groups:
         expr: gameday_checker_pending < 1
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
-          summary: The checker "{{ $labels.checker }}" has no result, so nothing is proven.
+          summary: The checker "{{ $labels.checker }}" has no result.
           description: >-
-            The load is over and there will be no result: no history was recorded, it proves nothing (the clock stepped, k6 was cut off), the nodes
-            do not agree on an index, or the time ran out. Why is in run.json, checkers.problems.
+            No history was recorded, the history is unusable (the clock stepped or k6 was cut off), the nodes did not agree on an index,
+            or the check timed out. For the cause, see checkers.problems in run.json.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CheckersMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
           drill: kv/drills/careless-load

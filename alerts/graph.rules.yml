@@ -8,10 +8,10 @@ groups:
         for: 5s
         labels: { severity: critical, route: page, system: graph }
         annotations:
-          summary: No node of the graph has a relay, so none hears of the others.
+          summary: No graph node can reach a relay, so replication has stopped.
           description: >-
-            Every node serves what it has and takes changes; the others will hear of them when there is a relay again. Look at /health of the relays, and at
-            `reason` in /ready of any node.
+            Nodes still serve reads and accept writes, and will sync once a relay is back. Check /health on the relays, and `reason` in
+            /ready on any node.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphRelayAway.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/relay-silent
@@ -21,10 +21,10 @@ groups:
         for: 3s
         labels: { severity: warning, route: page, system: graph }
         annotations:
-          summary: Node {{ $labels.node }} has no relay, and others have.
+          summary: Node {{ $labels.node }} cannot reach a relay, although other nodes can.
           description: >-
-            Node {{ $labels.node }} ({{ $labels.instance }}) shows what it knew when it was cut off, and what its own clients write. Look at `reason` in its
-            /ready: the way to the relay, or the token.
+            Node {{ $labels.node }} ({{ $labels.instance }}) no longer receives changes from other nodes. `reason` in its /ready says
+            whether the connection or the token is at fault.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphNodeIsolated.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/node-cut
@@ -38,8 +38,8 @@ groups:
         annotations:
           summary: Changes reach the other nodes later than the p50 objective allows.
           description: >-
-            Half of the changes take {{ $value | humanizeDuration }} or more from one node to another. Look at which node is slow: its event loop, its
-            processor, its way to the relay.
+            The median sync delay between nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event loop lag,
+            CPU usage and connection to the relay.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphSyncMedianSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/slow-links
@@ -53,8 +53,8 @@ groups:
         annotations:
           summary: Changes reach the other nodes later than the p95 objective allows.
           description: >-
-            One in twenty of the changes takes {{ $value | humanizeDuration }} or more from one node to another. Look at which node is slow: its event loop,
-            its processor, its way to the relay.
+            The p95 sync delay between nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event loop lag, CPU
+            usage and connection to the relay.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphSyncSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/slow-links
@@ -68,8 +68,8 @@ groups:
         annotations:
           summary: Changes reach the other nodes later than the p99 objective allows.
           description: >-
-            One in a hundred of the changes takes {{ $value | humanizeDuration }} or more from one node to another. Look at which node is slow: its event
-            loop, its processor, its way to the relay.
+            The p99 sync delay between nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event loop lag, CPU
+            usage and connection to the relay.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphSyncTailSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/slow-links
@@ -82,10 +82,10 @@ groups:
         for: 10s
         labels: { severity: warning, route: ci, system: graph }
         annotations:
-          summary: The nodes make fewer changes than the objective asks for.
+          summary: Write throughput is below the objective.
           description: >-
-            All nodes together make {{ $value | humanize }} changes a second. Either nobody asks for more, or they are slow: look at their processors, and at
-            how long the disk takes.
+            The cluster makes {{ $value | humanize }} changes per second. Either the load is low or the nodes are slow. Check their CPU
+            usage and disk latency.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphThroughputLow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/little-load
@@ -97,8 +97,8 @@ groups:
         annotations:
           summary: Node {{ $labels.node }} is missing changes that other nodes have.
           description: >-
-            Another node has changes that node {{ $labels.node }} ({{ $labels.instance }}) has been asking for since {{ $value | humanizeDuration }}. Clients
-            of the two see different graphs. Look at graph_missing_operations, and at the logs of both.
+            Node {{ $labels.node }} ({{ $labels.instance }}) has been waiting {{ $value | humanizeDuration }} for changes that another
+            node has, so their clients see different graphs. Check graph_missing_operations and the logs of both nodes.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphOperationsMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/misbehaviour
@@ -107,10 +107,10 @@ groups:
         expr: sum by (job, instance, node, reason) (graph_messages_refused_total{job="graph"}) > 0
         labels: { severity: critical, route: page, system: graph }
         annotations:
-          summary: Node {{ $labels.node }} receives messages that it cannot read, and skips them.
+          summary: Node {{ $labels.node }} is skipping messages that it cannot read.
           description: >-
-            Messages that node {{ $labels.node }} ({{ $labels.instance }}) left out, by what was wrong with them ({{ $labels.reason }}): {{ $value | printf
-            "%.0f" }}. A node has another version, or somebody else speaks through the relay. Look for `left out` in its log.
+            Messages skipped by node {{ $labels.node }} ({{ $labels.instance }}): {{ $value | printf "%.0f" }} ({{ $labels.reason }}). A
+            node runs a different version, or an unknown client is using the relay. Search the node's log for `left out`.
           measures: refused messages
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphMessageRefused.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
@@ -122,10 +122,10 @@ groups:
         for: 2s
         labels: { severity: warning, route: ticket, system: graph }
         annotations:
-          summary: The clock of some node is ahead, and its changes win over later ones.
+          summary: A node's clock is ahead, so its changes override later ones.
           description: >-
-            The last change was written by a clock that is {{ $value | humanizeDuration }} ahead of all others. Where two nodes change one thing without
-            knowing of each other, that one wins. /history says `by` whom: set its clock.
+            The last change came from a clock that is {{ $value | humanizeDuration }} ahead of all others, so that node wins concurrent
+            updates. Find it under `by` in /history, and fix its clock.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphClockAhead.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/clock-ahead
@@ -136,10 +136,10 @@ groups:
         for: 5s
         labels: { severity: critical, route: page, system: graph }
         annotations:
-          summary: No node of the graph exports anything.
+          summary: No graph node is exporting metrics.
           description: >-
-            graph_operations has been missing on all nodes for at least 10 s, so no other rule on the graph can fire. All nodes are down, or Prometheus
-            reaches none. Look at `up{job="graph"}`.
+            graph_operations has been missing on all nodes for at least 10 s, so no other graph alert can fire. All nodes are down or
+            unreachable. Check `up{job="graph"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphMetricsMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
           drill: graph/drills/all-paused

@@ -9,10 +9,10 @@ groups:
         for: 5s
         labels: { severity: critical, route: page, system: kv }
         annotations:
-          summary: No majority of the nodes knows a leader, so nothing can be written or read.
+          summary: The cluster has no leader with a majority, so reads and writes fail.
           description: >-
-            Nodes that know a leader: {{ $value | printf "%.0f" }}. An election takes about a second; this has lasted longer. Look at how many
-            nodes run, whether they reach each other on the peer ports, and at raft_elections_started_total.
+            Nodes that know a leader: {{ $value | printf "%.0f" }}. An election normally takes about a second. Check how many nodes are
+            up, whether they reach each other on the peer ports, and raft_elections_started_total.
           measures: nodes that know a leader
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvNoLeader.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
@@ -23,10 +23,10 @@ groups:
         for: 2s
         labels: { severity: warning, route: page, system: kv }
         annotations:
-          summary: The leader changes again and again.
+          summary: The leader keeps changing.
           description: >-
-            About {{ $value | printf "%.0f" }} changes of leader in 20 s; each stops writes for about a second. Look at
-            raft_step_downs_total by reason, at pauses of the leader's event loop, and at fsync durations.
+            The leader changed about {{ $value | printf "%.0f" }} times in 20 s, and each change blocks writes for about a second. Check
+            raft_step_downs_total by reason, the leader's event loop lag, and fsync latency.
           measures: changes of leader
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvLeaderFlapping.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
@@ -40,10 +40,10 @@ groups:
         for: 5s
         labels: { severity: warning, route: ticket, system: kv }
         annotations:
-          summary: The follower {{ $labels.peer }} is more than five seconds of writes behind.
+          summary: Follower {{ $labels.peer }} is more than five seconds behind the leader.
           description: >-
-            {{ $value | printf "%.0f" }} entries behind the leader. With one more node lost the cluster may have no majority. Look at
-            /_raft/sync-status: healthy, lagging, desynced or snapshotting, and the time since the last contact.
+            It is {{ $value | printf "%.0f" }} entries behind. If another node fails, the cluster may lose its majority.
+            /_raft/sync-status shows the follower's state and the time since the last contact.
           measures: entries behind
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFollowerLagging.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
@@ -55,8 +55,8 @@ groups:
         annotations:
           summary: Two nodes hold different data at the same log index.
           description: >-
-            Node {{ $labels.node }} ({{ $labels.instance }}) counts the checkpoints at which its state was not the same as a peer's:
-            {{ $value | printf "%.0f" }}. Look at state_hash and checkpoint in /status of every node to find the one that stands alone.
+            Checkpoints at which node {{ $labels.node }} ({{ $labels.instance }}) differed from a peer: {{ $value | printf "%.0f" }}.
+            Compare state_hash and checkpoint in /status on every node to find the one that differs.
           measures: checkpoints that differ
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvDiverged.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
@@ -70,10 +70,10 @@ groups:
         for: 10s
         labels: { severity: warning, route: ticket, system: kv }
         annotations:
-          summary: Data is written, but no node compares its state with another one's.
+          summary: Nodes accept writes, but have stopped comparing their states.
           description: >-
-            {{ $value | printf "%.1f" }} writes a second and no checkpoint compared: a divergence would go unseen. Look at
-            kv_state_checkpoint_index of each node, and whether peers reach each other.
+            The cluster takes {{ $value | printf "%.1f" }} writes per second and compares no checkpoints, so divergence would go
+            unnoticed. Check kv_state_checkpoint_index on each node, and whether peers reach each other.
           measures: acknowledged writes
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvDivergenceUnchecked.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
@@ -89,10 +89,10 @@ groups:
         for: 10s
         labels: { severity: warning, route: ticket, system: kv }
         annotations:
-          summary: The disk of node {{ $labels.node }} takes too long to confirm writes.
+          summary: The disk of node {{ $labels.node }} is slow to sync.
           description: >-
-            The slowest hundredth of the fsyncs takes {{ $value | humanizeDuration }} or more, and a write waits for up to two of them.
-            Look at what else writes to that disk.
+            The p99 fsync latency is {{ $value | humanizeDuration }}, and a write waits for up to two fsyncs. Check what else is writing
+            to that disk.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/disk
@@ -105,10 +105,10 @@ groups:
         for: 5s
         labels: { severity: critical, route: page, system: kv }
         annotations:
-          summary: Writes are acknowledged that no majority has synced to disk.
+          summary: Writes are acknowledged without being synced on a majority of the nodes.
           description: >-
-            {{ $value | printf "%.1f" }} writes a second are acknowledged, while fsync returns on no majority of the nodes: a power failure
-            loses them. Look at kv_wal_fsync_duration_seconds_count and kv_wal_bytes_written_total of each node.
+            {{ $value | printf "%.1f" }} writes per second are acknowledged, but fewer than a majority of the nodes complete any fsync.
+            A power failure would lose them. Check kv_wal_fsync_duration_seconds_count and kv_wal_bytes_written_total on each node.
           measures: acknowledged writes
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
@@ -120,11 +120,11 @@ groups:
         expr: (kv_wal_records_per_fsync_count{job="kv"} - kv_wal_fsync_duration_seconds_count{job="kv"}) > 0
         labels: { severity: critical, route: page, system: kv }
         annotations:
-          summary: A node reports writes as durable that it has not synced.
+          summary: A node reports writes as durable without syncing them.
           description: >-
-            Writes to the log that node {{ $labels.node }} ({{ $labels.instance }}) reported durable without an fdatasync of their own:
-            {{ $value | printf "%.0f" }}. A power failure loses them, and a majority counts on them. Look at
-            kv_wal_records_per_fsync_count and kv_wal_fsync_duration_seconds_count of the node.
+            Log writes that node {{ $labels.node }} ({{ $labels.instance }}) reported as durable without an fdatasync:
+            {{ $value | printf "%.0f" }}. They count towards a majority, but a power failure would lose them. Compare the node's
+            kv_wal_records_per_fsync_count with its kv_wal_fsync_duration_seconds_count.
           measures: writes without an fsync
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncSkipped.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
@@ -142,10 +142,11 @@ groups:
         for: 5s
         labels: { severity: critical, route: page, system: kv }
         annotations:
-          summary: The fsyncs of a node are faster than any call can be.
+          summary: A node's fsyncs are too fast to be real.
           description: >-
-            An fsync of node {{ $labels.node }} ({{ $labels.instance }}) takes {{ $value | humanizeDuration }} on average, less than a system call: it is counted
-            and not made. A power failure loses what was acknowledged. See the node with strace.
+            An fsync on node {{ $labels.node }} ({{ $labels.instance }}) takes {{ $value | humanizeDuration }} on average. That is
+            faster than a system call, so the node is not syncing, and a power failure would lose acknowledged writes. Confirm it with
+            strace.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncImplausible.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/lying-fsync
@@ -156,8 +157,8 @@ groups:
         annotations:
           summary: A write was acknowledged before it was on disk.
           description: >-
-            Writes that node {{ $labels.node }} ({{ $labels.instance }}) acknowledged while their log entry was beyond what the disk had confirmed:
-            {{ $value | printf "%.0f" }}. This is a defect of the program, not of the disk. Keep the logs and the data directory.
+            Writes that node {{ $labels.node }} ({{ $labels.instance }}) acknowledged before their log entry was synced:
+            {{ $value | printf "%.0f" }}. This is a bug in the node, not a disk problem. Keep the logs and the data directory.
           measures: writes acknowledged before their fsync
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvAcknowledgedBeforeSync.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
@@ -175,9 +176,9 @@ groups:
         annotations:
           summary: Writes were acknowledged without a check that they are durable.
           description: >-
-            Writes that node {{ $labels.node }} ({{ $labels.instance }}) answered with success without counting them as committed:
-            {{ $value | printf "%.0f" }}. The silence of KvAcknowledgedBeforeSync says nothing about them. Look for a way to an answer
-            that does not wait for the entry to be applied.
+            Writes that node {{ $labels.node }} ({{ $labels.instance }}) acknowledged without counting them as committed:
+            {{ $value | printf "%.0f" }}. KvAcknowledgedBeforeSync does not cover them. Look for a code path that responds before the
+            entry is applied.
           measures: unaudited writes
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvAcknowledgedUnaudited.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
@@ -191,8 +192,8 @@ groups:
         annotations:
           summary: The disk of node {{ $labels.node }} is full; it refuses writes.
           description: >-
-            Node {{ $labels.node }} ({{ $labels.instance }}) has no room left for its write-ahead log, and answers writes with 507 STORAGE_FULL. Look at
-            kv_disk_free_bytes and at what fills the disk. The node resumes by itself when there is space.
+            Node {{ $labels.node }} ({{ $labels.instance }}) has no space left for its write-ahead log, and rejects writes with 507
+            STORAGE_FULL. Check kv_disk_free_bytes, and find what is filling the disk. The node recovers once there is space.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvDiskFull.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/disk
@@ -202,10 +203,10 @@ groups:
         for: 5s
         labels: { severity: critical, route: page, system: kv }
         annotations:
-          summary: No node of the key-value store exports anything.
+          summary: No kv node is exporting metrics.
           description: >-
-            raft_term has been missing on all nodes for at least 10 s, so no other rule on the store can fire. All nodes are down, or
-            Prometheus reaches none. Look at `up{job="kv"}`.
+            raft_term has been missing on all nodes for at least 10 s, so no other kv alert can fire. All nodes are down or unreachable.
+            Check `up{job="kv"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvMetricsMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
           drill: kv/drills/all-paused

@@ -80,8 +80,8 @@ groups:
           severity: critical
           route: page
         annotations:
-          summary: "{{ $labels.slo }} spends its error budget 14.4 times as fast as it may."
-          description: "{{ $value | humanizePercentage }} of the requests of the last 1h failed, and of the last 5m too many as well. When this has lasted 1h, 2 % of the budget of 30 days is gone. Look at when it began, and at what changed then."
+          summary: "{{ $labels.slo }} is burning its error budget 14.4 times too fast."
+          description: "{{ $value | humanizePercentage }} of the requests failed in the last 1h, and the error rate of the last 5m is still too high. At this rate, 1h uses at least 2 % of the 30-day budget. Check when it began and what changed then."
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn1h.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/no-majority
@@ -92,8 +92,8 @@ groups:
           severity: critical
           route: page
         annotations:
-          summary: "{{ $labels.slo }} spends its error budget 6 times as fast as it may."
-          description: "{{ $value | humanizePercentage }} of the requests of the last 6h failed, and of the last 30m too many as well. When this has lasted 6h, 5 % of the budget of 30 days is gone. Look at when it began, and at what changed then."
+          summary: "{{ $labels.slo }} is burning its error budget 6 times too fast."
+          description: "{{ $value | humanizePercentage }} of the requests failed in the last 6h, and the error rate of the last 30m is still too high. At this rate, 6h uses at least 5 % of the 30-day budget. Check when it began and what changed then."
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn6h.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/no-majority
@@ -104,8 +104,8 @@ groups:
           severity: warning
           route: ticket
         annotations:
-          summary: "{{ $labels.slo }} spends its error budget 3 times as fast as it may."
-          description: "{{ $value | humanizePercentage }} of the requests of the last 1d failed, and of the last 2h too many as well. When this has lasted 1d, 10 % of the budget of 30 days is gone. Look at when it began, and at what changed then."
+          summary: "{{ $labels.slo }} is burning its error budget 3 times too fast."
+          description: "{{ $value | humanizePercentage }} of the requests failed in the last 1d, and the error rate of the last 2h is still too high. At this rate, 1d uses at least 10 % of the 30-day budget. Check when it began and what changed then."
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn1d.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/no-majority
@@ -116,8 +116,8 @@ groups:
           severity: warning
           route: ticket
         annotations:
-          summary: "{{ $labels.slo }} spends its error budget faster than it may."
-          description: "{{ $value | humanizePercentage }} of the requests of the last 3d failed, and of the last 6h too many as well. When this has lasted 3d, 10 % of the budget of 30 days is gone. Look at when it began, and at what changed then."
+          summary: "{{ $labels.slo }} is burning its error budget too fast."
+          description: "{{ $value | humanizePercentage }} of the requests failed in the last 3d, and the error rate of the last 6h is still too high. At this rate, 3d uses at least 10 % of the 30-day budget. Check when it began and what changed then."
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn3d.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/no-majority

@@ -21,8 +21,8 @@ groups:
         annotations:
           summary: A node of {{ $labels.job }} does not answer at {{ $labels.instance }}.
           description: >-
-            Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, and the cluster has one node less to spare.
-            Look at whether its process runs, and at the end of its log.
+            Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, so the cluster has less redundancy. Check
+            whether its process is running, and read the end of its log.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/node-killed
@@ -37,8 +37,8 @@ groups:
         annotations:
           summary: A node of {{ $labels.job }} has vanished from service discovery.
           description: >-
-            Nodes that are no longer targets of Prometheus: {{ $value | printf "%.0f" }}. A pod was deleted or cannot be scheduled, or a target
-            was removed. Look at which series of `up` have ended.
+            Nodes missing from Prometheus' targets: {{ $value | printf "%.0f" }}. A pod was deleted or cannot be scheduled, or a target
+            was removed. Check which `up` series have ended.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
           drill: kv/drills/node-killed

@@ -11,7 +11,7 @@ groups:
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
           summary: The {{ $labels.figure }} of {{ $labels.run }} is beyond its limit.
-          description: It is {{ $value | humanize }}.
+          description: The measured value is {{ $value | humanize }}.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ScaleLimitExceeded.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
           drill: services/avalanche/commands/scale/rules.integration.test.ts
@@ -23,7 +23,7 @@ groups:
             unless (gameday_scale_growth_ratio < 1 and gameday_scale_fit_ratio >= gameday_scale_linear_fit_ratio)
         labels: { severity: warning, route: ci, system: avalanche }
         annotations:
-          summary: A straight line does not explain the {{ $labels.figure }}.
+          summary: The {{ $labels.figure }} does not fit a straight line.
           description: R² is {{ $value | printf "%.2f" }}.
           measures: R²
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ScaleFitPoor.md"

@@ -12,7 +12,7 @@ groups:
           system: gameday
         annotations:
           summary: More operations have failed than the availability objective allows for the whole run.
-          description: '{{ $value | printf "%.0f" }} operations failed within their deadline, retries included, and the rest of the run cannot make up for it. Look at when they failed and which fault was active.'
+          description: '{{ $value | printf "%.0f" }} operations failed or missed their deadline, retries included, so the run can no longer meet its objective. Check when they failed and which fault was active.'
           measures: failed operations
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetSpent.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"

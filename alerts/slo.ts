@@ -121,8 +121,8 @@ function burnRateRule({ alert, factor, long, short, spent, severity, route, ...r
     for: rate.for,
     labels: { severity, route },
     annotations: {
-      summary: `{{ $labels.slo }} spends its error budget ${factor === 1 ? 'faster than' : `${factor} times as fast as`} it may.`,
-      description: `{{ $value | humanizePercentage }} of the requests of the last ${long} failed, and of the last ${short} too many as well. When this has lasted ${long}, ${spent} of the budget of 30 days is gone. Look at when it began, and at what changed then.`,
+      summary: `{{ $labels.slo }} is burning its error budget ${factor === 1 ? '' : `${factor} times `}too fast.`,
+      description: `{{ $value | humanizePercentage }} of the requests failed in the last ${long}, and the error rate of the last ${short} is still too high. At this rate, ${long} uses at least ${spent} of the 30-day budget. Check when it began and what changed then.`,
       ...annotationsOf(alert, 'cluster'),
     },
   };
@@ -150,7 +150,7 @@ const RUN_BUDGET = {
       annotations: {
         summary: 'More operations have failed than the availability objective allows for the whole run.',
         description:
-          '{{ $value | printf "%.0f" }} operations failed within their deadline, retries included, and the rest of the run cannot make up for it. Look at when they failed and which fault was active.',
+          '{{ $value | printf "%.0f" }} operations failed or missed their deadline, retries included, so the run can no longer meet its objective. Check when they failed and which fault was active.',
         measures: 'failed operations',
         ...annotationsOf('ErrorBudgetSpent', 'overview'),
         stays: 'what has failed is not made up for; the count is kept for the rest of the run',

@@ -24,7 +24,7 @@ tests:
               job: avalanche
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "Processes hold evidence of conflicting certificates (1 in all). That takes more than a third of the stake, signing both. Stop taking transactions, and keep the data directories: the pairs name everybody who signed twice."
+              description: "Pairs of conflicting certificates: 1. More than a third of the stake has signed both. Stop accepting transactions and keep the data directories: the certificates show who signed twice."
               drill: avalanche/drills/conflicting-finality
               measures: pairs of conflicting certificates
               runbook_url: docs/runbooks/AvalancheConflictingFinality.md
@@ -67,7 +67,7 @@ tests:
               type: ballots
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: Processes hold evidence of equivocation in ballots (5 pairs in all). Less than a third of the stake may do so without harm; with a third finality can stop, beyond it contradict itself. Look in the logs for `equivocation`, which names the culprit.
+              description: "Pairs of contradictory ballots: 5. This is harmless below a third of the stake. At a third finality can stall, and above it conflicting transactions can become final. Search the logs for `equivocation` to find the signer."
               drill: avalanche/drills/equivocation
               measures: pairs of contradictory messages
               runbook_url: docs/runbooks/AvalancheEquivocation.md
@@ -94,12 +94,12 @@ tests:
               job: avalanche
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: '1 accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More than 15 % of the stake is hostile. Up to 30 % "confirmed" is still safe, and below a third "final": act on these only, until they are found.'
+              description: 'Accepted transactions reversed: 1. More than 15 % of the stake is hostile, so clients cannot rely on "accepted". Until the hostile nodes are found, act only on "confirmed" (safe up to 30 %) or "final" (safe below a third).'
               drill: avalanche/drills/accepted-reversed
               measures: reversed transactions
               runbook_url: docs/runbooks/AvalancheAcceptedReversed.md
               stays: the count is kept until the process restarts
-              summary: Transactions were accepted, and then a rival became final.
+              summary: Accepted transactions were reversed by conflicting ones.
   - name: AvalancheAcceptedReversed, rivals that were never accepted lose
     interval: 1s
     input_series:
@@ -131,7 +131,7 @@ tests:
               segment: "0"
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "Inputs that the load has spent twice, with two processes that each call another transaction final: 1. Finality has contradicted itself, or a process lies to its clients. Keep the data directories, and ask all processes for both transactions."
+              description: "Inputs spent twice: 1. Two processes report conflicting transactions as final, so finality is broken or one of them is lying. Keep the data directories, and query every process for both transactions."
               drill: avalanche/drills/misbehaviour
               measures: inputs spent twice
               runbook_url: docs/runbooks/AvalancheDoubleSpend.md
@@ -163,12 +163,12 @@ tests:
               node: "1"
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "2 records read from the archive of process 1 (b:1) are not what was stored. It asks the others for what it needs of them. Suspect its disk: check the whole archive, and replace it."
+              description: "Corrupt records on process 1 (b:1): 2. It fetches the ones it needs from its peers. The disk may be failing: verify the whole archive, and replace the disk."
               drill: avalanche/drills/misbehaviour
               measures: corrupt records
               runbook_url: docs/runbooks/AvalancheCorruptRecord.md
               stays: the count is kept until the process restarts
-              summary: Process 1 has stored records that do not verify.
+              summary: Process 1 has corrupt records in its archive.
   - name: AvalancheFinalityStalled, the height stands still from 20 s to 60 s and transactions wait
     interval: 1s
     input_series:
@@ -197,11 +197,11 @@ tests:
               job: avalanche
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "No process has seen a new checkpoint for 20 s. A third of the stake or more is away, silent or withholds its ballots. Nothing unsafe happens meanwhile. Count the processes that are up and connected: more than two thirds of the stake are needed."
+              description: "No process has seen a new checkpoint for 20 s. At least a third of the stake is offline or not voting. Safety is not affected. Check which processes are up and connected: finality needs more than two thirds of the stake."
               drill: avalanche/drills/withholding
               measures: new checkpoints
               runbook_url: docs/runbooks/AvalancheFinalityStalled.md
-              summary: Nothing becomes final any more, although transactions wait for it.
+              summary: Finality has stalled while transactions are pending.
       - alertname: AvalancheFinalityStalled
         eval_time: 62s
         exp_alerts: []
@@ -275,10 +275,10 @@ tests:
               job: avalanche
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "One transaction in twenty takes 4.9s or more from its submission to its finality. Leaders that are away cost up to a view each: look at the view and at the peers. Otherwise a processor is the limit."
+              description: The p95 time from submission to finality is 4.9s. Each offline leader costs up to one view, so check the view and the peers, then CPU usage.
               drill: avalanche/drills/slow
               runbook_url: docs/runbooks/AvalancheFinalitySlow.md
-              summary: Transactions become final later than the objective allows.
+              summary: Time to finality is above the objective.
   - name: AvalancheFinalitySlow, everything takes less than 3 s
     interval: 1s
     input_series:
@@ -319,10 +319,10 @@ tests:
               job: avalanche
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "One transaction in twenty takes 4.9s or more from its submission to its acceptance. Nodes that reject or do not answer cost polls: look at the polls that timed out, and at who is away."
+              description: The p95 time from submission to acceptance is 4.9s. Nodes that reject or ignore polls cause extra rounds. Check for poll timeouts and offline nodes.
               drill: avalanche/drills/slow
               runbook_url: docs/runbooks/AvalancheAcceptanceSlow.md
-              summary: Transactions are accepted later than the objective allows.
+              summary: Time to acceptance is above the objective.
   - name: AvalancheAcceptanceSlow, everything takes less than 3 s
     interval: 1s
     input_series:
@@ -365,11 +365,11 @@ tests:
               node: "0"
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: Process 0 (a:1) lacks 1 of its peers. Every node that they host is missing in polls and checkpoints; with a third of the stake away finality stops. /peers says which.
+              description: Process 0 (a:1) cannot reach 1 of its peers. Their nodes are missing from polls and checkpoints, and finality stalls once a third of the stake is offline. See /peers.
               drill: avalanche/drills/process-killed
               measures: missing peers
               runbook_url: docs/runbooks/AvalanchePeersAway.md
-              summary: Process 0 is not connected to all others.
+              summary: Process 0 is not connected to all of its peers.
       - alertname: AvalanchePeersAway
         eval_time: 31s
         exp_alerts: []
@@ -397,12 +397,12 @@ tests:
               reason: malformed
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "Messages of peers that process 0 (a:1) left out, by what was wrong (malformed): 4. A process has another version, or its keys are in other hands. Look for `refused` in the log: it names the peer."
+              description: "Peer messages rejected by process 0 (a:1): 4 (malformed). A peer runs a different version, or its keys are compromised. Search the log for `refused` to find it."
               drill: avalanche/drills/misbehaviour
               measures: refused messages
               runbook_url: docs/runbooks/AvalancheMessageRefused.md
               stays: the count is kept until the process restarts
-              summary: Process 0 receives and refuses invalid messages.
+              summary: Process 0 is rejecting invalid messages.
   - name: AvalancheMessageRefused, votes are left out for want of time
     interval: 1s
     input_series:
@@ -437,14 +437,14 @@ tests:
               node: "1"
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: Process 1 (b:1) is 11 checkpoints behind, so that its nodes are as good as away. Its processor or its disk is too slow for what it hosts, or it does not catch up after a start.
+              description: Process 1 (b:1) is 11 checkpoints behind, so its nodes are effectively offline. Its CPU or disk is too slow, or it is not catching up after a restart.
               drill: avalanche/drills/lagging
               measures: checkpoints behind
               runbook_url: docs/runbooks/AvalancheLagging.md
               export_expr: |
                 max by (job) (avalanche_checkpoint_height{job="avalanche"} offset 1s)
                   - on (job) group_right () avalanche_checkpoint_height{job="avalanche"} > 5
-              summary: Process 1 does not keep up with the others.
+              summary: Process 1 is falling behind.
       - alertname: AvalancheLagging
         eval_time: 32s
         exp_alerts: []
@@ -483,10 +483,10 @@ tests:
               job: avalanche
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: avalanche_hosted_nodes has been missing on all processes for at least 10 s, so no other rule on them can fire. All are down, or Prometheus reaches none. Look at `up{job="avalanche"}`.
+              description: avalanche_hosted_nodes has been missing on all processes for at least 10 s, so no other QR-Avalanche alert can fire. All processes are down or unreachable. Check `up{job="avalanche"}`.
               drill: avalanche/drills/all-paused
               runbook_url: docs/runbooks/AvalancheMetricsMissing.md
-              summary: No process of QR-Avalanche exports anything.
+              summary: No QR-Avalanche process is exporting metrics.
   - name: AvalancheMetricsMissing, one process is gone
     interval: 1s
     input_series:

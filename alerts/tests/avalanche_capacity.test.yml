@@ -18,11 +18,11 @@ tests:
           - exp_labels: { severity: warning, route: ticket, system: avalanche, job: avalanche }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "10.0 requests a second are refused as overload. They have no effect, and clients may send them again. Lower the rate, or add processors."
+              description: 10.0 requests per second are rejected because of overload. They are safe to retry. Lower the rate, or add CPUs.
               drill: avalanche/drills/overload
               measures: refused requests
               runbook_url: docs/runbooks/AvalancheOverloaded.md
-              summary: Transactions are refused because processes have too much to do.
+              summary: Processes are overloaded and reject transactions.
   - name: AvalancheGoodputLow, half of the peak succeeds
     interval: 1s
     input_series:
@@ -43,10 +43,10 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "Clients get 50% of the peak rate, although they offer more. Look at what else uses the processors."
+              description: Goodput is 50% of the peak rate, although clients send more. Check what else is using the CPU.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
-              summary: Under overload, fewer transactions succeed than the objective allows.
+              summary: Goodput under overload is below the objective.
   - name: AvalancheGoodputLow, the load itself falls
     interval: 1s
     input_series:
@@ -79,10 +79,10 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "Clients get 70% of the peak rate, although they offer more. Look at what else uses the processors."
+              description: Goodput is 70% of the peak rate, although clients send more. Check what else is using the CPU.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
-              summary: Under overload, fewer transactions succeed than the objective allows.
+              summary: Goodput under overload is below the objective.
   - name: AvalancheGoodputLow, twice the measured peak is offered, and 85 % of it succeeds
     interval: 1s
     input_series:
@@ -140,10 +140,10 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "Clients get 75% of the peak rate, although they offer more. Look at what else uses the processors."
+              description: Goodput is 75% of the peak rate, although clients send more. Check what else is using the CPU.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
-              summary: Under overload, fewer transactions succeed than the objective allows.
+              summary: Goodput under overload is below the objective.
   - name: AvalancheGoodputLow, half the peak succeeds in a burst of 6 s
     interval: 1s
     input_series:
@@ -164,10 +164,10 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "Clients get 61.4% of the peak rate, although they offer more. Look at what else uses the processors."
+              description: Goodput is 61.4% of the peak rate, although clients send more. Check what else is using the CPU.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
-              summary: Under overload, fewer transactions succeed than the objective allows.
+              summary: Goodput under overload is below the objective.
   - name: AvalancheGoodputLow, 90 % of the peak succeeds in a burst of 6 s
     interval: 1s
     input_series:
@@ -207,10 +207,10 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "Clients get 70% of the peak rate, although they offer more. Look at what else uses the processors."
+              description: Goodput is 70% of the peak rate, although clients send more. Check what else is using the CPU.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheGoodputLow.md
-              summary: Under overload, fewer transactions succeed than the objective allows.
+              summary: Goodput under overload is below the objective.
   - name: AvalancheRefusalSlow, refusals take 1 to 2 s
     interval: 1s
     input_series:
@@ -227,10 +227,10 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "One refusal in twenty takes 1.932s or more. Look at the lag of the event loops."
+              description: The p95 latency of rejected requests is 1.932s. Check the event loop lag.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheRefusalSlow.md
-              summary: Refused clients wait longer than the objective allows.
+              summary: Rejecting a request takes longer than the objective allows.
   - name: AvalancheRefusalSlow, 2.5 % of the refusals of the last 10 s are slow, all in the last second
     interval: 1s
     input_series:
@@ -263,10 +263,10 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, run_id: r }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "One refusal in twenty takes 1.682s or more. Look at the lag of the event loops."
+              description: The p95 latency of rejected requests is 1.682s. Check the event loop lag.
               drill: avalanche/drills/overload
               runbook_url: docs/runbooks/AvalancheRefusalSlow.md
-              summary: Refused clients wait longer than the objective allows.
+              summary: Rejecting a request takes longer than the objective allows.
   - name: AvalancheProcessorsBusy, all are in use from 10 s to 30 s
     interval: 1s
     input_series:
@@ -284,11 +284,11 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "100% of the processors are in use. Latency rises from here on, and throughput hardly does."
+              description: CPU usage is 100%. More load will add latency but little throughput.
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               runbook_url: docs/runbooks/AvalancheProcessorsBusy.md
-              summary: The processors of the machine are busier than the objective allows.
+              summary: CPU usage is above the objective.
   - name: AvalancheResourceGrowing, memory
     interval: 1s
     input_series:
@@ -307,7 +307,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, job: avalanche, resource: memory }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "At this pace it reaches its limit in 15m 0s. Look at the soak dashboard."
+              description: At this rate it reaches its limit in 15m 0s. See the soak dashboard.
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               judged_range: 2m
@@ -331,7 +331,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, job: avalanche, resource: descriptors }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "At this pace it reaches its limit in 15m 0s. Look at the soak dashboard."
+              description: At this rate it reaches its limit in 15m 0s. See the soak dashboard.
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               judged_range: 2m
@@ -368,7 +368,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, job: avalanche, resource: descriptors }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "At this pace it reaches its limit in 50m 0s. Look at the soak dashboard."
+              description: At this rate it reaches its limit in 50m 0s. See the soak dashboard.
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               judged_range: 2m
@@ -422,7 +422,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, job: avalanche, resource: disk }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "At this pace it reaches its limit in 15m 0s. Look at the soak dashboard."
+              description: At this rate it reaches its limit in 15m 0s. See the soak dashboard.
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               judged_range: 2m
@@ -444,7 +444,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, job: avalanche, resource: event loop lag }
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "At this pace it reaches its limit in 15m 0s. Look at the soak dashboard."
+              description: At this rate it reaches its limit in 15m 0s. See the soak dashboard.
               drill: avalanche/drills/growth
               stays: it fires until the use is within the objective, and that of the drill allows almost none
               judged_range: 2m

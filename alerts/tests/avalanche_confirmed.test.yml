@@ -24,12 +24,12 @@ tests:
               job: avalanche
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: '1 confirmed transactions were reversed. More than 30 % of the stake is hostile, and beyond a third not even "final" is safe. Stop taking transactions until they are found.'
+              description: 'Confirmed transactions reversed: 1. More than 30 % of the stake is hostile, and above a third even "final" is unsafe. Stop accepting transactions until the hostile nodes are found.'
               drill: avalanche/drills/accepted-reversed
               measures: reversed transactions
               runbook_url: docs/runbooks/AvalancheConfirmedReversed.md
               stays: the count is kept until the process restarts
-              summary: Transactions were confirmed, and then a rival became final.
+              summary: Confirmed transactions were reversed by conflicting ones.
   - name: AvalancheConfirmationSlow, everything takes 3 to 5 s, and 3 s are allowed
     interval: 1s
     input_series:
@@ -55,11 +55,11 @@ tests:
               job: avalanche
             exp_annotations:
               dashboard_url: d/gameday-avalanche
-              description: "One transaction in twenty takes 4.9s or more from its submission to its confirmation. With more than 3 % of the stake away, slow or rejecting, clients wait for the checkpoint: look at who is away."
+              description: The p95 time from submission to confirmation is 4.9s. If more than 3 % of the stake is offline, slow or rejecting, clients have to wait for the checkpoint. Check for offline nodes.
               drill: avalanche/drills/slow
               optional: not every network has clients that wait for it
               runbook_url: docs/runbooks/AvalancheConfirmationSlow.md
-              summary: Transactions are confirmed later than the objective allows.
+              summary: Time to confirmation is above the objective.
   - name: AvalancheConfirmationSlow, everything takes less than 3 s
     interval: 1s
     input_series:

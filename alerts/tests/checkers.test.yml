@@ -20,7 +20,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
               summary: What the clients saw is not linearizable.
-              description: "Entries whose operations are not linearizable: 2. A read was stale, a write was lost, or one took effect twice. The smallest set of operations that contradict each other is in run.json, checkers.linearizability.violations."
+              description: "Entries with a non-linearizable history: 2. A read was stale, or a write was lost or applied twice. For the conflicting operations, see the report or checkers.linearizability.violations in run.json."
               measures: entries that are not linearizable
               runbook_url: docs/runbooks/NotLinearizable.md
               dashboard_url: d/gameday-overview
@@ -55,8 +55,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
-              summary: A client read a value that the node cannot have had.
-              description: "Reads that were not possible at their time: 3. A node showed what nobody had written, or forgot what it had acknowledged. The first of them are in run.json, checkers.reads.impossible."
+              summary: A read returned a value that the writes cannot explain.
+              description: "Impossible reads: 3. A node returned a value that nobody had written, or forgot an acknowledged write. For examples, see checkers.reads.impossible in run.json."
               measures: impossible reads
               runbook_url: docs/runbooks/ImpossibleRead.md
               dashboard_url: d/gameday-overview
@@ -75,8 +75,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
-              summary: The nodes hold different data, although all have applied the same.
-              description: "Different states at one index after the load: 2. Which node holds which is in run.json, checkers.states."
+              summary: Nodes hold different data at the same applied index.
+              description: After the load, the nodes have 2 different states at the same index. For each node's state, see checkers.states in run.json.
               measures: different states
               runbook_url: docs/runbooks/StatesDiverged.md
               dashboard_url: d/gameday-overview

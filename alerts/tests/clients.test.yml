@@ -30,7 +30,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: gameday, run_id: r }
             exp_annotations:
               summary: Writes take longer than the objective allows.
-              description: The slowest hundredth of the writes takes 71.17ms or more, as the clients see it, retries included. Look at whether one node is slow or all are, and at their disks.
+              description: Clients see a p99 write latency of 71.17ms, retries included. Check whether one node is slow or all are, then check their disks.
               runbook_url: docs/runbooks/WriteLatencyHigh.md
               dashboard_url: d/gameday-overview
               drill: kv/drills/no-majority
@@ -88,7 +88,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: gameday, run_id: r }
             exp_annotations:
               summary: Linearizable reads take longer than the objective allows.
-              description: The slowest hundredth of the reads takes 71.17ms or more, as the clients see it, retries included. Look at whether one node is slow or all are, and at their processors.
+              description: Clients see a p99 read latency of 71.17ms, retries included. Check whether one node is slow or all are, then check their CPU usage.
               runbook_url: docs/runbooks/ReadLatencyHigh.md
               dashboard_url: d/gameday-overview
               drill: kv/drills/no-majority
@@ -108,7 +108,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, run_id: r, segment: "0" }
             exp_annotations: &stale
               summary: An acknowledged write was not visible to a later linearizable read.
-              description: "Reads that did not show what had been acknowledged to the same client before: 1. A write was lost, or a node answered with old data. Keep the data directories and stop writing."
+              description: "Reads that missed the client's own acknowledged write: 1. A write was lost, or a node served stale data. Stop writing, and keep the data directories."
               measures: stale reads
               runbook_url: docs/runbooks/StaleRead.md
               dashboard_url: d/gameday-overview
@@ -146,7 +146,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, run_id: r, segment: "0" }
             exp_annotations:
               summary: A write that was sent twice with one Idempotency-Key took effect twice.
-              description: "Repeated writes that were answered with another entry than the first time: 2. Retries are no longer safe. Look at how many keys the nodes remember, and for how long."
+              description: "Retried writes that returned a different entry: 2. Retries are no longer safe. Check how many idempotency keys the nodes keep, and for how long."
               measures: duplicated writes
               runbook_url: docs/runbooks/WriteDuplicated.md
               dashboard_url: d/gameday-overview

@@ -27,10 +27,10 @@ tests:
               system: counter
             exp_annotations:
               dashboard_url: d/gameday-counter
-              description: NATS is away for every node, has no JetStream, or the stream is gone. Reads are still answered. Look at `reason` in /ready of any node, and at the log of the NATS servers.
+              description: NATS is unreachable, JetStream is disabled, or the stream is gone. Reads still work. Check `reason` in /ready on any node, and the NATS server logs.
               drill: counter/drills/nats-silent
               runbook_url: docs/runbooks/CounterNatsAway.md
-              summary: No node of the counters has its stream, so nothing can be counted.
+              summary: No counter node can reach the stream, so counters cannot be updated.
       - alertname: CounterNatsAway
         eval_time: 42s
         exp_alerts: []
@@ -69,10 +69,10 @@ tests:
               system: counter
             exp_annotations:
               dashboard_url: d/gameday-counter
-              description: Node 0 (a:1) has published for 6s without an answer. Its clients wait, or its journal fills. Look at counter_buffered_operations, and at the way between the node and NATS.
+              description: Node 0 (a:1) has had no publish acknowledged for 6s. Its clients are waiting, or its journal is filling up. Check counter_buffered_operations and the node's connection to NATS.
               drill: counter/drills/nats-silent
               runbook_url: docs/runbooks/CounterOperationsWaiting.md
-              summary: Operations at node 0 have been waiting for the stream for seconds.
+              summary: Operations on node 0 are stuck waiting for the stream.
       - alertname: CounterOperationsWaiting
         eval_time: 25s
         exp_alerts: []
@@ -101,10 +101,10 @@ tests:
               system: counter
             exp_annotations:
               dashboard_url: d/gameday-counter
-              description: One acknowledgement in twenty takes 97.5ms or more. It holds a sync of the server's disk, and with several servers the way to a majority of them.
+              description: The p95 publish latency is 97.5ms. It includes an fsync on the server and, in a cluster, replication to a majority.
               drill: counter/drills/slow-links
               runbook_url: docs/runbooks/CounterPublishSlow.md
-              summary: JetStream takes longer to acknowledge than the objective allows.
+              summary: JetStream publish latency is above the objective.
   - name: CounterPublishSlow, everything takes less than 50 ms
     interval: 1s
     input_series:
@@ -143,10 +143,10 @@ tests:
               system: counter
             exp_annotations:
               dashboard_url: d/gameday-counter
-              description: "One delta in a hundred takes 4.97s or more from the stream to the other nodes. Look at which node is slow: its event loop, its processor, its way to NATS."
+              description: The p99 delay from the stream to the other nodes is 4.97s. Find the slow node, and check its event loop lag, CPU usage and connection to NATS.
               drill: counter/drills/slow-links
               runbook_url: docs/runbooks/CounterConvergenceSlow.md
-              summary: What is counted at one node is seen at the others later than the objective allows.
+              summary: Counter updates reach the other nodes later than the objective allows.
   - name: CounterConvergenceSlow, everything takes less than 2 s
     interval: 1s
     input_series:
@@ -190,7 +190,7 @@ tests:
               system: counter
             exp_annotations:
               dashboard_url: d/gameday-counter
-              description: Node 1 (b:1) lacks 200 messages, and answers reads with old values. Look at whether it reaches NATS (counter_nats_connected), and at its processor.
+              description: Node 1 (b:1) is 200 messages behind and serves stale values. Check its connection to NATS (counter_nats_connected) and its CPU usage.
               drill: counter/drills/node-cut
               measures: messages behind
               runbook_url: docs/runbooks/CounterLagging.md
@@ -229,7 +229,7 @@ tests:
               system: counter
             exp_annotations:
               dashboard_url: d/gameday-counter
-              description: The hashes of the states at one message differ. Look at state_hash and applied_sequence in /status of every node to find the one that stands alone; start it anew, and it takes the others' state.
+              description: "State hashes differ at the same sequence number. Compare state_hash and applied_sequence in /status on every node. Restart the one that differs: it then copies the state of the others."
               drill: counter/drills/misbehaviour
               runbook_url: docs/runbooks/CounterDiverged.md
               export_expr: |
@@ -268,12 +268,12 @@ tests:
               system: counter
             exp_annotations:
               dashboard_url: d/gameday-counter
-              description: "Messages that node 0 (a:1) left out because they were damaged: 2. Their authors' next deltas make up for them, except for idempotency keys. Look for `left out` in the log of the node."
+              description: "Messages skipped by node 0 (a:1): 2 (damaged). The senders' next deltas restore the counts, but not the idempotency keys. Search the node's log for `left out`."
               drill: counter/drills/misbehaviour
               measures: refused messages
               runbook_url: docs/runbooks/CounterMessageRefused.md
               stays: the count is kept until the node restarts
-              summary: Node 0 cannot read messages of the stream, and skips them.
+              summary: Node 0 is skipping stream messages that it cannot read.
   - name: CounterCoreSlow, one node of two is too slow
     interval: 1s
     input_series:
@@ -297,11 +297,11 @@ tests:
               system: counter
             exp_annotations:
               dashboard_url: d/gameday-counter
-              description: "100,000 increments at the start of the node ran at 9k a second. Nothing but the processor has a part in it: look at what else runs on that machine."
+              description: The startup benchmark of 100,000 increments ran at 9k per second. It depends only on the CPU, so check what else is running on that machine.
               drill: counter/drills/slow-core
               runbook_url: docs/runbooks/CounterCoreSlow.md
               stays: it is measured once, when the node starts
-              summary: A node counts more slowly in memory than the objective asks for.
+              summary: A node's in-memory increment rate is below the objective.
   - name: CounterMetricsMissing, nothing from 20 s on
     interval: 1s
     input_series:
@@ -324,10 +324,10 @@ tests:
               system: counter
             exp_annotations:
               dashboard_url: d/gameday-counter
-              description: counter_applied_sequence has been missing on all nodes for at least 10 s, so no other rule on the counters can fire. All nodes are down, or Prometheus reaches none. Look at `up{job="counter"}`.
+              description: counter_applied_sequence has been missing on all nodes for at least 10 s, so no other counter alert can fire. All nodes are down or unreachable. Check `up{job="counter"}`.
               drill: counter/drills/all-paused
               runbook_url: docs/runbooks/CounterMetricsMissing.md
-              summary: No node of the counters exports anything.
+              summary: No counter node is exporting metrics.
       - alertname: CounterMetricsMissing
         eval_time: 60s
         exp_alerts: []

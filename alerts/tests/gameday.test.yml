@@ -29,8 +29,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: ci, system: gameday, run_id: r }
             exp_annotations:
-              summary: Clients get fewer answers than the availability objective allows.
-              description: 99.54% of the operations of the last 15 s succeeded within their deadline, retries included. Look at which node and which outcome the failed attempts have (k6_attempts_total).
+              summary: Availability is below the objective.
+              description: In the last 15 s, 99.54% of the operations succeeded within their deadline, retries included. Check k6_attempts_total by node and outcome.
               runbook_url: docs/runbooks/AvailabilityBelowObjective.md
               dashboard_url: d/gameday-overview
               drill: kv/drills/no-majority
@@ -62,8 +62,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: ci, system: gameday, fault: kill, job: gameday, instance: g }
             exp_annotations:
-              summary: The system takes longer to recover from the fault kill than the objective allows.
-              description: 11s passed from the injection until clients were served again, or from the heal until every node was ready. Look at which node answers /ready with what reason, and at its log since the fault was healed.
+              summary: Recovery from the fault kill takes longer than the objective allows.
+              description: Recovery took 11s, from the injection until clients were served again, or from the heal until every node was ready. Check which node was not ready, and read its log from the heal on.
               runbook_url: docs/runbooks/RecoveryTooSlow.md
               dashboard_url: d/gameday-faults
               drill: kv/drills/no-majority
@@ -94,8 +94,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: ci, system: gameday }
             exp_annotations: &target
-              summary: Fewer nodes answer Prometheus than the cluster has.
-              description: "Nodes that answer: 2. A node is down, or it is no longer scraped and whatever it does goes unseen. Look at `up == 0`, and for a node that is not listed there at all, at the target file."
+              summary: A node is down or not being scraped.
+              description: "Nodes up: 2. Check `up == 0`. If a node has no `up` series at all, check the target file."
               measures: nodes that answer
               runbook_url: docs/runbooks/TargetMissing.md
               dashboard_url: d/gameday-overview
@@ -135,8 +135,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: ci, system: gameday }
             exp_annotations:
-              summary: k6 did not start all the operations that the profile asks for.
-              description: "13 operations were not started, more than may fail: the load was not the one of the scenario, and failures may hide in what was never asked. Look at k6_vus against k6_vus_max and at the processor of this machine."
+              summary: k6 could not keep up the planned rate.
+              description: "Operations that k6 did not start: 13. That is more than are allowed to fail, so the lower load may hide failures. Compare k6_vus with k6_vus_max, and check this machine's CPU usage."
               measures: operations not started
               runbook_url: docs/runbooks/LoadIterationsDropped.md
               dashboard_url: d/gameday-overview
@@ -164,8 +164,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: ci, system: gameday, phase: loading, job: gameday, instance: g }
             exp_annotations:
-              summary: The load should be running, but k6 sends nothing.
-              description: Nothing has arrived from k6 for at least 10 s, so no rule on latency, availability or stale reads can fire. k6 has stopped, or its remote write does not arrive. Look at the log of k6.
+              summary: The load should be running, but k6 is sending no metrics.
+              description: k6 has sent no metrics for at least 10 s, so no alert on latency, availability or stale reads can fire. k6 has stopped, or its remote write is failing. Check k6's log.
               runbook_url: docs/runbooks/LoadMetricsMissing.md
               dashboard_url: d/gameday-overview
               drill: kv/drills/load-silent
@@ -186,7 +186,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, run_id: r }
             exp_annotations:
               summary: Reads succeed, but the load does not check their results.
-              description: "50.0 reads a second and not one check: the silence of the rules on stale reads says nothing. The load script does not call `check()`, or every read is answered by something that is not the system."
+              description: 50.0 reads per second succeed and none is checked, so stale reads would go unnoticed. The load script does not call `check()`, or something other than the system is answering.
               measures: unchecked reads
               runbook_url: docs/runbooks/ClientChecksMissing.md
               dashboard_url: d/gameday-overview
@@ -219,8 +219,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: ci, system: gameday }
             exp_annotations:
-              summary: The orchestrator exports nothing, so no rule knows its objective.
-              description: 'gameday_phase has been missing for at least 10 s, and the objectives with it: comparisons with an objective that does not exist are silent. The orchestrator has ended, or Prometheus does not reach it. Look at `up{job="gameday"}`.'
+              summary: Gameday's own metrics are missing, so alerts on objectives cannot fire.
+              description: gameday_phase and the objectives have been missing for at least 10 s. Gameday has exited, or Prometheus cannot reach it. Check `up{job="gameday"}`.
               runbook_url: docs/runbooks/GamedayMetricsMissing.md
               dashboard_url: d/gameday-overview
               drill: kv/drills/orchestrator-silent
@@ -240,7 +240,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
               summary: An acknowledged write is lost.
-              description: "Acknowledged writes of which nothing is left after the load, and which nothing can have replaced: 3. Which ones, by whom they were acknowledged and what is there instead is in run.json, checkers.durability.lost."
+              description: "Acknowledged writes lost: 3. They were missing after the load, and no other write or delete explains that. For the writes and the nodes that acknowledged them, see checkers.durability.lost in run.json."
               measures: lost writes
               runbook_url: docs/runbooks/AcknowledgedWriteLost.md
               dashboard_url: d/gameday-overview
@@ -271,8 +271,8 @@ tests:
           - exp_labels:
               { severity: critical, route: ci, system: gameday, job: gameday, instance: g, checker: linearizability }
             exp_annotations:
-              summary: The checker "linearizability" has no result, so nothing is proven.
-              description: "The load is over and there will be no result: no history was recorded, it proves nothing (the clock stepped, k6 was cut off), the nodes do not agree on an index, or the time ran out. Why is in run.json, checkers.problems."
+              summary: The checker "linearizability" has no result.
+              description: No history was recorded, the history is unusable (the clock stepped or k6 was cut off), the nodes did not agree on an index, or the check timed out. For the cause, see checkers.problems in run.json.
               runbook_url: docs/runbooks/CheckersMissing.md
               dashboard_url: d/gameday-overview
               drill: kv/drills/careless-load

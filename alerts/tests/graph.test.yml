@@ -26,8 +26,8 @@ tests:
               route: page
               system: graph
             exp_annotations:
-              summary: No node of the graph has a relay, so none hears of the others.
-              description: Every node serves what it has and takes changes; the others will hear of them when there is a relay again. Look at /health of the relays, and at `reason` in /ready of any node.
+              summary: No graph node can reach a relay, so replication has stopped.
+              description: Nodes still serve reads and accept writes, and will sync once a relay is back. Check /health on the relays, and `reason` in /ready on any node.
               runbook_url: docs/runbooks/GraphRelayAway.md
               dashboard_url: d/gameday-graph
               drill: graph/drills/relay-silent
@@ -59,8 +59,8 @@ tests:
               instance: b:1
               node: "1"
             exp_annotations:
-              summary: Node 1 has no relay, and others have.
-              description: "Node 1 (b:1) shows what it knew when it was cut off, and what its own clients write. Look at `reason` in its /ready: the way to the relay, or the token."
+              summary: Node 1 cannot reach a relay, although other nodes can.
+              description: Node 1 (b:1) no longer receives changes from other nodes. `reason` in its /ready says whether the connection or the token is at fault.
               runbook_url: docs/runbooks/GraphNodeIsolated.md
               dashboard_url: d/gameday-graph
               drill: graph/drills/node-cut
@@ -95,7 +95,7 @@ tests:
               system: graph
             exp_annotations:
               summary: Changes reach the other nodes later than the p50 objective allows.
-              description: "Half of the changes take 505ms or more from one node to another. Look at which node is slow: its event loop, its processor, its way to the relay."
+              description: The median sync delay between nodes is 505ms. Find the slow node, and check its event loop lag, CPU usage and connection to the relay.
               runbook_url: docs/runbooks/GraphSyncMedianSlow.md
               dashboard_url: d/gameday-graph
               drill: graph/drills/slow-links
@@ -124,7 +124,7 @@ tests:
               system: graph
             exp_annotations:
               summary: Changes reach the other nodes later than the p95 objective allows.
-              description: "One in twenty of the changes takes 950.5ms or more from one node to another. Look at which node is slow: its event loop, its processor, its way to the relay."
+              description: The p95 sync delay between nodes is 950.5ms. Find the slow node, and check its event loop lag, CPU usage and connection to the relay.
               runbook_url: docs/runbooks/GraphSyncSlow.md
               dashboard_url: d/gameday-graph
               drill: graph/drills/slow-links
@@ -153,7 +153,7 @@ tests:
               system: graph
             exp_annotations:
               summary: Changes reach the other nodes later than the p99 objective allows.
-              description: "One in a hundred of the changes takes 990.1ms or more from one node to another. Look at which node is slow: its event loop, its processor, its way to the relay."
+              description: The p99 sync delay between nodes is 990.1ms. Find the slow node, and check its event loop lag, CPU usage and connection to the relay.
               runbook_url: docs/runbooks/GraphSyncTailSlow.md
               dashboard_url: d/gameday-graph
               drill: graph/drills/slow-links
@@ -179,8 +179,8 @@ tests:
               route: ci
               system: graph
             exp_annotations:
-              summary: The nodes make fewer changes than the objective asks for.
-              description: "All nodes together make 10 changes a second. Either nobody asks for more, or they are slow: look at their processors, and at how long the disk takes."
+              summary: Write throughput is below the objective.
+              description: The cluster makes 10 changes per second. Either the load is low or the nodes are slow. Check their CPU usage and disk latency.
               runbook_url: docs/runbooks/GraphThroughputLow.md
               dashboard_url: d/gameday-graph
               drill: graph/drills/little-load
@@ -211,7 +211,7 @@ tests:
               node: "0"
             exp_annotations:
               summary: Node 0 is missing changes that other nodes have.
-              description: Another node has changes that node 0 (a:1) has been asking for since 10s. Clients of the two see different graphs. Look at graph_missing_operations, and at the logs of both.
+              description: Node 0 (a:1) has been waiting 10s for changes that another node has, so their clients see different graphs. Check graph_missing_operations and the logs of both nodes.
               runbook_url: docs/runbooks/GraphOperationsMissing.md
               dashboard_url: d/gameday-graph
               drill: graph/drills/misbehaviour
@@ -241,8 +241,8 @@ tests:
               node: "0"
               reason: letter
             exp_annotations:
-              summary: Node 0 receives messages that it cannot read, and skips them.
-              description: "Messages that node 0 (a:1) left out, by what was wrong with them (letter): 3. A node has another version, or somebody else speaks through the relay. Look for `left out` in its log."
+              summary: Node 0 is skipping messages that it cannot read.
+              description: "Messages skipped by node 0 (a:1): 3 (letter). A node runs a different version, or an unknown client is using the relay. Search the node's log for `left out`."
               measures: refused messages
               runbook_url: docs/runbooks/GraphMessageRefused.md
               dashboard_url: d/gameday-graph
@@ -268,8 +268,8 @@ tests:
               route: ticket
               system: graph
             exp_annotations:
-              summary: The clock of some node is ahead, and its changes win over later ones.
-              description: "The last change was written by a clock that is 1h 0m 0s ahead of all others. Where two nodes change one thing without knowing of each other, that one wins. /history says `by` whom: set its clock."
+              summary: A node's clock is ahead, so its changes override later ones.
+              description: The last change came from a clock that is 1h 0m 0s ahead of all others, so that node wins concurrent updates. Find it under `by` in /history, and fix its clock.
               runbook_url: docs/runbooks/GraphClockAhead.md
               dashboard_url: d/gameday-graph
               drill: graph/drills/clock-ahead
@@ -298,8 +298,8 @@ tests:
               route: page
               system: graph
             exp_annotations:
-              summary: No node of the graph exports anything.
-              description: graph_operations has been missing on all nodes for at least 10 s, so no other rule on the graph can fire. All nodes are down, or Prometheus reaches none. Look at `up{job="graph"}`.
+              summary: No graph node is exporting metrics.
+              description: graph_operations has been missing on all nodes for at least 10 s, so no other graph alert can fire. All nodes are down or unreachable. Check `up{job="graph"}`.
               runbook_url: docs/runbooks/GraphMetricsMissing.md
               dashboard_url: d/gameday-graph
               drill: graph/drills/all-paused

@@ -23,8 +23,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: page, system: kv }
             exp_annotations:
-              summary: No majority of the nodes knows a leader, so nothing can be written or read.
-              description: "Nodes that know a leader: 0. An election takes about a second; this has lasted longer. Look at how many nodes run, whether they reach each other on the peer ports, and at raft_elections_started_total."
+              summary: The cluster has no leader with a majority, so reads and writes fail.
+              description: "Nodes that know a leader: 0. An election normally takes about a second. Check how many nodes are up, whether they reach each other on the peer ports, and raft_elections_started_total."
               measures: nodes that know a leader
               runbook_url: docs/runbooks/KvNoLeader.md
               dashboard_url: d/gameday-kv
@@ -77,8 +77,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: page, system: kv, job: kv }
             exp_annotations:
-              summary: The leader changes again and again.
-              description: About 3 changes of leader in 20 s; each stops writes for about a second. Look at raft_step_downs_total by reason, at pauses of the leader's event loop, and at fsync durations.
+              summary: The leader keeps changing.
+              description: The leader changed about 3 times in 20 s, and each change blocks writes for about a second. Check raft_step_downs_total by reason, the leader's event loop lag, and fsync latency.
               measures: changes of leader
               runbook_url: docs/runbooks/KvLeaderFlapping.md
               dashboard_url: d/gameday-kv
@@ -111,8 +111,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: ticket, system: kv, peer: "2" }
             exp_annotations:
-              summary: The follower 2 is more than five seconds of writes behind.
-              description: "1002 entries behind the leader. With one more node lost the cluster may have no majority. Look at /_raft/sync-status: healthy, lagging, desynced or snapshotting, and the time since the last contact."
+              summary: Follower 2 is more than five seconds behind the leader.
+              description: It is 1002 entries behind. If another node fails, the cluster may lose its majority. /_raft/sync-status shows the follower's state and the time since the last contact.
               measures: entries behind
               runbook_url: docs/runbooks/KvFollowerLagging.md
               dashboard_url: d/gameday-kv
@@ -150,7 +150,7 @@ tests:
           - exp_labels: { severity: critical, route: page, system: kv, job: kv, instance: "127.0.0.1:8082", node: "2" }
             exp_annotations:
               summary: Two nodes hold different data at the same log index.
-              description: "Node 2 (127.0.0.1:8082) counts the checkpoints at which its state was not the same as a peer's: 1. Look at state_hash and checkpoint in /status of every node to find the one that stands alone."
+              description: "Checkpoints at which node 2 (127.0.0.1:8082) differed from a peer: 1. Compare state_hash and checkpoint in /status on every node to find the one that differs."
               measures: checkpoints that differ
               runbook_url: docs/runbooks/KvDiverged.md
               dashboard_url: d/gameday-kv
@@ -171,8 +171,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: ticket, system: kv }
             exp_annotations:
-              summary: Data is written, but no node compares its state with another one's.
-              description: "100.0 writes a second and no checkpoint compared: a divergence would go unseen. Look at kv_state_checkpoint_index of each node, and whether peers reach each other."
+              summary: Nodes accept writes, but have stopped comparing their states.
+              description: The cluster takes 100.0 writes per second and compares no checkpoints, so divergence would go unnoticed. Check kv_state_checkpoint_index on each node, and whether peers reach each other.
               measures: acknowledged writes
               runbook_url: docs/runbooks/KvDivergenceUnchecked.md
               dashboard_url: d/gameday-kv

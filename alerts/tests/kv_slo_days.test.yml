@@ -22,8 +22,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: ticket, system: kv, slo: kv-client }
             exp_annotations:
-              summary: kv-client spends its error budget 3 times as fast as it may.
-              description: 0.3167% of the requests of the last 1d failed, and of the last 2h too many as well. When this has lasted 1d, 10 % of the budget of 30 days is gone. Look at when it began, and at what changed then.
+              summary: kv-client is burning its error budget 3 times too fast.
+              description: 0.3167% of the requests failed in the last 1d, and the error rate of the last 2h is still too high. At this rate, 1d uses at least 10 % of the 30-day budget. Check when it began and what changed then.
               runbook_url: docs/runbooks/ErrorBudgetBurn1d.md
               dashboard_url: d/gameday-cluster
               drill: kv/drills/no-majority
@@ -48,8 +48,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: ticket, system: kv, slo: kv-client }
             exp_annotations:
-              summary: kv-client spends its error budget faster than it may.
-              description: 0.1063% of the requests of the last 3d failed, and of the last 6h too many as well. When this has lasted 3d, 10 % of the budget of 30 days is gone. Look at when it began, and at what changed then.
+              summary: kv-client is burning its error budget too fast.
+              description: 0.1063% of the requests failed in the last 3d, and the error rate of the last 6h is still too high. At this rate, 3d uses at least 10 % of the 30-day budget. Check when it began and what changed then.
               runbook_url: docs/runbooks/ErrorBudgetBurn3d.md
               dashboard_url: d/gameday-cluster
               drill: kv/drills/no-majority

@@ -22,8 +22,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: page, system: kv, slo: kv-client }
             exp_annotations:
-              summary: kv-client spends its error budget 14.4 times as fast as it may.
-              description: 1.534% of the requests of the last 1h failed, and of the last 5m too many as well. When this has lasted 1h, 2 % of the budget of 30 days is gone. Look at when it began, and at what changed then.
+              summary: kv-client is burning its error budget 14.4 times too fast.
+              description: 1.534% of the requests failed in the last 1h, and the error rate of the last 5m is still too high. At this rate, 1h uses at least 2 % of the 30-day budget. Check when it began and what changed then.
               runbook_url: docs/runbooks/ErrorBudgetBurn1h.md
               dashboard_url: d/gameday-cluster
               drill: kv/drills/no-majority
@@ -52,8 +52,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: page, system: kv, slo: kv-server }
             exp_annotations:
-              summary: kv-server spends its error budget 6 times as fast as it may.
-              description: 0.6386% of the requests of the last 6h failed, and of the last 30m too many as well. When this has lasted 6h, 5 % of the budget of 30 days is gone. Look at when it began, and at what changed then.
+              summary: kv-server is burning its error budget 6 times too fast.
+              description: 0.6386% of the requests failed in the last 6h, and the error rate of the last 30m is still too high. At this rate, 6h uses at least 5 % of the 30-day budget. Check when it began and what changed then.
               runbook_url: docs/runbooks/ErrorBudgetBurn6h.md
               dashboard_url: d/gameday-cluster
               drill: kv/drills/no-majority

@@ -45,8 +45,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: ticket, system: kv, instance: b, node: "1" }
             exp_annotations:
-              summary: The disk of node 1 takes too long to confirm writes.
-              description: The slowest hundredth of the fsyncs takes 49.75ms or more, and a write waits for up to two of them. Look at what else writes to that disk.
+              summary: The disk of node 1 is slow to sync.
+              description: The p99 fsync latency is 49.75ms, and a write waits for up to two fsyncs. Check what else is writing to that disk.
               runbook_url: docs/runbooks/KvFsyncSlow.md
               dashboard_url: d/gameday-kv
               drill: kv/drills/disk
@@ -71,8 +71,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: page, system: kv }
             exp_annotations:
-              summary: Writes are acknowledged that no majority has synced to disk.
-              description: "100.0 writes a second are acknowledged, while fsync returns on no majority of the nodes: a power failure loses them. Look at kv_wal_fsync_duration_seconds_count and kv_wal_bytes_written_total of each node."
+              summary: Writes are acknowledged without being synced on a majority of the nodes.
+              description: 100.0 writes per second are acknowledged, but fewer than a majority of the nodes complete any fsync. A power failure would lose them. Check kv_wal_fsync_duration_seconds_count and kv_wal_bytes_written_total on each node.
               measures: acknowledged writes
               runbook_url: docs/runbooks/KvFsyncMissing.md
               dashboard_url: d/gameday-kv
@@ -117,8 +117,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: page, system: kv, job: kv, instance: b, node: "1" }
             exp_annotations:
-              summary: A node reports writes as durable that it has not synced.
-              description: "Writes to the log that node 1 (b) reported durable without an fdatasync of their own: 1. A power failure loses them, and a majority counts on them. Look at kv_wal_records_per_fsync_count and kv_wal_fsync_duration_seconds_count of the node."
+              summary: A node reports writes as durable without syncing them.
+              description: "Log writes that node 1 (b) reported as durable without an fdatasync: 1. They count towards a majority, but a power failure would lose them. Compare the node's kv_wal_records_per_fsync_count with its kv_wal_fsync_duration_seconds_count."
               measures: writes without an fsync
               runbook_url: docs/runbooks/KvFsyncSkipped.md
               dashboard_url: d/gameday-kv
@@ -146,8 +146,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: page, system: kv, job: kv, instance: b, node: "1" }
             exp_annotations:
-              summary: The fsyncs of a node are faster than any call can be.
-              description: "An fsync of node 1 (b) takes 200ns on average, less than a system call: it is counted and not made. A power failure loses what was acknowledged. See the node with strace."
+              summary: A node's fsyncs are too fast to be real.
+              description: An fsync on node 1 (b) takes 200ns on average. That is faster than a system call, so the node is not syncing, and a power failure would lose acknowledged writes. Confirm it with strace.
               runbook_url: docs/runbooks/KvFsyncImplausible.md
               dashboard_url: d/gameday-kv
               drill: kv/drills/lying-fsync
@@ -205,7 +205,7 @@ tests:
           - exp_labels: { severity: critical, route: page, system: kv, job: kv, instance: a, node: "0" }
             exp_annotations:
               summary: A write was acknowledged before it was on disk.
-              description: "Writes that node 0 (a) acknowledged while their log entry was beyond what the disk had confirmed: 1. This is a defect of the program, not of the disk. Keep the logs and the data directory."
+              description: "Writes that node 0 (a) acknowledged before their log entry was synced: 1. This is a bug in the node, not a disk problem. Keep the logs and the data directory."
               measures: writes acknowledged before their fsync
               runbook_url: docs/runbooks/KvAcknowledgedBeforeSync.md
               dashboard_url: d/gameday-kv
@@ -251,7 +251,7 @@ tests:
           - exp_labels: { severity: critical, route: page, system: kv, job: kv, instance: b, node: "1" }
             exp_annotations:
               summary: Writes were acknowledged without a check that they are durable.
-              description: "Writes that node 1 (b) answered with success without counting them as committed: 5. The silence of KvAcknowledgedBeforeSync says nothing about them. Look for a way to an answer that does not wait for the entry to be applied."
+              description: "Writes that node 1 (b) acknowledged without counting them as committed: 5. KvAcknowledgedBeforeSync does not cover them. Look for a code path that responds before the entry is applied."
               measures: unaudited writes
               runbook_url: docs/runbooks/KvAcknowledgedUnaudited.md
               dashboard_url: d/gameday-kv
@@ -273,7 +273,7 @@ tests:
           - exp_labels: { severity: critical, route: page, system: kv, job: kv, instance: a, node: "0" }
             exp_annotations:
               summary: The disk of node 0 is full; it refuses writes.
-              description: Node 0 (a) has no room left for its write-ahead log, and answers writes with 507 STORAGE_FULL. Look at kv_disk_free_bytes and at what fills the disk. The node resumes by itself when there is space.
+              description: Node 0 (a) has no space left for its write-ahead log, and rejects writes with 507 STORAGE_FULL. Check kv_disk_free_bytes, and find what is filling the disk. The node recovers once there is space.
               runbook_url: docs/runbooks/KvDiskFull.md
               dashboard_url: d/gameday-kv
               drill: kv/drills/disk
@@ -294,8 +294,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: page, system: kv, job: kv }
             exp_annotations:
-              summary: No node of the key-value store exports anything.
-              description: raft_term has been missing on all nodes for at least 10 s, so no other rule on the store can fire. All nodes are down, or Prometheus reaches none. Look at `up{job="kv"}`.
+              summary: No kv node is exporting metrics.
+              description: raft_term has been missing on all nodes for at least 10 s, so no other kv alert can fire. All nodes are down or unreachable. Check `up{job="kv"}`.
               runbook_url: https://git.example.org/gameday/docs/runbooks/KvMetricsMissing.md
               dashboard_url: https://grafana.example.org/d/gameday-kv
               drill: kv/drills/all-paused

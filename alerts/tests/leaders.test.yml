@@ -18,7 +18,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday }
             exp_annotations:
               summary: More than one node acts as the leader.
-              description: "Nodes that say they are the leader: 2. Each may acknowledge writes that the others never get. Look at gameday_role_leader for which nodes, and at why the old leader has not stepped down."
+              description: 2 nodes claim to be the leader. Each may acknowledge writes that the others never receive. gameday_role_leader shows which nodes; check why the old leader has not stepped down.
               measures: leaders
               runbook_url: docs/runbooks/TwoLeaders.md
               dashboard_url: d/gameday-faults

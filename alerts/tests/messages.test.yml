@@ -17,7 +17,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
               summary: An acknowledged message is lost.
-              description: "Acknowledged messages that no node has in its log, or that their queue never gave: 1. Each is in lost-messages.ndjson in the directory of the run."
+              description: "Acknowledged messages lost: 1. They are in no node's log, or the queue never delivered them. lost-messages.ndjson in the run's directory lists them."
               measures: lost messages
               runbook_url: docs/runbooks/MessageLost.md
               dashboard_url: d/gameday-overview
@@ -48,7 +48,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
               summary: A message is duplicated, or was never sent.
-              description: "Messages that came more often than they were sent: 3. Examples are in run.json, checkers.message_integrity."
+              description: "Messages delivered more often than they were sent: 3. For examples, see checkers.message_integrity in run.json."
               measures: unexpected messages
               runbook_url: docs/runbooks/MessageUnexpected.md
               dashboard_url: d/gameday-overview
@@ -79,7 +79,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
               summary: Messages are out of order.
-              description: "Messages that came after one that was sent when they had been acknowledged: 1. Examples are in run.json, checkers.message_order."
+              description: "Messages out of order: 1. Each was overtaken by a message sent after its acknowledgement. For examples, see checkers.message_order in run.json."
               measures: messages out of order
               runbook_url: docs/runbooks/MessageReordered.md
               dashboard_url: d/gameday-overview
@@ -109,7 +109,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
               summary: The nodes disagree on a log.
-              description: "Logs whose copies differ after the load, and have stopped changing: 1. Where they differ is in run.json, checkers.log_agreement."
+              description: "Logs whose replicas did not converge after the load: 1. For the differences, see checkers.log_agreement in run.json."
               measures: logs that differ
               runbook_url: docs/runbooks/LogsDisagree.md
               dashboard_url: d/gameday-overview

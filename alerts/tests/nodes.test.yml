@@ -17,7 +17,7 @@ tests:
               { severity: critical, route: page, system: gameday, cause: unreachable, job: kv, node: "1", instance: b }
             exp_annotations:
               summary: A node of kv does not answer at b.
-              description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, and the cluster has one node less to spare. Look at whether its process runs, and at the end of its log.
+              description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, so the cluster has less redundancy. Check whether its process is running, and read the end of its log.
               runbook_url: docs/runbooks/ClusterNodeDown.md
               dashboard_url: d/gameday-cluster
               drill: kv/drills/node-killed
@@ -41,7 +41,7 @@ tests:
           - exp_labels: { severity: critical, route: page, system: gameday, cause: vanished, job: kv }
             exp_annotations:
               summary: A node of kv has vanished from service discovery.
-              description: "Nodes that are no longer targets of Prometheus: 1. A pod was deleted or cannot be scheduled, or a target was removed. Look at which series of `up` have ended."
+              description: "Nodes missing from Prometheus' targets: 1. A pod was deleted or cannot be scheduled, or a target was removed. Check which `up` series have ended."
               runbook_url: docs/runbooks/ClusterNodeDown.md
               dashboard_url: d/gameday-cluster
               drill: kv/drills/node-killed

@@ -14,7 +14,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: kv, figure: cpu, round: first }
             exp_annotations:
               summary: A change made kv slower.
-              description: The figure cpu is 10% worse, and a repeat confirmed it.
+              description: The gate measured cpu as 10% worse, and a repeat confirmed it.
               runbook_url: docs/runbooks/RegressionOver10Percent.md
               dashboard_url: d/gameday-regression
               drill: orchestrator/commands/gate/verdicts.long.test.ts

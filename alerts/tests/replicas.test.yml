@@ -15,8 +15,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
-              summary: A replica stays different from the others.
-              description: "Replicas that answer, differ and make no progress after the load: 2. Which ones, and in what they differ, is in run.json, checkers.convergence."
+              summary: A replica did not converge.
+              description: "Replicas that are up but have stopped catching up after the load: 2. For the differences, see checkers.convergence in run.json."
               measures: replicas that do not converge
               runbook_url: docs/runbooks/NotConverged.md
               dashboard_url: d/gameday-overview
@@ -45,8 +45,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
-              summary: A checker of the manifest has found something wrong.
-              description: "Findings of the manifest's ownCheckers: 2. Their words are in run.json, checkers.own.checks."
+              summary: One of the manifest's own checkers failed.
+              description: "Problems found by the manifest's ownCheckers: 2. For their messages, see checkers.own.checks in run.json."
               measures: findings
               runbook_url: docs/runbooks/OwnCheckerFailed.md
               dashboard_url: d/gameday-overview

@@ -26,7 +26,7 @@ tests:
           - exp_labels: { severity: warning, route: ci, system: avalanche, figure: memory, run: a, nodes: "5000" }
             exp_annotations:
               summary: The memory of a is beyond its limit.
-              description: It is 700M.
+              description: The measured value is 700M.
               runbook_url: docs/runbooks/ScaleLimitExceeded.md
               dashboard_url: d/gameday-avalanche
               drill: services/avalanche/commands/scale/rules.integration.test.ts
@@ -35,7 +35,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: ci, system: avalanche, figure: throughput }
             exp_annotations:
-              summary: A straight line does not explain the throughput.
+              summary: The throughput does not fit a straight line.
               description: R² is 0.90.
               measures: R²
               runbook_url: docs/runbooks/ScaleFitPoor.md
@@ -53,7 +53,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: ci, system: avalanche, figure: latency }
             exp_annotations:
-              summary: A straight line does not explain the latency.
+              summary: The latency does not fit a straight line.
               description: R² is 0.80.
               measures: R²
               runbook_url: docs/runbooks/ScaleFitPoor.md

@@ -30,7 +30,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, run_id: r, segment: "0" }
             exp_annotations:
               summary: More operations have failed than the availability objective allows for the whole run.
-              description: 13 operations failed within their deadline, retries included, and the rest of the run cannot make up for it. Look at when they failed and which fault was active.
+              description: 13 operations failed or missed their deadline, retries included, so the run can no longer meet its objective. Check when they failed and which fault was active.
               measures: failed operations
               runbook_url: docs/runbooks/ErrorBudgetSpent.md
               dashboard_url: d/gameday-overview

@@ -15,8 +15,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
-              summary: Transactions were not isolated as the system claims.
-              description: "Anomalies that the claimed isolation level forbids: 9. The smallest of each type is in the report, and in run.json, checkers.transactions.anomalies."
+              summary: Transactions violated the claimed isolation level.
+              description: "Anomalies that the claimed isolation level forbids: 9. For the smallest example of each type, see the report or checkers.transactions.anomalies in run.json."
               measures: forbidden anomalies
               runbook_url: docs/runbooks/IsolationViolated.md
               dashboard_url: d/gameday-overview

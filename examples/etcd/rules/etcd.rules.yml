@@ -9,7 +9,7 @@ groups:
         for: 5s
         labels: { severity: critical, route: page, system: etcd }
         annotations:
-          summary: No majority of the members knows a leader, so nothing can be written or read.
+          summary: The cluster has no leader with a majority, so reads and writes fail.
           description: >-
             {{ $value | printf "%.0f" }} members know a leader. An election takes one to two seconds; this has lasted longer. Look at how
             many members run, and whether they reach each other's peer URLs.
@@ -22,7 +22,7 @@ groups:
         for: 2s
         labels: { severity: warning, route: page, system: etcd }
         annotations:
-          summary: The leader changes again and again.
+          summary: The leader keeps changing.
           description: >-
             About {{ $value | printf "%.0f" }} changes of leader in 20 s; each of them makes writes wait. Look at fsync durations, at the
             round-trip times between members, and at the processor.
@@ -39,10 +39,10 @@ groups:
         for: 5s
         labels: { severity: warning, route: ticket, system: etcd }
         annotations:
-          summary: The disk of member {{ $labels.node }} takes too long to confirm writes.
+          summary: The disk of member {{ $labels.node }} is slow to sync.
           description: >-
-            The slowest hundredth of the fsyncs of the write-ahead log takes {{ $value | humanizeDuration }} or more, and a write waits for
-            up to two of them. Look at what else writes to that disk, and at how large the values are.
+            The p99 fsync latency of the write-ahead log is {{ $value | humanizeDuration }}, and a write waits for up to two fsyncs.
+            Check what else is writing to that disk.
           runbook_url: "{{ $externalLabels.runbook_base }}examples/etcd/runbooks/EtcdFsyncSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-etcd"
           drill: drills/large-values
@@ -67,7 +67,7 @@ groups:
         for: 5s
         labels: { severity: critical, route: page, system: etcd }
         annotations:
-          summary: No member of etcd exports anything.
+          summary: No etcd member is exporting metrics.
           description: >-
             etcd_server_has_leader has been missing on all members for at least 10 s, so no other rule on etcd can fire. All members are
             down, or Prometheus reaches none. Look at `up{job="etcd"}`.

@@ -22,7 +22,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: page, system: etcd }
             exp_annotations:
-              summary: No majority of the members knows a leader, so nothing can be written or read.
+              summary: The cluster has no leader with a majority, so reads and writes fail.
               description: 0 members know a leader. An election takes one to two seconds; this has lasted longer. Look at how many members run, and whether they reach each other's peer URLs.
               runbook_url: examples/etcd/runbooks/EtcdNoLeader.md
               dashboard_url: d/gameday-etcd
@@ -42,7 +42,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: page, system: etcd, job: etcd }
             exp_annotations:
-              summary: The leader changes again and again.
+              summary: The leader keeps changing.
               description: About 3 changes of leader in 20 s; each of them makes writes wait. Look at fsync durations, at the round-trip times between members, and at the processor.
               runbook_url: examples/etcd/runbooks/EtcdLeaderFlapping.md
               dashboard_url: d/gameday-etcd
@@ -77,8 +77,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, route: ticket, system: etcd, instance: a, node: "0" }
             exp_annotations:
-              summary: The disk of member 0 takes too long to confirm writes.
-              description: The slowest hundredth of the fsyncs of the write-ahead log takes 126.7ms or more, and a write waits for up to two of them. Look at what else writes to that disk, and at how large the values are.
+              summary: The disk of member 0 is slow to sync.
+              description: The p99 fsync latency of the write-ahead log is 126.7ms, and a write waits for up to two fsyncs. Check what else is writing to that disk.
               runbook_url: examples/etcd/runbooks/EtcdFsyncSlow.md
               dashboard_url: d/gameday-etcd
               drill: drills/large-values
@@ -156,7 +156,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, route: page, system: etcd, job: etcd }
             exp_annotations:
-              summary: No member of etcd exports anything.
+              summary: No etcd member is exporting metrics.
               description: etcd_server_has_leader has been missing on all members for at least 10 s, so no other rule on etcd can fire. All members are down, or Prometheus reaches none. Look at `up{job="etcd"}`.
               runbook_url: examples/etcd/runbooks/EtcdMetricsMissing.md
               dashboard_url: d/gameday-etcd

@@ -10,6 +10,6 @@ groups:
         annotations:
           summary: A node does not answer Prometheus.
           description: >-
-            {{ $labels.instance }} has not been scraped for 2 s: it is down, or does nothing. Look at the last lines of its log.
+            {{ $labels.instance }} has not answered a scrape for 2 s: it is down or hung. Read the end of its log.
           runbook_url: runbooks/MysystemNodeDown.md
           drill: drills/node-down

@@ -16,7 +16,7 @@ tests:
           - exp_labels: { severity: critical, route: page, system: mysystem, job: mysystem, instance: b }
             exp_annotations:
               summary: A node does not answer Prometheus.
-              description: "b has not been scraped for 2 s: it is down, or does nothing. Look at the last lines of its log."
+              description: "b has not answered a scrape for 2 s: it is down or hung. Read the end of its log."
               runbook_url: runbooks/MysystemNodeDown.md
               drill: drills/node-down
       - { alertname: MysystemNodeDown, eval_time: 20s, exp_alerts: [] }
