@@ -2,6 +2,7 @@
 
 import { mean } from '../../model/index.ts';
 import type { Estimate, Figure, SystemResult, Trials } from '../record.ts';
+import { observation } from './observation.ts';
 import { commonFigures, compareFigures, estimate, mergeRounds } from './statistics.ts';
 
 export const RULE = 'RegressionOver10Percent';
@@ -62,7 +63,11 @@ export function decideOutcome(
 ): Pick<SystemResult, 'result' | 'reason' | 'figures'> {
   const all = mergeRounds(rounds);
   const figures = compareFigures(all);
-  const inconclusive = (reason: string) => ({ result: 'inconclusive', reason, figures }) as const;
+  const judged = figures.filter(({ figure }) => isJudged(figure));
+  const named = judged.map((result) => ({ ...result, name: FIGURE_NAMES[result.figure] }));
+  const seen = observation(all, named);
+  const inconclusive = (cause: string) =>
+    ({ result: 'inconclusive', reason: seen === undefined ? cause : `${seen}; but ${cause}`, figures }) as const;
   const disturbed = disturbance(all);
   if (disturbed !== undefined) return inconclusive(`${disturbed}: repeat it on a quiet machine`);
   const saturated = (['head', 'base'] as const).find((side) => all[side].some((trial) => trial.isSaturated));
@@ -76,7 +81,7 @@ export function decideOutcome(
   if (unfinished)
     return inconclusive(`the ${unfinished} did not finish a load: it is very slow, or leaves requests unanswered`);
   if (saturation) return inconclusive(`${saturation}: repeat it`);
-  const [widest] = figures.filter(({ figure }) => isJudged(figure)).sort((a, b) => b.upper - a.upper);
+  const [widest] = judged.toSorted((a, b) => b.upper - a.upper);
   if (widest === undefined) return inconclusive('the two sides have no figure in common');
   if (isCleared(widest))
     return {
@@ -97,5 +102,6 @@ export function withDoubts<Outcome extends Pick<SystemResult, 'result' | 'reason
 ): Outcome & Pick<SystemResult, 'doubts'> {
   if (doubts.length === 0) return outcome;
   const result = outcome.result === 'pass' ? 'inconclusive' : outcome.result;
-  return { ...outcome, result, reason: `${outcome.reason}; but ${doubts.join('; and ')}`, doubts };
+  const link = outcome.result === 'inconclusive' ? 'and' : 'but';
+  return { ...outcome, result, reason: `${outcome.reason}; ${link} ${doubts.join('; and ')}`, doubts };
 }

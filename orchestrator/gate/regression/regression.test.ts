@@ -82,6 +82,28 @@ test.each([
   });
 });
 
+describe('a gate on a busy machine says what it measured', () => {
+  const BUSY = '; but other programs used 50.0% of the processors: repeat it on a quiet machine';
+
+  test.each([
+    [
+      [3, 4, 3.5, 3.5],
+      'the head was slower in all 4 pairs: throughput was 3.5 times worse on average, and 3.0 times worse at best',
+    ],
+    [[4, 1, 1, 1], 'the head was slower in 1 of 4 pairs: throughput was 41.4% worse on average'],
+    [[1.2, 0.8, 1, 1], 'averaged over 4 pairs, no judged figure was 10% worse'],
+  ])('with a head that takes %j times as long', async (factors, seen) => {
+    const outcome = await gate((pair) => ({ others: 0.5, throughput: 1000 / factors[pair]! }), { pairs: 4 });
+    expect(outcome).toMatchObject({ result: 'inconclusive', reason: seen + BUSY });
+  });
+
+  test('one outlier does not hide a figure that was always worse', async () => {
+    const head = (trial: number) => ({ others: 0.5, throughput: 800, p50: trial === 0 ? 100 : 1 });
+    const { reason } = await gate(head, { pairs: 4, stored: [USUAL] });
+    expect(reason).toMatch(/^the head was slower in all 4 trials: throughput was 25.0% worse/);
+  });
+});
+
 test.each([
   ['services/kv/app.ts', true],
   ['services/kit/http.ts', true],
