@@ -43,7 +43,7 @@ const OWN_COMMANDS: Readonly<Record<string, CommandGroup>> = {
       load: async () => (await import('./run/resume_flags.ts')).declareResume,
     },
     list: {
-      summary: 'List scenarios, or with --runs what was run',
+      summary: 'List scenarios, or past runs with --runs',
       load: async () => (await import('./list_flags.ts')).declareList,
     },
     check: {

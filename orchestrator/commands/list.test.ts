@@ -5,6 +5,7 @@ import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { createColors } from '../../basics/text_stream.ts';
 import { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import { scenarioTables } from './list.ts';
+import { commandLine } from './testing/command_line.ts';
 
 const home = temporaryFolder();
 
@@ -50,4 +51,24 @@ test('a narrow terminal has no ids, and each title is one line of text that fits
     'leader-kill  –     –          \\u001b]0;x\\u0007 long long long long long long l…',
   ]);
   expect(listed('narrow', {}, 55)[1]).toBe('scenario     load  title');
+});
+
+test("the user's scenario files come first, then kv", async () => {
+  writeFileSync(join(home, 'mine.yaml'), '{ id: mine, system: graph, load: { duration: 5s } }');
+  writeFileSync(join(home, 'compose.yaml'), 'services: {}');
+  const { stdout } = await commandLine(['list'], { workingDirectory: home });
+  expect(stdout).toMatch(/^1 scenario\n.*\nmine\.yaml .*\n\nkv: /);
+});
+
+test("a system's name chooses its scenarios, in JSON too", async () => {
+  const { stdout } = await commandLine(['list', 'graph', '--json']);
+  const { scenarios } = JSON.parse(stdout) as { scenarios: { system: string }[] };
+  expect(new Set(scenarios.map(({ system }) => system))).toEqual(new Set(['graph']));
+});
+
+test.each([
+  [['grahp'], 'did you mean "graph"?'],
+  [['kv', '--system', 'graph'], 'name one system'],
+])('list %j is refused', async (words, message) => {
+  expect(await commandLine(['list', ...words])).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
 });

@@ -2,10 +2,11 @@
 
 import { counted } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
+import { listText } from '../../basics/list_text.ts';
 import { type CatalogueEntry, folderOf, isDrill, type LoadLength } from '../inputs/index.ts';
 import { durationLiteral, EXIT, type ExitCode } from '../model/index.ts';
-import { type Context, note, print, printJson } from './cli/context.ts';
-import { contextOf, type SystemFlags } from './cli/system_choice.ts';
+import { type Context, note, print, printJson, programName } from './cli/context.ts';
+import { contextOf, isChosen, type SystemFlags } from './cli/system_choice.ts';
 import { type Colors, columns, shorten, widthOf } from './cli/terminal.ts';
 
 export interface ListFlags extends SystemFlags {
@@ -19,28 +20,40 @@ const TITLE_WIDTH_MIN = 30;
 
 export async function listScenariosCommand(command: Context, flags: ListFlags): Promise<ExitCode> {
   const context = await contextOf(command, flags);
-  const all = context.catalogue.list();
+  const entries = scenariosOf(context).filter(({ system }) => isChosen(context, flags, system));
   if (flags.json) {
-    const scenarios = all.map(({ name, file, id, title, system }) => ({ name, file, id, title, system }));
+    const scenarios = entries.map(({ name, file, id, title, system }) => ({ name, file, id, title, system }));
     printJson(context, { scenarios });
     return EXIT.pass;
   }
-  // Gameday's own systems share a home.
-  const isOneOfSeveral = flags.system !== undefined && context.systems.manifestFile === undefined;
-  const entries = isOneOfSeveral ? all.filter(({ system }) => system === flags.system) : all;
   const shown = flags.drills ? entries : entries.filter((entry) => !isDrill(entry));
   const { stdout, outColors } = context.terminal;
   if (shown.length > 0) print(context, scenarioTables(shown, widthOf(stdout), outColors));
   if (entries.length === 0) note(context, 'There are no scenarios: they are YAML files in the folder `scenarios`.');
   const hidden = entries.length - shown.length;
   if (hidden > 0) note(context, `\nAdd --drills to see ${counted(hidden, 'drill')}, too.`);
+  if (flags.system === undefined && context.systems.manifestFile !== undefined) {
+    const bundled = command.systems.names();
+    const example = `${programName(context)} list ${bundled[0]}`;
+    note(context, `Gameday also comes with scenarios for ${listText(bundled)}: try \`${example}\`.`);
+  }
   return EXIT.pass;
+}
+
+/** Returns the user's own scenarios, then those of Gameday's systems in the order of the bundle, folder by folder. */
+function scenariosOf({ catalogue, systems, workingDirectory }: Context): CatalogueEntry[] {
+  const names = systems.names();
+  const bundled = systems.manifestFile === undefined ? names : [];
+  const rank = (folder: string) => bundled.indexOf(folder.split('/')[0]!);
+  const here = catalogue.foundIn(workingDirectory).filter(({ system }) => names.includes(system));
+  return [...groupBy([...here, ...catalogue.list()], folderOf)]
+    .sort(([a], [b]) => rank(a) - rank(b) || (a < b ? -1 : 1))
+    .flatMap(([, group]) => group);
 }
 
 /** Formats a table for each folder. `run` takes a folder's name as a suite. */
 export function scenarioTables(entries: readonly CatalogueEntry[], width: number, colors: Colors): string {
   return [...groupBy(entries, folderOf)]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([folder, group]) => `${heading(folder, group, colors)}\n${table(group, width, colors)}`)
     .join('\n\n');
 }

@@ -74,6 +74,11 @@ export async function contextOf(context: Context, { system }: SystemFlags, named
   return system === undefined ? contextHere(context, named) : (await oneSystem(context, system)).context;
 }
 
+/** Whether the flags choose the system. Gameday's own systems share their home, and so their scenarios and runs. */
+export function isChosen({ systems }: Context, flags: SystemFlags, system: string | null): boolean {
+  return flags.system === undefined || systems.manifestFile !== undefined || system === flags.system;
+}
+
 async function contextHere(context: Context, { scenarios = [], alerts = [] }: Named): Promise<Context> {
   const file = manifestHere(context);
   if (file === undefined || (scenarios.length > 0 && areOwnScenarios(context, file, scenarios))) return context;

@@ -4,7 +4,7 @@ import type { Result } from '../../model/index.ts';
 import { EXIT, type ExitCode, formatDuration } from '../../model/index.ts';
 import { isLocked, type RunDirectory, readRecord } from '../../run/index.ts';
 import { type Context, note, print, printJson, programName } from '../cli/context.ts';
-import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
+import { contextOf, isChosen, type SystemFlags } from '../cli/system_choice.ts';
 import { columns, resultPaints, widthOf } from '../cli/terminal.ts';
 
 /** The state `none` means that the run was interrupted or could not run, and has no verdict. */
@@ -27,8 +27,12 @@ export async function listRunsCommand(
   flags: SystemFlags & { readonly json: boolean },
 ): Promise<ExitCode> {
   const context = await contextOf(command, flags);
-  const runs = context.directories.ofProject().map(listed);
+  const runs = context.directories
+    .ofProject()
+    .map(listed)
+    .filter(({ system }) => isChosen(context, flags, system));
   if (flags.json) printJson(context, { runs });
+  else if (runs.length === 0 && flags.system !== undefined) note(context, `There are no runs of ${flags.system} yet.`);
   else if (runs.length === 0) note(context, `There are no runs yet: \`${programName(context)} start\` makes one.`);
   else print(context, table(context, runs));
   return EXIT.pass;

@@ -65,6 +65,21 @@ export class ScenarioCatalogue {
     return this.#listed().map(({ file }) => this.#entry(file));
   }
 
+  /** Returns the scenarios in a directory and in its folder `scenarios` that `list` lacks. Each is named by its path. */
+  foundIn(directory: string): CatalogueEntry[] {
+    const known = new Set(this.#listed().map(({ file }) => file));
+    const patterns = ['*.{yaml,yml}', ...SCENARIO_FILES.map((pattern) => `scenarios/${pattern}`)];
+    return globSync(patterns, { cwd: directory, ignore: '**/node_modules/**' })
+      .sort()
+      .flatMap((name) => {
+        const path = join(directory, name);
+        const file = this.#relative(path);
+        if (known.has(file)) return [];
+        const { system, load } = readFields(path);
+        return typeof system === 'string' && load !== undefined ? { ...this.#entry(file), name } : [];
+      });
+  }
+
   /** Returns the scenarios that the words stand for, in order, each once. Throws `SCENARIO_UNKNOWN`. */
   find(words: readonly string[], workingDirectory: string): CatalogueEntry[] {
     const files = new Set(words.flatMap((word) => this.filesOf(word, workingDirectory)));
