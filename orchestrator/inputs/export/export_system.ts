@@ -11,6 +11,7 @@ import {
   type Scenario,
 } from '../../model/index.ts';
 import { ruleFiles, type Systems } from '../manifest/systems.ts';
+import { RUNBOOKS } from '../project.ts';
 import { type Export, type ExportOptions, exportRules } from '../rules/export.ts';
 import { type FileGroup, rulesYaml } from '../rules/file.ts';
 import { HomeRules } from '../rules/home_rules.ts';
@@ -20,6 +21,7 @@ import { SAMPLES_IN_RANGE_MIN } from '../rules/short_range.ts';
 import { nodeAlert } from './node_alert.ts';
 import { parseAssignment, refuseMissing, refuseUnknown } from './objectives.ts';
 import { exportRemarks } from './remarks.ts';
+import { runbookWarnings } from './runbook_ranges.ts';
 
 export interface ExportRequest {
   readonly format: 'prometheus' | 'prometheusrule';
@@ -85,9 +87,15 @@ export async function exportSystemRules(
     throw new GamedayError('USAGE', misfitsText(result, options));
   const { groups } = result;
   if (groups.length === 0) throw new GamedayError('USAGE', `${manifest.name} has no alerts that work outside a run`);
+  const runbooks = { home: systems.home, system: manifest.name, folder: manifest.files.runbooks ?? RUNBOOKS };
   return {
     text: rulesYaml(request.format === 'prometheus' ? { groups } : prometheusRule(groups, manifest.name, request)),
-    remarks: [...exportRemarks(result, options), ...(nodes?.remarks ?? []), ...warnings],
+    remarks: [
+      ...exportRemarks(result, options),
+      ...(nodes?.remarks ?? []),
+      ...runbookWarnings(result, runbooks, options.scrapeIntervalMs),
+      ...warnings,
+    ],
   };
 }
 

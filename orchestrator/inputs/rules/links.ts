@@ -44,7 +44,14 @@ function missingRunbook(url: string, home: string): string | undefined {
 
 /** Returns whether the path of a link leads to a file, from the home or from a folder above it. */
 export function isInRepository(path: string, home: string): boolean {
-  return foldersFrom(home).some((folder) => existsSync(join(folder, path)));
+  return findInRepository(path, home) !== undefined;
+}
+
+/** Returns the nearest file to which the path of a link leads. */
+export function findInRepository(path: string, home: string): string | undefined {
+  return foldersFrom(home)
+    .map((folder) => join(folder, path))
+    .find((file) => existsSync(file));
 }
 
 /** Returns the folder and all its ancestors, since `runbook_base` may refer to the whole repository. */

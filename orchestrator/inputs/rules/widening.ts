@@ -49,7 +49,7 @@ export interface Widened {
 /** With a shorter offset, a scrape that is a little late is compared with itself. */
 export const SAMPLES_IN_OFFSET_MIN = 2;
 /** The step of a subquery without one is the global `evaluation_interval`, whatever its group has. This is the default. */
-const GLOBAL_STEP_MS = 60_000;
+export const GLOBAL_STEP_MS = 60_000;
 
 /** Functions whose result grows with the range. */
 const TOTALS = new Set(['increase', 'delta']);

@@ -21,7 +21,7 @@ export interface Situation {
   readonly fault?: string;
   /** The time that is played once, as it was. */
   readonly played: Span;
-  /** The end of `played` that goes on. It is absent if the situation was too short to tell how it would go on. */
+  /** The end of `played` that goes on. It is absent if the situation was too short to extrapolate from it. */
   readonly measured?: Span;
   /** For a healthy time that follows a fault: when the system had recovered. */
   readonly settlingFrom?: number;
