@@ -28,7 +28,7 @@ export function planDrills(rules: Alerts, chosen: readonly string[]): Drill[] {
       );
     const test = [...drills].find(isTestDrill);
     if (test !== undefined)
-      throw new GamedayError('USAGE', `the drill of ${name} is no scenario, but the test ${test}`);
+      throw new GamedayError('USAGE', `the drill of ${name} is not a scenario, but the test ${test}`);
     for (const drill of drills) byScenario.set(drill, [...(byScenario.get(drill) ?? []), name]);
   }
   return [...byScenario].map(([scenario, alerts]) => ({ scenario, alerts }));

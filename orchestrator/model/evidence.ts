@@ -2,9 +2,9 @@
 
 /** The heading of each kind of evidence, in the order in which they are shown. */
 export const EVIDENCE_TITLES = {
-  load: 'The load reached these nodes and was served',
-  faults: 'Each fault had its effect',
-  judged: 'What was written was judged',
+  load: 'Load',
+  faults: 'Faults and their effect',
+  judged: 'Alerts, objectives and checks',
   changes: 'What Gameday changed or left out',
 } as const;
 
@@ -23,4 +23,15 @@ export interface Evidence {
   readonly result: Finding['result'];
   /** There is at least one finding. */
   readonly findings: readonly Finding[];
+}
+
+/** The findings of a kind that has nothing to report. Stored runs have these texts, so they must not change. */
+export const PLACEHOLDERS = {
+  noChanges: 'nothing',
+  noFaults: 'the scenario has no faults',
+  noInjection: 'no fault was injected',
+} as const;
+
+export function isPlaceholder({ result, text }: Finding): boolean {
+  return result === 'pass' && Object.values<string>(PLACEHOLDERS).includes(text);
 }

@@ -12,7 +12,8 @@ export function loadName({ script, workload, sendTo }: LoadPlan): string {
 export function formatLoad(load: LoadPlan, judge?: string): string {
   const { ratePerSecond, durationMs, closed, ofPeak, own, clients } = load;
   const seconds = `${judge === 'recovery' ? 'at most ' : ''}${formatSeconds(durationMs / 1000)}`;
-  if (own !== undefined && ratePerSecond === 0) return `the script's own${durationMs === 0 ? '' : `, for ${seconds}`}`;
+  if (own !== undefined && ratePerSecond === 0)
+    return `load as set in the script${durationMs === 0 ? '' : `, for ${seconds}`}`;
   if (clients !== undefined)
     return `${counted(clients, 'client')}${ratePerSecond === 0 ? '' : `, at most ${ratePerSecond}/s,`} for ${seconds}`;
   if (ofPeak !== undefined) return `up to ${percent(ofPeak)} of the peak for ${seconds}`;

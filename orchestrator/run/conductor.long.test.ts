@@ -28,7 +28,7 @@ async function conductWith(gather: Source['gather']) {
   return readRecord(run);
 }
 
-test('the judge sees everything that the source has recorded', async () => {
+test('the stored metrics show everything that the source has recorded', async () => {
   const { verdict } = await conductWith(async ({ journal }) => {
     await setImmediate();
     journal.update({ inconclusive: ['the last words of the source'] });

@@ -35,7 +35,7 @@ export interface Comparison {
  * Finds the first evaluation at which the judge and the run's Prometheus disagree.
  *
  * Prometheus evaluates a rule with the samples stored so far, while the judge has all of them. So Prometheus saw what
- * the judge sees at the same time, or up to `slack` evaluations away. This gives two bounds for each alert: when it was
+ * the stored metrics show at the same time, or up to `slack` evaluations away. This gives two bounds for each alert: when it was
  * possibly active, and when it was certainly active. `ALERTS` must lie between them.
  */
 export function disagreement(comparison: Comparison): Disagreement | null {

@@ -176,7 +176,7 @@ test('half an hour in which nothing was observed hides whatever happened in it',
   const verdict = await judgeRun(await runOf({}), [silent('TargetDown')], { to: HOURS * 3600 });
   expect(verdict.criteria[0]).toMatchObject({
     result: 'inconclusive',
-    reason: expect.stringContaining('would have been hidden'),
+    reason: expect.stringContaining('would have been missed'),
   });
 });
 
@@ -198,11 +198,11 @@ test('ALERTS that tells the same confirms a firing, one that is absent or tells 
   expect(await reasonWith({ from: TRUTH.from + STEP_S, to: TRUTH.to + STEP_S })).toMatchObject({ result: 'fail' });
   expect(await reasonWith({ from: TRUTH.from + 2 * STEP_S, to: TRUTH.to })).toMatchObject({
     result: 'inconclusive',
-    reason: expect.stringContaining('the judge sees it firing'),
+    reason: expect.stringContaining('the stored metrics show it firing'),
   });
   expect(await reasonWith(undefined)).toMatchObject({
     result: 'inconclusive',
-    reason: expect.stringContaining('the judge sees it firing'),
+    reason: expect.stringContaining('the stored metrics show it firing'),
   });
   expect(await reasonWith({ from: TRUTH.from, to: TRUTH.to + 600 })).toMatchObject({
     result: 'inconclusive',

@@ -17,7 +17,7 @@ test('a run whose criteria are met does not pass without the evidence of its loa
   const verdict = concludeRun({ ...inputOf(), load: null });
   expect(verdict).toMatchObject({
     result: 'inconclusive',
-    reasons: ['k6 left no summary, so what the load was is not known'],
+    reasons: ['k6 left no summary, so the load cannot be verified'],
   });
   expect(verdict.evidence!.map(({ kind, result }) => `${kind} ${result}`)).toEqual([
     'load inconclusive',
@@ -154,7 +154,7 @@ test('what k6 found counts beside what the script said, and is open where the ma
     conclude({ load: { ...load!, exitCode } }, criteria, [crossed]);
   expect(judge(110, slow).reasons).toEqual([
     'k6 crossed the threshold `p(95)<200` on http_req_duration: it was 250 ms',
-    'the load script called the test failed (`exec.test.fail()`): see logs/k6.log',
+    'the load script marked the test as failed (`exec.test.fail()`): see logs/k6.log',
   ]);
   expect(judge(99, slow).result).toBe('fail');
   expect(judge(99, { ...slow, because: 'the disk was slow' }).result).toBe('inconclusive');

@@ -17,7 +17,7 @@ import {
 
 describe('silent', () => {
   test.each<Row>([
-    ['nothing fired', SILENT, {}, 'pass', 'silent for 70 s, and it could have fired'],
+    ['nothing fired', SILENT, {}, 'pass', 'silent for 70 s'],
     [
       'it fired',
       SILENT,
@@ -131,14 +131,14 @@ describe('silent', () => {
       SILENT,
       { data: { disagreement: { by: 'prometheus', at: s(5) } } },
       'inconclusive',
-      "Prometheus' own ALERTS shows it firing at +5 s and the judge does not",
+      "Prometheus' own ALERTS shows it firing at +5 s and the stored metrics do not",
     ],
     [
       'the judge is alone with it, so it is no proof',
       SILENT,
       { firing: [during(5, 6)], data: { disagreement: { by: 'judge', at: s(5) } } },
       'inconclusive',
-      'the judge sees it firing',
+      'the stored metrics show it firing',
     ],
     [
       'it fired, whatever else is doubtful',
@@ -433,7 +433,7 @@ describe('an existing system, whose labels may be others', () => {
       'inconclusive',
       'only because they are missing',
     ],
-    ['silence does not hang on what a rule can do without', SILENT, { data: unmatched }, 'pass', 'could have fired'],
+    ['silence does not hang on what a rule can do without', SILENT, { data: unmatched }, 'pass', 'silent for 70 s'],
     ['with all labels it fails', SILENT, { firing: [during(5, 9)], data: { unmatched: [] } }, 'fail', 'fired'],
   ])('%s', (_, criterion, c, result, reason) => {
     expect(conclude(criterion, c)).toMatchObject({ result, reason: expect.stringContaining(reason) });

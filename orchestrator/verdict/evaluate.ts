@@ -166,7 +166,7 @@ class Judgement {
       this.#pendingAtEnd(scope);
     // The time of a fault includes its shadow.
     const when = `${this.#scopeText()}${this.#criterion.during === undefined ? '' : ' and after it'}`;
-    const reason = `silent for ${formatDuration(sum(scope))}${when}, and it could have fired`;
+    const reason = `silent for ${formatDuration(sum(scope))}${when}`;
     return objection ?? { result: 'pass', reason };
   }
 
@@ -281,8 +281,8 @@ class Judgement {
   #disagreement(): Conclusion | null {
     const found = this.data.disagreement;
     if (found === null) return null;
-    const who = found.by === 'judge' ? 'the judge sees' : "Prometheus' own ALERTS shows";
-    const other = found.by === 'judge' ? "Prometheus' own ALERTS does not" : 'the judge does not';
+    const who = found.by === 'judge' ? 'the stored metrics show' : "Prometheus' own ALERTS shows";
+    const other = found.by === 'judge' ? "Prometheus' own ALERTS does not" : 'the stored metrics do not';
     return inconclusive(
       `${who} it firing at ${at(found.at, this.#run.loading)} and ${other}: samples came later than the rule's evaluation, or the stored data changed (raise rule_query_offset, then run again)`,
     );
@@ -342,7 +342,7 @@ class Judgement {
     if (best >= need) return null;
     return couldNotFire(
       best === 0
-        ? `its expression had no value at any time${this.#scopeText()}, so it could not have fired: nothing happened that it measures, or its labels never match`
+        ? `its expression had no value at any time${this.#scopeText()}, so it could not have fired: the run produced nothing for it to measure, or its labels never match`
         : `its expression had a value for at most ${formatDuration(best)} in a row${this.#scopeText()} and needs ${formatDuration(need)}, so it could not have fired`,
     );
   }
@@ -356,7 +356,7 @@ class Judgement {
     const gap = longest(this.data.evidence.flatMap((spans) => subtract(watched, union(spans))));
     if (lengthOf(gap) <= this.#scope.reactionMs + BLINDNESS_MS_MAX) return null;
     return inconclusive(
-      `its expression had no value from ${at(gap.from, this.#run.loading)} to ${at(gap.to, this.#run.loading)}: a firing in these ${formatDuration(lengthOf(gap))} would have been hidden`,
+      `its expression had no value from ${at(gap.from, this.#run.loading)} to ${at(gap.to, this.#run.loading)}: a firing in these ${formatDuration(lengthOf(gap))} would have been missed`,
     );
   }
 
@@ -398,7 +398,7 @@ class Judgement {
     const requires = `${formatDuration(this.#rule.forMs)} that \`for\` requires`;
     const since = toMs > pending.from ? `for ${formatDuration(toMs - pending.from)} of the` : 'at the start of the';
     return inconclusive(
-      `still pending at the end, ${since} ${requires}: make the run longer, or say \`not_judged\` if that is expected`,
+      `still pending at the end, ${since} ${requires}: make the run longer, or mark it \`not_judged\` if that is expected`,
     );
   }
 

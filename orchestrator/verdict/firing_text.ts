@@ -47,7 +47,7 @@ export function describeFirings(
   const since = told.reduce((earliest, firing) => Math.min(earliest, firing.since), episode.from);
   const parts = [
     `fired for ${formatDuration(lengthOf(episode))} (${spanText(episode, run)})${underFault(episode, run.faults)}`,
-    since < episode.from ? `, as it had since ${at(since, run.loading)}` : '',
+    since < episode.from ? `, and had been firing since ${at(since, run.loading)}` : '',
     describeValue(told, rule, run),
     otherTimes(others, run),
   ];

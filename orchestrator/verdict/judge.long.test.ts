@@ -222,7 +222,7 @@ test('every stretch of firing that Prometheus recorded is one that the judge com
   });
   expect(find(criteria, 'ShareOfNothing')).toMatchObject({
     result: 'inconclusive',
-    reason: expect.stringContaining('nothing happened that it measures'),
+    reason: expect.stringContaining('nothing for it to measure'),
   });
   expect(find(criteria, 'ManyToMany')).toMatchObject({
     result: 'inconclusive',

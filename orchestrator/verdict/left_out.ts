@@ -178,7 +178,7 @@ class LackFinder {
       .map((labels) => serviceOf(labels, this.#record));
     if (services.length === 0 || !services.every((service) => idle.includes(service))) return undefined;
     return {
-      effect: 'it was not put to the test',
+      effect: 'it was not tested',
       what: `there is no sign of load on ${listText([...new Set(services)])}`,
       remedy: 'let the script send requests that get there',
       mayBeFault: true,
@@ -208,7 +208,8 @@ class LackFinder {
     const dead = this.#scraped.dead.find((labels) => fits(labels));
     const isFound = this.#scraped.live.some((labels) => fits(labels, ofJob));
     const known = isFound ? undefined : this.#record.unscraped?.find(({ job }) => fits({ job }, ofJob));
-    if (known !== undefined) return { detail: `${known.address}: ${known.reason}`, remedy: 'give the run that target' };
+    if (known !== undefined)
+      return { detail: `${known.address}: ${known.reason}`, remedy: 'add that target to the run' };
     if (dead !== undefined) return { detail: `${dead.instance} never answered`, remedy: 'make that target answer' };
     const jobs = [...new Set(this.#scraped.live.map(({ job }) => JSON.stringify(job)))];
     const detail = isFound || jobs.length === 0 ? undefined : `its jobs are ${jobs.join(', ')}`;
@@ -239,7 +240,7 @@ class LackFinder {
       return {
         what: `the run has no series of the job ${unscraped.job}`,
         detail: `${unscraped.address}: ${unscraped.reason}`,
-        remedy: 'give the run that target',
+        remedy: 'add that target to the run',
       };
     if (isAboutErrors(selector)) return undefined;
     const isServiceLacking = !namesTarget && (!isFamilyKnown || dead.length > 0);

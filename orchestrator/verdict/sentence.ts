@@ -56,5 +56,5 @@ export function describeMissing([first, ...more]: readonly string[], { objective
       ? `this run has no series for the objective \`${objective}\``
       : `the scenario has no objective \`${objective}\``;
   const others = more.length === 0 ? '' : ` (nor ${more.map((selector) => `\`${selector}\``).join(', ')})`;
-  return `no series matched \`${first}\`${others}: silence without data proves nothing`;
+  return `no series matched \`${first}\`${others}, so the alert could not have fired`;
 }

@@ -15,7 +15,7 @@ const ANSWERS = {
       alerts: [
         { alert: 'Down', outcome: 'fires', reason: '' },
         { alert: 'Errors', outcome: 'fires', reason: '' },
-        { alert: 'Backlog', outcome: 'silent', reason: 'silent, because the fault takes its series away' },
+        { alert: 'Backlog', outcome: 'silent', reason: 'silent, because its series disappear during the fault' },
       ],
     },
   ],

@@ -179,8 +179,8 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
   ['a process that is always new', `${RESTARTED} for 5m`, restarts(6, 15, 24, 33), /^fail/],
   ['a peak between ramps', 'rate(requests{J}[5m]) > 19 for 5m', plateau, /^inconclusive .*without ramps/],
   ['a timestamp that is overdue', STALE, { beat: () => loadAt / 1000 - 600 }, /^fail/],
-  ['a timestamp that was never set', STALE, { beat: () => 0 }, /^unable .*may not have had its turn/],
-  ['a fault that takes the series', ERRORS, vanishing, /^fail must fire .*takes its series away/, FIRING],
+  ['a timestamp that was never set', STALE, { beat: () => 0 }, /^unable .*may not have run yet/],
+  ['a fault that takes the series', ERRORS, vanishing, /^fail must fire .*its series disappear/, FIRING],
   [
     'rare errors after a fault',
     'rate(events{J}[5m]) > 0.05 for 5m',
@@ -200,7 +200,7 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
   ['a wrong job', `${ratio('5m').replaceAll('J', 'job="x"')} > 0 for 1m`, healthy, /^unable no series.*its `job` is/],
   ['a wrong label', `${ratio('5m', 'status=~"5.."')} > 0 for 1m`, failing, /^unable .*no label `status`/],
   ['a wrong value', `${ratio('5m', 'code="5xx"')} > 0 for 1m`, failing, /^unable .*its `code` is "200", "500"/],
-  ['a word that was never seen', FAILED, inWords, /^pass .*only a run with errors shows/],
+  ['a word that was never seen', FAILED, inWords, /^pass .*only a run with errors can confirm/],
   ['a word and another one', FAILED, { ...inWords, 'requests result error': () => 1 }, /^unable .*"error", "ok"/],
   [
     'only failures',
@@ -230,7 +230,7 @@ const CASES: readonly [what: string, rule: string, System, outcome: RegExp, crit
   ['a steady count below its limit', 'sum(increase(requests{J}[1h])) > 74000', healthy, /^pass/],
   ['a steady count that is high enough', 'sum(increase(requests{J}[1h])) < 70000', healthy, /^pass/],
   ['no events', 'increase(events{J}[1h]) > 4', events(), /^pass/],
-  ['one event', 'increase(events{J}[1h]) > 4', events(9), /^inconclusive .*did once came again/],
+  ['one event', 'increase(events{J}[1h]) > 4', events(9), /^inconclusive .*did once kept recurring/],
   ['five events', 'increase(events{J}[1h]) > 4', events(2, 8, 15, 21, 28), /^fail/],
   ['a panic at the first request', 'increase(events{J}[10m]) > 0', events(0), /^fail/],
   ['a panic after the load', 'increase(events{J}[10m]) > 0', events(33), /^fail/],
@@ -326,7 +326,7 @@ test('the verdict has the rule as it is written, and says which intervals were a
   const rule = { expr: expect.stringContaining('[5m]'), for: 600_000 };
   expect(resultOf('a healthy service')).toMatchObject({ ...rule, stretch: expect.any(Number), stretched: [rule] });
   const changes = ({ evidence }: Verdict) => evidence!.find(({ kind }) => kind === 'changes')!.findings.at(-1)!.text;
-  expect(changes(calm)).toMatch(/^what the run measured was continued for A0, .*\d$/);
+  expect(changes(calm)).toMatch(/^the measurements were extrapolated for A0, .*\d$/);
   expect(changes(faulty)).toMatch(/assuming that your Prometheus scrapes and evaluates every 15 s$/);
 });
 

@@ -12,7 +12,7 @@ describeWithDisks('a run with faults of disks', () => {
   test.each([
     [
       'power_failure: all',
-      /^2 disks dropped what was not synced, in \d+ ms: 2 files lost [\d,]+ bytes, most of all log of node \d$/,
+      /^2 disks dropped what was not synced, in \d+ ms: 2 files lost [\d,]+ bytes, the most in log of node \d$/,
     ],
     ['disk_stall: node:1', /^1 disk stayed frozen, and writes of node 1 waited$/],
     [

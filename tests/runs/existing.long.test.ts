@@ -205,7 +205,7 @@ test('what is well passes, on samples every 15 s, by the objective of the scenar
   ]);
   const found = results(record);
   for (const alert of ['ShopSlow', 'ShopErrors', 'ShopDown', 'ShopLate'])
-    expect([alert, found[alert]]).toEqual([alert, ['pass', 'silent for 10 min, and it could have fired']]);
+    expect([alert, found[alert]]).toEqual([alert, ['pass', 'silent for 10 min']]);
   expect(found.ShopErrorsQuick).toEqual([
     'inconclusive',
     expect.stringContaining(
@@ -214,7 +214,7 @@ test('what is well passes, on samples every 15 s, by the objective of the scenar
   ]);
   expect(found.ShopQueueLong).toEqual([
     'inconclusive',
-    'no series matched `shop_queue_length{job="shop", queue="mail"}`: silence without data proves nothing',
+    'no series matched `shop_queue_length{job="shop", queue="mail"}`, so the alert could not have fired',
   ]);
   expect(found.ShopPods).toEqual([
     'inconclusive',

@@ -105,15 +105,15 @@ describe('what the user wrote', () => {
       expect(existsSync(join(home, 'summary.txt'))).toBe(true);
       const { code, stdout } = await playground.run('recheck');
       expect(code).toBe(0);
-      expect(stdout).toMatch(/^evidence\n✔ load +\d+ HTTP requests to node 0: all served$/m);
+      expect(stdout).toMatch(/^what was tested\n✔ load +\d+ HTTP requests to node 0: all served$/m);
       for (const file of ['report.md', 'report.html'])
-        expect(readFileSync(join(playground.runDirectory, file), 'utf8')).toContain('What was written was judged');
+        expect(readFileSync(join(playground.runDirectory, file), 'utf8')).toContain('Alerts, objectives and checks');
     });
     expectPass(verdict, /all served/);
     expect(verdict.evidence![2]!.findings.map(({ text }) => text).slice(1)).toEqual([
-      expect.stringMatching(/^availability, by k6's counts: 100%/),
-      expect.stringMatching(/^write_p99, by k6's times: 0 of \d+ writing requests/),
-      expect.stringMatching(/^read_p99, by k6's times: 0 of \d+ GET or HEAD requests/),
+      expect.stringMatching(/^availability measured by k6: 100%/),
+      expect.stringMatching(/^write_p99 measured by k6: 0 of \d+ write requests/),
+      expect.stringMatching(/^read_p99 measured by k6: 0 of \d+ GET or HEAD requests/),
     ]);
   });
 

@@ -119,7 +119,7 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
     test('passes when it is healthy, and both replicas get load', async () => {
       const { code, stdout, stderr } = await playground.runScenario(...system);
       expect(stdout).toMatch(/requests to node 0 \(\d+\) and node 1 \(\d+\): all served/);
-      expect(stdout).toContain("2 of the system's 2 own alerts");
+      expect(stdout).toMatch(/the system's alerts \w+ and \w+/);
       expect(code).toBe(0);
       await expectNothingLeft(stderr);
     });

@@ -68,7 +68,7 @@ test('a hook that had to kill its node says so', async () => {
   };
   const { found } = await inject('restart', { stop });
   expect(found).toEqual({
-    effect: 'the node answered no more',
+    effect: 'the node stopped answering',
     deviation: expect.stringMatching(/^node 0 did not end within 30 s of SIGTERM and was killed/),
   });
 });

@@ -7,7 +7,7 @@ import { printableLine } from '../../../basics/printable.ts';
 import { wrap } from '../../../basics/wrap.ts';
 import type { Finding, RunRecord } from '../../model/index.ts';
 import { blindSpotsOf, type CriterionResult, durationLiteral, type Result } from '../../model/index.ts';
-import { describeSlowTraces } from '../../report/index.ts';
+import { describeSlowTraces, whatWasTested } from '../../report/index.ts';
 import { type Colors, columns, resultPaints, shorten } from '../cli/terminal.ts';
 
 export const SYMBOL: Readonly<Record<Result, string>> = { pass: '✔', fail: '✘', inconclusive: '?' };
@@ -24,7 +24,7 @@ export function verdictTable(record: RunRecord, width: number, colors: Colors): 
   const shown = verdict.criteria.filter((criterion) => !isMetByDefault(criterion));
   const rows = [
     ...shown.map((criterion) => row(criterion.alert, criterion, shortReason(criterion))),
-    ...othersRow(verdict.criteria.filter(isMetByDefault)),
+    ...othersRow(verdict.criteria.filter(isMetByDefault), shown.length === 0 ? 'alert' : 'other alert'),
   ];
   const table = columns(fitWhy([HEAD, ...rows], width), (cell, column, row) => {
     if (row === 0) return colors.dim(cell);
@@ -48,18 +48,19 @@ function notJudgedLine(alerts: readonly string[], width: number): string {
 }
 
 /** Returns a line for each finding that passed. The others follow the verdict as whole sentences. */
-function evidence({ verdict }: RunRecord, width: number, colors: Colors): string[] {
-  if (verdict!.evidence === undefined) return [];
+function evidence(record: RunRecord, width: number, colors: Colors): string[] {
+  const tested = whatWasTested(record);
+  if (tested.length === 0) return [];
   const paints = resultPaints(colors);
   const indent = ' '.repeat(EVIDENCE_INDENT);
-  const lines = verdict!.evidence.flatMap(({ kind, result, findings }) => {
+  const lines = tested.flatMap(({ kind, result, findings }) => {
     const isShown = (finding: Finding) => finding.result === 'pass';
     const texts = [...findings.filter(isShown).map(({ text }) => text), ...(result === 'pass' ? [] : ['see below'])];
     const body = texts.map((text) => wrap(printableLine(text), width - EVIDENCE_INDENT, 2)).join('\n');
     const head = `${SYMBOL[result]} ${kind}`.padEnd(EVIDENCE_INDENT);
     return paints[result](head) + body.replaceAll('\n', `\n${indent}`);
   });
-  return ['', colors.dim('evidence'), ...lines];
+  return ['', colors.dim('what was tested'), ...lines];
 }
 
 /** Formats the slowest traces. They come before the table, so that the verdict stays on the screen. */
@@ -76,12 +77,13 @@ function row(name: string, criterion: CriterionResult, why: string): string[] {
   return [name, expectation(criterion), `${SYMBOL[criterion.result]} ${criterion.result}`, why];
 }
 
-function othersRow(met: readonly CriterionResult[]): string[][] {
+function othersRow(met: readonly CriterionResult[], noun: string): string[][] {
   const [first] = met;
   if (first === undefined) return [];
   const stretched = met.filter(({ stretch }) => stretch !== undefined).length;
-  const why = stretched === 0 ? '' : `${stretched} in stretched time`;
-  return [row(counted(met.length, 'other alert'), { ...first, stretch: undefined }, why)];
+  const names = met.map(({ alert }) => alert).join(', ');
+  const why = stretched === 0 ? names : `${stretched} in stretched time; ${names}`;
+  return [row(counted(met.length, noun), { ...first, stretch: undefined }, why)];
 }
 
 /** Returns a text such as `silent outside faults` or `firing during leader-dies within 10s`. */

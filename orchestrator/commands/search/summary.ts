@@ -92,7 +92,7 @@ function headline(result: SearchResult, { colors }: Page): string {
     return `${cut}${colors.yellow(colors.bold(`${SYMBOL.inconclusive} INCONCLUSIVE`))}  ${system}: ${printableLine(reason)}`;
   const lost = casualties.length === 0 ? '' : `; a node was lost in ${casualties.length}`;
   const open = unjudged.length === 0 ? '' : `; ${unjudged.length} could not be judged`;
-  const text = `${system}: no checker objected in ${counted(result.judgedTrials, 'trial')}${lost}${open}`;
+  const text = `${system}: no violation found in ${counted(result.judgedTrials, 'trial')}${lost}${open}`;
   return `${cut}${colors.green(colors.bold(`${SYMBOL.pass} NO FINDING`))}  ${text}`;
 }
 

@@ -129,7 +129,7 @@ test('a head with fewer good answers than the base is wrong, whatever their stat
 
 test('a head with which the script leaves out a check is wrong', () => {
   const checking = (...names: string[]) => only(names.map((check): Event => [5, 'checks', 1, { check }]));
-  expect(fewerAnswers(checking('listed', 'paid'), checking('listed'))).toMatch('never came to the check "paid"');
+  expect(fewerAnswers(checking('listed', 'paid'), checking('listed'))).toMatch('never reached the check "paid"');
   expect(fewerAnswers(checking('port 1 is up'), checking('port 2 is up'))).toBeUndefined();
 });
 

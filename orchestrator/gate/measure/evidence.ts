@@ -76,7 +76,7 @@ export function fewerAnswers(base: LoadResult, head: LoadResult): string | undef
 function skippedCheck(base: ReadonlyMap<string, Tally>, head: ReadonlyMap<string, Tally>): string | undefined {
   if ([...head.keys()].some((name) => !base.has(name))) return undefined;
   const [name, tally] = [...base].find(([each, { all }]) => !head.has(each) && isFewer(0, all)) ?? [];
-  return tally && `the script never came to the check "${name}", which it made ${tally.all} times with the base`;
+  return tally && `the script never reached the check "${name}", which it made ${tally.all} times with the base`;
 }
 
 /** Whether a count is lower than chance explains. The standard deviation of a count of random events is its square root. */

@@ -67,7 +67,7 @@ export class Loader {
     const files = this.#outputFiles(request.side);
     for (const file of Object.values(files)) rmSync(file, { force: true });
     const outcome = await this.#runK6(shape, request, files);
-    if (outcome.failure === 'marked') throw new Error('the load script called the test failed');
+    if (outcome.failure === 'marked') throw new Error('the load script marked the test as failed');
     if (!this.#setups.has(cluster)) {
       const setup = readJsonLog(files.console).find(({ msg }) => msg.startsWith(SETUP));
       if (setup !== undefined) this.#setups.set(cluster, JSON.parse(setup.msg.slice(SETUP.length)));

@@ -6,17 +6,10 @@ import { formatRuleValue, isMeasure, labelsText, objectiveText } from '../../inp
 import type { CriterionResult, Interval } from '../../model/index.ts';
 import { formatSeconds } from '../../model/index.ts';
 import { CRITERIA_COLUMNS, expectationText } from '../criteria_table.ts';
-import {
-  expandDescription,
-  expandSummary,
-  groupUnjudgedAlerts,
-  loadStart,
-  type ReportInput,
-  sortedCriteria,
-  spanText,
-} from '../input.ts';
+import { expandDescription, expandSummary, loadStart, type ReportInput, sortedCriteria, spanText } from '../input.ts';
 import { objectivesText } from '../objectives.ts';
 import { renderRunbook } from '../runbooks.ts';
+import { blindSpots } from '../tested.ts';
 import { renderCriterionCharts } from './criterion_charts.ts';
 import type { PageInput } from './input.ts';
 import { renderSentence } from './sentence.ts';
@@ -76,10 +69,16 @@ function whatHappened(criterion: CriterionResult, input: ReportInput): Markup {
   }${details(criterion, input)}`;
 }
 
+/** A summary states a problem, so that of a silent alert must not read as a finding. */
+function summaryText(criterion: CriterionResult): string {
+  const summary = expandSummary(criterion);
+  return summary === '' || criterion.firing.length > 0 ? summary : `Fires if: ${summary}`;
+}
+
 /** The cells that have more than their column's text, by the title of the column. */
 const RICH_CELLS: Readonly<Record<string, (criterion: CriterionResult, input: ReportInput) => Markup>> = {
   Result: ({ result }) => html`<td>${renderBadge(result)}</td>`,
-  Alert: (criterion) => html`<th scope="row">${criterion.alert}<p class="summary">${expandSummary(criterion)}</p></th>`,
+  Alert: (criterion) => html`<th scope="row">${criterion.alert}<p class="summary">${summaryText(criterion)}</p></th>`,
   'What happened': (criterion, input) => html`<td>${whatHappened(criterion, input)}</td>`,
 };
 
@@ -90,7 +89,7 @@ function card(criterion: CriterionResult, input: PageInput): Markup {
   );
   return html`<article class="criterion" data-outcome="${criterion.result}"><div>
 <h3>${renderBadge(criterion.result)} ${criterion.alert} <span class="summary">${facts.join(' · ')}</span></h3>
-<p class="summary">${expandSummary(criterion)}</p>${whatHappened(criterion, input)}</div>
+<p class="summary">${summaryText(criterion)}</p>${whatHappened(criterion, input)}</div>
 ${renderCriterionCharts(input, criterion)}</article>`;
 }
 
@@ -119,12 +118,11 @@ function judged(input: PageInput): Markup {
   }`;
 }
 
-function notJudged({ record }: ReportInput): Markup {
-  const lists = groupUnjudgedAlerts(record).map(({ title, alerts }) => {
-    const items = alerts.map(({ alert, reason }) => html`<li>${alert}: ${renderSentence(reason)}</li>`);
-    return html`<details class="left"><summary class="met-count">${title}</summary><ul>${items}</ul></details>`;
-  });
-  return html`${lists}`;
+function notJudged({ record }: ReportInput): Markup | false {
+  const { title, alerts } = blindSpots(record);
+  if (alerts.length === 0) return false;
+  const items = alerts.map(({ alert, reason }) => html`<li>${alert}: ${renderSentence(reason)}</li>`);
+  return html`<details class="left"><summary class="met-count">${title}</summary><ul>${items}</ul></details>`;
 }
 
 export function renderCriteria(input: PageInput): Markup {

@@ -82,10 +82,10 @@ export function renderCriterionCharts(input: PageInput, criterion: CriterionResu
   if ('because' in charts) return html`<p class="note">No chart: ${charts.because}.</p>`;
   const late =
     criterion.provenBy !== undefined &&
-    html`<p class="note">The checker counts after the load. The red strip shows when it happened.</p>`;
+    html`<p class="note">The checker runs after the load. The red strip shows when the violations happened.</p>`;
   const short =
     criterion.stretch !== undefined &&
-    html`<p class="note">This is the rule in the run itself, where a long range is not full. The verdict let that go on.</p>`;
+    html`<p class="note">The chart shows the measured values. The rule needs more time than the run had, so the verdict extrapolates them.</p>`;
   return html`<div>${charts.map((chart, place) => renderChart(input, criterion, chart, place))}${late}${short}</div>`;
 }
 

@@ -8,11 +8,11 @@ import { environmentFacts, setupFacts } from '../setup_facts.ts';
 import { renderSentence } from './sentence.ts';
 
 function copyText({ url, sent, missing, reason }: RemoteWriteRecord): string {
-  return `${sent} samples at ${url}, with run_id${missing === 0 ? '' : `; ${missing} are missing: ${reason}`}`;
+  return `${sent} samples sent to ${url} with the label run_id${missing === 0 ? '' : `; ${missing} are missing: ${reason}`}`;
 }
 
 function nodeFact({ index, url, pid, log }: NodeRecord): readonly [string, string] {
-  return [`Node ${index}`, pid === undefined ? `${url}, elsewhere` : `${url}, process ${pid}, log ${log}`];
+  return [`Node ${index}`, pid === undefined ? `${url}, not a local process` : `${url}, process ${pid}, log ${log}`];
 }
 
 export function renderEnvironment({ record, program = 'gameday' }: ReportInput): Markup {
@@ -27,16 +27,16 @@ export function renderEnvironment({ record, program = 'gameday' }: ReportInput):
     ...(backendFactsOf(record) ?? record.nodes.map(nodeFact)),
     ...(record.release === undefined ? [] : [['Release', record.release] as const]),
     ...(record.limits ?? []).map((limit) => ['Not judged', limit] as const),
-    ...(record.remoteWrite === undefined ? [] : [['Copy', copyText(record.remoteWrite)] as const]),
+    ...(record.remoteWrite === undefined ? [] : [['Remote write', copyText(record.remoteWrite)] as const]),
     ...(record.verdict === undefined ? [] : [['Judged', formatInstant(record.verdict.judgedAt)] as const]),
   ];
   const next = [
     ['Judge it again from the stored data', `${program} recheck ${record.id}`],
-    ['Query the stored data, with Grafana where there is one', `${program} open ${record.id}`],
+    ['Explore the stored metrics, in Grafana if it is available', `${program} open ${record.id}`],
     ...(again === undefined ? [] : [['Run it again with the same seed', again] as const]),
   ] as const;
   return html`<section id="environment"><h2>Environment</h2><dl class="environment">${facts.map(([name, value]) => html`<dt>${name}</dt><dd>${renderSentence(value)}</dd>`)}</dl>
-<h3>What next</h3><dl class="commands">${next.map(([what, command]) => html`<dt>${what}</dt><dd><code>${command}</code></dd>`)}</dl></section>`;
+<h3>Next steps</h3><dl class="commands">${next.map(([what, command]) => html`<dt>${what}</dt><dd><code>${command}</code></dd>`)}</dl></section>`;
 }
 
 function backendFactsOf({ backendFacts, kubernetes }: RunRecord): RunRecord['backendFacts'] {

@@ -31,7 +31,7 @@ test('an end fails the run with its time, code and cause, and counts once', () =
     result: 'fail',
     reasons: [
       'node 0 exited with code 2 3s after the load began, without a fault; it ended 2 times in all; its log says: panic: bad wal ' +
-        '(if it may end, write `may_exit: [node:0]` in the scenario)',
+        '(if that is expected, write `may_exit: [node:0]` in the scenario)',
     ],
   });
 });

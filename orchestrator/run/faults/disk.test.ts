@@ -56,7 +56,7 @@ test('a power failure stops all, cuts all, and then kills', async () => {
   const heal = await faults.power_failure.inject(strike);
   expect(steps.splice(0).join()).toBe('stop 0,stop 1,cut 0,cut 1,kill 0,restore 0,kill 1,restore 1');
   expect(findings[0]!.effect).toMatch(
-    /^2 disks dropped what was not synced, in \d+ ms: 2 files lost 2,010 bytes, most of all b.log of node 1$/,
+    /^2 disks dropped what was not synced, in \d+ ms: 2 files lost 2,010 bytes, the most in b.log of node 1$/,
   );
   await heal();
   expect(steps).toEqual(['start 0', 'start 1']);
@@ -72,7 +72,7 @@ test.each([
   ['power_failure', { loss: { isWitnessLost: false } }, 'a write that was not synced survived on the disk of node 0'],
   ['power_failure', { isIdle: true }, 'node 0 wrote nothing to disk since the load began'],
   ['disk_full', { isIdle: true }, 'node 0 wrote nothing to disk since the load began'],
-  ['disk_stall', {}, 'no write of node 0 met the stall'],
+  ['disk_stall', {}, 'no write of node 0 was blocked by the stall'],
 ] as const)('%s with %j has no effect', async (kind, traits, reason) => {
   const { strike, findings } = strikeOn(traits);
   await (await faults[kind].inject(strike))();

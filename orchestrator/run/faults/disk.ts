@@ -116,7 +116,7 @@ function powerFinding(
   const lost =
     most === undefined
       ? 'no file got shorter'
-      : `${counted(files.length, 'file')} lost ${counted(bytes, 'byte')}, most of all ${most.path} of ${most.node}`;
+      : `${counted(files.length, 'file')} lost ${counted(bytes, 'byte')}, the most in ${most.path} of ${most.node}`;
   return {
     effect: `${counted(nodes.length, 'disk')} dropped what was not synced, in ${Math.round(cycleMs)} ms: ${lost}`,
   };
@@ -163,7 +163,7 @@ async function stall(strike: Strike): Promise<Heal> {
       met.length > 0
         ? { effect: `${counted(strike.nodes.length, 'disk')} stayed frozen, and writes of ${listNames(met)} waited` }
         : {
-            noEffect: `no write of ${listNames(strike.nodes)} met the stall: let it last longer, and ${WHERE_DATA_BELONG}`,
+            noEffect: `no write of ${listNames(strike.nodes)} was blocked by the stall: let it last longer, and ${WHERE_DATA_BELONG}`,
           },
     );
   };

@@ -74,7 +74,7 @@ const FILTERS: Readonly<Record<FilterFaultKind, Filter>> = {
       }),
     module: 'nft_reject_inet',
     verb: 'sent a reset for',
-    remedy: 'let it last longer; it strikes only TCP',
+    remedy: 'let it last longer; it affects only TCP',
   },
 };
 
@@ -145,7 +145,7 @@ function withModuleAdvice(error: unknown, { module }: Filter): unknown {
 function describeEffect(packets: number, { verb, remedy }: Filter): Finding {
   if (packets > 0) return { effect: effectText(verb, packets) };
   return {
-    noEffect: `it struck no packet while it lasted: nodes have to talk to each other at their \`host\`, on a link that no other fault has cut. If they do, ${remedy}`,
+    noEffect: `it affected no packet while it lasted: nodes have to talk to each other at their \`host\`, on a link that no other fault has cut. If they do, ${remedy}`,
   };
 }
 

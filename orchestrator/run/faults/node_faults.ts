@@ -214,7 +214,7 @@ export function nodeFaults({ nodeState, available }: NodeFaultsOptions): Readonl
     kind,
     available: () => available(kind),
     inject: (strike) =>
-      injectWithEffect(strike, 'each target reported it as in force', async (node) => {
+      injectWithEffect(strike, 'each target confirmed that it was active', async (node) => {
         await nodeState.add(node, strike.name, partOf(kind, strike.parameters));
         return () => nodeState.remove(node, strike.name);
       }),

@@ -89,7 +89,7 @@ function effectOn({ nodes }: Strike, what: string): string {
   if (nodes.every(({ containerName }) => containerName !== undefined))
     return `${nodes.length === 1 ? 'its container' : `the ${nodes.length} containers`} ${what}`;
   const count = nodes.reduce((sum, { processCount = 0 }) => sum + processCount, 0);
-  if (count === 0) return `${nodes.length === 1 ? 'the node' : `the ${nodes.length} nodes`} answered no more`;
+  if (count === 0) return `${nodes.length === 1 ? 'the node' : `the ${nodes.length} nodes`} stopped answering`;
   if (count === 1) return `its process ${what}`;
   return `${nodes.length === 1 ? 'its' : 'their'} ${count} processes ${what}`;
 }

@@ -20,7 +20,7 @@ describe('the schedule of faults', () => {
         recoveredAt: 9900,
         healthBefore: '3/3',
         healthAfter: '3/3',
-        effect: 'the node answered no more',
+        effect: 'the node stopped answering',
       },
     ]);
     expect(errorsOf(scheduler)).toEqual([]);

@@ -4,7 +4,7 @@
  */
 import { listText } from '../../../basics/list_text.ts';
 import type { CriterionResult, Finding } from '../../model/index.ts';
-import { ADDRESS_TAG, injectionName } from '../../model/index.ts';
+import { ADDRESS_TAG, injectionName, PLACEHOLDERS } from '../../model/index.ts';
 import { type EvidenceInput, isLeftOpen, missing, shown } from './inputs.ts';
 
 export function changeFindings({ record, results, load }: EvidenceInput): Finding[] {
@@ -23,7 +23,7 @@ export function changeFindings({ record, results, load }: EvidenceInput): Findin
     ...(record.changes ?? []).map(({ text, alerts = [] }) => (alerts.some(isAsked) ? missing(text) : shown(text))),
     ...texts.map(shown),
   ];
-  return findings.length > 0 ? findings : [shown('nothing')];
+  return findings.length > 0 ? findings : [shown(PLACEHOLDERS.noChanges)];
 }
 
 /** Returns one sentence for the alerts that `stretch: auto` judged on lengthened data. */
@@ -31,5 +31,5 @@ function lengthenedData(results: readonly CriterionResult[], areIntervalsKnown: 
   const lengthened = results.filter((result) => !isLeftOpen(result) && result.stretched?.length);
   const alerts = [...new Set(lengthened.map(({ alert }) => alert))];
   const assumed = areIntervalsKnown ? '' : ', assuming that your Prometheus scrapes and evaluates every 15 s';
-  return alerts.length === 0 ? [] : [`what the run measured was continued for ${listText(alerts)}${assumed}`];
+  return alerts.length === 0 ? [] : [`the measurements were extrapolated for ${listText(alerts)}${assumed}`];
 }

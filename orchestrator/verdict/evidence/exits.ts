@@ -13,7 +13,7 @@ export function exitFindings(record: RunRecord): Finding[] {
     const what = `${exit.name} ${exit.how} ${whenText(exit, record)}${sequelText(exit)}`;
     if (exit.isAllowed) return shown(`${what}; \`may_exit\` allows that`);
     const cause = exit.cause === undefined ? 'its log gives no cause' : `its log says: ${exit.cause}`;
-    const text = `${what}; ${cause} (if it may end, write \`may_exit: [${exit.target}]\` in the scenario)`;
+    const text = `${what}; ${cause} (if that is expected, write \`may_exit: [${exit.target}]\` in the scenario)`;
     return { result: isSafety ? 'inconclusive' : 'fail', text };
   });
 }

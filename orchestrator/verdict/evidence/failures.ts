@@ -66,7 +66,7 @@ export function loopFindings(load: Load): Finding[] {
   const { summary, redirectLoops } = load;
   if (redirectLoops <= FAILED_FEW || !isTooMany(redirectLoops, totalOf(summary, 'iterations'), load, FAILED_MAX))
     return [];
-  return [missing(`k6 gave up ${redirectLoops} requests that were redirected again and again: see its log`)];
+  return [missing(`k6 gave up ${redirectLoops} requests after too many redirects: see its log`)];
 }
 
 export function failureFindings(input: EvidenceInput, load: Load): Finding[] {
@@ -110,7 +110,11 @@ function failedOperations(load: Load, most: number, next: string): Finding[] {
   const { all: operations, failed } = operationsOf(summary);
   const hasThreshold = summary.thresholds.some((each) => /^operations\{/.test(each.metric) && canFail(each));
   if (hasThreshold || failed <= FAILED_FEW || !isTooMany(failed, operations, load, most)) return [];
-  return [missing(`${grouped(failed)} of ${grouped(operations)} operations failed, and nothing judges that: ${next}`)];
+  return [
+    missing(
+      `${grouped(failed)} of ${grouped(operations)} operations failed, and no alert or threshold covers that: ${next}`,
+    ),
+  ];
 }
 
 function failedRequests(all: readonly Requests[], { summary, traffic }: Load, most: number, next: string): Finding[] {
@@ -130,7 +134,7 @@ function failedRequests(all: readonly Requests[], { summary, traffic }: Load, mo
       const when = total < sum(some) ? ' outside the faults' : '';
       return [
         missing(
-          `${grouped(count)} of ${grouped(total)} ${NOUNS[protocol]}s${of} failed${when}, and nothing judges that: ${steps}`,
+          `${grouped(count)} of ${grouped(total)} ${NOUNS[protocol]}s${of} failed${when}, and no alert or threshold covers that: ${steps}`,
         ),
       ];
     };
@@ -175,7 +179,7 @@ function failedChecks(load: Load, most: number): Finding[] {
     .filter(({ passes, fails }) => fails - judged > FAILED_FEW && isTooMany(fails - judged, passes + fails, load, most))
     .map(({ name, passes, fails }) =>
       missing(
-        `${name === '' ? 'checks' : `the check "${name}"`} failed ${grouped(fails)} of ${grouped(passes + fails)} times: if it may, give the script a threshold on \`checks\` that says how often`,
+        `${name === '' ? 'checks' : `the check "${name}"`} failed ${grouped(fails)} of ${grouped(passes + fails)} times: if that is acceptable, give the script a threshold on \`checks\``,
       ),
     );
 }

@@ -4,7 +4,7 @@
  */
 import { listText } from '../../../basics/list_text.ts';
 import type { FaultPlan, Finding } from '../../model/index.ts';
-import { durationLiteral, type FaultRecord, injectionName, processesOf } from '../../model/index.ts';
+import { durationLiteral, type FaultRecord, injectionName, PLACEHOLDERS, processesOf } from '../../model/index.ts';
 import { comebackFindings } from './clients.ts';
 import { exitFindings } from './exits.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
@@ -20,7 +20,7 @@ export function faultFindings(input: EvidenceInput): Finding[] {
   const findings = (plan: FaultPlan) =>
     record.scenario.judge === 'safety' ? safetyFaultFindings(plan, record) : effectFindings(plan, input);
   if (plans.length > 0) return [...exits, ...plans.flatMap(findings)];
-  return [...exits, shown(record.observed ? 'no fault was injected' : 'the scenario has no faults')];
+  return [...exits, shown(record.observed ? PLACEHOLDERS.noInjection : PLACEHOLDERS.noFaults)];
 }
 
 function effectFindings({ name, repeat, containers }: FaultPlan, input: EvidenceInput): Finding[] {

@@ -33,11 +33,11 @@ describe('objectives', () => {
   test('one that only an alert can judge needs that alert, or the word of the scenario', () => {
     const scenario = stating('lag', 'seconds', 1);
     const reader = { alert: 'Lag', selectors: ['gameday_objective_lag_seconds'] };
-    expect(last({ scenario, alerts: [reader] })).toEqual({ result: 'pass', text: 'lag, by Lag' });
+    expect(last({ scenario, alerts: [reader] })).toEqual({ result: 'pass', text: 'objective lag, checked by Lag' });
     const alerts = [{ alert: 'A' }, { ...reader, ...unableToFire }];
     expect(reasons({ scenario, alerts })).toEqual([expect.stringMatching(/"lag" was not judged: Lag: too short/)]);
     expect(reasons({ scenario: { ...scenario, notJudged: [{ alert: 'Lag' }] }, alerts })).toEqual([]);
-    expect(reasons({ scenario })).toEqual([expect.stringMatching(/no alert compares with it/)]);
+    expect(reasons({ scenario })).toEqual([expect.stringMatching(/no alert uses it/)]);
   });
 
   test.each<[string, Given, string]>([

@@ -40,7 +40,7 @@ export function watchesTest({ byDefault, annotations }: CriterionResult): boolea
 function writtenCriteria(results: readonly CriterionResult[]): Finding[] {
   const written = results.filter(({ byDefault }) => byDefault === undefined);
   if (written.length === 0 || written.some(({ result }) => result === 'inconclusive')) return [];
-  return [shown(written.length === 1 ? 'the written criterion' : `all ${written.length} written criteria`)];
+  return [shown(`${counted(written.length, 'criterion', 'criteria')} from the scenario`)];
 }
 
 /** Whether a script that keeps its own executors could have failed the run, by a threshold or by `availability`. */
@@ -50,12 +50,18 @@ function isJudgedByK6({ record: { scenario }, load }: EvidenceInput): boolean {
   return scenario.objectives.availability !== undefined || load.summary.thresholds.some(canFail);
 }
 
+function ownAlertsText(judged: readonly string[], total: number): string {
+  if (judged.length < total) return `${judged.length} of the system's ${total} alerts`;
+  if (total > ALERTS_SHOWN) return `all ${total} of the system's alerts`;
+  return `the system's ${total === 1 ? 'alert' : 'alerts'} ${listText(judged)}`;
+}
+
 function ownAlerts(input: EvidenceInput): Finding[] {
   const { alerts, results } = input;
   const own = alerts.filter(({ isOwn }) => isOwn).map(({ name }) => name);
   const asked = results.filter(({ alert }) => own.includes(alert));
   const judged = own.filter((name) => wasJudged(input, name));
-  if (judged.length > 0) return [shown(`${judged.length} of the system's ${counted(own.length, 'own alert')}`)];
+  if (judged.length > 0) return [shown(ownAlertsText(judged, own.length))];
   if (asked.some(isUndecided)) return [];
   if (asked.length > 0) {
     const names = asked.slice(0, ALERTS_SHOWN).map(({ alert }) => alert);
@@ -65,10 +71,10 @@ function ownAlerts(input: EvidenceInput): Finding[] {
   }
   const shared = results.filter((result) => !isLeftOpen(result) && !watchesTest(result));
   if (shared.length === 0 && own.length === 0 && isJudgedByK6(input))
-    return [shown('no alert: the system has none of its own, so k6 alone judged the load')];
+    return [shown('the system has no alerts, so k6 alone judged the load')];
   const canK6Judge = own.length === 0 && input.record.scenario.load.own !== undefined;
   const remedy = canK6Judge ? ': give the script a threshold, or state the objective `availability`' : '';
   if (shared.length === 0) return results.length === 0 ? [] : [missing(`none of the alerts could have fired${remedy}`)];
-  const why = own.length === 0 ? 'the system has none of its own' : "the scenario asks for none of the system's own";
+  const why = own.length === 0 ? 'the system has none of its own' : "the scenario excludes the system's alerts";
   return [shown(`only Gameday's shared alerts: ${why}`)];
 }

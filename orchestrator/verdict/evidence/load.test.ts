@@ -72,7 +72,7 @@ describe('addresses', () => {
     const beside = (all: number, scenario = 'default') =>
       reasons({ requests: [{ all: 120 }, { all, address: OTHER, scenario }] });
     expect(beside(121)).toEqual([]);
-    expect(beside(240)).toEqual(one(/^240 of 360 requests went to http:\/\/127.0.0.1:3000, which is no node/));
+    expect(beside(240)).toEqual(one(/^240 of 360 requests went to http:\/\/127.0.0.1:3000, which is not a node/));
     expect(beside(10, 'checkout')).toEqual(one(/^no request of k6's scenario "checkout" reached a node/));
   });
 
@@ -89,7 +89,7 @@ describe('what was served', () => {
       one(/^none of the 120 gRPC calls to node 0 succeeded/),
     );
     expect(reasons(operations(120, 0))).toContain(
-      'none of the 120 operations of the load succeeded, so nothing was shown',
+      'none of the 120 operations of the load succeeded, so nothing was tested',
     );
   });
 
@@ -120,7 +120,7 @@ describe('failures that nothing judges', () => {
   const failing = (row: object): Given => ({ requests: [{ all: 72 }, { all: 48, outcome: 'error', ...row }] });
 
   test('errors are no pass, unless a fault, a threshold, an objective, an alert or a drill accounts for them', () => {
-    expect(reasons(failing({}))).toEqual(one(/^48 of 120 HTTP requests failed, and nothing judges that/));
+    expect(reasons(failing({}))).toEqual(one(/^48 of 120 HTTP requests failed, and no alert or threshold covers that/));
     expect(reasons(failing({ calm: 0 }))).toEqual([]);
     expect(reasons(failing({ calm: 20 }))).toEqual(one(/^20 of 92 HTTP requests failed outside the faults/));
     expect(reasons(failing({ hasThreshold: true }))).toEqual([]);
@@ -287,15 +287,13 @@ test('a threshold that was met by nothing says nothing', () => {
     complaints: { count: 0, rate: 0, thresholds: { 'count<1': false } },
   };
   expect(reasons({ metrics })).toEqual([
-    expect.stringContaining(
-      'k6 had nothing to compare with the threshold `p(95)<200` on http_req_duration{name:login}:',
-    ),
-    expect.stringContaining('k6 had nothing to compare with the threshold `rate>0.9` on checks:'),
+    expect.stringContaining('k6 had no samples for the threshold `p(95)<200` on http_req_duration{name:login}:'),
+    expect.stringContaining('k6 had no samples for the threshold `rate>0.9` on checks:'),
   ]);
 });
 
 test('a Rate that only failed checks add to may stay empty', () => {
   const errors = { passes: 0, fails: 0, value: 0, thresholds: { 'rate<0.1': false } };
   expect(reasons({ metrics: { errors, checks: { passes: 120, fails: 0 } } })).toEqual([]);
-  expect(reasons({ metrics: { errors } })).toEqual(one(/nothing to compare/));
+  expect(reasons({ metrics: { errors } })).toEqual(one(/no samples for the threshold/));
 });

@@ -26,7 +26,8 @@ const SHORTER_MAX = 0.1;
 
 export function loadFindings(input: EvidenceInput): Finding[] {
   const { record, load } = input;
-  if (record.observed !== undefined) return [shown('no load was made: a running system was judged by its own series')];
+  if (record.observed !== undefined)
+    return [shown('no load was generated: a running system was judged by its own metrics')];
   if (load === null) return [missing(whyUnknown(record))];
   return [
     ...(usesLibrary(load.summary) ? operationFindings(record, load) : plainFindings(record, load)),
@@ -44,7 +45,7 @@ function wholeLoadFindings(input: EvidenceInput, load: Load): Finding[] {
     ...failureFindings(input, load),
     ...thresholdsWithoutSamples(load.summary).map((threshold) =>
       missing(
-        `k6 had nothing to compare with the threshold ${threshold}: correct its tags, or let the script add to the metric`,
+        `k6 had no samples for the threshold ${threshold}: correct its tags, or let the script add to the metric`,
       ),
     ),
     ...difference(load, input.record).map(missing),
@@ -57,7 +58,7 @@ function whyUnknown(record: RunRecord): string {
   if (load.exitCode === undefined) return 'the load did not end by itself';
   if (!hasLoaded(record)) return `k6 could not run the load (exit code ${load.exitCode}): see ${load.logPath}`;
   if (interrupted !== undefined) return 'the load was not counted, since the run was interrupted';
-  return 'k6 left no summary, so what the load was is not known';
+  return 'k6 left no summary, so the load cannot be verified';
 }
 
 /**
@@ -68,7 +69,7 @@ function operationFindings(record: RunRecord, { summary, traffic }: Load): Findi
   const { all, failed } = operationsOf(summary);
   const astray = addressFindings(record, traffic);
   if (failed === all)
-    return [...astray, missing(`none of the ${all} operations of the load succeeded, so nothing was shown`)];
+    return [...astray, missing(`none of the ${all} operations of the load succeeded, so nothing was tested`)];
   if (astray.some(({ result }) => result !== 'pass')) return astray;
   const places = placesText([...traffic.attempts].map(([node, count]) => [`node ${node}`, count] as const));
   const outcome = failed === 0 ? 'all' : (all - failed).toLocaleString('en');
@@ -95,7 +96,7 @@ function otherProtocolFinding(record: RunRecord, { summary }: Load, checksPassed
   const nodes = (record.load!.connectedNodes ?? []).map((index) => `node ${index}`);
   const iterations = counted(totalOf(summary, 'iterations'), 'iteration');
   const none = `the ${iterations} made no HTTP request, gRPC call or WebSocket connection`;
-  if (nodes.length === 0) return missing(`${none}, and k6 was not seen connected to a node, so nothing was shown`);
+  if (nodes.length === 0) return missing(`${none}, and k6 was not seen connected to a node, so nothing was tested`);
   if (checksPassed === 0) return missing(`${none}, and no check passed: only checks can show that they were served`);
   return shown(`${iterations} in a protocol that k6 does not count, connected to ${listText(nodes)}`);
 }

@@ -34,20 +34,21 @@ export function objectiveFindings(input: EvidenceInput): Finding[] {
     if (periods !== undefined) return periods.map((period) => availabilityIn(period, input));
     const names = alertsOnObjective(input, name).map((alert) => alert.name);
     const judges = names.filter((alert) => wasJudged(input, alert));
-    if (judges.length > 0) return shown(`${name}, by ${listText(judges)}`);
+    if (judges.length > 0) return shown(`objective ${name}, checked by ${listText(judges)}`);
     // The alert may have fired, and its own reason already says why that is unknown.
     if (input.results.some(({ alert, couldFire }) => names.includes(alert) && couldFire !== false)) return [];
     const waived = names.filter((alert) => isWaived(input, alert));
-    if (waived.length > 0) return shown(`${name} is left out: the scenario says \`not_judged\` of ${listText(waived)}`);
+    if (waived.length > 0)
+      return shown(`${name} is left out: the scenario marks ${listText(waived)} as \`not_judged\``);
     return byCounts(name, objective, input) ?? missing(`the objective "${name}" was not judged: ${why(names, input)}`);
   });
 }
 
 function why(readers: readonly string[], { results }: EvidenceInput): string {
-  if (readers.length === 0) return 'no alert compares with it; remove it, or correct its name';
+  if (readers.length === 0) return 'no alert uses it; remove it, or correct its name';
   const asked = results.find(({ alert }) => readers.includes(alert));
   if (asked === undefined) return `give ${listText(readers)} a criterion`;
-  return `${asked.alert}: ${asked.reason}; mend that, or remove the objective`;
+  return `${asked.alert}: ${asked.reason}; fix that, or remove the objective`;
 }
 
 /** Judges an objective directly from counts and times; undefined if there are none. */
@@ -74,7 +75,7 @@ function recovery(limitMs: number, { record }: EvidenceInput): Finding | undefin
   const [slowest] = times.sort((a, b) => b.ms - a.ms);
   if (slowest === undefined) return undefined;
   const took = `the recovery from "${injectionName(slowest.fault)}" took ${formatDuration(slowest.ms)}`;
-  if (slowest.ms <= limitMs) return shown(`recovery, by the clock: ${took}`);
+  if (slowest.ms <= limitMs) return shown(`${took}, within the objective`);
   return missed(`${took}, and the objective is ${formatDuration(limitMs)}`, record.bridge?.bottleneck);
 }
 
@@ -100,7 +101,7 @@ function availability(wanted: number, input: EvidenceInput, load: Load): Finding
     return missing(
       `the objective "availability" was not judged: k6 did not start ${counted(dropped, 'iteration')}, more than may fail; give the script more virtual users`,
     );
-  return shown(`availability, by k6's counts: ${share} (${counts})`);
+  return shown(`availability measured by k6: ${share} (${counts})`);
 }
 
 /** Rounded down, so that a missed objective never looks met. */
@@ -121,7 +122,7 @@ function availabilityIn({ fault, wanted, all, failed }: Period, { record }: Evid
         `the availability ${when} was ${share}, and the objective is ${percent(wanted)}: ${counts}`,
         record.bridge?.bottleneck,
       )
-    : shown(`availability ${when}, by k6's counts: ${share} (${counts})`);
+    : shown(`availability ${when} measured by k6: ${share} (${counts})`);
 }
 
 function requestTotals({ record }: EvidenceInput, { summary, traffic, thrown }: Load) {
@@ -141,13 +142,13 @@ function latency(name: string, seconds: number, { record, machine }: EvidenceInp
   const { timed = 0, inTime = 0 } = load.traffic.latencies[name] ?? {};
   if (timed === 0) return undefined;
   if (load.summary.thresholds.some(({ metric }) => metric === `operation_duration{operation:${operation}}`))
-    return shown(`${name}, by k6's threshold`);
-  const request = operation === 'read' ? 'GET or HEAD request' : 'writing request';
+    return shown(`objective ${name}, checked by a k6 threshold`);
+  const request = operation === 'read' ? 'GET or HEAD request' : 'write request';
   const what = counted(timed, usesLibrary(load.summary) ? operation! : request);
   const when = record.faults.length > 0 ? ' outside the faults' : '';
   const late = `${timed - inTime} of ${what}${when} took longer than ${formatDuration(seconds * 1000)}`;
   // p999 is the 99.9th percentile.
-  if (inTime >= timed * Number(`0.${digits}`)) return shown(`${name}, by k6's times: ${late}`);
+  if (inTime >= timed * Number(`0.${digits}`)) return shown(`${name} measured by k6: ${late}`);
   const { from, to = from } = record.load!;
   const cause =
     record.bridge?.bottleneck ?? record.bridge?.delay ?? (machine && machineCause(machine, { from, to }, seconds));

@@ -92,12 +92,12 @@ export function addressFindings(record: RunRecord, traffic: Traffic): Finding[] 
   const next = record.routes === undefined ? USE_TARGETS : USE_PROJECT;
   if (own.size === 0) return [missing(`no request reached a node: all ${sum(known)} went to ${where}; ${next}`)];
   if (sum(elsewhere) > sum([...own]) * ELSEWHERE_MAX)
-    return [missing(`${sum(elsewhere)} of ${sum(known)} requests went to ${where}, which is no node: ${next}`)];
+    return [missing(`${sum(elsewhere)} of ${sum(known)} requests went to ${where}, which is not a node: ${next}`)];
   const misdirected = [...groupBy(known, ({ scenario }) => scenario)].filter(
     ([, rows]) => !rows.some((row) => own.has(row)),
   );
   if (misdirected.length === 0)
-    return [shown(`${counted(sum(elsewhere), 'request')} went to ${where}, which is no node`)];
+    return [shown(`${counted(sum(elsewhere), 'request')} went to ${where}, which is not a node`)];
   return misdirected.map(([scenario, rows]) =>
     missing(`no request of k6's scenario "${scenario}" reached a node: all went to ${destinationsText(rows)}; ${next}`),
   );
@@ -139,9 +139,9 @@ function protocolFinding(
   if (count > 0) return shown(`${what}: ${outcomes}`);
   let next = "see the nodes' logs, and k6's";
   if (redirected > 0 && having('error') + having('rejected') === 0)
-    next = 'if the redirect is the answer, set `maxRedirects: 0`';
+    next = 'if the redirect is the expected response, set `maxRedirects: 0`';
   else if (protocol === 'HTTP' && having('error') === 0)
-    next = 'if their status is meant, say so with `http.expectedStatuses`';
+    next = 'if their status is expected, say so with `http.expectedStatuses`';
   return missing(`none of the ${what} succeeded (${outcomes}): ${next}`);
 }
 

@@ -21,7 +21,7 @@ export function safetyFaultFindings({ name, kind, target }: FaultPlan, { faults 
     return unhealed.map((fault) => missing(`fault "${injectionName(fault)}" (${kind} ${target}): ${fault.error}`));
   const effective = injections.filter(tookEffect);
   const missed = injections.filter((fault) => !tookEffect(fault));
-  const why = missed.map(({ noEffect, error }) => noEffect ?? error).find(Boolean) ?? 'its turn did not come in time';
+  const why = missed.map(({ noEffect, error }) => noEffect ?? error).find(Boolean) ?? 'it could not start in time';
   const last = effective.at(-1);
   if (last === undefined) return [missing(`fault "${name}" (${kind} ${target}) never took effect: ${why}`)];
   if (injections.length === 1) return [shown(`${name}: ${last.effect}`)];

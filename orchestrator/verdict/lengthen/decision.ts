@@ -39,7 +39,7 @@ interface Case<Kind extends Outlook = Outlook> {
 
 const WITHOUT_FAULT = 'it would fire without the fault, too';
 /** The part of a reason that says why a rule whose target is down stays silent. */
-export const BLINDED = 'the fault takes its series away';
+export const BLINDED = 'its series disappear during the fault';
 
 export function answerFor(rule: RuleFacts, forecast: Forecast | undefined, outlooks: Answer['outlooks']): Answer {
   return { rule, outlooks, scrapeMs: forecast?.subject.scrapeMs ?? 0, remarks: forecast?.remarks ?? [] };
@@ -75,7 +75,7 @@ function mustBeSilent(
   const [last] = needed.slice(-1) as [Case];
   const [caveat] = cases.flatMap(({ outlook }) => (outlook.kind === 'silent' && outlook.caveat) || []);
   const remarks = [basis(last, run), ...last.answer.remarks].join('; ');
-  const reason = `${supposing(last.situation)}, it would stay silent${blindness(needed) || ', and it could have fired'} (${remarks})`;
+  const reason = `${supposing(last.situation)}, it would stay silent${blindness(needed)} (${remarks})`;
   return objection ?? inability(needed, run) ?? { rule: last.answer.rule, result: 'pass', reason, caveat };
 }
 
@@ -167,7 +167,7 @@ function inability(cases: readonly Case[], run: RunFacts): Decision | undefined 
 
 function tooShort({ fault, played }: Situation, scrapeMs: number): string {
   const what = fault === undefined ? 'the load without a fault' : `the fault "${fault}"`;
-  return `${what} lasted ${formatDuration(lengthOf(played))}, and it takes ${formatDuration(SCRAPES_MIN * scrapeMs)} to tell how it would go on`;
+  return `${what} lasted ${formatDuration(lengthOf(played))}, and it takes ${formatDuration(SCRAPES_MIN * scrapeMs)} to extrapolate from it`;
 }
 
 /** Returns a failure, or inconclusive if the machine, not the system, explains the slowness that would go on. */

@@ -31,8 +31,8 @@ export const ASSUMED_INTERVAL_MS = 15_000;
 /** So many scrapes after a recovery never go on. */
 const AFTERMATH_TICKS_MIN = 3;
 
-const WAIVE = 'or say `not_judged`';
-const WORD_UNPROVEN = "only a run with errors shows that the system uses the rule's word for them";
+const WAIVE = 'or mark it `not_judged`';
+const WORD_UNPROVEN = 'only a run with errors can confirm that the rule matches their labels';
 
 /** What the forecasts of a run share. */
 export interface Surroundings {
@@ -223,7 +223,7 @@ function ageObstacle({ traits: { age }, tracks }: Subject): string | undefined {
       : `it compares the age ${age.quoted}${limit}, and the processes of a run are new`;
   return tracks.length === 0 || tracks.some(({ kind }) => kind === 'clock')
     ? undefined
-    : `it compares the age ${age.quoted}${limit}, and nothing renewed it in the run: a periodic job may not have had its turn`;
+    : `it compares the age ${age.quoted}${limit}, and nothing renewed it in the run: a periodic job may not have run yet`;
 }
 
 async function absentErrors(errors: readonly ErrorsAbsent[], measured: Measured): Promise<string[]> {

@@ -151,16 +151,16 @@ function disagreement(reading: Reading, doesFire: boolean, { afterMs }: Fires, s
     case 'warm-up':
       return `${metric} grew in jumps, which was taken for a warm-up; at that pace ${fires}, and ${run} would tell`;
     case 'once':
-      return `${fires} ${doesFire ? 'unless' : 'if'} what ${metric} did once came again and again: ${run} would show whether it does`;
+      return `${fires} ${doesFire ? 'unless' : 'if'} what ${metric} did once kept recurring: ${run} would show whether it does`;
     case 'last':
       return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed as it was at the end: ${run} would show whether it does`;
     case 'peak':
       return `${fires} ${doesFire ? 'if' : 'unless'} ${metric} stayed as it was in the middle: ${run} without ramps would tell`;
     case 'streak':
-      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric}, which goes up and down, stayed on one side of the limit by chance: let the rule read a range, or say \`not_judged\``;
+      return `${fires} ${doesFire ? 'if' : 'unless'} ${metric}, which goes up and down, stayed on one side of the limit by chance: let the rule read a range, or mark it \`not_judged\``;
     case 'phase':
-      return `${fires} or never, depending on the moments at which ${metric} is scraped, and no longer run can tell: let the rule read a range, or say \`not_judged\``;
+      return `${fires} or never, depending on the moments at which ${metric} is scraped, and no longer run can tell: let the rule read a range, or mark it \`not_judged\``;
     default:
-      return `${fires} or never, since the run saw too little of ${metric} to tell its pace: ${run} would narrow it down`;
+      return `${fires} or never, since the run saw too little of ${metric} to estimate its rate: ${run} would narrow it down`;
   }
 }

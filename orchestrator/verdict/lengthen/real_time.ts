@@ -49,7 +49,7 @@ export function lateCondition(criterion: Criterion, written: Written): string | 
   );
   return (
     pending &&
-    `its condition began at ${at(pending.from, run.loading)}, as the load ended, and held to the end: make the run longer, or say \`not_judged\``
+    `its condition began at ${at(pending.from, run.loading)}, as the load ended, and held to the end: make the run longer, or mark it \`not_judged\``
   );
 }
 

@@ -164,7 +164,10 @@ async function runRows(sweep: Sweep): Promise<Results> {
       if (plan === undefined) continue;
       let run = await runOne(context, plan, options);
       if (hasFailedEarly(run.record) && !context.signals.signal.aborted) {
-        note(context, '\nan alert would fire if the seconds after the heal lasted: once more, with time to recover');
+        note(
+          context,
+          '\nan alert would fire if the system stayed as it was after the heal: running again with more time to recover',
+        );
         run = await runOne(context, await planRow(sweep, writeScenario(sweep, attempt, results.rows, true)), options);
       }
       results.runs.push(run);

@@ -75,7 +75,9 @@ test.each([
   ['may fire without the fault', row({ Errors: 'fires' }, { notJudged: [{ alert: 'Errors', reason: 'it flaps' }] })],
 ])('no alert is missed, and none is promised, if one %s', (_, { lacksAlert, findings }) => {
   expect(lacksAlert).toBe(false);
-  expect(findings).toEqual([expect.stringContaining('is open, since Errors could not be judged')]);
+  expect(findings).toEqual([
+    expect.stringContaining('unclear whether an alert would fire, since Errors could not be judged'),
+  ]);
 });
 
 test('no alert is missed for a fault that the clients did not notice', () => {

@@ -131,5 +131,5 @@ function alertSentence(
   const listed = listText(unknown.length > NAMED_MAX ? [...names, `${unknown.length - NAMED_MAX} more`] : names);
   const silent = alerts.length - unknown.length;
   const others = silent === 0 ? '' : `; ${counted(silent, 'other')} would stay silent`;
-  return `${start}; whether an alert would fire is open, since ${listed} could not be judged (${unknown[0]!.reason})${others}`;
+  return `${start}; it is unclear whether an alert would fire, since ${listed} could not be judged (${unknown[0]!.reason})${others}`;
 }

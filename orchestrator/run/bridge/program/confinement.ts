@@ -14,7 +14,7 @@ export function strayDial(address: Address, plan: ClusterPlan): Mistake | undefi
   if (isOfCluster(address, plan)) return undefined;
   const shown = 'path' in address ? address.path : `${address.host}:${address.port}`;
   return new Mistake(
-    `\`connect\` dials ${shown}, which is no node of this cluster, and Gameday has stopped it: give the driver \`node.host\` and a port of \`node.ports\``,
+    `\`connect\` dials ${shown}, which is not a node of this cluster, and Gameday has stopped it: give the driver \`node.host\` and a port of \`node.ports\``,
   );
 }
 

@@ -1,0 +1,54 @@
+/** Says what a run has tested, for the terminal and both reports. What does not apply to it stays in `run.json`. */
+
+import { counted } from '../../basics/counted.ts';
+import { type AlertLeftOut, blindSpotsOf, type Evidence, isPlaceholder, type RunRecord } from '../model/index.ts';
+import { checkerRows } from './checkers.ts';
+
+/** Returns the evidence that is worth reading, with the checkers that passed. */
+export function whatWasTested(record: RunRecord): Evidence[] {
+  const passed = passedCheckers(record);
+  // Where only safety is judged, the stored evidence names the checkers.
+  const isNamed = passed.length === 0 || record.scenario.judge === 'safety';
+  const checkers = isNamed ? [] : [{ result: 'pass', text: `checks passed: ${passed.join(', ')}` } as const];
+  return (record.verdict?.evidence ?? [])
+    .map((evidence) => {
+      const findings = evidence.findings.filter((finding) => !isPlaceholder(finding));
+      return { ...evidence, findings: evidence.kind === 'judged' ? [...findings, ...checkers] : findings };
+    })
+    .filter(({ findings }) => findings.length > 0);
+}
+
+/** Sums up a run that passed: its criteria, faults, checkers and blind spots. */
+export function passText(record: RunRecord): string {
+  const { verdict, faults, scenario } = record;
+  const injected = faults.filter(({ injectedAt }) => injectedAt !== undefined);
+  const kinds = [...new Set(injected.map(({ kind }) => kind))].join(', ');
+  const under =
+    injected.length === 0 ? 'no faults injected' : `${counted(injected.length, 'fault')} injected (${kinds})`;
+  const sentences = [`${metText(verdict?.criteria.length ?? 0)}, with ${under}.`];
+  const passed = passedCheckers(record);
+  if (passed.length > 0) sentences.push(`Checks passed: ${passed.join(', ')}.`);
+  const blind = blindSpotsOf(verdict).length;
+  if (scenario.judge === 'safety') sentences.push('Only safety was judged.');
+  else if (blind > 0) sentences.push(`${counted(blind, 'alert was', 'alerts were')} not judged.`);
+  return sentences.join(' ');
+}
+
+/** Returns the alerts that apply to the run but were not judged, with a heading. */
+export function blindSpots({ verdict, scenario }: RunRecord): { title: string; alerts: readonly AlertLeftOut[] } {
+  const alerts = blindSpotsOf(verdict);
+  const title =
+    scenario.judge === 'safety' ? 'Only safety was judged' : `${counted(alerts.length, 'alert')} not judged`;
+  return { title, alerts };
+}
+
+function metText(criteria: number): string {
+  if (criteria === 0) return "The run passed on k6's results alone";
+  if (criteria === 1) return 'The only criterion was met';
+  return `${criteria === 2 ? 'Both' : `All ${criteria}`} criteria were met`;
+}
+
+function passedCheckers({ checkers }: RunRecord): string[] {
+  const rows = checkers === undefined ? [] : checkerRows(checkers);
+  return rows.filter(({ result }) => result === 'pass').map(({ name }) => name.toLowerCase());
+}
