@@ -55,7 +55,14 @@ export {
   problemsError,
   recordedError,
 } from './error.ts';
-export { EVIDENCE_TITLES, type Evidence, type EvidenceKind, type Finding } from './evidence.ts';
+export {
+  EVIDENCE_TITLES,
+  type Evidence,
+  type EvidenceKind,
+  type Finding,
+  isPlaceholder,
+  PLACEHOLDERS,
+} from './evidence.ts';
 export { existingText } from './existing_text.ts';
 export { EXIT, type ExitCode } from './exit_code.ts';
 export { type Exiting, type ExitRecord, exitTargets, mayExit } from './exits.ts';

@@ -267,7 +267,7 @@ describe('the page', () => {
 
   test('names alerts that fired without a criterion', () => {
     const html = page({ record: syntheticRecord('pass') });
-    expect(html).toContain('These alerts fired too, but are no criteria: RecoveryTooSlow.');
+    expect(html).toContain('These alerts also fired, but do not affect the verdict: RecoveryTooSlow.');
   });
 
   test('says the first line of an error at the top and has the rest at hand', () => {

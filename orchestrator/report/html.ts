@@ -30,7 +30,7 @@ function navigation(input: ReportInput): Markup {
     ...(renderClues(input) === false ? [] : ([['clues', cluesTitle(input.logs)]] as const)),
     ...(record.verdict?.slowTraces === undefined ? [] : ([['traces', 'Traces']] as const)),
     ...(record.checkers === undefined ? [] : ([['checkers', 'Correctness']] as const)),
-    ...(record.verdict?.evidence === undefined ? [] : ([['evidence', 'Evidence']] as const)),
+    ...(record.verdict?.evidence === undefined ? [] : ([['evidence', 'What was tested']] as const)),
     ...(compareWithPublished(input) === null ? [] : ([['reference', 'Baseline']] as const)),
     ...(record.faults.length === 0 ? [] : ([['faults', 'Recoveries']] as const)),
     ...(input.performance ? ([['performance', 'Throughput']] as const) : []),
@@ -48,6 +48,7 @@ export function renderHtml(whole: PageInput, assets: PageAssets): string {
   // These tiles are shown at the top of the page, and left out of their dashboard.
   const tiles = topTiles(panels, record);
   const { word, symbol } = OUTCOMES[outcomeOf(record)];
+  const hasPassed = outcomeOf(record) === 'pass';
   return renderFrame(
     `${symbol} ${word} · ${record.scenario.id} · ${formatInstant(record.startedAt)}`,
     html`<a class="skip" href="#criteria">Skip to the criteria</a>
@@ -57,9 +58,9 @@ ${renderVerdictTiles(tiles, record)}
 ${navigation(input)}
 <main>
 <noscript><p class="notice">Charts need JavaScript. The verdict, the criteria, the timeline and the tables are complete without it.</p></noscript>
-${renderCriteria(input)}
+${hasPassed && renderEvidence(input)}${renderCriteria(input)}
 ${renderClues(input)}${renderTraces(input)}
-${renderCheckers(input)}${renderEvidence(input)}
+${renderCheckers(input)}${!hasPassed && renderEvidence(input)}
 ${renderBaseline(whole)}
 ${renderFaults(input)}${renderPerformance(input)}
 ${panels === null ? html`<section><h2>Charts</h2><p class="notice">No charts: the stored metrics of this run could not be read.</p></section>` : renderDashboards(panels, { hoisted: new Set(panels.dashboards[0]?.rows[0]?.panels) })}

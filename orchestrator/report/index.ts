@@ -32,4 +32,5 @@ export { loadAssets } from './page/assets.ts';
 export { renderFrame } from './page/frame.ts';
 export { renderTable } from './page/table.ts';
 export { compareStoredRuns, reportRun } from './stored_run.ts';
+export { whatWasTested } from './tested.ts';
 export { describeSlowTraces } from './waterfall.ts';

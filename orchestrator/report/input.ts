@@ -1,10 +1,7 @@
 /** The input of a report, and the texts and times that its formats share. */
 
-import { counted } from '../../basics/counted.ts';
 import { expandTemplate, labelsText } from '../inputs/index.ts';
 import {
-  type AlertLeftOut,
-  blindSpotsOf,
   type CriterionResult,
   compareReasons,
   formatOffset,
@@ -25,6 +22,7 @@ import type { Figures } from './figures.ts';
 import type { Panels } from './panels.ts';
 import type { Performance } from './performance.ts';
 import type { Reference } from './reference.ts';
+import { passText } from './tested.ts';
 
 /** The last lines of one node's log. */
 export interface NodeLog {
@@ -112,16 +110,9 @@ export function reasonsOfRun({ verdict, error, interrupted, inconclusive }: RunR
 
 /** Returns one sentence that says why the run ended as it did. */
 export function explainOutcome(record: RunRecord): string {
-  const { verdict, faults } = record;
   const [first] = withCausesOnce(reasonsOfRun(record));
   if (first !== undefined) return first.text;
-  if (verdict === undefined) return 'The run has not been judged.';
-  const criteria = verdict.criteria.length;
-  const injected = faults.filter((fault) => fault.injectedAt !== undefined).length;
-  const left = blindSpotsOf(verdict).length;
-  const others = left === 0 ? '' : ` ${counted(left, 'other alert was', 'other alerts were')} not judged.`;
-  const unjudged = record.scenario.judge === 'safety' ? ' Only safety was judged.' : others;
-  return `${criteria === 1 ? 'The only criterion was' : `All ${criteria} criteria were`} met, with ${counted(injected, 'fault')} injected.${unjudged}`;
+  return record.verdict === undefined ? 'The run has not been judged.' : passText(record);
 }
 
 /**
@@ -150,24 +141,6 @@ export function sortedCriteria(record: RunRecord): readonly CriterionResult[] {
     const other = reasonOf(b);
     return ORDER[a.result] - ORDER[b.result] || (one && other ? compareReasons(one, other) : 0);
   });
-}
-
-/** Groups the alerts that were not judged under titles. No group is empty. */
-export function groupUnjudgedAlerts({
-  verdict,
-  scenario,
-}: RunRecord): { title: string; alerts: readonly AlertLeftOut[] }[] {
-  const unjudged = blindSpotsOf(verdict);
-  const inapplicable = verdict?.notJudged?.filter((alert) => !unjudged.includes(alert)) ?? [];
-  const title =
-    scenario.judge === 'safety' ? 'Only safety was judged' : `${counted(unjudged.length, 'alert')} not judged`;
-  return [
-    { title, alerts: unjudged },
-    {
-      title: `${counted(inapplicable.length, 'shared alert does', 'shared alerts do')} not apply`,
-      alerts: inapplicable,
-    },
-  ].filter(({ alerts }) => alerts.length > 0);
 }
 
 /** Returns the alerts that fired without having a criterion. They did not affect the verdict. */

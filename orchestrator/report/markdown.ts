@@ -23,7 +23,6 @@ import {
   alertHeadline,
   explainOutcome,
   furtherReasons,
-  groupUnjudgedAlerts,
   loadStart,
   OUTCOMES,
   outcomeOf,
@@ -41,6 +40,7 @@ import { nodesText } from './page/clues.ts';
 import { tileName, tileText, topTiles } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
 import { setupWords } from './setup_facts.ts';
+import { blindSpots, whatWasTested } from './tested.ts';
 import { describeSlowTraces } from './waterfall.ts';
 
 /** Returns the lines of a table, with an empty one before it. There are none for a table without rows. */
@@ -65,22 +65,22 @@ function others({ record }: ReportInput): string[] {
   const criteria = sortedCriteria(record).filter(({ result }) => result === 'pass');
   const folded = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : ['', `<details><summary>${title}</summary>`, ...lines, '', '</details>'];
+  const { title, alerts } = blindSpots(record);
+  const unjudged = alerts.map(({ alert, reason }) => `- ${asWritten(alert)}: ${asWritten(reason)}`);
   return [
     ...folded(`${counted(criteria.length, 'criterion', 'criteria')} met`, criteriaTable(criteria)),
-    ...groupUnjudgedAlerts(record).flatMap(({ title, alerts }) =>
-      folded(title, ['', ...alerts.map(({ alert, reason }) => `- ${asWritten(alert)}: ${asWritten(reason)}`)]),
-    ),
+    ...folded(title, unjudged.length === 0 ? [] : ['', ...unjudged]),
   ];
 }
 
 /** Lists the evidence that was found. Missing evidence is among the reasons above it. */
 function evidence({ record }: ReportInput): string[] {
-  const lines = (record.verdict?.evidence ?? []).map(({ kind, result, findings }) => {
+  const lines = whatWasTested(record).map(({ kind, result, findings }) => {
     const texts = findings.filter((finding) => finding.result === 'pass').map(({ text }) => asWritten(text));
     const all = result === 'pass' ? texts : [...texts, 'see above'];
     return `- ${OUTCOMES[result].emoji} ${EVIDENCE_TITLES[kind]}: ${all.join('; ')}`;
   });
-  return lines.length === 0 ? [] : ['', '**Evidence**', '', ...lines];
+  return lines.length === 0 ? [] : ['', '**What was tested**', '', ...lines];
 }
 
 function faults({ record }: ReportInput): string[] {

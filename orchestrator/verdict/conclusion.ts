@@ -83,7 +83,7 @@ function foundByK6({ record, load, machine }: EvidenceInput, criteria: readonly 
     failed.push(`k6 crossed a threshold that comes from the objectives: see ${logPath}`);
   const called =
     exitCode === EXIT_CODE_CALLED_FAILED
-      ? [`the load script called the test failed (\`exec.test.fail()\`): see ${logPath}`]
+      ? [`the load script marked the test as failed (\`exec.test.fail()\`): see ${logPath}`]
       : [];
   return {
     failed: [...failed, ...called],

@@ -211,7 +211,7 @@ async function judgeAll(api: PromApi, context: JudgeContext): Promise<Judged> {
   if (automatic.length > 0 || asksFaults) {
     const own = asksFaults ? [...rules.alerts.values()].filter((named) => named.some(isOwnRule)).flat() : [];
     await reader.prepare([...automatic.flatMap(rulesOf), ...own]);
-    options.onProgress?.('continuing what was measured');
+    options.onProgress?.('extrapolating the measurements');
     const lengthened = await Lengthened.open(reader, context.teamRules(), options.record);
     await mapConcurrently(automatic, RULES_AT_ONCE, async (each) => results.set(each, await lengthened.judge(each)));
     if (asksFaults) ifFaultsLasted = await lengthened.ifFaultsLasted();

@@ -61,7 +61,7 @@ ${record.error && errorText(record.error).trim().includes('\n') && html`<details
   )}</time></span><span>took ${formatSeconds((runEnd(record) - record.startedAt) / 1000, 0)}</span><span>seed ${record.seed}</span></p>
 ${record.simulated && html`<p class="facts"><b>${record.simulated}</b></p>`}${record.observed && html`<p class="facts">${existingText(record.observed, reportWindow(record)).map((text) => html`<span>${text}</span>`)}</p>`}
 ${repeat !== undefined && html`<p class="facts">Repeat: <code class="command">${repeat}</code></p>`}
-${unasked.length > 0 && html`<p class="facts">These alerts fired too, but are no criteria: ${unasked.join(', ')}.</p>`}
+${unasked.length > 0 && html`<p class="facts">These alerts also fired, but do not affect the verdict: ${unasked.join(', ')}.</p>`}
 </div>
 </header>`;
 }
