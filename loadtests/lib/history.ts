@@ -139,8 +139,8 @@ export class History {
   }
 
   /** The `timed` line of a request that has just failed. */
-  failedAttempt(node: number, outcome: AttemptOutcome): string {
-    return `{"timed":"attempt","end":${this.#options.clocks.wall()},"node":${node},"outcome":"${outcome}"}`;
+  failedAttempt(node: number, outcome: AttemptOutcome, error?: string): string {
+    return JSON.stringify({ timed: 'attempt', end: this.#options.clocks.wall(), node, outcome, error });
   }
 
   #watchClock(): void {

@@ -27,7 +27,7 @@ const historyLines = new Counter('history_lines');
 /** Is told of all that is counted. */
 export interface LoadListener {
   operation(operation: OperationKind, ok: boolean, seconds: number): void;
-  attempt(node: number, outcome: AttemptOutcome): void;
+  attempt(node: number, outcome: AttemptOutcome, error?: string): void;
 }
 
 export class LoadMetrics {
@@ -91,10 +91,10 @@ export class LoadMetrics {
     this.#listener?.operation(operation, outcome === 'ok', seconds);
   }
 
-  attempt(node: number, outcome: AttemptOutcome): void {
+  attempt(node: number, outcome: AttemptOutcome, error?: string): void {
     const outcomes = this.#isTouchDue(node) ? ATTEMPT_OUTCOMES : [outcome];
     for (const one of outcomes) attempts.add(one === outcome ? 1 : 0, { node: String(node), outcome: one });
-    this.#listener?.attempt(node, outcome);
+    this.#listener?.attempt(node, outcome, error);
   }
 
   /** A line was written to the history. With the counter before, it shows what the file lacks (orchestrator/run/checkers). */

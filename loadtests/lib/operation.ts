@@ -14,6 +14,8 @@ export interface Reply {
   readonly definite?: boolean;
   /** k6 has sent the request again by itself. The reply is about the second copy; the first may have been executed. */
   readonly isResent?: boolean;
+  /** What the driver said, if a call through the bridge failed. */
+  readonly error?: string | undefined;
 }
 
 /**
@@ -21,7 +23,7 @@ export interface Reply {
  * - `refused`: no connection; the request was never sent.
  * - `timeout`: no answer in time; whether it was executed is unknown.
  * - `broken`: the connection ended before the answer; unknown too.
- * - `unavailable`: the node says that it cannot serve now (5xx, 408, 421, 425, 429).
+ * - `unavailable`: the node says that it cannot serve now (5xx, 408, 421, 425, 429), or the driver's call failed.
  * - `rejected`: any other answer; asking again would not help.
  */
 export type AttemptOutcome = 'ok' | 'refused' | 'timeout' | 'broken' | 'unavailable' | 'rejected';
@@ -91,7 +93,7 @@ export interface OperationOptions {
   readonly sleep: (seconds: number) => void;
   readonly random: { float(): number; below(limit: number): number };
   /** Told of every attempt, for the metrics. */
-  readonly onAttempt: (node: number, outcome: AttemptOutcome) => void;
+  readonly onAttempt: (node: number, outcome: AttemptOutcome, error?: string) => void;
   /** With it, `now` has to count from the epoch. */
   readonly tracer?: Tracer;
 }
@@ -146,7 +148,7 @@ export class Operations {
       const timeoutSeconds = Math.min(attemptTimeoutSeconds, deadlineSeconds - (sent - start));
       const reply = send({ node, timeoutSeconds, traceparent: trace && traceparentOf(trace, attempts) });
       const outcome = attemptOutcome(reply);
-      onAttempt(node, outcome);
+      onAttempt(node, outcome, reply.error);
       this.#suspectUntil[node] = ['refused', 'timeout', 'broken'].includes(outcome) ? now() + 1 : 0;
 
       const seconds = now() - start;

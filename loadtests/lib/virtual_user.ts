@@ -5,7 +5,6 @@ import { plannedOperations } from '../profiles.ts';
 import type { LoadInput } from './environment.ts';
 import { History } from './history.ts';
 import { type LoadListener, LoadMetrics } from './metrics.ts';
-import type { AttemptOutcome } from './operation.ts';
 import { Operations } from './operation.ts';
 import { Pace } from './pace.ts';
 import { Random } from './random.ts';
@@ -41,8 +40,8 @@ export class VirtualUser {
       operation: (operation, ok, seconds) => {
         if (this.history !== null) console.log(this.history.timed(operation, ok, seconds));
       },
-      attempt: (node, outcome) => {
-        if (this.history !== null && outcome !== 'ok') console.log(this.history.failedAttempt(node, outcome));
+      attempt: (node, outcome, error) => {
+        if (this.history !== null && outcome !== 'ok') console.log(this.history.failedAttempt(node, outcome, error));
       },
     };
     this.metrics = new LoadMetrics(
@@ -79,7 +78,7 @@ export class VirtualUser {
 
   /** @param onAttempt told of every attempt; those of looks beside the operations are not counted */
   protected newOperations(
-    onAttempt: (node: number, outcome: AttemptOutcome) => void = (node, outcome) => this.metrics.attempt(node, outcome),
+    onAttempt: LoadListener['attempt'] = (node, outcome, error) => this.metrics.attempt(node, outcome, error),
   ): Operations {
     const { targets, deadlineSeconds, attemptTimeoutSeconds, traceShare } = this.input;
     const tracer = traceShare ? new Tracer(traceShare, (line) => console.log(line)) : undefined;

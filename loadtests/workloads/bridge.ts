@@ -10,6 +10,8 @@ export const NOT_SENT = 503;
 const ANSWER_MS = 250;
 const ROLES_TIMEOUT = '1s';
 const METHODS_TIMEOUT = '6s';
+/** The history has the error of every failed call, so a long one is cut. */
+const ERROR_LENGTH_MAX = 200;
 
 export interface CallReply extends Reply {
   /** Null unless the status is 200. */
@@ -52,7 +54,16 @@ function replyOf({ status, timings, error_code: errorCode, body, headers }: Text
     definite: status === NOT_SENT,
     leads: headers['Gameday-Leads'] !== undefined,
     answer: status === 200 && !isCutOff ? JSON.parse(body!) : null,
+    error: status >= 400 ? errorIn(body) : undefined,
   };
+}
+
+function errorIn(body: string | null): string | undefined {
+  try {
+    return (JSON.parse(body!) as { error: string }).error.slice(0, ERROR_LENGTH_MAX);
+  } catch {
+    return undefined;
+  }
 }
 
 /** The roles of all nodes; none if the bridge does not answer. */

@@ -9,7 +9,14 @@ import { LeaderRoute } from './leader_route.ts';
 import type { Answered, Call, Store } from './workload.ts';
 
 /** The reply while no node leads: the client has nobody to send to. */
-const NO_LEADER: CallReply = { status: NOT_SENT, errorCode: 0, seconds: 0, definite: true, answer: null };
+const NO_LEADER: CallReply = {
+  status: NOT_SENT,
+  errorCode: 0,
+  seconds: 0,
+  definite: true,
+  answer: null,
+  error: 'not sent: no node says that it is the leader',
+};
 /** The operations that `performMany` sends at once. */
 export const AT_ONCE = 16;
 

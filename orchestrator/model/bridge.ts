@@ -105,6 +105,11 @@ export function rivalsText(leaders: readonly number[]): string {
   return `${listText(leaders.map((index) => `node ${index}`))} each say they lead`;
 }
 
+/** Returns what a driver's errors of one kind have in common. Words with digits, such as keys and ports, are left out. */
+export function errorPattern(message: string): string {
+  return message.replaceAll(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
+}
+
 /** The base URL at which the bridge serves a node. */
 export function bridgeUrlOf(bridgeUrl: string, index: number): string {
   return `${bridgeUrl}/nodes/${index}`;

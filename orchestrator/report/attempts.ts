@@ -1,6 +1,8 @@
 /** The failed requests of the load, by outcome. Retries hide them from the counts of operations. */
+import { grouped } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import type { FailedAttempt } from '../inputs/index.ts';
+import { errorPattern, type RunRecord } from '../model/index.ts';
 import type { QueryWindow } from './interpolate.ts';
 import { promDuration } from './interpolate.ts';
 import type { RangeQueries } from './panels.ts';
@@ -14,16 +16,49 @@ export interface FailedAttempts {
   /** The times of the first and the last failure, in epoch milliseconds. */
   readonly from: number;
   readonly to: number;
+  /** One message for each kind of error that the driver gave, the most frequent first. Absent without a driver. */
+  readonly errors?: readonly DriverError[];
 }
 
+interface DriverError {
+  readonly message: string;
+  count: number;
+}
+
+const ERRORS_MAX = { counted: 1000, shown: 5 };
+
 /** An explanation of each outcome of the load library. */
-export const OUTCOME_TEXTS: Readonly<Record<string, string>> = {
+const OUTCOME_TEXTS: Readonly<Record<string, string>> = {
   refused: 'no connection',
   timeout: 'no answer in time',
   broken: 'the connection broke',
   unavailable: 'the node answered that it cannot serve (429, 5xx)',
   rejected: 'the node answered that the request is wrong (4xx)',
 };
+
+/** With `connect`, k6 gets its answers from the bridge, whether or not the node is alive. */
+const BRIDGE_TEXTS: Readonly<Record<string, string>> = {
+  unavailable: 'the call of the driver failed or timed out',
+  rejected: 'the bridge refused the call as wrong',
+};
+
+export function outcomeText(outcome: string, { bridge }: Pick<RunRecord, 'bridge'>): string | undefined {
+  return (bridge && BRIDGE_TEXTS[outcome]) ?? OUTCOME_TEXTS[outcome];
+}
+
+/** Returns a line for each of the driver's most frequent errors, and one for the rest. */
+export function errorsText({ errors = [], count }: FailedAttempts): string[] {
+  const shown = errors.slice(0, ERRORS_MAX.shown);
+  const rest = count - shown.reduce((sum, error) => sum + error.count, 0);
+  const others = shown.length > 0 && rest > 0 ? [{ message: 'other errors', count: rest }] : [];
+  return [...shown, ...others].map((error) => `${grouped(error.count)} × ${error.message}`);
+}
+
+/** Formats counts by node as in `node 1 (120), node 0 (3)`, or as `–` if the nodes are not known. */
+export function nodesText(nodes: FailedAttempts['nodes']): string {
+  const named = nodes.filter(({ node }) => node !== '');
+  return named.map(({ node, count }) => `node ${node} (${count})`).join(', ') || '–';
+}
 
 /** The count and the time range of the failures with one outcome at one node. */
 interface Count {
@@ -37,8 +72,11 @@ interface Count {
 /** Counts the failed requests of a history. */
 export class AttemptTally {
   readonly #counts = new Map<string, Count>();
+  /** By outcome and pattern. */
+  readonly #errors = new Map<string, Map<string, DriverError>>();
 
-  add({ end, node, outcome }: FailedAttempt): void {
+  add({ end, node, outcome, error }: FailedAttempt): void {
+    if (error !== undefined) this.#addError(outcome, error);
     const key = `${outcome} ${node}`;
     const counted = this.#counts.get(key) ?? { outcome, node: `${node}`, count: 0, from: end, to: end };
     counted.count += 1;
@@ -48,7 +86,19 @@ export class AttemptTally {
   }
 
   result(): FailedAttempts[] {
-    return byOutcome([...this.#counts.values()]);
+    return byOutcome([...this.#counts.values()]).map((failed) => {
+      const errors = [...(this.#errors.get(failed.outcome)?.values() ?? [])].sort((a, b) => b.count - a.count);
+      return errors.length === 0 ? failed : { ...failed, errors };
+    });
+  }
+
+  #addError(outcome: string, message: string): void {
+    const errors = this.#errors.get(outcome) ?? new Map<string, DriverError>();
+    this.#errors.set(outcome, errors);
+    const pattern = errorPattern(message);
+    const known = errors.get(pattern);
+    if (known !== undefined) known.count += 1;
+    else if (errors.size < ERRORS_MAX.counted) errors.set(pattern, { message, count: 1 });
   }
 }
 

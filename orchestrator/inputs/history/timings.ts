@@ -20,6 +20,8 @@ export interface FailedAttempt {
   readonly node: number;
   /** The kind of failure, such as `timeout` or `refused`. */
   readonly outcome: string;
+  /** What the driver said, for a load that goes through the manifest's `connect`. */
+  readonly error?: string | undefined;
 }
 
 /**
@@ -74,7 +76,7 @@ function detectCoverage(lines: readonly string[]): Coverage | null {
   return lines.some((line) => parseOperationLine(line) !== undefined) ? 'answered' : null;
 }
 
-function parseTimedLine(line: string): Timing | undefined {
+export function parseTimedLine(line: string): Timing | undefined {
   if (!isTimedLine(line)) return undefined;
   const { timed, start, ms, outcome } = parsed<Timing & { timed: Timing['kind'] }>(line);
   if (typeof start !== 'number' || !Number.isFinite(ms) || outcome === undefined) return undefined;
@@ -83,8 +85,9 @@ function parseTimedLine(line: string): Timing | undefined {
 
 function parseAttemptLine(line: string): FailedAttempt | undefined {
   if (!line.startsWith('{"timed":"attempt"')) return undefined;
-  const { end, node, outcome } = parsed<FailedAttempt>(line);
-  return typeof end === 'number' && typeof node === 'number' && outcome ? { end, node, outcome } : undefined;
+  const { end, node, outcome, error } = parsed<FailedAttempt>(line);
+  if (typeof end !== 'number' || typeof node !== 'number' || !outcome) return undefined;
+  return { end, node, outcome, error: typeof error === 'string' ? error : undefined };
 }
 
 function parseOperationLine(line: string): Timing | undefined {

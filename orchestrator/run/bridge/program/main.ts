@@ -10,6 +10,7 @@ import type { BridgeOrder } from '../../../model/index.ts';
 import { withoutSecrets } from '../../../model/index.ts';
 import { strayDial } from './confinement.ts';
 import { DrivenNode } from './driven_node.ts';
+import { ErrorLog } from './error_log.ts';
 import { reasonOf } from './mistakes.ts';
 import { OpeningBudget } from './pacing.ts';
 import { bridgeRoutes } from './routes.ts';
@@ -17,23 +18,13 @@ import { openSession } from './session.ts';
 import { watchSockets } from './sockets.ts';
 import { StrainWatch } from './strain_watch.ts';
 
-/** A line of the log is not repeated within this time. */
-const REPEAT_MS = 5000;
-/** At most this many lines are logged in that time, because a driver may make each message unique by naming the key. */
-const LINES_MAX = 50;
 /** The backlog must hold the connections of all of k6's clients at once. */
 const BACKLOG = 4096;
 
 const { manifestFile, plan, addressFile, connections, isConfined } = (await json(process.stdin)) as BridgeOrder;
 const manifest = (await importUserModule(manifestFile)).default as SystemManifest;
 
-const logged = new Set<string>();
-setInterval(() => logged.clear(), REPEAT_MS).unref();
-function log(line: string): void {
-  if (logged.has(line) || logged.size >= LINES_MAX) return;
-  logged.add(line);
-  console.error(`${new Date().toISOString()} ${withoutSecrets(line)}`);
-}
+const log = new ErrorLog(console.error);
 
 let mistake: string | undefined;
 const watch = watchSockets((address) => {
@@ -52,10 +43,10 @@ const nodes = plan.nodes.map(
       connections,
       budget,
       onCrowded: () => strainWatch.noteCrowded(),
-      onFailure: (message) => log(`node ${place.index}: ${message}`),
+      onFailure: (message) => log.add(`node ${place.index}`, message),
       onMistake: (message) => {
         mistake ??= message;
-        log(`node ${place.index}: ${message}`);
+        log.add(`node ${place.index}`, message);
       },
     }),
 );
@@ -71,4 +62,4 @@ await once(server.listen({ host: '127.0.0.1', port: 0, backlog: BACKLOG }), 'lis
 replaceFile(addressFile, `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
 
 // A driver emits 'error' when it loses its node. Without a listener that is thrown, as is a rejection that nobody awaits.
-process.on('uncaughtException', (error) => log(`the driver reported: ${reasonOf(error)}`));
+process.on('uncaughtException', (error) => log.add('the driver reported', reasonOf(error)));

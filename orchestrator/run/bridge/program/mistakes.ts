@@ -50,7 +50,14 @@ const NOT_CALLABLE = / is not a (function|constructor)$/;
 
 /** Returns the first line of an error. An error of several addresses, as for `localhost`, has no message of its own. */
 export function reasonOf(error: unknown): string {
-  if (error instanceof AggregateError && error.message === '') return reasonOf(error.errors[0]);
+  const text = firstLineOf(error);
+  // `fetch` says only "fetch failed", and has the reason in its cause.
+  const cause = error instanceof Error && error.cause !== undefined ? firstLineOf(error.cause) : '';
+  return text.includes(cause) ? text : `${text}: ${cause}`;
+}
+
+function firstLineOf(error: unknown): string {
+  if (error instanceof AggregateError && error.message === '') return firstLineOf(error.errors[0]);
   const text = error instanceof Error ? error.message || error.constructor.name : inspect(error);
   return text.split('\n', 1)[0]!;
 }

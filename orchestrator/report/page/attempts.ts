@@ -1,0 +1,20 @@
+/** The table of the load's failed requests. */
+import { html, type Markup } from '../../../basics/markup.ts';
+import { errorsText, nodesText, outcomeText } from '../attempts.ts';
+import { loadStart, type ReportInput, spanText } from '../input.ts';
+import { renderTable } from './table.ts';
+
+/** Renders nothing if no request failed. */
+export function renderAttempts({ record, attempts = [] }: ReportInput): Markup | false {
+  if (attempts.length === 0) return false;
+  const rows = attempts.map((failed) => {
+    const notes = [outcomeText(failed.outcome, record) ?? [], errorsText(failed)].flat();
+    return [
+      html`${failed.outcome}${notes.map((note) => html`<p class="summary">${note}</p>`)}`,
+      failed.count,
+      spanText(failed, loadStart(record)),
+      nodesText(failed.nodes),
+    ];
+  });
+  return renderTable(['Outcome', 'Requests', 'When', 'At'], rows, 'Requests that failed, retries included');
+}
