@@ -46,11 +46,11 @@ const NO_LIMIT =
   'Neither the processors nor the disk were used up: look at the network, and at limits of the system itself.';
 
 const PERIOD_SOURCES: Readonly<Record<Coverage | 'series', string>> = {
-  all: 'An operation counts where it began, retries included; "Served" counts it where it ended.',
+  all: 'Failures and latencies count in the period in which an operation began, "Served" in the one in which it ended. Latencies include retries.',
   answered:
     "In the other rows counts are estimates from k6's series. Latencies are from the history, which in this run has only answered requests.",
   series:
-    "The other rows are rough estimates from k6's series, which come once a second and count an operation where it ended.",
+    "The other rows are rough estimates from k6's series, which come once a second and count an operation when it ends.",
 };
 
 export interface LoadFigures {

@@ -8,7 +8,7 @@ export type NamedSpan = Span & { readonly name: string };
 const RISING = ['breakpoint', 'stress', 'spike'];
 const STEPS = 10;
 /** The number of moments at which the profile is asked for its rate. */
-const RATE_SAMPLES = 200;
+const RATE_SAMPLES = 2000;
 
 export function isRising({ scenario }: RunRecord): boolean {
   return RISING.includes(scenario.load.profile);
@@ -63,11 +63,21 @@ function faults(record: RunRecord, load: Span): NamedSpan[] {
 
 /** The mean rate that the profile asks for in a span. NaN for a load without a rate. */
 export function offeredIn(record: RunRecord, { from, to }: Span): number {
-  const { profile, ratePerSecond, durationMs, closed, own, clients } = record.scenario.load;
+  const { closed, own, clients } = record.scenario.load;
   if ((closed ?? own ?? clients) !== undefined) return Number.NaN;
-  const size = { profile, ratePerSecond, durationSeconds: durationMs / 1000 };
+  const [first, last] = [loadedMs(record, from), loadedMs(record, to)];
   let sum = 0;
   for (let sample = 0; sample < RATE_SAMPLES; sample += 1)
-    sum += rateAt(size, loadedMs(record, from + ((sample + 0.5) * (to - from)) / RATE_SAMPLES) / 1000);
+    sum += offeredAt(record, first + ((sample + 0.5) * (last - first)) / RATE_SAMPLES);
   return sum / RATE_SAMPLES;
+}
+
+/** Each k6 process of a chain runs the profile over its own time. */
+function offeredAt({ scenario, simulated }: RunRecord, atMs: number): number {
+  const { profile, ratePerSecond, durationMs, segmentMs = durationMs } = scenario.load;
+  const processMs = simulated === undefined ? segmentMs : durationMs;
+  const segment = Math.max(0, Math.floor(Math.min(atMs, durationMs - 1) / processMs));
+  const startMs = segment * processMs;
+  const durationSeconds = Math.min(processMs, durationMs - startMs) / 1000;
+  return rateAt({ profile, ratePerSecond, durationSeconds, segment }, (atMs - startMs) / 1000);
 }
