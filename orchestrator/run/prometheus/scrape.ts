@@ -5,6 +5,7 @@ import type { Document } from 'yaml';
 import type { NodePlace, SystemManifest, SystemMetrics } from '../../../api/system.ts';
 import {
   baseUrl,
+  type FaultRecord,
   GamedayError,
   instanceOf,
   parsePrometheusDuration,
@@ -12,6 +13,7 @@ import {
   SCRAPE_MS,
   type ScrapeTimes,
   scrapeTimes,
+  union,
 } from '../../model/index.ts';
 import type { PromApi, ScrapeTarget } from '../../programs/index.ts';
 import type { Cluster } from '../cluster/types.ts';
@@ -154,9 +156,24 @@ function tooSlow(timeoutMs: number): string {
  * Returns a sentence for each target whose scrapes timed out, so that Prometheus saw it as down. Times during faults are
  * ignored, because a paused node cannot answer.
  */
-export async function slowPages(api: PromApi, sinceMs: number, { timeoutMs }: ScrapeTimes): Promise<string[]> {
+export async function slowPages(
+  api: PromApi,
+  sinceMs: number,
+  { timeoutMs, intervalMs }: ScrapeTimes,
+  faults: readonly FaultRecord[] = [],
+): Promise<string[]> {
+  const now = Date.now();
+  // A scrape has the time at which it began, and stands until the next. A node that has just woken up may still be slow.
+  const struck = faults.flatMap(({ injectedAt, isPermanent, recoveredAt = now }) =>
+    injectedAt === undefined
+      ? []
+      : { from: injectedAt - timeoutMs, to: isPermanent ? now : recoveredAt + timeoutMs + intervalMs },
+  );
+  const outsideFaults = union(struck).map(
+    ({ from, to }) => ` unless on () (vector(time()) >= ${from / 1000} <= ${to / 1000})`,
+  );
   const slow = `up{job!="gameday"} == 0 and scrape_duration_seconds >= ${timeoutMs / 1000}`;
-  const times = `count_over_time((${slow} unless on () (max(gameday_fault_active) == 1))[${Date.now() - sinceMs}ms:1s])`;
+  const times = `count_over_time((${slow}${outsideFaults.join('')})[${now - sinceMs}ms:1s])`;
   const found = await api.query(`max by (node, instance) (${times})`);
   return found.map(
     ({ labels, value }) => `for ${value} s ${targetName(labels)} seemed down to Prometheus: ${tooSlow(timeoutMs)}`,
