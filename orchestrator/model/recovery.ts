@@ -2,7 +2,7 @@
 import { counted } from '../../basics/counted.ts';
 import { formatDuration } from './duration.ts';
 import { losesNodes, recoveryStart } from './permanent_faults.ts';
-import type { FaultRecord } from './record.ts';
+import { type FaultRecord, injectionName, type RunRecord } from './record.ts';
 import { intersect, lengthOf, subtract, union } from './spans.ts';
 import type { EpochMs, Span } from './verdict.ts';
 
@@ -80,6 +80,20 @@ export function recoveryOf(fault: FaultRecord, faults: readonly FaultRecord[], n
   };
 }
 
+/** Returns the fault with the longest time that the objective `recovery` limits; undefined if none was injected. */
+export function slowestRecovery(faults: readonly FaultRecord[]): (Recovery & { fault: FaultRecord }) | undefined {
+  return faults
+    .filter(({ injectedAt }) => injectedAt !== undefined)
+    .map((fault) => ({ fault, ...recoveryOf(fault, faults) }))
+    .sort((one, other) => other.judgedMs - one.judgedMs)[0];
+}
+
+/** Whether a recovery took longer than the objective allows, or the clients never came back. */
+export function missesRecovery({ faults, scenario }: RunRecord): boolean {
+  const limitMs = 1000 * (scenario.objectives.recovery?.value ?? Number.POSITIVE_INFINITY);
+  return faults.some(({ notBack }) => notBack?.result === 'fail') || (slowestRecovery(faults)?.judgedMs ?? 0) > limitMs;
+}
+
 function timesDown(faults: readonly FaultRecord[]): Span[] {
   return faults.flatMap(({ kind, isPermanent, error, injectedAt: from, healedAt }) => {
     if (from === undefined || isPermanent || !losesNodes(kind)) return [];
@@ -92,7 +106,7 @@ function totalMs(spans: readonly Span[]): number {
 }
 
 /** Returns a clause such as `outage of writes for 23 s` or `no outage`; undefined if nothing is known of the clients. */
-export function outageText(fault: FaultRecord): string | undefined {
+function outageText(fault: FaultRecord): string | undefined {
   const { impact } = fault;
   const outages = outagesOf(fault);
   const time = formatDuration(totalMs(outages));
@@ -120,6 +134,15 @@ export function recoveryText(fault: FaultRecord, faults: readonly FaultRecord[])
   const after = readyAfterText(fault, faults);
   const ready = after === undefined ? `not all ${nodes} ready again` : `all ${nodes} ready ${after}`;
   return [clientsText(fault) ?? [], ready].flat().join('; ');
+}
+
+/** Like `recoveryText`, for the fault with the slowest recovery. */
+export function slowestRecoveryText(faults: readonly FaultRecord[]): string | undefined {
+  const fault = faults.find(({ notBack }) => notBack?.result === 'fail') ?? slowestRecovery(faults)?.fault;
+  if (fault === undefined) return undefined;
+  const text = recoveryText(fault, faults);
+  const isOnly = faults.every((other) => other === fault || other.injectedAt === undefined);
+  return isOnly ? text : `slowest after ${injectionName(fault)}: ${text}`;
 }
 
 /** Like `outageText`, with whether the clients were served as before, where a run checks that. */

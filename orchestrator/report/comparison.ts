@@ -10,7 +10,7 @@ import {
   injectionName,
   plannedInjections,
   type RunRecord,
-  recoveryStart,
+  recoveryOf,
 } from '../model/index.ts';
 import { expectationText } from './criteria_table.ts';
 import { type ReportInput, sortedCriteria } from './input.ts';
@@ -204,12 +204,12 @@ function recoveries(a: RunRecord, b: RunRecord): ComparedFigure[] {
   const secondsByName = (record: RunRecord) =>
     new Map<string, number>(
       record.faults.flatMap((fault) => {
-        const { injectedAt = Number.NaN, serviceRecoveredAt = Number.NaN, recoveredAt } = fault;
-        const startedAt = recoveryStart(fault) ?? Number.NaN;
+        const { outageMs = Number.NaN, nodesMs = Number.NaN } = recoveryOf(fault, record.faults);
+        const isUnserved = fault.impact?.outages.at(-1)?.isOpen;
         const since = fault.isPermanent ? 'injection' : 'heal';
         return [
-          [`${injectionName(fault)}: service back after`, (serviceRecoveredAt - injectedAt) / 1000],
-          [`${injectionName(fault)}: nodes ready after the ${since}`, ((recoveredAt ?? Number.NaN) - startedAt) / 1000],
+          [`${injectionName(fault)}: service back after`, isUnserved ? Number.NaN : outageMs / 1000],
+          [`${injectionName(fault)}: nodes ready after the ${since}`, nodesMs / 1000],
         ] as const;
       }),
     );

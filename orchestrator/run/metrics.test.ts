@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { CHECKER_NAMES } from '../inputs/checkers/list.ts';
 import type { FaultRecord } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { createRunMetrics, recoveringSeconds } from './metrics.ts';
+import { createRunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
 
 const scenario = {
@@ -93,8 +93,11 @@ describe("the orchestrator's metrics", () => {
     );
   });
 
-  test('a service that does not come back ages from the injection on', () => {
-    expect(recoveringSeconds(fault({ injectedAt: 1000, healedAt: 9000 }), 11_000)).toBe(10);
+  test('a service that does not come back ages from the injection on', async () => {
+    const { metrics, time, lines } = create();
+    metrics.fault(fault({ injectedAt: 1000, healedAt: 9000 }));
+    time.now = 11_000;
+    expect(await lines()).toContain('gameday_recovering_seconds{fault="dies",injection="1"} 10');
   });
 
   test('are served on loopback', async () => {

@@ -12,12 +12,12 @@ import {
   objectivesAt,
   type PeakRecord,
   plannedInjections,
-  recoveryStart,
   type Scenario,
   speedRatio,
   stopsNodes,
 } from '../model/index.ts';
 import { type CheckerMetrics, createCheckerMetrics } from './checkers/metrics.ts';
+import { createRecoveryMetrics, type RecoveryMetricsOptions } from './faults/recovery_metrics.ts';
 
 /** The window for the machine's speed. It equals the range over which rules compute the goodput. */
 const SPEED_SECONDS = 10;
@@ -34,10 +34,9 @@ export interface RunMetrics {
   exposition: Metrics['exposition'];
 }
 
-export interface RunMetricsOptions {
+export interface RunMetricsOptions extends RecoveryMetricsOptions {
   readonly runId: string;
   readonly version: string;
-  readonly scenario: Scenario;
   /** The number of targets to expect; undefined if the nodes are not scraped. */
   readonly nodes: number | undefined;
   /** Takes the place of `nodes` where only the first scrapes show which nodes are targets. */
@@ -46,10 +45,6 @@ export interface RunMetricsOptions {
   readonly scrapeIntervalMs?: number;
   /** The checkers that will run. */
   readonly checkers: readonly CheckerName[];
-  /** Whether the service's recoveries are measured; see `SchedulerOptions`. */
-  readonly probed: boolean;
-  /** Epoch milliseconds. */
-  readonly now: () => number;
   /** Returns the peak, or undefined until it is measured. */
   readonly peak?: () => PeakRecord | undefined;
   /** Returns the machine's mean speed over the last `seconds`. */
@@ -151,57 +146,19 @@ function createFaultMetrics(
     help: 'Faults injected.',
     labels: ['fault', 'kind'],
   });
-  // The label `injection` keeps a finished recovery from hiding an ongoing one. The schema limits it to 100 values.
-  const labels = ['fault', 'injection'];
-  const service = metrics.gauge({
-    name: 'gameday_recovery_service_seconds',
-    help: 'From the injection to the first request of a client, begun after it, that succeeded through any node.',
-    labels,
-  });
-  const full = metrics.gauge({
-    name: 'gameday_recovery_seconds',
-    help: 'From the heal until clients are served and every node is ready again.',
-    labels,
-  });
-  const recovering = metrics.gauge({
-    name: 'gameday_recovering_seconds',
-    help: 'Age of a recovery that has not ended: of the service since the injection, of the system since the heal; 0 otherwise.',
-    labels,
-    collect: () => {
-      for (const outcome of outcomes.values())
-        recovering.set(injectionLabels(outcome), recoveringSeconds(outcome, options.now(), options.probed));
-    },
-  });
+  createRecoveryMetrics(metrics, options, () => [...outcomes.values()]);
   const record = (outcome: FaultRecord) => {
-    const { name: fault, kind, target, injectedAt, serviceRecoveredAt, recoveredAt } = outcome;
-    const startedAt = recoveryStart(outcome);
+    const { name: fault, kind, target, injectedAt } = outcome;
     const wasInjected = outcomes.get(injectionName(outcome))?.injectedAt !== undefined;
     outcomes.set(injectionName(outcome), outcome);
     const isActive = [...outcomes.values()].some((other) => other.name === fault && isInForce(other));
     active.set({ fault, kind, target }, isActive ? 1 : 0);
     count.inc({ fault, kind }, injectedAt !== undefined && !wasInjected ? 1 : 0);
-    if (injectedAt !== undefined && serviceRecoveredAt !== undefined)
-      service.set(injectionLabels(outcome), (serviceRecoveredAt - injectedAt) / 1000);
-    if (startedAt !== undefined && recoveredAt !== undefined)
-      full.set(injectionLabels(outcome), (recoveredAt - startedAt) / 1000);
   };
   for (const outcome of options.scenario.faults.flatMap(plannedInjections)) record(outcome);
   return record;
 }
 
-function injectionLabels({ name, injection = 1 }: FaultRecord): { fault: string; injection: string } {
-  return { fault: name, injection: String(injection) };
-}
-
 function isInForce({ injectedAt, healedAt }: FaultRecord): boolean {
   return injectedAt !== undefined && healedAt === undefined;
-}
-
-/** Returns the age of the older ongoing recovery, that of the service or that of the system, or 0 if neither is ongoing. */
-export function recoveringSeconds(outcome: FaultRecord, now: number, probed = true): number {
-  const { injectedAt, serviceRecoveredAt, recoveredAt } = outcome;
-  const startedAt = recoveryStart(outcome);
-  const service = probed && injectedAt !== undefined && serviceRecoveredAt === undefined ? now - injectedAt : 0;
-  const system = startedAt !== undefined && recoveredAt === undefined ? now - startedAt : 0;
-  return Math.max(service, system) / 1000;
 }

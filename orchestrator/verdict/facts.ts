@@ -33,7 +33,7 @@ export function faultWindows(record: RunRecord, windowEnd: number): FaultWindow[
     if (fault.injectedAt === undefined) return [];
     if (fault.isPermanent) return [permanentWindow(record, fault, allowedMs, windowEnd)];
     const healed = fault.healedAt ?? windowEnd;
-    const recoveredAt = (fault.notBack ? undefined : fault.recoveredAt) ?? Number.POSITIVE_INFINITY;
+    const recoveredAt = (fault.notBack ? undefined : recoveryEnd(fault)) ?? Number.POSITIVE_INFINITY;
     const recovered = Math.min(recoveredAt, healed + allowedMs);
     const window = { name: fault.name, from: fault.injectedAt, healedAt: healed, to: Math.max(healed, recovered) };
     const undiscovered = record.undiscovered?.findLast(({ from }) => window.from <= from && from <= healed);
@@ -41,9 +41,16 @@ export function faultWindows(record: RunRecord, windowEnd: number): FaultWindow[
   });
 }
 
+/** Returns when the nodes were ready, or the end of an outage that went on then. One that comes back is not excused. */
+function recoveryEnd({ recoveredAt, impact }: FaultRecord): number | undefined {
+  if (recoveredAt === undefined) return undefined;
+  return impact?.outages.find(({ from, to }) => from < recoveredAt && recoveredAt < to)?.to ?? recoveredAt;
+}
+
 /** Returns the window of a fault that is never healed. It excuses only the recovery from its injection. */
 function permanentWindow(record: RunRecord, fault: FaultRecord, allowedMs: number, windowEnd: number): FaultWindow {
-  const { name, injectedAt: from = windowEnd, serviceRecoveredAt, recoveredAt = windowEnd } = fault;
+  const { name, injectedAt: from = windowEnd, serviceRecoveredAt } = fault;
+  const recoveredAt = (allowedMs > 0 ? recoveryEnd(fault) : fault.recoveredAt) ?? windowEnd;
   // Without a probe, nodes that are ready do not show that clients are served, so all of the objective counts.
   const seenAt = serviceRecoveredAt === undefined ? Math.max(recoveredAt, from + allowedMs) : recoveredAt;
   const to = allowedMs === 0 ? seenAt : Math.min(seenAt, from + allowedMs);

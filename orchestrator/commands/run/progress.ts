@@ -13,7 +13,8 @@ import {
   durationLiteral,
   type FaultRecord,
   injectionName,
-  recoveryStart,
+  outagesOf,
+  readyAfterText,
   rivalsText,
 } from '../../model/index.ts';
 import { firingName, withShortValues } from '../../report/index.ts';
@@ -40,6 +41,7 @@ export class RunProgress {
   /** Whether the load ends when the clients are served again, after which nothing has to settle. */
   #endsEarly = false;
   #lastLoadLineMs = 0;
+  readonly #faults = new Map<string, FaultRecord>();
 
   constructor(terminal: Terminal, now: () => number = Date.now) {
     this.#terminal = terminal;
@@ -192,7 +194,9 @@ export class RunProgress {
 
   #fault({ step, outcome, loadStartedAt, at = this.#now() }: RunEvent & { type: 'fault' }): void {
     const { errColors } = this.#terminal;
-    const text = `${clock(at - loadStartedAt)} ${injectionName(outcome)}: ${describeFault(step, outcome)}`;
+    this.#faults.set(injectionName(outcome), outcome);
+    const what = describeFault(step, outcome, [...this.#faults.values()]);
+    const text = `${clock(at - loadStartedAt)} ${injectionName(outcome)}: ${what}`;
     const paint = step === 'injected' || step === 'failed' ? errColors.yellow : errColors.green;
     this.#line('fault', paint(text));
   }
@@ -273,21 +277,28 @@ export function readyText(ready: number, total: number): string {
   return ready === 0 ? `starting ${total} ${total === 1 ? 'node' : 'nodes'}` : `${ready} of ${total} nodes ready`;
 }
 
-function describeFault(step: (RunEvent & { type: 'fault' })['step'], outcome: FaultRecord): string {
-  const { injectedAt, healedAt, serviceRecoveredAt, recoveredAt, healthAfter, rivalLeaders } = outcome;
+function describeFault(
+  step: (RunEvent & { type: 'fault' })['step'],
+  outcome: FaultRecord,
+  faults: readonly FaultRecord[],
+): string {
+  const { injectedAt, healedAt, healthAfter, rivalLeaders } = outcome;
   const after = (from: number | undefined, to: number | undefined) =>
     from === undefined || to === undefined ? '' : ` after ${durationLiteral(to - from)}`;
   switch (step) {
     case 'injected':
       return describeFaultRecord(outcome);
-    case 'service-recovered':
-      return `clients are served again${after(injectedAt, serviceRecoveredAt)}`;
+    case 'service-recovered': {
+      const { from, to, of } = outagesOf(outcome).at(-1)!;
+      if (outcome.impact === undefined) return `a probe succeeds${after(from, to)}`;
+      return `clients are served again${after(from, to)}${of === undefined ? '' : ` (outage of ${of})`}`;
+    }
     case 'healed':
       return `${outcome.kind === 'operate' ? 'over' : 'healed'}${after(injectedAt, healedAt)}`;
     case 'rival-leaders':
       return `not recovered: ${rivalsText(rivalLeaders!)}`;
     case 'recovered':
-      return `${healthAfter} nodes ready${rivalLeaders ? ' without a second leader' : ''}${after(recoveryStart(outcome), recoveredAt)}`;
+      return `${healthAfter} nodes ready${rivalLeaders ? ' without a second leader' : ''} ${readyAfterText(outcome, faults)}`;
     case 'failed':
       return outcome.error ?? 'failed';
   }

@@ -2,6 +2,7 @@
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import {
+  clientsText,
   describeFaultRecord,
   type FaultRecord,
   formatClock,
@@ -9,6 +10,8 @@ import {
   formatSeconds,
   injectionName,
   type RunRecord,
+  recoveryOf,
+  recoveryText,
 } from '../../model/index.ts';
 import { progressText } from '../input.ts';
 import type { Firing } from './alert_watch.ts';
@@ -183,7 +186,7 @@ function runHeadline(input: StateInput, record: RunRecord): Headline {
       details: '',
     };
   if (!input.isMonitored) {
-    const details = 'The verdict also needs evidence. The report follows.';
+    const details = 'The run is being judged. The report follows.';
     return { tone: 'plain', symbol: '▶', word: 'JUDGING', what, details };
   }
   const firing = firings
@@ -284,13 +287,16 @@ function faultEntry(input: StateInput, fault: FaultRecord): Entry {
   const text = [describeFaultRecord(fault), error ?? fault.noEffect ?? []].flat().join(': ');
   if (injectedAt === undefined) return { name, text, tone: 'unsure', badge: 'failed', when: '' };
   // The recovery from a fault that was injected by hand is not measured.
-  const isRecovering = input.record !== undefined && recoveredAt === undefined;
+  const isRecovering = input.record !== undefined && !recoveryOf(fault, input.faults).isOver;
+  // A request that hangs is not counted yet, so it is too early to say that there is no outage.
+  const soFar = fault.impact?.outages.length ? clientsText(fault) : undefined;
+  const seen = recoveredAt === undefined ? soFar : recoveryText(fault, input.faults);
   let badge = isRecovering ? 'recovering' : 'healed';
   if (healedAt === undefined) badge = 'in force';
   const when = formatSpan(input, injectedAt, healedAt);
   return {
     name,
-    text,
+    text: seen === undefined ? text : `${text}; ${seen}`,
     badge,
     when,
     tone: badge === 'healed' ? 'plain' : 'unsure',

@@ -89,7 +89,7 @@ export function trafficOfLoad(processMs: number): Traffic[] {
     },
     {
       of: 'iterations',
-      description: "k6's iterations, whatever came of them",
+      description: "k6's iterations, failed ones included",
       selector: 'k6_iterations_total',
       succeeded: pushed('k6_iterations_total'),
       notStarted: seldom('k6_dropped_iterations_total'),

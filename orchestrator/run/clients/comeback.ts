@@ -61,7 +61,12 @@ export function withComeback(record: RunRecord, tallies: Tallies, seenUntil: num
     const back = wayBack(tallies, times);
     const served =
       typeof back === 'number'
-        ? { ...fault, clientsServedAt: back, recoveredAt: recoveredAt && Math.max(recoveredAt, back) }
+        ? {
+            ...fault,
+            clientsServedAt: back,
+            nodesReadyAt: recoveredAt,
+            recoveredAt: recoveredAt && Math.max(recoveredAt, back),
+          }
         : fault;
     if (!isLast) return [served];
     const notReady = later.length === 0 ? stuck(fault, record, unready) : undefined;

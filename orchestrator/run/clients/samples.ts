@@ -1,7 +1,6 @@
 /** Reads what the clients did from k6's JSON output, while k6 writes it. */
 
-import { closeSync, existsSync, openSync, readSync } from 'node:fs';
-import { StringDecoder } from 'node:string_decoder';
+import { GrowingFile } from './growing_file.ts';
 import { checkName, IS_SERVED, operationName, requestName, type Tags, type Timed, type Users } from './tallies.ts';
 
 export interface Outcome extends Timed {
@@ -27,36 +26,22 @@ interface Point {
 
 const WANTED = /"metric":"((http_req|grpc_req|iteration)_duration|ws_connecting|checks|operations|vus)"/;
 const PROTOCOLS: Readonly<Record<string, keyof typeof IS_SERVED>> = { grpc_req_duration: 'grpc', ws_connecting: 'ws' };
-const CHUNK_BYTES = 1 << 20;
 
 export class SampleReader {
   readonly samples: Samples = { requests: [], operations: [], checks: [], iterations: [], users: [] };
-  readonly #file: string;
+  readonly #file: GrowingFile;
   readonly #namedStatuses: readonly number[];
-  readonly #decoder = new StringDecoder();
-  #position = 0;
-  #unfinishedLine = '';
 
   constructor(file: string, namedStatuses: readonly number[]) {
-    this.#file = file;
+    this.#file = new GrowingFile(file);
     this.#namedStatuses = namedStatuses;
   }
 
   /** Adds what k6 has written since the last call. */
   read(): void {
-    if (!existsSync(this.#file)) return;
-    const descriptor = openSync(this.#file, 'r');
-    const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
-    try {
-      for (let length = CHUNK_BYTES; length === CHUNK_BYTES; this.#position += length) {
-        length = readSync(descriptor, chunk, 0, CHUNK_BYTES, this.#position);
-        const lines = (this.#unfinishedLine + this.#decoder.write(chunk.subarray(0, length))).split('\n');
-        this.#unfinishedLine = lines.pop()!;
-        for (const line of lines) if (WANTED.test(line)) this.#add(JSON.parse(line) as Point);
-      }
-    } finally {
-      closeSync(descriptor);
-    }
+    this.#file.read((line) => {
+      if (WANTED.test(line)) this.#add(JSON.parse(line) as Point);
+    });
   }
 
   #add({ metric, type, data }: Point): void {

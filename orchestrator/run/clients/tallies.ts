@@ -43,5 +43,6 @@ export function requestName({ method = '', name, url = '' }: Tags): string {
   return `${method} ${path}`.trim();
 }
 
-export const operationName = ({ operation }: Tags) => `the operations "${operation}"`;
+export const operationName = ({ operation }: Tags) =>
+  operation === undefined ? 'the operations' : `the operations "${operation}"`;
 export const checkName = ({ check }: Tags) => `the checks "${check}"`;

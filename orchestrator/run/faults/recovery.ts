@@ -1,12 +1,13 @@
 /**
- * Watches a cluster recover from its faults. The *service* has recovered when a client's request succeeds through any node. The
- * *system* has recovered when every node is ready again, and at most one leads.
+ * Polls a cluster while it recovers from its faults: until a probe succeeds through any node, and then until every node is ready
+ * and at most one leads. What the clients saw meanwhile is the business of `run/clients/`.
  */
 import type { FaultRecord } from '../../model/index.ts';
 import { leadershipOf } from '../bridge/leaders.ts';
 import { isAnyServing } from '../cluster/serving.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Clock } from './clock.ts';
+import { Holds, type Look, type Struck } from './holds.ts';
 
 export const POLL_MS = 50;
 const PROBE_TIMEOUT_MS = 1000;
@@ -24,7 +25,7 @@ export class RecoveryWatch {
   readonly #remaining: () => readonly ClusterNode[];
   /** The number of polls of the nodes that have begun. */
   #polls = 0;
-  #lastPoll: Promise<readonly number[] | undefined> | undefined;
+  #lastPoll: Promise<Look> | undefined;
   /** The last poll that found the system recovered. */
   #lastGood: { readonly poll: number; readonly change: Partial<FaultRecord> } | undefined;
 
@@ -34,7 +35,7 @@ export class RecoveryWatch {
     this.#remaining = remaining;
   }
 
-  /** Resolves to whether clients were served. */
+  /** Resolves to whether a probe succeeded. */
   async service({ signal, isOver, note }: Wait): Promise<boolean> {
     const clock = this.#clock;
     while (!isOver() && !signal.aborted) {
@@ -52,14 +53,18 @@ export class RecoveryWatch {
    * Waits until the system has recovered. Concurrent callers share their polls, because the next fault may strike before each
    * could poll for itself.
    */
-  async system({ signal, isOver, note }: Wait): Promise<void> {
+  async system({ signal, isOver, note }: Wait, struck: () => Struck): Promise<void> {
+    const held = new Holds();
     const before = this.#polls;
     const good = () => (this.#lastGood !== undefined && this.#lastGood.poll > before ? this.#lastGood : undefined);
     let hasRivals = false;
     for (let seen = before; good() === undefined && !isOver(); ) {
       if (this.#polls === seen) this.#lastPoll = this.#poll();
       seen = this.#polls;
-      const rivalLeaders = await this.#lastPoll;
+      const look = await this.#lastPoll!;
+      const holds = held.note(look, struck());
+      if (holds !== undefined) note({ holds });
+      const rivalLeaders = look.rivals;
       if (rivalLeaders !== undefined && !hasRivals) note({ rivalLeaders });
       hasRivals ||= rivalLeaders !== undefined;
       if (good() === undefined) await this.#clock.until(this.#clock.now() + POLL_MS, signal);
@@ -76,17 +81,19 @@ export class RecoveryWatch {
     return fraction(await Promise.all(this.#remaining().map((node) => Promise.race([node.isReady(), ...late]))));
   }
 
-  /** Polls the nodes once. If all are ready and several say that they lead, it returns those. */
-  async #poll(): Promise<readonly number[] | undefined> {
+  async #poll(): Promise<Look> {
+    const at = this.#clock.now();
     this.#polls += 1;
     const poll = this.#polls;
     const remaining = this.#remaining();
     const ready = await Promise.all(remaining.map((node) => node.isReady()));
-    if (!ready.every(Boolean) || remaining.every(({ service }) => service !== undefined)) return undefined;
+    const nodes = remaining.filter(({ service }) => service === undefined).map(({ index }) => index);
+    const unready = remaining.filter((_, place) => !ready[place]).map(({ index }) => index);
+    if (unready.length > 0 || nodes.length === 0) return { at, nodes, unready };
     const { isSettled, rivals } = await leadershipOf(this.#remaining());
     if (isSettled && poll > (this.#lastGood?.poll ?? 0))
       this.#lastGood = { poll, change: { recoveredAt: this.#clock.now(), healthAfter: fraction(ready) } };
-    return rivals;
+    return { at, nodes, unready, rivals };
   }
 }
 

@@ -1,10 +1,8 @@
 /**
  * Injects and heals the faults of a scenario on the load's clock and measures how long the system takes to recover.
  *
- * Two recoveries are measured for each fault. The *service* has recovered when a client's request that began after the injection
- * succeeded through any node: counted from the injection. The *system* has recovered when, after the heal, the service and every
- * node are ready again: counted from the heal, or from the injection of a fault that is never healed. The nodes that such a
- * fault has lost count for neither.
+ * The system has recovered when a probe has succeeded since the injection, and every node is ready after the heal. The nodes that a
+ * fault without a heal has lost do not count.
  *
  * A *round* is one injection of a repeated fault, with those that follow it each time. The next round waits for its recovery.
  */
@@ -31,6 +29,7 @@ import {
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Clock } from './clock.ts';
+import type { Struck } from './holds.ts';
 import { POLL_MS, RecoveryWatch, type Wait } from './recovery.ts';
 import { divide, isRunning, sidesOf, targetsOf } from './target.ts';
 import { type Release, Turns } from './turns.ts';
@@ -249,8 +248,20 @@ export class FaultScheduler {
     if (inForceAt > injected.injectedAt && inForceAt + coveredMs > loadEndsAt)
       this.#fail(name, 'it took so long to inject that the load covered less than half of it');
     if (!plan.isPermanent) await this.#healAt(injection, inForceAt + plan.healAfterMs, signal);
-    if (await injected.service) await this.#recovery.system(wait);
+    if (await injected.service) await this.#recovery.system(wait, () => this.#struck(name));
     else this.#update(name, { healthAfter: await this.#recovery.health() });
+  }
+
+  /** Returns the targets of an injection, and the nodes that the others have taken out. */
+  #struck(own: string): Struck {
+    const targets = (name: string) => (this.#targets.get(name) ?? []).map(({ index }) => index);
+    const takenOut = (isHealed: boolean) =>
+      [...this.#outcomes].flatMap(([name, { kind, groups, isPermanent, injectedAt, healedAt, recoveredAt, error }]) => {
+        const isUnderWay = injectedAt !== undefined && !isPermanent && (recoveredAt ?? error) === undefined;
+        const isWanted = name !== own && isUnderWay && isHealed === (healedAt !== undefined);
+        return isWanted ? lostBy(kind, targets(name), groups) : [];
+      });
+    return { own: targets(own), down: takenOut(false), returning: takenOut(true) };
   }
 
   #givesUp({ loadEndsAt, giveUpAt }: Schedule): boolean {

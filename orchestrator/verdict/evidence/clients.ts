@@ -17,6 +17,12 @@ export function clientFindings({ record }: EvidenceInput): Finding[] {
   return [missing(`${doubt}: if it does, write \`may_go_unnoticed: true\``)];
 }
 
+/** Whether the load still failed at its end, although the nodes were ready, and no probe succeeded after that. */
+function isLeftUnserved({ impact, recoveredAt, serviceRecoveredAt }: FaultRecord): boolean {
+  const last = impact?.outages.at(-1);
+  return last?.isOpen === true && serviceRecoveredAt === undefined && last.to > (recoveredAt ?? last.to);
+}
+
 /** Returns what speaks against the recovery from a fault. */
 export function comebackFindings(fault: FaultRecord, { record, machine }: EvidenceInput): Finding[] {
   const { kind, target, healedAt = 0, clientsServedAt = healedAt, notBack } = fault;
@@ -24,6 +30,8 @@ export function comebackFindings(fault: FaultRecord, { record, machine }: Eviden
   const subject = `the fault "${injectionName(fault)}" (${kind} ${target})`;
   if (record.clients?.noBaseline !== undefined) return [];
   if (notBack === undefined) {
+    if (objectives.recovery && fault.clientsServedAt === undefined && isLeftUnserved(fault))
+      return [missing(`the load ended before the clients were served again after ${subject}`)];
     // In other scenarios the alert RecoveryTooSlow judges this, as their criteria say.
     const limitMs = judge === 'recovery' ? objectives.recovery!.value * 1000 : Number.POSITIVE_INFINITY;
     if (clientsServedAt - healedAt <= limitMs) return [];

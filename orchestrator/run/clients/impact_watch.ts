@@ -1,0 +1,142 @@
+/** Adds to the record of each fault what the load saw of it. The scheduler's probe counts only where the load shows nothing. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { messageOf } from '../../../basics/message_of.ts';
+import { isProbed } from '../../inputs/index.ts';
+import { CALM_MS, type FaultRecord, type Impact, injectionName } from '../../model/index.ts';
+import type { RunContext } from '../backend.ts';
+import { outagesOfFault, RELAPSE_MS } from './blame.ts';
+import type { LoadFeed, Seen } from './load_feed.ts';
+import { type OutageFinder, SERVED_MS } from './outages.ts';
+
+const POLL_MS = 500;
+/** The watch rests this many times as long as it has worked, so that a long fault costs the run little. */
+const REST_FACTOR = 20;
+/** k6's default time-out. A request tells of an outage only when it has ended. */
+const REQUEST_MS_MAX = 60_000;
+
+export interface ImpactListener {
+  /** The impact of a fault has changed. It gets the scheduler's record, for `withImpact`. */
+  changed(fault: FaultRecord): void;
+  /** An outage has ended at this time. */
+  served(fault: FaultRecord, at: number): void;
+}
+
+export class ImpactWatch {
+  readonly #context: Pick<RunContext, 'options' | 'journal'>;
+  readonly #feed: Pick<LoadFeed, 'read'>;
+  readonly #listener: ImpactListener;
+  /** The scheduler's records of the injections that are still watched. */
+  readonly #watched = new Map<string, FaultRecord>();
+  readonly #impacts = new Map<string, Impact | undefined>();
+  readonly #stopped = new AbortController();
+  #following: Promise<void> | undefined;
+  #hasUsual = false;
+  /** The end of the last outage that the listener was told of. */
+  #toldUntil = 0;
+
+  constructor(
+    context: Pick<RunContext, 'options' | 'journal'>,
+    feed: Pick<LoadFeed, 'read'>,
+    listener: ImpactListener,
+  ) {
+    this.#context = context;
+    this.#feed = feed;
+    this.#listener = listener;
+  }
+
+  start(): void {
+    this.#following = this.#follow();
+  }
+
+  /** Takes the last look. Call it when the load has ended. */
+  async finish(): Promise<void> {
+    this.#stopped.abort();
+    await this.#following;
+    try {
+      this.#update(await this.#feed.read(), true);
+    } catch (error) {
+      for (const fault of this.#watched.values()) this.#set(fault, undefined);
+      this.#context.options.emit({ type: 'warning', message: `outages were not measured: ${messageOf(error)}` });
+    }
+  }
+
+  /** Notes the scheduler's latest record of a fault, and returns it with what the load saw. */
+  withImpact(fault: FaultRecord): FaultRecord {
+    const name = injectionName(fault);
+    if (fault.injectedAt === undefined || fault.impact !== undefined) return fault;
+    const isNew = !this.#impacts.has(name) && !this.#stopped.signal.aborted;
+    if (isNew) this.#impacts.set(name, { outages: [], failed: 0, counted: 'operations' });
+    if (isNew || this.#watched.has(name)) this.#watched.set(name, fault);
+    const impact = this.#impacts.get(name);
+    const last = impact?.outages.at(-1);
+    if (last === undefined || !isProbed(this.#context.options.loaded.manifest)) return { ...fault, impact };
+    const probedLater = (fault.serviceRecoveredAt ?? 0) >= last.to ? fault.serviceRecoveredAt : undefined;
+    return { ...fault, impact, serviceRecoveredAt: last.isOpen ? probedLater : last.to };
+  }
+
+  async #follow(): Promise<void> {
+    const { signal } = this.#stopped;
+    for (let restMs = POLL_MS; await delay(restMs, true, { signal }).catch(() => false); ) {
+      try {
+        const seen = await this.#feed.read();
+        const startedAt = performance.now();
+        this.#update(seen, false);
+        restMs = Math.max(POLL_MS, Math.min(CALM_MS, REST_FACTOR * (performance.now() - startedAt)));
+      } catch {
+        // The next look makes up for this one, and `finish` reports an error that lasts.
+      }
+    }
+  }
+
+  #update({ finder, counted }: Seen, isLast: boolean): void {
+    const faults = [...this.#watched.values()];
+    const firstAt = Math.min(...faults.map(({ injectedAt }) => injectedAt!));
+    if (!this.#hasUsual && finder.lastAt > 0) finder.learnUsual(firstAt);
+    this.#hasUsual ||= finder.lastAt > firstAt;
+    finder.forget(Math.min(firstAt, finder.lastAt) - RELAPSE_MS);
+    if (faults.length === 0) return;
+    if (isLast && counted === 'requests') this.#addUnanswered(finder, faults);
+    const gaps = finder.gaps();
+    const isUncounted = finder.lastAt === 0 && Date.now() > this.#context.journal.record.load!.from + CALM_MS;
+    // A fault that is no longer watched keeps its outages, and lends them to those that were injected into them.
+    const earlier = this.#context.journal.record.faults.filter(
+      (fault) => fault.impact !== undefined && !this.#watched.has(injectionName(fault)),
+    );
+    for (const fault of faults) {
+      const outages = outagesOfFault(fault, [...earlier, ...faults], gaps);
+      const last = outages.at(-1);
+      const span = { from: fault.injectedAt!, to: Math.max(fault.recoveredAt ?? finder.lastAt, last?.to ?? 0) };
+      const hasLoad = isLast ? finder.lastAt > span.from : !isUncounted;
+      this.#set(fault, hasLoad ? { outages, failed: finder.failedIn(span), counted, ...this.#terms() } : undefined);
+      if (last && !last.isOpen && last.to > this.#toldUntil && (isLast || finder.lastAt > last.to + SERVED_MS)) {
+        this.#toldUntil = last.to;
+        this.#listener.served(this.withImpact(fault), last.to);
+      }
+      if (finder.lastAt > span.to + RELAPSE_MS + REQUEST_MS_MAX) this.#watched.delete(injectionName(fault));
+    }
+  }
+
+  /** k6 does not count the requests that still hang when it ends. They show as a load that fell silent under a fault. */
+  #addUnanswered(finder: OutageFinder, faults: readonly FaultRecord[]): void {
+    const { load, scenario } = this.#context.journal.record;
+    const from = finder.lastAt;
+    const at = Math.min(load!.to ?? Date.now(), load!.from + scenario.load.durationMs);
+    const isUnderFault = faults.some(({ recoveredAt = at }) => from <= recoveredAt + SERVED_MS);
+    if (from > 0 && at - from > CALM_MS && isUnderFault) finder.add({ name: '', from, at, good: 0, bad: 0 });
+  }
+
+  /** A service cannot be expected to work while what it depends on is down, unless its manifest has a probe. */
+  #terms(): Pick<Impact, 'countsFromHeal'> {
+    const { manifest, scenario } = this.#context.options.loaded;
+    const isService = manifest.compose !== undefined || scenario.judge === 'recovery';
+    return isService && !isProbed(manifest) ? { countsFromHeal: true } : {};
+  }
+
+  #set(fault: FaultRecord, impact: Impact | undefined): void {
+    const name = injectionName(fault);
+    if (isDeepStrictEqual(impact, this.#impacts.get(name))) return;
+    this.#impacts.set(name, impact);
+    this.#listener.changed(fault);
+  }
+}
