@@ -123,9 +123,13 @@ function outageText(fault: FaultRecord): string | undefined {
 export function readyAfterText(fault: FaultRecord, faults: readonly FaultRecord[]): string | undefined {
   const { nodesMs } = recoveryOf(fault, faults);
   if (nodesMs === undefined) return undefined;
+  return `${formatDuration(nodesMs)} after the ${fault.isPermanent ? 'injection' : 'heal'}${heldText(fault, nodesMs)}`;
+}
+
+/** Returns the clause that follows `nodesMs` if that leaves a time out, or else an empty text. */
+export function heldText(fault: FaultRecord, nodesMs: number): string {
   const heldMs = (fault.nodesReadyAt ?? fault.recoveredAt!) - recoveryStart(fault)! - nodesMs;
-  const held = heldMs < 1 ? '' : `, not counting ${formatDuration(heldMs)} of waiting for another fault`;
-  return `${formatDuration(nodesMs)} after the ${fault.isPermanent ? 'injection' : 'heal'}${held}`;
+  return heldMs < 1 ? '' : `, not counting ${formatDuration(heldMs)} of waiting for another fault`;
 }
 
 /** Says what the clients saw of a fault, and when the nodes were ready again. */
@@ -142,7 +146,7 @@ export function slowestRecoveryText(faults: readonly FaultRecord[]): string | un
   if (fault === undefined) return undefined;
   const text = recoveryText(fault, faults);
   const isOnly = faults.every((other) => other === fault || other.injectedAt === undefined);
-  return isOnly ? text : `slowest after ${injectionName(fault)}: ${text}`;
+  return isOnly ? text : `${injectionName(fault)}, the slowest: ${text}`;
 }
 
 /** Like `outageText`, with whether the clients were served as before, where a run checks that. */

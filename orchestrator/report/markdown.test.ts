@@ -23,7 +23,7 @@ test('the failing criterion comes first, under the verdict and its reason', () =
     'AvailabilityBelowObjective',
   ]);
   expect(text).toContain(
-    '- leader-kill: kill leader (node 0) at +0:25, service back after 1.2 s, all nodes ready 1.4 s after the heal',
+    '- leader-kill: kill leader (node 0) at +0:25; a probe succeeded after 1.2 s; all nodes ready 1.4 s after the heal',
   );
 });
 
@@ -41,16 +41,20 @@ test('what is wrong is said in words, each reason once, and what was met is fold
 
 test('with `judge: recovery`, the service is back when its clients are', () => {
   const record = interruptedRecord();
-  const faults = record.faults.map((fault) => ({ ...fault, clientsServedAt: fault.injectedAt! + 9000 }));
+  const faults = record.faults.map((fault) => ({
+    ...fault,
+    healedAt: fault.injectedAt!,
+    clientsServedAt: fault.injectedAt! + 9000,
+  }));
   const scenario = { ...record.scenario, judge: 'recovery' as const };
   const text = renderMarkdown({ record: { ...record, scenario, faults }, ...rest });
-  expect(text).toContain('service back after 9 s');
+  expect(text).toContain('back to normal 9 s after the heal');
   expect(text).toMatch(/for at most \d+ s/);
 });
 
 test('an interrupted run says so, and claims no recovery that nobody saw', () => {
   const text = renderMarkdown({ record: interruptedRecord(), ...rest });
-  expect(text).toContain('service not back, not all nodes ready again');
+  expect(text).toContain('+0:25; not all nodes ready again');
   const recovery = {
     title: 'Recovery',
     unit: 's',

@@ -73,11 +73,18 @@ export function offeredIn(record: RunRecord, { from, to }: Span): number {
 }
 
 /** Each k6 process of a chain runs the profile over its own time. */
-function offeredAt({ scenario, simulated }: RunRecord, atMs: number): number {
+function offeredAt({ scenario, simulated, load }: RunRecord, atMs: number): number {
   const { profile, ratePerSecond, durationMs, segmentMs = durationMs } = scenario.load;
   const processMs = simulated === undefined ? segmentMs : durationMs;
-  const segment = Math.max(0, Math.floor(Math.min(atMs, durationMs - 1) / processMs));
-  const startMs = segment * processMs;
-  const durationSeconds = Math.min(processMs, durationMs - startMs) / 1000;
+  let segment = 0;
+  let startMs = 0;
+  for (; (segment + 1) * processMs < durationMs; segment += 1) {
+    // A profile may end early.
+    const endedMs = (load!.segmentEnds?.[segment] ?? Number.POSITIVE_INFINITY) - load!.from;
+    const nextMs = Math.min(startMs + processMs, endedMs);
+    if (atMs < nextMs) break;
+    startMs = nextMs;
+  }
+  const durationSeconds = Math.min(processMs, durationMs - segment * processMs) / 1000;
   return rateAt({ profile, ratePerSecond, durationSeconds, segment }, (atMs - startMs) / 1000);
 }

@@ -100,6 +100,16 @@ describe('the history', () => {
     expect(percentile(operations, 0.99)).toBeCloseTo(metrics.operation_duration['p(99)'], 2);
   });
 
+  test('has no success in the outage that the record states, and one at its end', () => {
+    const { injectedAt, healedAt, impact } = record.faults[1]!;
+    const middle = (injectedAt! + healedAt!) / 2;
+    const outage = impact!.outages.find(({ from, to }) => from < middle && middle < to)!;
+    const ends = served(operations).map(({ start, ms }) => Math.round(start + ms));
+    expect(ends.filter((end) => outage.from + 1000 < end && end < healedAt!)).toEqual([]);
+    expect(outage.to).toBeGreaterThanOrEqual(healedAt!);
+    expect(ends).toContain(outage.to);
+  });
+
   test('times each write within the time that the checkers have for it', () => {
     const checked = lines.filter(({ operation, outcome }) => operation && operation !== 'read' && outcome === 'ok');
     const timed = served(operations).filter(({ timed }) => timed === 'write');
@@ -115,8 +125,8 @@ describe('report.md', () => {
     const availability = served(operations).length / operations.length;
     const ofKind = (kind: string) => operations.filter(({ timed }) => timed === kind);
     const recoveries = record.faults.flatMap((fault) => [
-      fault.recoveredAt! - fault.healedAt!,
-      fault.serviceRecoveredAt! - fault.injectedAt!,
+      Math.max(fault.recoveredAt!, fault.serviceRecoveredAt!) - fault.healedAt!,
+      fault.impact!.outages.reduce((sum, { from, to }) => sum + to - from, 0),
     ]);
     const fired = record
       .verdict!.criteria.filter(({ alertsSeries }) => alertsSeries.length > 0)

@@ -40,11 +40,13 @@ const linesOf = (run: EndedRun, width: number) =>
 
 test('a run ends with its figures, its fault, the verdict with its reasons, and what to do next', () => {
   const reason = 'WriteLatencyHigh: fired for 2 s (+11.6 s to +13.6 s) with no fault active; highest value 52 ms';
-  expect(linesOf(ended('fail', [reason]), 80).slice(-12)).toEqual([
+  expect(linesOf(ended('fail', [reason]), 80).slice(-14)).toEqual([
     'throughput    104/s served',
     'latency       p50 3.1 ms   p95 420 ms   p99 900 ms   max 1.25 s',
     'availability  86.52 % (242 of 1,796 operations failed)',
     expect.stringMatching(/^fault {9}\+0:25 – \+0:\d\d {2}leader-kill: kill leader \(node 0\)$/),
+    'recovery      a probe succeeded after 1.2 s; all nodes ready 1.4 s after the',
+    '              heal',
     '',
     expect.stringMatching(/^✘ FAIL {2}kill: \d+ pass, 1 fail/),
     '  WriteLatencyHigh: fired for 2 s (+11.6 s to +13.6 s) with no fault active;',

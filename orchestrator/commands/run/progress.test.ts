@@ -40,7 +40,7 @@ function play({ progress, time }: ReturnType<typeof setUp>): void {
   progress.show({
     type: 'fault',
     step: 'service-recovered',
-    outcome: { ...outcome, serviceRecoveredAt: 25_600 },
+    outcome: { ...outcome, impact: { outages: [{ from: 25_000, to: 25_600 }], failed: 0, counted: 'operations' } },
     loadStartedAt: 2000,
   });
   progress.show({ type: 'phase', phase: 'settling', expectedMs: 8000 });

@@ -12,9 +12,10 @@ import {
   describeValues,
   durationLiteral,
   type FaultRecord,
+  heldText,
   injectionName,
   outagesOf,
-  readyAfterText,
+  recoveryOf,
   rivalsText,
 } from '../../model/index.ts';
 import { firingName, withShortValues } from '../../report/index.ts';
@@ -297,8 +298,11 @@ function describeFault(
       return `${outcome.kind === 'operate' ? 'over' : 'healed'}${after(injectedAt, healedAt)}`;
     case 'rival-leaders':
       return `not recovered: ${rivalsText(rivalLeaders!)}`;
-    case 'recovered':
-      return `${healthAfter} nodes ready${rivalLeaders ? ' without a second leader' : ''} ${readyAfterText(outcome, faults)}`;
+    case 'recovered': {
+      const { nodesMs = 0 } = recoveryOf(outcome, faults);
+      const ready = `${healthAfter} nodes ready${rivalLeaders ? ' without a second leader' : ''}`;
+      return `${ready} after ${durationLiteral(nodesMs)}${heldText(outcome, nodesMs)}`;
+    }
     case 'failed':
       return outcome.error ?? 'failed';
   }

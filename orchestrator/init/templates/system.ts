@@ -75,7 +75,7 @@ export default {
   // `gameday check` says what is then not measured.
   // - `ready`: can this node serve clients? The load begins, and a fault is over, when all nodes can. If a node only
   //   reports that its process is alive, use `health` instead.
-  // - `probe`: does the system as a whole work? It measures how long a fault keeps clients from being served. It is
+  // - `probe`: does the system as a whole work? A fault is not over before it has succeeded. It is
   //   requested many times a second during a fault, so it must be cheap.
   paths: { ready: '/ready', probe: '/registers' },
   // Decide: the path of a node's metrics, in Prometheus' text format. If there are none, delete this line and the rules

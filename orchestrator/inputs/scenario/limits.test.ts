@@ -47,7 +47,6 @@ describe('what a manifest leaves out', () => {
     expect(limitsOf(without('start', 'paths', 'roles', 'faults'), [])).toEqual([
       'no `start` and no `elsewhere`: a run needs running nodes, given with `--targets URL,…`',
       'no `paths.ready` and no `paths.health`: a node counts as ready when it accepts a TCP connection',
-      'no `paths.probe`: how long clients get no answer during a fault is not measured, only when all nodes are ready again',
       'no `roles`: faults can only target `any`, `all` and `node:N`',
       'no `faults`: nodes cannot be killed, paused or restarted',
     ]);

@@ -62,7 +62,7 @@ function isNodeMetric(metric: string): boolean {
 /** Returns one sentence for each thing that the manifest leaves out. The list is empty if everything can be judged. */
 export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>): string[] {
   const { elsewhere, paths, metrics, checkers, roles, faults, compose } = manifest;
-  // With `connect`, the connection reports readiness and roles, and a write serves as the probe.
+  // With `connect`, the connection reports readiness and roles.
   const hasOnlyHttp = manifest.connect === undefined;
   const rules = [...alerts];
   const alertsNeeding = (isMissing: (metric: string) => boolean) =>
@@ -80,10 +80,6 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
     [
       hasOnlyHttp && manifest.compose === undefined && paths?.ready === undefined && paths?.health === undefined,
       'no `paths.ready` and no `paths.health`: a node counts as ready when it accepts a TCP connection',
-    ],
-    [
-      hasOnlyHttp && paths?.probe === undefined && compose === undefined,
-      'no `paths.probe`: how long clients get no answer during a fault is not measured, only when all nodes are ready again',
     ],
     [
       checkers === undefined,

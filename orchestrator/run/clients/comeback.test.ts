@@ -139,10 +139,11 @@ test('the checks decide if k6 counts no requests', () => {
 
 test("the operations of Gameday's library count, and not its requests", async () => {
   const series = (labels: object) => [{ labels, points: [[1000, 7]], histograms: [] }];
-  const samples = async (selector: string) => {
-    if (selector.startsWith('k6_operations_total')) return series({ operation: 'read', outcome: 'ok' });
-    return selector.startsWith('k6_http_reqs_total') ? series({ status: '404' }) : [];
-  };
+  const all = [
+    ...series({ __name__: 'k6_operations_total', operation: 'read', outcome: 'ok' }),
+    ...series({ __name__: 'k6_http_reqs_total', status: '404' }),
+  ];
+  const samples = async (selector: string) => (selector.includes('k6_operations_total') ? all : []);
   const { requests } = await readTallies({ samples } as never, { from: 0 } as never);
-  expect(requests).toEqual([{ name: 'the operations "read"', at: 1000, good: 7, bad: 0, isRejected: false }]);
+  expect(requests).toMatchObject([{ name: 'the operations "read"', at: 1000, good: 7, bad: 0, isRejected: false }]);
 });

@@ -68,7 +68,7 @@ async function byCounts(service: Service, now: number) {
   const passed = (some: Samples['checks']) => some.filter(({ isFailed }) => !isFailed).length / some.length;
   const series: Record<string, object[]> = {
     k6_http_reqs_total: [...groupBy(requests, ({ isFailed }) => (isFailed ? '500' : '200'))].map(([status, some]) => ({
-      labels: { status },
+      labels: { __name__: 'k6_http_reqs_total', status },
       points: pushed(some, ({ length }) => length),
     })),
     k6_checks_rate: [{ labels: { check: 'has items' }, points: pushed(checks, passed) }],
@@ -76,7 +76,9 @@ async function byCounts(service: Service, now: number) {
     k6_iteration_duration_seconds: [{ labels: {}, histograms: pushed(iterations, histogram) }],
   };
   const samples = async (selector: string) =>
-    (series[selector.split('{')[0]!] ?? []).map((each) => ({ histograms: [], ...each }));
+    Object.entries(series)
+      .flatMap(([name, some]) => (selector.includes(name) ? some : []))
+      .map((each) => ({ histograms: [], ...each }));
   return wayBack(await readTallies({ samples } as never, { from: 0 } as never), timesUntil(now));
 }
 

@@ -13,8 +13,8 @@ export interface Seen {
   readonly counted: Impact['counted'];
 }
 
-/** Only the latest k6 process, and the one that it relieves, can still write. */
-const OPEN_FILES = 2;
+/** Only the k6 process that makes the load, the one before it and the one after it can write. */
+const OPEN_FILES = 3;
 
 export class LoadFeed {
   readonly #directory: string;

@@ -190,6 +190,10 @@ test('a slow page has the time that the manifest gives it; without that, it is t
       /^for \d+ s node 5 seemed down to Prometheus: its metrics took longer than the 1 s that a scrape may take: raise `metrics.timeoutSeconds`/,
     ),
   ]);
+  const pause = { name: 'still', kind: 'pause', target: 'all', injectedAt: since } as const;
+  expect(await slowPages(prometheus.api, since, scrapeTimes(), [pause])).toEqual([]);
+  const earlier = { ...pause, injectedAt: since - 9000, recoveredAt: since - 5000 };
+  expect(await slowPages(prometheus.api, since, scrapeTimes(), [earlier])).not.toEqual([]);
 });
 
 test('a metric whose label has no bound is named', async () => {

@@ -60,5 +60,6 @@ test.each([
 ])('%s is a mistake: %s', (error, message) => expect(mistakeIn(error, 'write')?.message).toBe(message));
 
 test('an error of several addresses is told by its first', () => {
+  expect(reasonOf(new Error('fetch failed', { cause: new Error('ECONNRESET') }))).toBe('fetch failed: ECONNRESET');
   expect(reasonOf(new AggregateError([new Error('connect ECONNREFUSED')]))).toBe('connect ECONNREFUSED');
 });

@@ -1,0 +1,16 @@
+import { expect, test } from '@jest/globals';
+import { PROFILES, plannedOperations } from '../../loadtests/profiles.ts';
+import type { RunRecord } from '../model/index.ts';
+import { offeredIn } from './periods.ts';
+
+test.each(Object.keys(PROFILES))('each k6 process is offered what the profile %s plans for it', (profile) => {
+  // The stages of a spike end before its time is over, and the next process then begins.
+  const ends = profile === 'spike' ? [92_000, 184_000, 231_000] : [100_000, 200_000, 250_000];
+  const load = { profile, ratePerSecond: 30, durationMs: 250_000, segmentMs: 100_000 };
+  const record = { scenario: { load }, load: { from: 0, segmentEnds: ends } } as unknown as RunRecord;
+  for (const [segment, durationSeconds] of [100, 100, 50].entries()) {
+    const span = { from: ends[segment - 1] ?? 0, to: ends[segment]! };
+    const planned = plannedOperations({ profile, ratePerSecond: 30, durationSeconds, segment });
+    expect(offeredIn(record, span)).toBeCloseTo((1000 * planned) / (span.to - span.from), 1);
+  }
+});

@@ -1,0 +1,75 @@
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { timedLine } from '../../inputs/index.ts';
+import { clientsText, type FaultRecord, type RunRecord } from '../../model/index.ts';
+import type { MatrixSeries } from '../../programs/index.ts';
+import type { RunContext } from '../backend.ts';
+import { ImpactWatch } from './impact_watch.ts';
+import { LoadFeed } from './load_feed.ts';
+
+const PROBED: FaultRecord = {
+  name: 'cut',
+  kind: 'partition',
+  target: 'any',
+  injectedAt: 5000,
+  serviceRecoveredAt: 5100,
+  healedAt: 9000,
+  recoveredAt: 9500,
+};
+const RECORD = {
+  load: { from: 0, to: 20_000 },
+  faults: [],
+  scenario: { load: { durationMs: 20_000 } },
+} as unknown as RunRecord;
+
+let directory: string;
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'gameday-impact-'));
+  mkdirSync(join(directory, 'history'));
+});
+afterEach(() => rmSync(directory, { recursive: true }));
+
+async function watched(series: MatrixSeries[] = []) {
+  const loaded = { manifest: { paths: { probe: '/' } }, scenario: RECORD.scenario };
+  const context = { options: { loaded }, journal: { record: RECORD } } as unknown as RunContext;
+  const feed = new LoadFeed(directory, RECORD, { samples: async () => series });
+  const servedAt: number[] = [];
+  const watch = new ImpactWatch(context, feed, { changed: () => {}, served: (_, at) => servedAt.push(at) });
+  watch.withImpact(PROBED);
+  // The last look must not count again what an earlier one has seen.
+  await feed.read();
+  await watch.finish();
+  return { fault: watch.withImpact(PROBED), servedAt };
+}
+
+function requests(status: string, seconds: readonly number[]): MatrixSeries {
+  const labels = { __name__: 'k6_http_reqs_total', method: 'GET', name: '/', status };
+  return { labels, histograms: [], points: seconds.map((second, place) => [1000 * second, 10 * (place + 1)]) };
+}
+
+test('the history overrules a probe, also across k6 processes', async () => {
+  for (let at = 0; at < 20_000; at += 100) {
+    const line = timedLine('write', at, 0, at >= 5000 && at < 13_000 ? 'failed' : 'ok');
+    appendFileSync(join(directory, `history/${at < 10_000 ? 0 : 1}.ndjson`), `${line}\n`);
+  }
+  const { fault, servedAt } = await watched();
+  expect(fault.impact).toEqual({ outages: [{ from: 5000, to: 13_000 }], failed: 80, counted: 'operations' });
+  expect([fault.serviceRecoveredAt, servedAt]).toEqual([13_000, [13_000]]);
+});
+
+test("a plain script is followed by k6's counts", async () => {
+  const { fault } = await watched([requests('200', [3, 4, 5, 9, 10, 11]), requests('500', [6, 7, 8])]);
+  expect(fault.impact).toEqual({ outages: [{ from: 5000, to: 8000 }], failed: 30, counted: 'requests' });
+});
+
+test('a script whose requests all hang is not served again', async () => {
+  const { fault, servedAt } = await watched([requests('200', [3, 4, 5])]);
+  expect(clientsText(fault)).toBe('outage for 15 s and not over');
+  expect([fault.serviceRecoveredAt, servedAt]).toEqual([undefined, []]);
+});
+
+test('without a load, the probe counts and is named', async () => {
+  expect(clientsText((await watched()).fault)).toBe('a probe succeeded after 100 ms');
+});
