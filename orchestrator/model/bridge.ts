@@ -107,7 +107,7 @@ export function rivalsText(leaders: readonly number[]): string {
 
 /** Returns what a driver's errors of one kind have in common. Words with digits, such as keys and ports, are left out. */
 export function errorPattern(message: string): string {
-  return message.replaceAll(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
+  return message.replaceAll(/[\w.-]+/g, (word) => (/\d/.test(word) ? '#' : word));
 }
 
 /** The base URL at which the bridge serves a node. */

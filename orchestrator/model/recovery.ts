@@ -1,35 +1,11 @@
 /** The outage and the recovery of a fault. Metrics, verdict, terminal and reports all take their figures and sentences from here. */
 import { counted } from '../../basics/counted.ts';
 import { formatDuration } from './duration.ts';
+import type { Outage } from './impact.ts';
 import { losesNodes, recoveryStart } from './permanent_faults.ts';
 import { type FaultRecord, injectionName, type RunRecord } from './record.ts';
 import { intersect, lengthOf, subtract, union } from './spans.ts';
-import type { EpochMs, Span } from './verdict.ts';
-
-/** A time in which the load kept trying and was not served. */
-export interface Outage extends Span {
-  /** What was not served while the rest was: `writes`, `reads`, or a request such as `POST /orders`. */
-  readonly of?: string;
-  /** Set if the load has not seen it end. `to` is then the last failure. */
-  readonly isOpen?: true;
-}
-
-/** What the load saw of a fault. */
-export interface Impact {
-  readonly outages: readonly Outage[];
-  /** The operations or requests that failed from the injection until the recovery. */
-  readonly failed: number;
-  readonly counted: 'operations' | 'requests';
-  /** Set if the objective `recovery` counts only from the heal, as for a Compose project without a probe. */
-  readonly countsFromHeal?: true;
-}
-
-/** A time in which a recovery waited for the nodes of another fault. */
-export interface Hold {
-  readonly from: EpochMs;
-  /** Absent while it lasts. */
-  readonly to?: EpochMs;
-}
+import type { Span } from './verdict.ts';
 
 export interface Recovery {
   /** For how long the clients were not served; undefined if neither the load nor a probe has told. */
@@ -149,12 +125,14 @@ export function slowestRecoveryText(faults: readonly FaultRecord[]): string | un
   return isOnly ? text : `${injectionName(fault)}, the slowest: ${text}`;
 }
 
-/** Like `outageText`, with whether the clients were served as before, where a run checks that. */
+/** Like `outageText`, with the time after the heal if the recovery waited for the clients. */
 export function clientsText(fault: FaultRecord): string | undefined {
-  const { healedAt = 0, clientsServedAt = 0, notBack } = fault;
+  const { healedAt = Number.POSITIVE_INFINITY, recoveredAt = healedAt, clientsServedAt = 0, notBack } = fault;
+  const late = fault.impact?.outages.findLast(({ to }) => to > recoveredAt);
+  const backAt = late?.isOpen || notBack ? 0 : Math.max(clientsServedAt, late?.to ?? 0);
   const clauses = [
     outageText(fault),
-    clientsServedAt > healedAt && `back to normal ${formatDuration(clientsServedAt - healedAt)} after the heal`,
+    backAt > healedAt && `served again ${formatDuration(backAt - healedAt)} after the heal`,
     notBack?.result === 'fail' && 'never back to normal',
   ];
   return clauses.filter(Boolean).join('; ') || undefined;

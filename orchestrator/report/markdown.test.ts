@@ -48,7 +48,7 @@ test('with `judge: recovery`, the service is back when its clients are', () => {
   }));
   const scenario = { ...record.scenario, judge: 'recovery' as const };
   const text = renderMarkdown({ record: { ...record, scenario, faults }, ...rest });
-  expect(text).toContain('back to normal 9 s after the heal');
+  expect(text).toContain('served again 9 s after the heal');
   expect(text).toMatch(/for at most \d+ s/);
 });
 

@@ -197,7 +197,8 @@ export class DrivenNode {
     } catch (error) {
       const { outcome, message, cause } = error as CallError;
       const mistake = mistakeIn(cause, outcome === 'unsent' ? 'connect' : name);
-      if (mistake === undefined) this.#options.onFailure(message);
+      const caller = pool === this.#probes ? "Gameday's probe: " : '';
+      if (mistake === undefined) this.#options.onFailure(caller + message);
       else this.#options.onMistake(mistake.message);
       throw error;
     }
