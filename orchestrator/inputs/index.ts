@@ -51,6 +51,7 @@ export {
   type Coverage,
   type FailedAttempt,
   isTimedLine,
+  parseTimedLine,
   readTimings,
   type Timing,
   timedLine,

@@ -8,6 +8,7 @@ export {
   type Calls,
   CONNECTIONS_VARIABLE,
   type ConnectionMethods,
+  errorPattern,
   LEADER,
   LEADER_METRIC,
   LEADS_HEADER,
@@ -83,6 +84,7 @@ export { objectiveSpans, objectivesAt } from './fault_objectives.ts';
 export { commaSeparated, duration, integerFrom, share } from './flag_values.ts';
 export { formatClock, formatInstant, formatOffset, formatSeconds, formatValue } from './format.ts';
 export { describeNodes, hostingMistake, processesOf } from './hosting.ts';
+export type { Hold, Impact, Outage } from './impact.ts';
 export { INTERRUPTIONS, type InterruptionSignal, interruptedBy, interruption } from './interruption.ts';
 export {
   assertFitsLoopback,
@@ -128,14 +130,14 @@ export {
 } from './record.ts';
 export {
   clientsText,
-  type Hold,
-  type Impact,
-  type Outage,
+  heldText,
+  missesRecovery,
   outagesOf,
-  outageText,
   readyAfterText,
   recoveryOf,
   recoveryText,
+  slowestRecovery,
+  slowestRecoveryText,
 } from './recovery.ts';
 export { backendOf, flagWords, kubernetesFacts, repeatCommand, runCommandText } from './repetition.ts';
 export {

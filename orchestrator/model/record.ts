@@ -9,10 +9,10 @@ import type { Clue } from './clues.ts';
 import type { ErrorRecord } from './error.ts';
 import type { ExitRecord } from './exits.ts';
 import type { FaultKind } from './fault_kinds.ts';
+import type { Hold, Impact } from './impact.ts';
 import type { InterruptionSignal } from './interruption.ts';
 import type { PagingRecord } from './paging.ts';
 import type { PeakRecord } from './peak.ts';
-import type { Hold, Impact } from './recovery.ts';
 import type { RoutesRecord } from './routes.ts';
 import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
@@ -321,7 +321,7 @@ export interface FaultRecord {
   readonly notBack?: NotBack;
   /** When all nodes were ready again after the heal, apart from those that are lost. It is not before `clientsServedAt`. */
   readonly recoveredAt?: EpochMs;
-  /** When the nodes were ready, if `recoveredAt` is later because of the clients. */
+  /** When the nodes were ready, where `recoveredAt` also waits for `clientsServedAt`. */
   readonly nodesReadyAt?: EpochMs;
   /** The times after the heal in which the recovery waited for another fault; absent if there were none. */
   readonly holds?: readonly Hold[];

@@ -12,10 +12,11 @@ import {
   formatOffset,
   formatSeconds,
   injectionName,
-  recoveryStart,
+  recoveryText,
   repeatCommand,
 } from '../model/index.ts';
 import { describeExample } from './anomaly.ts';
+import { errorsText, nodesText } from './attempts.ts';
 import { baselineCells, compareWithPublished } from './baseline.ts';
 import { checkerExamples, checkerRows } from './checkers.ts';
 import { CRITERIA_COLUMNS } from './criteria_table.ts';
@@ -33,10 +34,8 @@ import {
   sortedCriteria,
   spanText,
   startedFromText,
-  tookText,
 } from './input.ts';
 import { formatLoad } from './load_sentence.ts';
-import { nodesText } from './page/clues.ts';
 import { tileName, tileText, topTiles } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
 import { setupWords } from './setup_facts.ts';
@@ -90,15 +89,7 @@ function faults({ record }: ReportInput): string[] {
     const name = asWritten(injectionName(fault));
     if (fault.injectedAt === undefined)
       return `- ${name}: ${asWritten(what)} was not injected${fault.error === undefined ? '' : `: ${asWritten(fault.error)}`}`;
-    const { injectedAt, clientsServedAt, serviceRecoveredAt = clientsServedAt, recoveredAt, isPermanent } = fault;
-    const [which, since] = isPermanent ? ['remaining nodes', 'injection'] : ['nodes', 'heal'];
-    const service =
-      serviceRecoveredAt === undefined ? 'not back' : `back after ${tookText(injectedAt, serviceRecoveredAt)}`;
-    const nodes =
-      recoveredAt === undefined
-        ? `not all ${which} ready again`
-        : `all ${which} ready ${tookText(recoveryStart(fault), recoveredAt)} after the ${since}`;
-    return `- ${name}: ${asWritten(what)} at ${formatOffset(fault.injectedAt - origin)}, service ${service}, ${nodes}`;
+    return `- ${name}: ${asWritten(what)} at ${formatOffset(fault.injectedAt - origin)}; ${asWritten(recoveryText(fault, record.faults))}`;
   });
   return lines.length === 0 ? [] : ['', '**Faults**', '', ...lines];
 }
@@ -138,10 +129,10 @@ function repetition({ record, program }: ReportInput): string[] {
 
 function clues({ record, attempts = [], logs = [] }: ReportInput): string[] {
   const origin = loadStart(record);
-  const failed = attempts.map(
-    ({ outcome, count, nodes, from, to }) =>
-      `- ${asWritten(outcome)}: ${count}, ${spanText({ from, to }, origin)}, ${asWritten(nodesText(nodes))}`,
-  );
+  const failed = attempts.flatMap((each) => [
+    `- ${asWritten(each.outcome)}: ${each.count}, ${spanText(each, origin)}, ${asWritten(nodesText(each.nodes))}`,
+    ...errorsText(each).map((text) => `  - ${asWritten(text)}`),
+  ]);
   return [
     ...(failed.length === 0 ? [] : ['', '**Failed requests**, retries included', '', ...failed]),
     ...logs.flatMap(({ node, lines }) => ['', `**Node ${node}** logged last:`, '', ...asCodeBlock(lines.join('\n'))]),

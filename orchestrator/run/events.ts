@@ -52,7 +52,7 @@ export function faultStep(before: FaultRecord | undefined, after: FaultRecord): 
   if (after.recoveredAt !== before?.recoveredAt) return 'recovered';
   if (after.rivalLeaders !== before?.rivalLeaders) return 'rival-leaders';
   if (after.healedAt !== before?.healedAt) return 'healed';
-  if (after.serviceRecoveredAt !== before?.serviceRecoveredAt) return 'service-recovered';
+  if (after.impact === undefined && after.serviceRecoveredAt !== before?.serviceRecoveredAt) return 'service-recovered';
   if (after.injectedAt !== before?.injectedAt) return 'injected';
   return undefined;
 }

@@ -22,6 +22,8 @@ import { assertMethods } from './bridge/in_run.ts';
 import type { CheckerMetrics } from './checkers/metrics.ts';
 import { runCheckers } from './checkers/stage.ts';
 import { unreadyOf, withComeback } from './clients/comeback.ts';
+import { ImpactWatch } from './clients/impact_watch.ts';
+import { LoadFeed } from './clients/load_feed.ts';
 import { readTallies } from './clients/pushed_counts.ts';
 import { ClientWatch } from './clients/watch.ts';
 import { ExitLog } from './cluster/exit_log.ts';
@@ -50,6 +52,7 @@ export interface Watcher {
   silence(): Heal;
   /** Returns the Prometheus to which k6 sends its metrics. */
   prometheusUrl?(): string;
+  prometheusApi?(): PromApi;
   /** Returns the endpoint to which the nodes send their spans. */
   otlpEndpoint?(): string | undefined;
   /** Called whenever something changes that `gameday resume` would need. */
@@ -78,6 +81,7 @@ export class Experiment {
   #cluster: Cluster | undefined;
   #load: LoadChain | undefined;
   #clients: ClientWatch | undefined;
+  #impacts: ImpactWatch | undefined;
   #sampled: ReturnType<ClientWatch['finish']>;
   #loadStartedAt = 0;
 
@@ -152,6 +156,7 @@ export class Experiment {
     using clients =
       loaded.scenario.judge === 'recovery' ? new ClientWatch(this.#context.journal, chain.k6!) : undefined;
     this.#clients = clients;
+    this.#watchImpacts();
     this.#startFaults();
     this.#clock.start();
     const warnWhenBusy = watchProcessors();
@@ -166,6 +171,7 @@ export class Experiment {
       throw error;
     } finally {
       chain.close();
+      await this.#impacts?.finish();
     }
   }
 
@@ -364,8 +370,21 @@ export class Experiment {
     this.#faults.begin(this.cluster.all, schedule, options.signal, journal.record.faults);
   }
 
-  #faultChanged(outcome: FaultRecord): void {
+  #watchImpacts(): void {
     const { options, journal } = this.#context;
+    const api = this.#watcher.prometheusApi?.();
+    if (api === undefined || journal.record.faults.length === 0) return;
+    this.#impacts = new ImpactWatch(this.#context, new LoadFeed(journal.directory.path, journal.record, api), {
+      changed: (outcome) => this.#faultChanged(outcome),
+      served: (outcome, at) =>
+        options.emit({ type: 'fault', step: 'service-recovered', outcome, at, loadStartedAt: this.#loadStartedAt }),
+    });
+    this.#impacts.start();
+  }
+
+  #faultChanged(scheduled: FaultRecord): void {
+    const { options, journal } = this.#context;
+    const outcome = this.#impacts?.withImpact(scheduled) ?? scheduled;
     const before = journal.fault(outcome);
     this.#watcher.fault?.(outcome);
     const step = faultStep(before, outcome);

@@ -8,6 +8,7 @@ import type { Document } from 'yaml';
 import { messageOf } from '../../basics/message_of.ts';
 import { isProbed, type RuleSource, readRuleFile, ruleFilesOfRun, seriesRules } from '../inputs/index.ts';
 import {
+  missesRecovery,
   processesOf,
   QUERY_OFFSET_MS,
   RESULTS_SEEN_MS,
@@ -159,6 +160,7 @@ class LiveRun {
       fault: (outcome) => this.#metrics.fault(outcome),
       silence: () => this.#server!.silence(),
       prometheusUrl,
+      prometheusApi: () => this.#prometheus!.api,
       otlpEndpoint: () => this.#spans?.url,
       keep: (state) =>
         writeResumeState(this.#journal.directory.path, {
@@ -300,7 +302,8 @@ class LiveRun {
     await (isLong ? this.#server!.whileBlocked(() => experiment.check()) : experiment.check());
     await experiment.cluster.bridge?.verify();
     const times = scrapeTimes(loaded.manifest.metrics);
-    const endsAt = Math.max(settledAt, Date.now() + (hasWaited ? QUERY_OFFSET_MS : RESULTS_SEEN_MS) + times.lateMs);
+    const hasNews = !hasWaited || missesRecovery(this.#journal.record);
+    const endsAt = Math.max(settledAt, Date.now() + (hasNews ? RESULTS_SEEN_MS : QUERY_OFFSET_MS) + times.lateMs);
     await systemClock.until(endsAt, signal);
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
@@ -339,7 +342,9 @@ class LiveRun {
   async #noteSlowPages(times: ScrapeTimes): Promise<void> {
     // Both queries only produce warnings, so their errors are ignored.
     const { loadStartedAt } = this.experiment;
-    const found = await slowPages(this.#prometheus!.api, loadStartedAt, times).catch((): string[] => []);
+    const found = await slowPages(this.#prometheus!.api, loadStartedAt, times, this.#journal.record.faults).catch(
+      (): string[] => [],
+    );
     if (found.length > 0) this.#journal.update({ slowPages: found });
     const growth = await unboundedSeries(this.#prometheus!.api, this.#journal.record.load!.from).catch(() => undefined);
     for (const message of found.concat(growth ?? [])) this.#options.emit({ type: 'warning', message });

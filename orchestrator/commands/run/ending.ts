@@ -19,6 +19,7 @@ import {
   repeatCommand,
   sampledText,
   shellWord,
+  slowestRecoveryText,
   withCausesOnce,
 } from '../../model/index.ts';
 import { type Figures, loadStart, pausesText, readFigures, spanText } from '../../report/index.ts';
@@ -94,9 +95,17 @@ function faultRows(record: RunRecord): Row[] {
   const from = Math.min(...injected.map(({ injectedAt }) => injectedAt!));
   const to = Math.max(...injected.map(({ injectedAt, healedAt, undoneAt }) => healedAt ?? undoneAt ?? injectedAt!));
   const when = spanText({ from, to }, loadStart(record));
-  if (injected.length === 1) return [['fault', `${when}  ${injectionName(first)}: ${describeFaultRecord(first)}`]];
+  const recovery = slowestRecoveryText(injected)!;
+  if (injected.length === 1)
+    return [
+      ['fault', `${when}  ${injectionName(first)}: ${describeFaultRecord(first)}`],
+      ['recovery', recovery],
+    ];
   const kinds = [...new Set(injected.map(({ kind }) => kind))];
-  return [['faults', `${when}  ${counted(injected.length, 'injection')}: ${kinds.join(', ')}`]];
+  return [
+    ['faults', `${when}  ${counted(injected.length, 'injection')}: ${kinds.join(', ')}`],
+    ['recovery', recovery],
+  ];
 }
 
 function headline(record: RunRecord, { colors }: Page): string {

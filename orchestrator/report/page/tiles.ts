@@ -1,7 +1,7 @@
 /** The value, name and objective of a tile, which is the report's form of a stat panel. */
 
 import type { Objective, RunRecord } from '../../model/index.ts';
-import { formatValue } from '../../model/index.ts';
+import { formatValue, slowestRecovery } from '../../model/index.ts';
 import type { Figures } from '../figures.ts';
 import { outcomeOf } from '../input.ts';
 import { hasData, type PanelData, type Panels } from '../panels.ts';
@@ -51,6 +51,9 @@ export function withFigures(panels: Panels | null, figures: Figures | null, reco
     const fired = panel.title === 'Alerts that fired' && reads('ALERTS') ? unwatchedAlerts(record, panels) : undefined;
     const title = record.verdict?.criteria.some(({ ifLasted }) => ifLasted) ? 'Alerts that would fire' : panel.title;
     if (fired !== undefined) return { ...withValue(fired, 'From the verdict.'), title };
+    const recovery = panel.title === 'Recovery' && reads('recovering') ? slowestRecovery(record.faults) : undefined;
+    if (recovery?.isOver && record.faults.every(({ recoveredAt }) => recoveredAt !== undefined))
+      return withValue(recovery.judgedMs / 1000, 'From the table of faults.');
     if (!values.has(panel.title) || !reads('k6_operation')) return panel;
     const value = values.get(panel.title) ?? Number.NaN;
     if (Number.isNaN(value)) return { ...panel, description: `${panel.description} From k6's series.` };
@@ -129,7 +132,9 @@ export function tileText(panel: PanelData, record: RunRecord): string {
   const unseen = record.faults.some(
     ({ injectedAt, recoveredAt }) => injectedAt !== undefined && recoveredAt === undefined,
   );
-  const isUnserved = record.faults.some(({ notBack }) => notBack !== undefined);
+  const isUnserved = record.faults.some(
+    ({ notBack, impact }) => notBack !== undefined || impact?.outages.at(-1)?.isOpen,
+  );
   return panel.title === 'Recovery' && (isUnserved || (unseen && !value)) ? 'not seen' : text;
 }
 

@@ -11,7 +11,7 @@ import {
   LATENCY_OBJECTIVE,
   type Objective,
   percent,
-  recoveryStart,
+  slowestRecovery,
 } from '../../model/index.ts';
 import { operationsOf, totalOf, usesLibrary } from '../../programs/index.ts';
 import { faultWindows } from '../facts.ts';
@@ -66,16 +66,10 @@ function missed(text: string, cause: string | null | undefined): Finding {
 
 function recovery(limitMs: number, { record }: EvidenceInput): Finding | undefined {
   if (record.scenario.faults.length === 0) return shown('recovery: there was no fault to recover from');
-  const times = record.faults.flatMap((fault) => {
-    const { injectedAt, serviceRecoveredAt = injectedAt, recoveredAt } = fault;
-    const startedAt = recoveryStart(fault);
-    if (injectedAt === undefined || startedAt === undefined || recoveredAt === undefined) return [];
-    return [{ fault, ms: Math.max(recoveredAt - startedAt, serviceRecoveredAt! - injectedAt) }];
-  });
-  const [slowest] = times.sort((a, b) => b.ms - a.ms);
-  if (slowest === undefined) return undefined;
-  const took = `the recovery from "${injectionName(slowest.fault)}" took ${formatDuration(slowest.ms)}`;
-  if (slowest.ms <= limitMs) return shown(`${took}, within the objective`);
+  const slowest = slowestRecovery(record.faults);
+  if (slowest === undefined || (!slowest.isOver && slowest.judgedMs <= limitMs)) return undefined;
+  const took = `the recovery from "${injectionName(slowest.fault)}" took ${formatDuration(slowest.judgedMs)}`;
+  if (slowest.judgedMs <= limitMs) return shown(`${took}, within the objective`);
   return missed(`${took}, and the objective is ${formatDuration(limitMs)}`, record.bridge?.bottleneck);
 }
 
