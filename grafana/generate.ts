@@ -17,6 +17,7 @@ import { kv } from './kv.ts';
 import { overview } from './overview.ts';
 import { regression } from './regression.ts';
 import { relay } from './relay.ts';
+import { requests } from './requests.ts';
 import { soak } from './soak.ts';
 import { traces } from './traces.ts';
 
@@ -30,6 +31,7 @@ export const DASHBOARDS: Readonly<Record<string, Dashboard>> = {
   faults,
   regression,
   relay,
+  requests,
   soak,
   traces,
   etcd,

@@ -13,5 +13,6 @@ configMapGenerator:
   - { name: dashboard-overview, files: [gameday-overview.json=dashboards/overview.json] }
   - { name: dashboard-regression, files: [gameday-regression.json=dashboards/regression.json] }
   - { name: dashboard-relay, files: [gameday-relay.json=dashboards/relay.json] }
+  - { name: dashboard-requests, files: [gameday-requests.json=dashboards/requests.json] }
   - { name: dashboard-soak, files: [gameday-soak.json=dashboards/soak.json] }
   - { name: dashboard-traces, files: [gameday-traces.json=dashboards/traces.json] }

@@ -133,8 +133,9 @@ export function timeseries(o: TimeseriesOptions): cog.Builder<Panel> {
     .interval(PANEL_INTERVAL)
     .targets(o.queries.map((each, index) => rangeQuery(withGaugesOverStep(each, o.overStep), index)))
     .noValue(noValueOf(o, o.queries))
-    .lineWidth(1.5)
-    .fillOpacity(o.stacked === true ? 25 : 6)
+    // Where a stacked series is 0, its line would run along the top of the series below.
+    .lineWidth(o.stacked === true ? 0 : 1.5)
+    .fillOpacity(o.stacked === true ? 60 : 6)
     .showPoints(VisibilityMode.Never)
     .lineInterpolation(o.steps === true ? LineInterpolation.StepAfter : LineInterpolation.Linear)
     .stacking(new StackingConfigBuilder().mode(o.stacked === true ? StackingMode.Normal : StackingMode.None))
@@ -147,8 +148,9 @@ export function timeseries(o: TimeseriesOptions): cog.Builder<Panel> {
         .showLegend(true)
         .calcs(['lastNotNull', 'max']),
     );
-  // An objective is a limit and no measurement: dashed, as in the report.
-  panel.overrideByRegexp('/^objective/', [
+  // Limits are dashed, as in the report.
+  const hasThresholds = o.queries.some(({ legend }) => legend.startsWith('threshold'));
+  panel.overrideByRegexp(hasThresholds ? '/^threshold/' : '/^objective/', [
     { id: 'custom.lineStyle', value: { fill: 'dash', dash: [8, 6] } },
     { id: 'custom.fillOpacity', value: 0 },
     { id: 'color', value: { mode: 'fixed', fixedColor: 'text' } },

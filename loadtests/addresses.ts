@@ -5,11 +5,14 @@
 import execution from 'k6/execution';
 import http from 'k6/http';
 import type { Options } from 'k6/options';
-import { originOf, POSITIONS } from './request_origin.ts';
+import { originOf, POSITIONS, withoutIds } from './request_origin.ts';
 
-/** `orchestrator/model/traffic.ts` has the same two names. */
+/** `orchestrator/model/traffic.ts` has the same three names. */
 const ADDRESS_TAG = 'gameday_address';
 const OUTSIDE_LOAD = 'setup';
+const PATH_TAG = 'gameday_path';
+/** A script turns `name` and `url` off to have few series. So each virtual user tags no more than this many paths. */
+const PATHS_MAX = 30;
 
 interface Params {
   readonly tags?: { readonly name?: unknown };
@@ -19,6 +22,8 @@ type Call = (...parameters: unknown[]) => unknown;
 
 let hosts: Readonly<Record<string, string>> | undefined;
 let lacksUrls = false;
+let lacksNames = false;
+const paths = new Set<string>();
 
 /** Undefined where k6's own tags say it. They are better, since they follow redirects. */
 function addressOf(url: unknown, tags: Params['tags']): string | undefined {
@@ -30,10 +35,19 @@ function addressOf(url: unknown, tags: Params['tags']): string | undefined {
   return isNamed || lacksUrls || origin !== originOf(url, {}) ? origin : undefined;
 }
 
+/** Lets the report tell routes apart if none of k6's tags does. */
+function pathTag(url: unknown): Record<string, string> {
+  if (!lacksUrls || !lacksNames) return {};
+  const path = withoutIds(url);
+  if (paths.size < PATHS_MAX) paths.add(path);
+  return paths.has(path) ? { [PATH_TAG]: path } : {};
+}
+
 function tagged(params: unknown, url: unknown): unknown {
   const given = params as Params | null | undefined;
   const address = addressOf(url, given?.tags);
-  return address === undefined ? { ...given } : { ...given, tags: { ...given?.tags, [ADDRESS_TAG]: address } };
+  if (address === undefined) return { ...given };
+  return { ...given, tags: { ...given?.tags, ...pathTag(url), [ADDRESS_TAG]: address } };
 }
 
 function withTag(parameters: readonly unknown[], url: number, params: number): unknown[] {
@@ -68,9 +82,10 @@ export function tagAsWritten(): void {
   hosts = {};
 }
 
-/** A script that chooses its system tags keeps those that say whether a request was served. */
+/** A script that chooses its system tags keeps those that say whether a request was served, and why not. */
 export function keepOutcomeTags(options: Options | undefined): void {
   if (!options?.systemTags) return;
   lacksUrls = !options.systemTags.includes('url');
-  options.systemTags = [...new Set([...options.systemTags, 'status', 'expected_response'])];
+  lacksNames = !options.systemTags.includes('name');
+  options.systemTags = [...new Set([...options.systemTags, 'status', 'expected_response', 'error_code'])];
 }

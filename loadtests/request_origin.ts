@@ -28,3 +28,12 @@ export function originOf(url: unknown, hosts: Readonly<Record<string, string>>):
   const hasPort = /^[^:]*:\d+$|\]:\d+$/.test(other);
   return `${scheme}://${other}${hasPort ? '' : port}`;
 }
+
+/** Returns the path of a URL, with `#` for each word that has a digit and is not a version such as `v1`. */
+export function withoutIds(url: unknown): string {
+  if (typeof url === 'object' && url !== null) return withoutIds((url as { url?: unknown }).url);
+  const words = String(url)
+    .replace(/^\w+:\/\/[^/?#]*|[?#;].*/g, '')
+    .split('/');
+  return words.map((word) => (/[\d@]/.test(word) && !/^v\d$/.test(word) ? '#' : word)).join('/') || '/';
+}

@@ -25,9 +25,11 @@ export function promDuration(ms: number): string {
  */
 export function interpolate(expr: string, window: QueryWindow, values: Readonly<Record<string, string>>): string {
   const rangeSeconds = Math.max(1, Math.ceil(((window.end ?? window.to) - window.from) / 1000));
+  const rateMs = Math.max(window.stepMs + window.scrapeIntervalMs, 4 * window.scrapeIntervalMs);
   const known: Readonly<Record<string, string>> = {
     ...values,
-    __rate_interval: promDuration(Math.max(window.stepMs + window.scrapeIntervalMs, 4 * window.scrapeIntervalMs)),
+    __rate_interval: promDuration(rateMs),
+    __rate_interval_ms: String(rateMs),
     __interval: promDuration(window.stepMs),
     __interval_ms: String(window.stepMs),
     __range: promDuration(rangeSeconds * 1000),

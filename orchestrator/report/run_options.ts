@@ -34,6 +34,11 @@ export function reportOptions({ directory, root, program, ...input }: ReportedRu
   };
 }
 
+/** The dashboard about the requests of a plain script. */
+export function requestsDashboard(root: string): string {
+  return join(root, 'grafana/dashboards/requests.json');
+}
+
 /** The shortest load that gets the soak dashboard. In a shorter run, growth is mostly warm-up. */
 const SOAK_MS_MIN = 30 * 60_000;
 

@@ -19,11 +19,11 @@ const UNSURE = /\b(?:pending|unknown|retried|rejected)\b|(?:^|status\W+)4\d\d\b/
 
 /** Whether the series is a limit, not a measurement. It is drawn dashed. */
 export function isLimit(name: string): boolean {
-  return /^(?:objective|limit)\b/.test(name);
+  return /^(?:objective|limit|threshold)\b/.test(name);
 }
 
 function classify(name: string): keyof typeof COLORS {
-  if (name.startsWith('objective')) return 'objective';
+  if (/^(?:objective|threshold)/.test(name)) return 'objective';
   // In a comparison, the names begin with their run.
   const own = name.replace(/^[AB]: /, '');
   if (isLimit(own) || BAD.test(own)) return 'bad';

@@ -261,7 +261,7 @@ test('a tile counts the part of a run that is in the window', async () => {
   });
 });
 
-test.each([...SHARED, ...SYSTEMS, 'traces', 'relay'])('every selector of %s names the run', (name) => {
+test.each([...SHARED, ...SYSTEMS, 'traces', 'relay', 'requests'])('every selector of %s names the run', (name) => {
   const { panels, annotations } = dashboardOf(name);
   const targets = [...panels.flatMap((panel) => panel.targets ?? []), ...annotations.list.map(({ target }) => target)];
   const selectors = targets.flatMap(({ expr }) => selectorsOf(parseExpression(expr.replace(/\$__\w+/g, '1m'))));

@@ -48,7 +48,7 @@ const emitted = [
 
 /** Of Prometheus, of k6 itself, of the collector, the heartbeat, and the objectives of scenarios. */
 const OF_OTHERS =
-  /^(up|ALERTS|gameday:rule_group_evaluation:timestamp|scrape_(duration_seconds|samples_scraped)|k6_(vus|vus_max|http_req_duration_seconds|iterations_total|dropped_iterations_total)|traces_span_metrics_(calls_total|duration_seconds)|gameday_objective_\w+)$/;
+  /^(up|ALERTS|gameday:rule_group_evaluation:timestamp|scrape_(duration_seconds|samples_scraped)|k6_(vus|vus_max|((http|grpc)_req_duration|ws_connecting)_seconds|(http_reqs|ws_sessions)_total|checks_rate|iterations_total|dropped_iterations_total)|traces_span_metrics_(calls_total|duration_seconds)|gameday_objective_\w+)$/;
 
 test('every metric that is emitted is on a panel or in a rule', () => {
   expect(emitted.length).toBeGreaterThan(100);

@@ -16,7 +16,7 @@ test('the files of a system are the shared dashboards and its own, and no data s
     code: 0,
     stdout: '',
   });
-  const names = ['cluster', 'faults', 'kv', 'overview', 'regression', 'soak', 'traces'];
+  const names = ['cluster', 'faults', 'kv', 'overview', 'regression', 'requests', 'soak', 'traces'];
   expect(readdirSync(join(folder, 'out'))).toEqual(names.map((name) => `gameday-${name}.json`));
   const { panels, templating } = JSON.parse(readFileSync(join(folder, 'out/gameday-kv.json'), 'utf8'));
   expect(panels).toEqual(JSON.parse(readFileSync(join(root, 'grafana/dashboards/kv.json'), 'utf8')).panels);

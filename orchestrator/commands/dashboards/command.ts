@@ -64,7 +64,15 @@ async function dashboardFiles(command: Context, word: string | undefined): Promi
   const { context, name } = await oneSystem(command, word);
   const { dashboards = [] } = (await context.systems.manifest(name)).files;
   return [
-    ...sharedDashboardFiles(context.root, ['overview', 'cluster', 'faults', 'soak', 'traces', 'regression']),
+    ...sharedDashboardFiles(context.root, [
+      'overview',
+      'requests',
+      'cluster',
+      'faults',
+      'soak',
+      'traces',
+      'regression',
+    ]),
     ...dashboards.map((file) => join(context.systems.home, file)),
   ];
 }

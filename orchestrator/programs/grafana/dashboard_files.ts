@@ -32,7 +32,7 @@ export interface Dashboards {
   readonly problems: readonly string[];
 }
 
-export type SharedDashboard = 'overview' | 'cluster' | 'faults' | 'soak' | 'traces' | 'regression';
+export type SharedDashboard = 'overview' | 'requests' | 'cluster' | 'faults' | 'soak' | 'traces' | 'regression';
 
 /** The dashboards link to each other by this tag. */
 const TAG = 'gameday';

@@ -24,6 +24,7 @@ export interface Inspection {
   /** The longest that k6 lets the load last. */
   readonly totalDuration: string;
   readonly hosts?: Readonly<Record<string, string>>;
+  readonly thresholds?: Readonly<Record<string, readonly (string | { readonly threshold: string })[]>>;
   /** Whether these executors must be passed to k6, because it would otherwise run different ones. */
   readonly isOverridden?: boolean;
 }

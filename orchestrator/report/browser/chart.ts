@@ -70,20 +70,22 @@ function seriesOptions(panel: ChartData, colors: readonly string[]): uPlotType.S
     return {
       label: name,
       stroke: () => color(colors[index] ?? 'muted'),
-      width: 1.5,
+      // A stacked series is only an area. Where it is 0, its line would run along the top of the series below.
+      width: panel.stacked ? 0 : 1.5,
       ...(dashed ? { dash: [6, 4] } : {}),
       ...(panel.stacked
         ? {
             fill: () =>
               color(colors[index] ?? 'muted')
                 .replace('rgb(', 'rgba(')
-                .replace(')', ', 0.3)'),
+                .replace(')', ', 0.6)'),
           }
         : {}),
       ...(panel.steps && stepped !== undefined ? { paths: stepped } : {}),
       // Draw a point for a sample between two gaps, since no line shows it.
       points: {
-        show: (plot, series, first, last) => !dashed && hasIsolatedSample(plot.data[series] ?? [], first, last),
+        show: (plot, series, first, last) =>
+          !dashed && !panel.stacked && hasIsolatedSample(plot.data[series] ?? [], first, last),
         size: 4,
       },
       spanGaps: false,
@@ -131,7 +133,7 @@ function axisOptions(panel: ChartData, data: PageData): uPlotType.Axis[] {
       splits: (plot, _, from, to) => timeSplits(from, to, data.origin, plot.width),
       size: 24,
     },
-    { ...line, grid, ticks, ...y, size: 66, gap: 4 },
+    { ...line, grid, ticks, ...y, size: 66, gap: 4, space: 24 },
   ];
 }
 

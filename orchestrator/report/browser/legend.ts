@@ -1,6 +1,8 @@
 /** The table under a chart: each series with its last value and its extreme, or its value under the cursor. */
+
 import { formatClock, formatOffset, formatValue } from '../../model/format.ts';
 import type { ChartData } from '../page/data.ts';
+import { isLimit } from '../series_colors.ts';
 
 export interface Legend {
   /** Shows the values at a point of the grid, or the last ones with null. */
@@ -64,7 +66,7 @@ export function createLegend(
     name.setAttribute('scope', 'row');
     name.append(button);
     const cell = element('td', text(lastValue(series.values)), 'number');
-    const row = document.createElement('tr');
+    const row = element('tr', '', isLimit(series.name) ? 'limit' : '');
     const max = element('td', text(extremeValue(series.values, chart)), 'number');
     row.append(name, cell, max);
     body.append(row);

@@ -94,6 +94,7 @@ export function renderData(input: PageInput): Markup {
     ),
   );
   const ofCriteria = criterionChartData(input).map(([id, chart]) => [id, shortened(chart)] as const);
+  const ofRequests = (input.requests?.charts ?? []).map(({ id, data }) => [id, shortened(data)] as const);
   const seconds = (time: number) => time / 1000;
   const data: PageData = {
     origin: seconds(loadStart(record)),
@@ -109,7 +110,7 @@ export function renderData(input: PageInput): Markup {
       to: seconds(phase.to ?? end),
     })),
     firing: firingSpans(input).map(({ alert, from, to }) => ({ name: alert, from: seconds(from), to: seconds(to) })),
-    charts: Object.fromEntries([...charts, ...ofCriteria]),
+    charts: Object.fromEntries([...charts, ...ofCriteria, ...ofRequests]),
   };
   return html`<script type="application/json" id="data">${json(data)}</script>`;
 }

@@ -44,6 +44,12 @@ export class RequestTally {
     return buckets.at(-1)?.[0] ?? null;
   }
 
+  /** Returns `avg`, `min`, `max` or a percentile such as `p95`, in seconds. */
+  statistic(name: string): number | null {
+    if (name === 'avg') return this.count === 0 ? null : this.seconds / this.count;
+    return this.quantile({ min: 0, max: 1 }[name] ?? Number(name.slice(1)) / 100);
+  }
+
   /** The number of requests in the buckets that reach above this duration. */
   slowerThan(seconds: number): number {
     return [...this.#buckets].reduce((sum, [upper, count]) => (upper > seconds ? sum + count : sum), 0);

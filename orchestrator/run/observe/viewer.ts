@@ -17,7 +17,7 @@ import type { StageInput } from '../options.ts';
 import { PrometheusGateway } from './gateway.ts';
 import { ServerFolder } from './server_folder.ts';
 
-const RUN_DASHBOARDS = ['overview', 'faults', 'soak'] as const;
+const RUN_DASHBOARDS = ['overview', 'requests', 'faults', 'soak'] as const;
 
 /** What the command provides to a viewer. */
 export interface ViewerHost {

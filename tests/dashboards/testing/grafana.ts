@@ -98,7 +98,7 @@ function milliseconds(interval: string | undefined): number | undefined {
 }
 
 function replaced(text: string, values: Readonly<Record<string, string>>): string {
-  return text.replace(/\$(\w+)/g, (_, name: string) => {
+  return text.replace(/\$([a-z_]\w*)/g, (_, name: string) => {
     if (values[name] === undefined) throw new Error(`$${name} is not defined where it is used: ${text}`);
     return values[name];
   });
@@ -176,7 +176,12 @@ export class Grafana {
     const stepMs = Math.max(rounded(rangeMs / pixels), minStepMs ?? intervalMs);
     const assumedScrapeMs = minStepMs ?? scrapeMs;
     const rateMs = Math.max(intervalMs + assumedScrapeMs, 4 * assumedScrapeMs);
-    const expr = replaced(target.expr, { ...values, __interval: `${stepMs}ms`, __rate_interval: `${rateMs}ms` });
+    const expr = replaced(target.expr, {
+      ...values,
+      __interval: `${stepMs}ms`,
+      __rate_interval: `${rateMs}ms`,
+      __rate_interval_ms: `${rateMs}`,
+    });
     const down = (time: number) => Math.floor(time / stepMs) * stepMs;
     const found = await (target.instant
       ? this.#ask(expr, to, to, 1000)

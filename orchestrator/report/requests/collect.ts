@@ -1,0 +1,90 @@
+/** Collects what a report says about the requests of a script that does not use Gameday's k6 library. */
+
+import { messageOf } from '../../../basics/message_of.ts';
+import type { RunRecord } from '../../model/index.ts';
+import { type LoadSummary, usesLibrary } from '../../programs/index.ts';
+import { loadDashboards } from '../dashboards.ts';
+import { type ReportInput, runEnd } from '../input.ts';
+import { type Protocol, readBatches, type SampleQueries } from './batches.ts';
+import { Breakdown } from './breakdown.ts';
+import { requestCharts } from './charts.ts';
+import { limitsOf, selects } from './limits.ts';
+import { isOutsideLoad } from './names.ts';
+import { Steps } from './steps.ts';
+import { checksTable, errorsTable, routesTable } from './tables.ts';
+import type { Requests } from './types.ts';
+import { storeWorst, worstOf } from './worst.ts';
+
+export interface RequestSources {
+  readonly record: RunRecord;
+  readonly api: SampleQueries;
+  readonly summary: LoadSummary | null;
+  /** The path of the dashboard whose first row defines the charts. */
+  readonly dashboard: string;
+  readonly signal?: AbortSignal;
+}
+
+interface Options extends Pick<RequestSources, 'signal'> {
+  readonly runDirectory: string;
+  readonly requests?: Pick<RequestSources, 'api' | 'dashboard'>;
+}
+
+/** Adds the requests to a report's input, where they replace the failed attempts. An error is added to `problems`. */
+export async function withRequests(input: ReportInput, options: Options, problems: string[]): Promise<ReportInput> {
+  const { requests: source, runDirectory, signal } = options;
+  try {
+    const requests =
+      source && (await collectRequests({ ...source, record: input.record, summary: input.load, signal }));
+    if (requests === undefined) return input;
+    storeWorst(runDirectory, requests.worst);
+    return { ...input, requests, attempts: [] };
+  } catch (error) {
+    problems.push(`The requests could not be read: ${messageOf(error)}`);
+    return input;
+  }
+}
+
+/** Returns undefined if the load has operations, or neither a request nor a failed check. Rejects with Prometheus' error. */
+export async function collectRequests(sources: RequestSources): Promise<Requests | undefined> {
+  const { record, api, summary } = sources;
+  if (record.load === null || (await hasOperations(sources))) return undefined;
+  const load = { from: record.load.from, to: record.load.to ?? runEnd(record) };
+  const limits = limitsOf(summary, load);
+  // The worst route is looked for among the requests that crossed a threshold.
+  const onFailures = limits.find(({ isCrossed, unit }) => isCrossed && unit === 'percentunit');
+  const onLatency = limits.find(({ isCrossed, unit }) => isCrossed && unit === 's');
+  const parts = { all: new Breakdown(), failing: new Breakdown(), slow: new Breakdown() };
+  const steps = new Steps(load);
+  const protocols = new Set<Protocol>();
+  for await (const batch of readBatches(api, record, load)) {
+    sources.signal?.throwIfAborted();
+    protocols.add(batch.protocol);
+    parts.all.add(batch);
+    if (onFailures && selects(onFailures, batch)) parts.failing.add(batch);
+    if (onLatency && selects(onLatency, batch)) parts.slow.add(batch);
+    if (isOutsideLoad(batch.tags)) continue;
+    steps.add(batch);
+    for (const limit of limits) if (selects(limit, batch)) limit.steps.add(batch);
+  }
+  const hosts = new Set(record.nodes.flatMap(({ url }) => URL.parse(url)?.host ?? []));
+  const rows = parts.all.rows(hosts);
+  const all = [routesTable(rows, summary), errorsTable(rows, load.from), checksTable(summary)];
+  const tables = all.filter((table) => table.rows.length > 0);
+  if (tables.length === 0) return undefined;
+  const [dashboard] = await loadDashboards([sources.dashboard]);
+  const failing = onFailures ? parts.failing.rows(hosts) : rows;
+  const slow = onLatency && { limit: onLatency, rows: parts.slow.rows(hosts) };
+  return {
+    worst: worstOf({ rows, failing, slow, summary, hasFailed: record.verdict?.result === 'fail' }),
+    charts: rows.length === 0 ? [] : requestCharts(dashboard!, { steps, limits, isMixed: protocols.size > 1 }),
+    tables,
+  };
+}
+
+/** A k6 that was killed leaves no summary, so the series are asked then. */
+async function hasOperations({ record, api, summary }: RequestSources): Promise<boolean> {
+  if (summary !== null) return usesLibrary(summary);
+  const end = runEnd(record);
+  const series = `count(last_over_time(k6_operations_total[${Math.ceil(end - record.startedAt) + 1}ms]))`;
+  return (await api.queryRange(series, { fromMs: end, toMs: end, stepMs: 1000 })).length > 0;
+}

@@ -1,0 +1,27 @@
+/** What a report says about the requests of a plain k6 script. */
+import type { PanelModel } from '../dashboards.ts';
+import type { ChartData } from '../page/data.ts';
+
+export interface Requests {
+  readonly worst: readonly Worst[];
+  readonly charts: readonly RequestChart[];
+  /** Only the tables that have rows. */
+  readonly tables: readonly RequestTable[];
+}
+
+export type Worst = readonly [label: string, text: string];
+
+export interface RequestChart extends Pick<PanelModel, 'title' | 'description'> {
+  readonly id: string;
+  readonly data: ChartData;
+  readonly crossed: number;
+  /** The number of thresholds for which the chart has no room. */
+  readonly leftOut: number;
+}
+
+export interface RequestTable {
+  readonly title: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+  readonly notes: readonly string[];
+}
