@@ -97,6 +97,7 @@ export {
   losesPacketsOnlyIfIsolated,
 } from './isolation.ts';
 export { anyOf, jobMatcher } from './jobs.ts';
+export { parseThreshold, type ScriptThreshold, selectionText, tagsOfMetric, withBareUrls } from './k6_thresholds.ts';
 export { parseLabels } from './kubernetes_labels.ts';
 export { type DialledLink, dialledLinks, hasLinks, type Link } from './links.ts';
 export { baseUrl, instanceOf, urlOf, withCredentials, withoutPassword } from './node_address.ts';
@@ -210,7 +211,7 @@ export {
   type Targeted,
 } from './targets.ts';
 export type { SlowTraces, TraceSpan, Waterfall } from './traces.ts';
-export { ADDRESS_TAG, IS_SERVED, OUTSIDE_LOAD, type Tags } from './traffic.ts';
+export { ADDRESS_TAG, IS_SERVED, OUTSIDE_LOAD, PATH_TAG, type Tags } from './traffic.ts';
 export type { Objection, TrialResult } from './trial.ts';
 export { TRIAL_FAULTS } from './trial_faults.ts';
 export { durationLiteral, parseDataRate, parseObjective, parseOffset, parsePercent, parseRate } from './units.ts';

@@ -107,6 +107,8 @@ export interface LoadPlan {
     readonly limitMs: number;
     /** k6's `scenarios` as they were fitted to the run's length; absent if the script runs as it is. */
     readonly scenarios?: Readonly<Record<string, object>>;
+    /** The script's thresholds; absent if it has none. */
+    readonly thresholds?: readonly { readonly metric: string; readonly expression: string }[];
   };
   /**
    * Operations started per second, regardless of responses (open model). With the profile `count` this is the mean

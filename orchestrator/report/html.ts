@@ -17,6 +17,7 @@ import { renderHeader, renderVerdictTiles } from './page/header.ts';
 import type { PageInput } from './page/input.ts';
 import { renderLoad } from './page/load.ts';
 import { renderPerformance } from './page/performance.ts';
+import { renderRequestCharts, renderRequestTables } from './page/requests.ts';
 import { topTiles } from './page/tiles.ts';
 import { renderFaults, renderTimeline } from './page/timeline.ts';
 import { renderTraces } from './page/traces.ts';
@@ -26,6 +27,7 @@ function navigation(input: ReportInput): Markup {
   const { panels, record } = input;
   const sections = [
     ['timeline', 'Timeline'],
+    ...(input.requests ? ([['requests', 'Requests']] as const) : []),
     ['criteria', 'Criteria'],
     ...(renderClues(input) === false ? [] : ([['clues', cluesTitle(input.logs)]] as const)),
     ...(record.verdict?.slowTraces === undefined ? [] : ([['traces', 'Traces']] as const)),
@@ -52,13 +54,13 @@ export function renderHtml(whole: PageInput, assets: PageAssets): string {
   return renderFrame(
     `${symbol} ${word} · ${record.scenario.id} · ${formatInstant(record.startedAt)}`,
     html`<a class="skip" href="#criteria">Skip to the criteria</a>
-${renderHeader(input)}
+${renderHeader(input)}${renderRequestCharts(input)}
 ${renderTimeline(input)}
 ${renderVerdictTiles(tiles, record)}
 ${navigation(input)}
 <main>
 <noscript><p class="notice">Charts need JavaScript. The verdict, the criteria, the timeline and the tables are complete without it.</p></noscript>
-${hasPassed && renderEvidence(input)}${renderCriteria(input)}
+${renderRequestTables(input)}${hasPassed && renderEvidence(input)}${renderCriteria(input)}
 ${renderClues(input)}${renderTraces(input)}
 ${renderCheckers(input)}${!hasPassed && renderEvidence(input)}
 ${renderBaseline(whole)}

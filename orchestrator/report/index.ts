@@ -31,6 +31,7 @@ export { serveReport } from './open.ts';
 export { loadAssets } from './page/assets.ts';
 export { renderFrame } from './page/frame.ts';
 export { renderTable } from './page/table.ts';
+export { readWorst } from './requests/worst.ts';
 export { compareStoredRuns, reportRun } from './stored_run.ts';
 export { whatWasTested } from './tested.ts';
 export { describeSlowTraces } from './waterfall.ts';

@@ -23,6 +23,7 @@ import type { Panels } from './panels.ts';
 import type { Performance } from './performance.ts';
 import type { Reference } from './reference.ts';
 import { passText } from './tested.ts';
+import type { Requests } from './requests/types.ts';
 
 /** The last lines of one node's log. */
 export interface NodeLog {
@@ -39,6 +40,8 @@ export interface ReportInput {
   /** Null when there was no Prometheus to ask. */
   readonly panels: Panels | null;
   readonly load: LoadSummary | null;
+  /** Only a script without Gameday's k6 library has this. */
+  readonly requests?: Requests;
   /** Published figures to compare the run with. */
   readonly reference?: Reference | null;
   /** The logs of the nodes that a failing criterion points to. */

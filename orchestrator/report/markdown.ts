@@ -55,6 +55,15 @@ function criteriaTable(criteria: readonly CriterionResult[]): string[] {
   return table(titles, rows);
 }
 
+function requestTables({ requests }: ReportInput): string[] {
+  return (requests?.tables ?? []).flatMap(({ title, columns, rows, notes }) => [
+    '',
+    `**${title}**`,
+    ...table(columns, rows),
+    ...(notes.length === 0 ? [] : ['', asWritten(notes.join(' '))]),
+  ]);
+}
+
 function notMet({ record }: ReportInput): string[] {
   return criteriaTable(sortedCriteria(record).filter(({ result }) => result !== 'pass'));
 }
@@ -184,9 +193,11 @@ export function renderMarkdown(input: ReportInput): string {
       : []),
     ...(record.simulated ? ['', asWritten(record.simulated)] : []),
     ...(record.pauses ? ['', pausesText(record)!] : []),
+    ...(input.requests?.worst ?? []).flatMap(([label, text]) => ['', `**${label}:** ${asWritten(text)}.`]),
     ...numbers(input),
     ...repetition(input),
     ...notMet(input),
+    ...requestTables(input),
     ...evidence(input),
     ...faults(input),
     ...throughput(input),

@@ -1,7 +1,7 @@
 /** Writes the reports of a stored run, or its comparison with another one. */
 import { openRunSeries, type SeriesAccess } from '../programs/index.ts';
 import { type Comparison, compareRuns } from './comparison.ts';
-import { type ReportedRun, reportOptions } from './run_options.ts';
+import { type ReportedRun, reportOptions, requestsDashboard } from './run_options.ts';
 import { collectInput, type ReportOptions, writeComparison, writeReports } from './write.ts';
 
 type StoredRun = ReportedRun & SeriesAccess & { readonly onProgress: (what: string) => void };
@@ -23,7 +23,8 @@ async function withSeries<T>(run: StoredRun, work: (options: ReportOptions) => P
   const options = { ...reportOptions(run), signal: run.signal };
   try {
     const series = await openRunSeries(run);
-    return await work({ ...options, prometheus: series.api }).finally(() => series.stop());
+    const requests = { api: series.api, dashboard: requestsDashboard(run.root) };
+    return await work({ ...options, prometheus: series.api, requests }).finally(() => series.stop());
   } catch {
     // The series are missing or damaged, Prometheus is unavailable, or time ran out. A report without charts is still
     // useful.

@@ -28,6 +28,8 @@ import { withFigures } from './page/tiles.ts';
 import { byNode, collectPanels, type Panels, type RangeQueries, windowOf } from './panels.ts';
 import { collectPerformance } from './performance.ts';
 import { loadReference, type Reference } from './reference.ts';
+import type { SampleQueries } from './requests/batches.ts';
+import { withRequests } from './requests/collect.ts';
 import { loadRunbooks } from './runbooks.ts';
 
 export interface ReportOptions {
@@ -40,6 +42,8 @@ export interface ReportOptions {
    * top of the page.
    */
   readonly dashboards: readonly string[];
+  /** Where the requests of a plain script are read, and the dashboard that defines their charts. */
+  readonly requests?: { readonly api: SampleQueries; readonly dashboard: string };
   /** The job whose metrics are drawn without a dashboard. */
   readonly ownMetricsOf?: string;
   /**
@@ -175,7 +179,7 @@ async function collectPageInput(input: ReportInput, options: ReportOptions, prob
 export async function writeReports(options: ReportOptions): Promise<WrittenReports> {
   const { record, runDirectory } = options;
   const problems: string[] = [];
-  const input = await collectInput(options, problems);
+  const input = await withRequests(await collectInput(options, problems), options, problems);
   const files = {
     html: path.join(runDirectory, RUN_FILES.reportHtml),
     markdown: path.join(runDirectory, RUN_FILES.reportMarkdown),

@@ -18,6 +18,7 @@ import {
 } from '../model/index.ts';
 import { type CheckerMetrics, createCheckerMetrics } from './checkers/metrics.ts';
 import { createRecoveryMetrics, type RecoveryMetricsOptions } from './faults/recovery_metrics.ts';
+import { createThresholdMetrics } from './threshold_metrics.ts';
 
 /** The window for the machine's speed. It equals the range over which rules compute the goodput. */
 const SPEED_SECONDS = 10;
@@ -110,6 +111,7 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
       collect: () => speed.set(speedRatio(options.speed?.(SPEED_SECONDS), options.peak?.()?.speed)),
     });
   }
+  createThresholdMetrics(metrics, scenario.load);
   setPhase('starting');
   return {
     phase: setPhase,

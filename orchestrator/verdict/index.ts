@@ -3,3 +3,4 @@ export { type Expectation, judgeFiring, reportsLastingDamage } from './expectati
 export { judgeRun } from './judge.ts';
 export { judgedExpression, materialise } from './materialise.ts';
 export { inOrder } from './order.ts';
+export { canFail } from './thresholds.ts';

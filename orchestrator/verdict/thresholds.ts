@@ -4,7 +4,7 @@
  */
 
 import type { AlertNotJudged, Criterion, Span } from '../model/index.ts';
-import { OTHERS } from '../model/index.ts';
+import { OTHERS, tagsOfMetric } from '../model/index.ts';
 import { type LoadMetric, type LoadSummary, type LoadThreshold, parseLoadSummary } from '../programs/index.ts';
 import type { FaultWindow, MachineSeries } from './inputs.ts';
 import { machineCause, starvation } from './machine.ts';
@@ -113,7 +113,7 @@ export function thresholdsWithoutSamples({ metrics, thresholds }: LoadSummary): 
 /**
  * Whether a threshold can be crossed at all. Scripts write one such as `rate>=0` only to see a metric in the summary.
  */
-export function canFail({ expression }: LoadThreshold): boolean {
+export function canFail({ expression }: Pick<LoadThreshold, 'expression'>): boolean {
   return !/^(\w+|p\([\d.]+\))(>=0|>-\d+)$|^rate<=1$/.test(expression.replaceAll(/\s|\.0+$/g, ''));
 }
 
@@ -126,12 +126,7 @@ export function failureSelectors({ thresholds }: LoadSummary): string[] {
     .map(({ metric }) => metric);
   const ofFailures = /^http_req_failed\b|^http_reqs\{.*\b(status|error_code):|^http_reqs\{.*expected_response:\s*false/;
   return [...new Set(judging.filter((metric) => ofFailures.test(metric)))].map((metric) => {
-    const tags = /\{(.*)\}$/.exec(metric)?.[1]?.split(',') ?? [];
-    const quoted = (text: string) => JSON.stringify(text.trim().replaceAll(/^["']|["']$/g, ''));
-    const matchers = tags.map((tag) => {
-      const [name = '', ...value] = tag.split(':');
-      return `${quoted(name)}=${quoted(value.join(':'))}`;
-    });
+    const matchers = tagsOfMetric(metric).map((tag) => tag.map((text) => JSON.stringify(text)).join('='));
     return `{${matchers.join(', ')}}`;
   });
 }

@@ -22,7 +22,7 @@ import {
   slowestRecoveryText,
   withCausesOnce,
 } from '../../model/index.ts';
-import { type Figures, loadStart, pausesText, readFigures, spanText } from '../../report/index.ts';
+import { type Figures, loadStart, pausesText, readFigures, readWorst, spanText } from '../../report/index.ts';
 import type { StoredRun } from '../../run/index.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
 import { type Colors, labelledLines, resultPaints } from '../cli/terminal.ts';
@@ -31,6 +31,8 @@ import { SYMBOL, verdictTable } from './verdict_table.ts';
 
 export interface EndedRun extends StoredRun {
   readonly figures: Figures | null;
+  /** The worst route and check of a plain script. */
+  readonly worst?: readonly Row[];
 }
 
 export interface Page {
@@ -46,11 +48,16 @@ const REASON_LINES_MAX = 10;
 const LOG_WIDTH = 100;
 
 export async function withFigures(run: StoredRun): Promise<EndedRun> {
-  return { ...run, figures: await readFigures(run.record, run.directory.path) };
+  const { path } = run.directory;
+  return { ...run, figures: await readFigures(run.record, path), worst: await readWorst(path) };
 }
 
 /** Formats the criteria, the figures, and the verdict with its reasons, or says what kept the run from a verdict. */
-export function resultText(place: Place, { record, figures }: Omit<EndedRun, 'directory'>, page: Page): string {
+export function resultText(
+  place: Place,
+  { record, figures, worst = [] }: Omit<EndedRun, 'directory'>,
+  page: Page,
+): string {
   const { colors } = page;
   const { gravest, further } = reasonLines(record, page.width);
   const above = further.length === 0 ? [] : [`  and ${counted(further.length, 'further reason')}, above`];
@@ -58,7 +65,11 @@ export function resultText(place: Place, { record, figures }: Omit<EndedRun, 'di
   const blocks = [
     record.verdict ? [verdictTable(record, page.width, colors)] : [],
     further.length === 0 ? [] : [colors.dim('further reasons'), ...further],
-    labelledLines([...(figures === null ? [] : figureRows(figures)), ...faultRows(record)], LABEL_WIDTH, page),
+    labelledLines(
+      [...(figures === null ? [] : figureRows(figures)), ...worst, ...faultRows(record)],
+      LABEL_WIDTH,
+      page,
+    ),
     [
       ...(record.verdict ? [headline(record, page), ...gravest, ...above] : []),
       ...(pauses === undefined ? [] : [indented(pauses, page.width)]),

@@ -75,5 +75,9 @@ async function withOwnLength(
   };
   const binary = (await obtainTools(['k6'])).get('k6')!.path;
   const inspection = await inspect({ binary, script, environment, workingDirectory: home });
-  return { ...load, ...fittedLoad(inspection, load.durationMs, timeScale) };
+  const fitted = fittedLoad(inspection, load.durationMs, timeScale);
+  const thresholds = Object.entries(inspection.thresholds ?? {}).flatMap(([metric, all]) =>
+    all.map((each) => ({ metric, expression: typeof each === 'string' ? each : each.threshold })),
+  );
+  return { ...load, ...fitted, own: { ...fitted.own!, ...(thresholds.length > 0 && { thresholds }) } };
 }

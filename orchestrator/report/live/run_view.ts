@@ -6,7 +6,7 @@ import { describeNodes, RUN_FILES, SCRAPE_MS } from '../../model/index.ts';
 import { PromApi } from '../../programs/index.ts';
 import { judgeFiring, reportsLastingDamage } from '../../verdict/index.ts';
 import { formatLoad } from '../load_sentence.ts';
-import { type ReportedRun, reportOptions } from '../run_options.ts';
+import { type ReportedRun, reportOptions, requestsDashboard } from '../run_options.ts';
 import { AlertWatch, ANSWER_MS, type Firing, type FiringStep } from './alert_watch.ts';
 import { LivePage } from './server.ts';
 import { watchedRules } from './subject.ts';
@@ -47,7 +47,7 @@ export class LiveView {
     this.#page = new LivePage({
       system,
       job: record.jobs?.[0],
-      dashboards,
+      dashboards: scenario.load.own ? [requestsDashboard(options.root), ...dashboards] : dashboards,
       runbooks,
       home: record.home,
       title: scenario.title,

@@ -21,8 +21,9 @@ export async function loadAssets(script = 'page.js'): Promise<PageAssets> {
   const [library = '', libraryStyle = '', shared = '', page = '', style = ''] = await Promise.all(
     files.map((file) => readFile(file, 'utf8')),
   );
+  const ofRequests = await readFile(new URL('./requests.css', import.meta.url), 'utf8');
   return {
-    style: `${libraryStyle}\n${style}`,
+    style: `${libraryStyle}\n${style}\n${ofRequests}`,
     script: `${library}\n(() => {\n'use strict';\n${shared}\n${page}\n})();\n`,
   };
 }
