@@ -13,13 +13,26 @@ export const ROOMS: Readonly<Record<string, readonly string[]>> = {
   init: FOUNDATION,
   verdict: ['model', 'programs', 'inputs'],
   report: [...FOUNDATION, 'verdict'],
-  run: [...FOUNDATION, 'verdict', 'report'],
+  bundle: [...FOUNDATION, 'report'],
+  run: [...FOUNDATION, 'verdict', 'report', 'bundle'],
   backends: [...FOUNDATION, 'run'],
   gate: [...FOUNDATION, 'run'],
   search: [...FOUNDATION, 'run'],
   drill: [...FOUNDATION, 'run'],
   standing: [...FOUNDATION, 'report', 'run', 'backends'],
-  commands: [...FOUNDATION, 'init', 'verdict', 'report', 'run', 'backends', 'gate', 'search', 'drill', 'standing'],
+  commands: [
+    ...FOUNDATION,
+    'init',
+    'verdict',
+    'report',
+    'bundle',
+    'run',
+    'backends',
+    'gate',
+    'search',
+    'drill',
+    'standing',
+  ],
 };
 
 /** The files through which the commands of a system use the orchestrator. */

@@ -20,10 +20,15 @@ const RUN_COMMAND = /^(npx )?gameday run( (?!=)([\w./@:,+=-]|'[^'\p{Cc}\\]*'|\\'
 export function repeatCommand(record: RunRecord, program = 'gameday'): string | undefined {
   if (record.observed !== undefined) return undefined;
   const { scenarioPath, manifestFile, seed } = record;
-  const flags = record.arguments ?? inferredArguments(record);
+  const flags = recordedFlags(record);
   // A downloaded record cannot be trusted, and users paste this text into a shell.
   if (record.repeat !== undefined && RUN_COMMAND.test(record.repeat)) return record.repeat;
   return runCommandText({ program, scenario: scenarioPath, system: manifestFile, seed, flags });
+}
+
+/** Returns the flags of `gameday run` that the run had, apart from `--system` and `--seed`. */
+export function recordedFlags(record: RunRecord): readonly string[] {
+  return record.arguments ?? inferredArguments(record);
 }
 
 interface RunCommandParts {

@@ -114,6 +114,6 @@ export function outcomeText(result: TrialResult): string {
   if (objections.length > 0) return objections.map(({ checker, text }) => `${checker}: ${text}`).join('; ');
   if (!isJudged(result)) return `not judged: ${whyUnjudged(result)}`;
   const injections = Object.values(faults).reduce((sum, count) => sum + count, 0);
-  const counts = `no objection to ${counted(operations, 'operation')} under ${counted(injections, 'fault')}`;
+  const counts = `ok: ${counted(operations, 'operation')}, ${counted(injections, 'fault')}`;
   return [counts, ...casualties].join('; ');
 }

@@ -1,7 +1,9 @@
 /** What a search has found. Its scenario file is replaced with every change, so an interrupted search keeps what it has. */
+import { listText } from '../../basics/list_text.ts';
+import { CHECKERS } from '../inputs/index.ts';
 import type { Objection } from '../model/index.ts';
 import type { SearchContext } from './context.ts';
-import { type Design, scenarioText } from './design.ts';
+import { allFaults, type Design, scenarioText } from './design.ts';
 import type { FailedTrial } from './exploration.ts';
 
 /** How many trials of one design were run, and in how many of them the checker objected. */
@@ -60,12 +62,19 @@ export class Finding {
   #text(name: string, remark: string): string {
     const { system, seed } = this.#context;
     const { design, objection } = this.counterexample;
-    const { checker, alert, text } = objection;
     return scenarioText(design, {
       id: `${system}-${name}`,
-      title: `The checker ${checker} objects (${alert})`,
+      title: titleOf(this.counterexample),
       system,
-      comment: [`Found by \`gameday search --seed ${seed}\`: ${text}.`, remark],
+      comment: [`Found by \`gameday search --seed ${seed}\`: ${objection.text}.`, remark],
     });
   }
+}
+
+/** Returns a title such as `Acknowledged writes are lost under kill and partition faults`. Counts vary, so it has none. */
+function titleOf({ design, objection }: Counterexample): string {
+  const { failure } = CHECKERS.find(({ name }) => name === objection.checker)!;
+  const kinds = [...new Set(allFaults(design).map(({ kind }) => kind.replaceAll('_', ' ')))];
+  if (kinds.length === 0) return `${failure} without any fault`;
+  return `${failure} under ${kinds.length > 3 ? `${kinds.length} kinds of` : listText(kinds)} faults`;
 }

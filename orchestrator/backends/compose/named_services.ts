@@ -23,6 +23,7 @@ import { hookDriver } from '../elsewhere/source.ts';
 import { Addresses, portsToPublish } from './addresses.ts';
 import { withBaseImages } from './base_images.ts';
 import { containerCluster, labelledCluster } from './container_cluster.ts';
+import { containerCommands } from './container_commands.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
 import { OwnMounts } from './mounts.ts';
@@ -120,6 +121,7 @@ async function startCopy(
     await fillMounts(copy, mounts, options.signal);
     await reservation.release();
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
+    for (const command of await containerCommands(project)) options.registry.commands.add(command);
     const front = script && (await openFront(layout, script, publications, copy, run));
     const cluster = layout.labelled
       ? await labelledCluster(layout, copy, options, run)

@@ -44,6 +44,7 @@ export function launcher({
       ...pathWith(plan.programFolders ?? [], command),
     };
     const own = [command.command, ...command.arguments];
+    registry.commands.add({ name, words: own, environment: command.environment, files: command.files });
     // A missing program is started without wrappers, so that the error names it.
     const path = environment.PATH ?? process.env.PATH ?? '';
     const file = findProgram(command.command, path, workingDirectory);

@@ -41,8 +41,21 @@ export function declareReport(command: Command, cli: Cli): void {
   command
     .argument('[run]', RUN)
     .option('--against <run>', 'Show both runs side by side: criteria, figures, and what differs')
+    .addOption(
+      new Option(
+        '--bundle <path>',
+        "Write the finding for the system's maintainers, without secrets: a folder, .zip or .tar.gz",
+      ).conflicts(['against', 'json']),
+    )
     .option('--json', 'With --against: print JSON', false)
-    .addHelpText('after', examples('gameday report', 'gameday report 20260304T03 --against 20260303T03'))
+    .addHelpText(
+      'after',
+      examples(
+        'gameday report',
+        'gameday report --bundle finding.zip',
+        'gameday report 20260304T03 --against 20260303T03',
+      ),
+    )
     .action((run: string | undefined, flags: ReportFlags) =>
       cli.run(async (context) => (await import('./report.ts')).reportCommand(context, run, flags)),
     );

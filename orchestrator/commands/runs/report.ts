@@ -1,25 +1,29 @@
-/** `report`: writes a run's reports again, for example after a dashboard has changed, or compares two runs. */
+/** `report`: writes a run's reports again, for example after a dashboard has changed, compares two runs, or bundles one. */
 
 import { EXIT, type ExitCode, GamedayError, pathFrom } from '../../model/index.ts';
 import { compareStoredRuns, reportRun } from '../../report/index.ts';
 import type { StageInput } from '../../run/index.ts';
 import { type Context, print, printJson } from '../cli/context.ts';
 import { widthOf } from '../cli/terminal.ts';
+import { bundleRun } from './bundle.ts';
 import { comparisonTable } from './comparison_table.ts';
 import { printReportPath, withRun } from './stored_run.ts';
 
 export interface ReportFlags {
   /** The run to compare with: an id, the start of one, or a directory. */
   readonly against?: string;
+  /** The folder or archive to write. */
+  readonly bundle?: string;
   readonly json: boolean;
 }
 
 export async function reportCommand(
   context: Context,
   word: string | undefined,
-  { against, json }: ReportFlags,
+  { against, bundle, json }: ReportFlags,
 ): Promise<ExitCode> {
   return withRun(context, word, async (input) => {
+    if (bundle !== undefined) return bundleRun(context, input, bundle);
     if (against !== undefined) return compare(context, input, against, json);
     if (json) throw new GamedayError('USAGE', '--json needs --against: the report of one run as JSON is its run.json');
     await reportRun(input);

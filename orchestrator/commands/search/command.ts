@@ -1,4 +1,4 @@
-/** `search`: random trials until a safety checker objects. */
+/** `search`: random trials until a safety checker fails. */
 
 import type { ExitCode } from '../../model/index.ts';
 import { flagWords, GamedayError, setWords, shellWord } from '../../model/index.ts';
@@ -54,6 +54,7 @@ function show(context: Context, result: SearchResult, flags: SearchFlags): void 
   const words = {
     path: (path: string) => pathWord(context, path),
     run: (file: string) => `${runCommand} ${pathWord(context, file)}`,
+    bundle: (directory: string) => own('report', ` ${pathWord(context, directory)} --bundle finding.zip`),
     repeat: [again, ...given.map(shellWord)].join(' '),
   };
   const { stream, ...page } = outputPage(context, flags);

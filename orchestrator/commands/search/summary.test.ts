@@ -9,7 +9,12 @@ const parent = temporaryFolder();
 
 async function summaryAfter(behaviour: Behaviour, options?: FakeOptions): Promise<string> {
   const { result } = await fakeSearch(parent, behaviour, options);
-  const words = { path: (path: string) => path, run: (file: string) => `run ${file}`, repeat: 'search' };
+  const words = {
+    path: (path: string) => path,
+    run: (file: string) => `run ${file}`,
+    bundle: (path: string) => `gameday report ${path} --bundle finding.zip`,
+    repeat: 'search',
+  };
   return summaryText(result, words, { width: Number.POSITIVE_INFINITY, colors: createColors(false) });
 }
 

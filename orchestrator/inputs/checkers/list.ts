@@ -13,6 +13,10 @@ import { convergence, type NodesChecker, states } from './replicas.ts';
 interface InRuns<R> {
   /** The alert that fires when the checker finds something wrong. */
   readonly alert: string;
+  /** A sentence that says what a correct system does. */
+  readonly expected: string;
+  /** A title for any finding of the checker. */
+  readonly failure: string;
   /** The terminal's status line while the checker runs. */
   readonly progress: string;
   /** The gauges that a run exports once the checker has a result, by name. */
@@ -41,6 +45,8 @@ function inRuns<R>(checker: HistoryChecker<R, OwnInput> | NodesChecker<R>, membe
 export const CHECKERS: readonly Checker[] = [
   inRuns(HISTORY_CHECKERS.linearizability, {
     alert: 'NotLinearizable',
+    expected: 'Each entry behaves like a single copy: a read returns the latest acknowledged write.',
+    failure: 'Operations are not linearizable',
     progress: 'checking linearizability',
     metrics: {
       gameday_linearizability_violations: {
@@ -55,6 +61,8 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(HISTORY_CHECKERS.reads, {
     alert: 'ImpossibleRead',
+    expected: 'A read returns only a value that the node can have held at that time.',
+    failure: 'Reads return impossible values',
     progress: 'checking that every read was possible',
     metrics: {
       gameday_impossible_reads: {
@@ -66,6 +74,8 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(HISTORY_CHECKERS.durability, {
     alert: 'AcknowledgedWriteLost',
+    expected: 'Every acknowledged write is still there after the load, unless a later write replaced it.',
+    failure: 'Acknowledged writes are lost',
     progress: 'checking that no acknowledged write is lost',
     casesFile: 'lost-writes.ndjson',
     metrics: {
@@ -81,6 +91,8 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(HISTORY_CHECKERS.message_delivery, {
     alert: 'MessageLost',
+    expected: 'Every acknowledged message is delivered.',
+    failure: 'Acknowledged messages are lost',
     progress: 'checking that no acknowledged message is lost',
     casesFile: 'lost-messages.ndjson',
     metrics: {
@@ -92,6 +104,8 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(HISTORY_CHECKERS.message_integrity, {
     alert: 'MessageUnexpected',
+    expected: 'Only messages that were sent are delivered, and no more often than the system promises.',
+    failure: 'Messages are duplicated or made up',
     progress: 'checking that no message is duplicated or made up',
     metrics: {
       gameday_messages_duplicated: {
@@ -106,6 +120,8 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(HISTORY_CHECKERS.message_order, {
     alert: 'MessageReordered',
+    expected: 'Messages are delivered in the order in which they were sent.',
+    failure: 'Messages are out of order',
     progress: 'checking the order of the messages',
     metrics: {
       gameday_messages_reordered: {
@@ -116,6 +132,8 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(HISTORY_CHECKERS.log_agreement, {
     alert: 'LogsDisagree',
+    expected: 'After the load, all nodes hold the same messages.',
+    failure: 'The nodes hold different logs',
     progress: "comparing the nodes' logs",
     metrics: {
       gameday_logs_disagreeing: {
@@ -126,6 +144,8 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(states, {
     alert: 'StatesDiverged',
+    expected: 'Nodes that have applied the same log hold the same data.',
+    failure: 'The states of the nodes diverge',
     progress: 'comparing the states of the nodes',
     requires: { hook: 'state', question: 'whether the nodes have the same state' },
     metrics: {
@@ -137,6 +157,8 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(convergence, {
     alert: 'NotConverged',
+    expected: 'After the load and the faults, all replicas come to hold the same data.',
+    failure: 'The replicas do not converge',
     progress: 'waiting until the replicas hold the same',
     metrics: {
       gameday_replicas_not_converged: {
@@ -147,6 +169,8 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(HISTORY_CHECKERS.transactions, {
     alert: 'IsolationViolated',
+    expected: 'Transactions show no anomaly that their isolation level forbids.',
+    failure: 'Transactions violate their isolation level',
     progress: 'checking the isolation of transactions',
     metrics: {
       gameday_isolation_anomalies: {
@@ -157,6 +181,8 @@ export const CHECKERS: readonly Checker[] = [
   }),
   inRuns(own, {
     alert: 'OwnCheckerFailed',
+    expected: 'The invariants in `ownCheckers` of the manifest hold.',
+    failure: 'An invariant of the system is violated',
     progress: "running the manifest's checkers",
     field: 'ownCheckers',
     metrics: {

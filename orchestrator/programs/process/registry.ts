@@ -2,9 +2,11 @@
  * `processes.json` lists the processes that a run has started. Each is added at once, so that `down --all` finds it
  * even after the orchestrator was killed.
  */
+
 import { jsonOrUndefined, replaceFile } from '../../files/index.ts';
 import { ENDED_AT_ONCE, identify, type ProcessIdentity } from './identity.ts';
 import { isAlive, type TreeRoot } from './process_tree.ts';
+import { StartedCommands } from './started_commands.ts';
 
 /** Every child gets these environment variables. On Linux they identify even a child that was never registered. */
 export const RUN_ID_VARIABLE = 'GAMEDAY_RUN_ID';
@@ -26,6 +28,8 @@ export interface RegistryContent {
 export class ProcessRegistry {
   readonly runId: string;
   readonly runDirectory: string;
+  /** The commands of the system under test, without repeats. They may hold secrets, so they are not in the file. */
+  readonly commands = new StartedCommands();
   readonly #file: string;
   readonly #isShared: boolean;
   #content: RegistryContent;

@@ -2,7 +2,7 @@
 # It reproduces in 6 of 10 trials.
 version: 2
 id: etcd-finding
-title: The checker durability objects (AcknowledgedWriteLost)
+title: Acknowledged writes are lost under kill faults
 system: etcd
 nodes: 1
 parameters:

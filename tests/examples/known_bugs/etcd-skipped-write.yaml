@@ -2,7 +2,7 @@
 # It reproduces in 7 of 10 trials.
 version: 2
 id: etcd-finding
-title: The checker durability objects (AcknowledgedWriteLost)
+title: Acknowledged writes are lost under kill faults
 system: etcd
 nodes: 3
 parameters:

@@ -2,7 +2,7 @@
 # It reproduces in 10 of 10 trials.
 version: 2
 id: nats-finding
-title: The checker durability objects (AcknowledgedWriteLost)
+title: Acknowledged writes are lost under power failure faults
 system: nats
 nodes: 1
 parameters: { version: "2.12.1", sync_interval: "2m" }

@@ -2,7 +2,7 @@
 # It reproduces in 6 of 10 trials.
 version: 2
 id: postgres-finding
-title: The checker transactions objects (IsolationViolated)
+title: Transactions violate their isolation level without any fault
 system: postgres
 nodes: 2
 parameters: { version: "12.3", sync: "local", isolation: "serializable" }

@@ -2,7 +2,7 @@
 # It reproduces in 7 of 7 trials.
 version: 2
 id: redis-finding
-title: The checker durability objects (AcknowledgedWriteLost)
+title: Acknowledged writes are lost under partition faults
 system: redis
 nodes: 3
 parameters: { version: "8.8", wait: "0" }

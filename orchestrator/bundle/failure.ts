@@ -1,0 +1,85 @@
+/** Says what went wrong in a run, for a reader who does not know Gameday. Pure. */
+import { CHECKERS, recordedResult } from '../inputs/index.ts';
+import { type CriterionResult, type RunRecord, reasonsOf, withCausesOnce } from '../model/index.ts';
+import { describeExample, expectationText } from '../report/index.ts';
+
+const EXAMPLES_SHOWN = 3;
+const TITLE_LENGTH_MAX = 160;
+
+export interface Failure {
+  /** A clause for the title. */
+  readonly headline: string;
+  readonly expected: string;
+  readonly seen: string;
+  readonly examples: readonly string[];
+}
+
+/** Returns the failures, the gravest first. If there are none, it returns what kept the run from passing. */
+export function failuresOf(record: RunRecord): Failure[] {
+  const { verdict, error } = record;
+  const ofCheckers = checkerFailures(record);
+  const general = (seen: string, expected: string) => ({
+    headline: seen.split(/\n|; /)[0]!,
+    expected,
+    seen,
+    examples: [],
+  });
+  // A trial of a search has no verdict.
+  if (verdict === undefined)
+    return [...ofCheckers.values(), ...(error ? [general(error.message, 'The test runs to its end.')] : [])];
+  const reasons = withCausesOnce(reasonsOf(verdict)).filter(({ result }) => result === verdict.result);
+  return reasons.map(({ text, criterion, result }) => {
+    if (result === 'inconclusive') return general(text, 'The test has a result. This run was inconclusive.');
+    if (criterion === undefined) {
+      const isThreshold = /\bthreshold\b/.test(text);
+      return general(
+        text,
+        isThreshold ? "The load script's thresholds hold." : 'The system keeps running, and serves its clients.',
+      );
+    }
+    const found = ofCheckers.get(criterion.alert);
+    return found === undefined ? alertFailure(criterion) : { ...found, seen: criterion.reason };
+  });
+}
+
+/** Returns what each checker found, by its alert. */
+function checkerFailures({ checkers }: RunRecord): Map<string, Failure> {
+  const failures = new Map<string, Failure>();
+  for (const checker of CHECKERS) {
+    const result = recordedResult(checkers, checker);
+    const finding = result == null ? null : checker.finding(result);
+    if (finding === null) continue;
+    const examples = (checker.examples?.(result).items ?? []).slice(0, EXAMPLES_SHOWN).map(describeExample);
+    failures.set(checker.alert, {
+      headline: finding.text.split('; ')[0]!,
+      expected: checker.expected,
+      seen: finding.text,
+      examples,
+    });
+  }
+  return failures;
+}
+
+function alertFailure(criterion: CriterionResult): Failure {
+  const { alert, reason, expect, annotations } = criterion;
+  // A summary with a template lacks its values.
+  const summary = annotations.summary?.includes('{{') ? undefined : annotations.summary?.replace(/\.$/, '');
+  const seen = `${alert}: ${reason}`;
+  return {
+    headline: expect === 'silent' && summary ? summary : seen,
+    expected: `The alert ${alert}${summary ? ` ("${summary}")` : ''} is ${expectationText(criterion)}.`,
+    seen,
+    examples: [],
+  };
+}
+
+/** Returns a title such as `redis 8.8.0: 1,146 of 1,998 acknowledged writes are lost (fault: partition leader)`. */
+export function titleOf({ system, release, programs = [], faults }: RunRecord, { headline }: Failure): string {
+  const version = release ?? programs.find(({ name }) => name.includes(system) || programs.length === 1)?.version;
+  const injected = faults.filter(({ injectedAt }) => injectedAt !== undefined);
+  const named = [...new Set(injected.map(({ kind, target }) => `${kind.replaceAll('_', ' ')} ${target}`))];
+  const kinds = named.length > 2 ? [...new Set(injected.map(({ kind }) => kind.replaceAll('_', ' ')))] : named;
+  const circumstance = kinds.length === 0 ? '' : ` (${named.length === 1 ? 'fault' : 'faults'}: ${kinds.join(', ')})`;
+  const what = headline.length > TITLE_LENGTH_MAX ? `${headline.slice(0, TITLE_LENGTH_MAX)}…` : headline;
+  return `${system}${version === undefined ? '' : ` ${version}`}: ${what}${circumstance}`;
+}

@@ -1,0 +1,54 @@
+/** Says what a bundle lacks, and what its reader has to supply. Pure. */
+import { groupBy } from '../../basics/group_by.ts';
+import { listText } from '../../basics/list_text.ts';
+import { backendOf, type RunRecord } from '../model/index.ts';
+import { repetitionOf } from './repeat.ts';
+import type { Secrets } from './secrets.ts';
+import type { Setup } from './setup.ts';
+
+const NAMES_MAX = 20;
+
+interface Contents {
+  readonly record: RunRecord;
+  readonly setup: Setup | undefined;
+  /** Whether the run kept its setup. Otherwise the files were read when the bundle was made. */
+  readonly isKept: boolean;
+  readonly secrets: Secrets;
+}
+
+export function omissionsOf({ record, setup, isKept, secrets }: Contents): string[] {
+  const { leftOut = {}, variables = [], files = {}, commands = [], root } = setup ?? {};
+  const masked = [...(setup?.masked ?? []), ...secrets.masked];
+  const common = setup?.common ?? [];
+  const canRepeat = repetitionOf(record, setup) !== undefined;
+  const bound = Object.keys(files).filter((file) => files[file]!.text.includes(`${root}/`) && root !== '/');
+  const isElsewhere = ['elsewhere', 'kubernetes'].includes(backendOf(record));
+  const sentences = [
+    !canRepeat &&
+      record.observed === undefined &&
+      "The run's manifest or scenario was not at hand, so there is no command that repeats it.",
+    canRepeat &&
+      !isKept &&
+      'The run kept no copy of its files. Those in `project/` were read later, and may have changed.',
+    commands.length === 0 && "The nodes' command lines were not recorded.",
+    canRepeat &&
+      isElsewhere &&
+      "The nodes ran elsewhere. Put your own addresses or cluster in place of the sender's before you repeat the run.",
+    ...[...groupBy(Object.keys(leftOut), (file) => leftOut[file])].map(
+      ([why, paths]) => `To be supplied in \`project/\`: ${names(paths)} (${why}).`,
+    ),
+    variables.length > 0 && `To be set in the environment: ${names(variables)}.`,
+    bound.length > 0 && `To be changed: the absolute paths in ${names(bound)}.`,
+    masked.length > 0 &&
+      `Masked: ${names(masked)}. A mask works as a password between these files; an outside service needs the real value.`,
+    common.length > 0 && `Masked only where it is set, because the value is short or a common word: ${names(common)}.`,
+    "Never included: the cluster's password (each run makes a new one), the sender's environment, the nodes' data, and Prometheus' database.",
+  ];
+  return sentences.filter((sentence) => sentence !== false);
+}
+
+function names(all: readonly string[]): string {
+  const distinct = [...new Set(all)].sort();
+  const shown = distinct.slice(0, NAMES_MAX).map((name) => (/^an? /.test(name) ? name : `\`${name}\``));
+  return listText(distinct.length > NAMES_MAX ? [...shown, `${distinct.length - NAMES_MAX} more`] : shown);
+}

@@ -1,0 +1,27 @@
+/** Remembers how the nodes, sidecars and containers of a run were started. */
+
+export interface StartedCommand {
+  /** Such as `node 0`. */
+  readonly name: string;
+  /** Only a container has an image. */
+  readonly image?: string;
+  /** The program and its arguments. */
+  readonly words: readonly string[];
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  /** The texts of its configuration files, by name. */
+  readonly files?: Readonly<Record<string, string>> | undefined;
+}
+
+export class StartedCommands {
+  readonly #byText = new Map<string, StartedCommand>();
+
+  /** Ignores a restart with the same command. */
+  add(command: StartedCommand): void {
+    this.#byText.set(JSON.stringify(command), command);
+  }
+
+  /** Returns the commands in the order of their first starts. */
+  list(): StartedCommand[] {
+    return [...this.#byText.values()];
+  }
+}

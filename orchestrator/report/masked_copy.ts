@@ -1,0 +1,25 @@
+/** Writes the reports of a copy of a run whose secrets are masked. */
+import type { RunRecord } from '../model/index.ts';
+import { openRunSeries, type SeriesAccess } from '../programs/index.ts';
+import type { RangeQueries } from './panels.ts';
+import { type ReportedRun, reportOptions } from './run_options.ts';
+import { writeReports } from './write.ts';
+
+export interface MaskedCopy {
+  readonly record: RunRecord;
+  /** The directory of the copy. */
+  readonly path: string;
+  mask<Data>(data: Data): Data;
+}
+
+/** Prometheus' database cannot be masked, so the copy has none. The charts come from the original's, with masked labels. */
+export async function reportMaskedCopy(original: ReportedRun & SeriesAccess, { record, path, mask }: MaskedCopy) {
+  const { root, signal } = original;
+  // Dashboards and runbooks are then read from the copy, as for a download.
+  const options = reportOptions({ root, record, directory: { path, isOutside: true } });
+  const series = await openRunSeries(original).catch(() => void signal.throwIfAborted());
+  const prometheus: RangeQueries | undefined = series && {
+    queryRange: async (...query) => mask(await series.api.queryRange(...query)),
+  };
+  return writeReports({ ...options, prometheus, signal }).finally(() => series?.stop());
+}
