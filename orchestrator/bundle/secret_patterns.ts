@@ -63,7 +63,7 @@ const IN_TEXT: readonly Pattern[] = [
 
 /** References to variables and files, switches, small numbers, versions of packages, and masks. */
 const NO_SECRET =
-  /\$[{(]|^\$+[A-Z_\d]+$|^\$+[a-z_]+$|^[{[<(|>=]|^%\w$|^\.{0,2}\/[a-z.][\w./-]*$|^(true|false|null|none|undefined|yes|no|on|off|include|omit|same-origin|latest|\d{1,3}|\*+|X+|REDACTEDX*)$|^[\^~]\d[\d.x|^ ]*$|^[\^~]?\d+\.\d+\.[\dx]/;
+  /\$[{(]|^\$+[A-Z_\d]+$|^\$+[a-z_]+$|^[{[<(|>=]|^%\w$|^\.{0,2}\/[a-z.][\w./-]*$|^(true|false|null|none|undefined|string|object|function|number|yes|no|on|off|include|omit|same-origin|latest|\d{1,3}|\*+|X+|REDACTEDX*)$|^[\^~]\d[\d.x|^ ]*$|^[\^~]?\d+\.\d+\.[\dx]/;
 const SECRET_NAME = new RegExp(`${NAME}$|^pass$`, 'i');
 
 export function isSecretName(name: string): boolean {
@@ -83,7 +83,8 @@ export function* findSecrets(text: string, kind: TextKind): Iterable<FoundSecret
   for (const { expression, name } of kind === 'code' ? IN_CODE : IN_TEXT)
     for (const match of text.matchAll(expression)) {
       const value = match.groups!.value!;
-      // An empty string ends at its second quote.
+      // The quote may end a string, or begin an empty one.
+      if (/^\s*[+,)]\s|^\s.*\s$/.test(value)) continue;
       if (!mayBeSecret(value) || value.startsWith(match.groups!.quote ?? '\n')) continue;
       yield { name: name ?? wordAt(text, match.index), value, at: match.indices!.groups!.value![0] };
     }

@@ -1,0 +1,107 @@
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../basics/testing/folders.ts';
+import type { RunRecord } from '../model/index.ts';
+import { START, syntheticRecord } from '../report/testdata/synthetic.ts';
+import { filesIn } from './run_files.ts';
+import { SetupRecorder } from './setup.ts';
+import { type BundleOptions, writeBundle } from './write.ts';
+
+const folder = folderForEachTest();
+const home = join(folder, 'home');
+const run = join(home, '.gameday/runs/one');
+const path = join(folder, 'out/finding');
+const LOG = '.gameday/runs/one/logs/node_0.log';
+const record: RunRecord = {
+  ...syntheticRecord('fail'),
+  home,
+  manifestFile: join(home, 'system.ts'),
+  scenarioPath: 'crash.yaml',
+  clues: [{ at: START, source: 'node 0', file: 'logs/node_0.log', line: 1, text: 'refused schlüssel-1', count: 1 }],
+};
+const FILES = {
+  'system.ts': "// See notes.txt.\nexport default { start: () => ['node', 'server.js', 'tls.key'] };",
+  'server.js': "require('./lib/store');",
+  'lib/store.js': 'as it ran',
+  'crash.yaml': 'id: crash',
+  'notes.txt': 'private',
+  'tls.key': 'unlogged-key-2',
+  '.env': 'DB_PASSWORD=schlüssel-1',
+  [LOG]: 'refused schlüssel-1 and flag-value-3\n',
+};
+
+function write(files: Readonly<Record<string, string>>): void {
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(home, name)), { recursive: true });
+    writeFileSync(join(home, name), text);
+  }
+}
+
+function bundle(options: Partial<BundleOptions> = {}) {
+  const { signal } = new AbortController();
+  return writeBundle({
+    root: folder,
+    record,
+    directory: { path: run },
+    path,
+    signal,
+    report: async () => {},
+    ...options,
+  });
+}
+
+const read = (name: string) => readFileSync(join(path, name), 'utf8');
+
+test('has the needed files as they were, and no secret, even one that has changed since', async () => {
+  write(FILES);
+  const recorder = new SetupRecorder(record, home);
+  write({ 'lib/store.js': 'edited', '.env': 'DB_PASSWORD=another' });
+  await recorder.keep(run, [{ name: 'node 0', words: ['server', '--token', 'flag-value-3'], environment: {} }]);
+  expect(readFileSync(join(run, 'setup/setup.json'), 'utf8')).not.toContain('unlogged');
+  expect((await bundle()).projectFiles).toEqual(['crash.yaml', 'lib/store.js', 'server.js', 'system.ts']);
+  expect(read('project/lib/store.js')).toBe('as it ran');
+  expect(filesIn(path).filter((name) => /ssel-1|unlogged|flag-value/.test(read(name)))).toEqual([]);
+  expect(statSync(join(path, 'run/logs/node_0.log')).size).toBe(statSync(join(home, LOG)).size);
+  for (const text of ['server --token REDACTEDXXXX', 'node_0.log:1  refused REDACTED', '`.env` (it sets', '`tls.key`'])
+    expect(read('issue.md')).toContain(text);
+});
+
+test('a Compose project brings its build contexts and mounts', async () => {
+  const compose = 'services:\n  api:\n    build: api\n    volumes: ["./conf:/etc/app"]';
+  write({ ...FILES, 'system.ts': "'compose.yaml'", 'compose.yaml': compose, 'api/Dockerfile': '', 'conf/a': '' });
+  expect((await bundle()).projectFiles).toEqual([
+    'api/Dockerfile',
+    'compose.yaml',
+    'conf/a',
+    'crash.yaml',
+    'system.ts',
+  ]);
+});
+
+test("an older run gets today's files, and says so", async () => {
+  write(FILES);
+  expect((await bundle()).omissions[0]).toContain('may have changed');
+  expect(read('repeat.sh')).toContain('gameday run ./crash.yaml --seed');
+});
+
+test('a download gets no file of this machine', async () => {
+  write(FILES);
+  const { projectFiles } = await bundle({ directory: { path: join(folder, 'download'), isOutside: true } });
+  expect([projectFiles, existsSync(join(path, 'repeat.sh'))]).toEqual([[], false]);
+});
+
+test.each([
+  [{ record: syntheticRecord('pass') }, 'passed, so there is no finding'],
+  [{ path: folder }, 'already exists'],
+  [{ path: `${path}.7z` }, 'expected a folder'],
+  [{ path: join(run, 'logs/out') }, 'inside the run'],
+])('refuses bad input (%#)', async (options, message) => {
+  await expect(bundle(options)).rejects.toThrow(message);
+});
+
+test('a full disk leaves nothing behind', async () => {
+  const report = () => Promise.reject(Object.assign(new Error('full'), { code: 'ENOSPC' }));
+  await expect(bundle({ report })).rejects.toThrow(`no space left for ${path}`);
+  expect(readdirSync(dirname(path))).toEqual([]);
+});
