@@ -40,7 +40,8 @@ test('of nodes that lack different writes, the smallest loss is a lower bound', 
 test('nothing is concluded if one of several nodes has everything, and another has not', () => {
   expect(checkSet(history, [holding(0, 'a'), holding(1, 'abc')])).toMatchObject({
     durable: 'unknown',
-    reason: 'of the acknowledged writes node 1 lacks none and node 0 lacks 2, and it is open which node prevails',
+    reason:
+      'of the acknowledged writes node 1 lacks none and node 0 lacks 2, and it is unknown whose data will survive',
   });
 });
 
@@ -57,7 +58,7 @@ test('finds wrong values and entries that nobody wrote, and leaves absent entrie
     'the read of y at node 0 gave "y2", but "y1" was written',
     'the read of z at node 0 gave "z1", but nobody wrote this entry',
   ]);
-  expect(reads.finding(result)?.text).toBe('nobody wrote 1 stored entry, and 2 stored entries have a wrong value');
+  expect(reads.finding(result)?.text).toBe('1 stored entry was never written, and 2 stored entries have a wrong value');
 });
 
 test('large counts have their digits in groups', () => {

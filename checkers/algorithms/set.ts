@@ -63,7 +63,7 @@ function isStored({ keys, keyNames }: History, row: number, { entries }: NodeEnt
 
 function disagreement(losses: readonly Loss[]): string {
   const lacks = losses.map(({ state, rows }) => `node ${state.node} lacks ${rows.length || 'none'}`);
-  return `of the acknowledged writes ${listText(lacks)}, and it is open which node prevails`;
+  return `of the acknowledged writes ${listText(lacks)}, and it is unknown whose data will survive`;
 }
 
 function describe(history: History, row: number, state: NodeEntries): LostWrite {

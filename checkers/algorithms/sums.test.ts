@@ -70,7 +70,7 @@ test('the final value tells lost operations and those that counted twice, beyond
   };
   expect(found('300')).toBe('all');
   expect(found('303')).toBe('all');
-  expect(found('299')).toContain('ends with 299, 1 less than 2 acknowledged operations explain');
+  expect(found('299')).toContain('ends with 299, 1 less than expected after 2 acknowledged operations');
   expect(found('403')).toContain('100 more than');
   expect(found(undefined)).toContain('300 less than');
   expect(found('9007199254740993')).toContain('9007199254740690 more than');

@@ -55,7 +55,7 @@ export function checkCounted(history: History, finalState: ReadonlyMap<string, s
     firstSeen.push(...wrongReads(history, rows, counter, value < lowest).slice(0, 1));
     if (lost.length === DESCRIBED_MAX) continue;
     const what = value < lowest ? `${lowest - value} less than` : `${value - highest} more than`;
-    const why = `counter ${name} ends with ${value}, ${what} ${counter.acknowledged.length} acknowledged operations explain`;
+    const why = `counter ${name} ends with ${value}, ${what} expected after ${counter.acknowledged.length} acknowledged operations`;
     lost.push({ operation: operationAt(history, last), found, reason: why });
   }
   return {

@@ -30,7 +30,7 @@ export function withoutWrites({ history, attempted }: HistoryInput): NoResult | 
       lacks: 'writes',
     };
   if (outcomes.size === 0) return { problem: 'the load writes nothing', isNotAsked: true };
-  return { problem: 'no write of the load was acknowledged, so none could be lost or overlooked' };
+  return { problem: 'no write of the load was acknowledged, so there is nothing to check' };
 }
 
 /** Returns the problem of a history in which no read of a client was answered, or undefined if one was. */
@@ -38,7 +38,7 @@ export function withoutReads(history: History): NoResult | undefined {
   const outcomes = clientOutcomes(history, 'reads');
   if (outcomes.has(OK) || outcomes.has(ABSENT)) return undefined;
   if (outcomes.size === 0) return { problem: 'the load reads nothing', isNotAsked: true };
-  return { problem: 'no read of the load was answered, so none could be wrong' };
+  return { problem: 'no read of the load was answered, so there is nothing to check' };
 }
 
 /** Counts each outcome among the clients' reads or writes, without the final reads. */

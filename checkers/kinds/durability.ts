@@ -53,7 +53,7 @@ export const durability: HistoryChecker<DurabilityResult> = {
     if (isCounterResult(result)) {
       const ends = counted(count, 'counter ends', 'counters end');
       const dated = result.occurrences && { occurrences: result.occurrences, verb: 'first seen by clients' };
-      return { text: `${ends} with a value that the acknowledged operations do not explain`, count, dated };
+      return { text: `${ends} with a value other than the sum of the acknowledged operations`, count, dated };
     }
     const [writes, are] = count === 1 ? ['write', 'is'] : ['writes', 'are'];
     const writesOnly = lost.map(({ operation }) => operation).filter(({ operation }) => operation !== 'read');

@@ -96,7 +96,9 @@ function whyNothingCompared({ history, claims }: HistoryInput): NoResult | undef
     if (outcomes[row] === UNKNOWN) return { problem: `node ${nodes[row]} runs, but its logs could not be read` };
     read.add(nodes[row]!);
   }
-  return read.size > 1 ? undefined : { problem: 'one node alone has nothing to differ from', isNotAsked: true };
+  return read.size > 1
+    ? undefined
+    : { problem: 'there is only one node, so there is nothing to compare', isNotAsked: true };
 }
 
 export const messageDelivery = messageChecker({
@@ -118,8 +120,8 @@ export const messageIntegrity = messageChecker({
   noun: 'unexpected messages',
   cleanText: ({ repeated }) =>
     repeated === 0
-      ? 'every message that came was sent, and none came twice'
-      : `every message that came was sent; ${grouped(repeated)} came again, which at-least-once allows`,
+      ? 'no duplicate or unexpected messages'
+      : `no unexpected messages; ${counted(repeated, 'duplicate')}, which at-least-once allows`,
 });
 
 export const messageOrder = messageChecker({

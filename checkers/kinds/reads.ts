@@ -34,7 +34,7 @@ export const reads: HistoryChecker<ReadsResult> = {
     if (result.unwritten !== undefined) return summarize(possible, result, { line: storedText(result) });
     const wrong = `${grouped(impossibleReads)} impossible`;
     return summarize(possible, result, {
-      line: `${grouped(result.reads)} reads of ${grouped(keys)} entries: ${possible === true ? 'all possible' : wrong}`,
+      line: `${grouped(result.reads)} reads of ${grouped(keys)} entries: ${possible === true ? 'all valid' : wrong}`,
       sentence: `${grouped(result.reads)} reads of ${counted(keys, 'entry', 'entries')}, ${wrong}`,
     });
   },
@@ -65,10 +65,10 @@ function storedDates({ occurrences, alteredWrites }: ReadsResult): Dated | undef
 
 /** Summarizes the result for a set. */
 function storedText({ impossibleReads, unwritten = 0 }: ReadsResult): string {
-  if (impossibleReads === 0) return 'every stored entry is one that was written, with its value';
+  if (impossibleReads === 0) return 'no unexpected entries or wrong values';
   const wrong = impossibleReads - unwritten;
   const found = [
-    unwritten > 0 && `nobody wrote ${counted(unwritten, 'stored entry', 'stored entries')}`,
+    unwritten > 0 && `${counted(unwritten, 'stored entry was', 'stored entries were')} never written`,
     wrong > 0 && `${counted(wrong, 'stored entry has', 'stored entries have')} a wrong value`,
   ];
   return found.filter(Boolean).join(', and ');

@@ -26,8 +26,10 @@ test('finding nothing counts only if transactions met on a list, and the lists w
   expect(problemOf([...load(2), FINAL])).toBeUndefined();
   expect(problemOf(load(2))).toMatch(/^the lists were not read after the load/);
   // The last millisecond of each may be one of rounding.
-  expect(problemOf([...load(9), FINAL])).toMatch(/^0 transactions met another on a list, and a pass needs 20/);
-  expect(problemOf([...load(2, (index) => `x= k${index}+1`), FINAL])).toMatch(/^0 transactions met/);
+  expect(problemOf([...load(9), FINAL])).toMatch(
+    /^0 transactions overlapped with another on the same list, and a pass needs 20/,
+  );
+  expect(problemOf([...load(2, (index) => `x= k${index}+1`), FINAL])).toMatch(/^0 transactions overlapped/);
   expect(problemOf([...load(2, (index) => `x+${index}`), FINAL])).toBe('the load reads nothing');
 });
 
@@ -36,7 +38,7 @@ test('an anomaly that the level allows is mentioned, and one that it forbids is 
   const allowed = await checker.check(inputOf(skew, { isolation: 'snapshot-isolation' }));
   expect(checker.summary(allowed)).toMatchObject({
     result: 'pass',
-    line: '3 transactions (2 committed, 1 aborted, 0 unknown): no anomaly that snapshot-isolation forbids; it allows the 1 case of G2-item',
+    line: '3 transactions (2 committed, 1 aborted, 0 unknown): no anomaly that snapshot-isolation forbids; allowed at this level: 1 case of G2-item',
   });
   expect([checker.finding(allowed), checker.examples!(allowed).items]).toEqual([null, []]);
   const forbidden = await checker.check(inputOf(skew));

@@ -41,7 +41,7 @@ export const transactions: HistoryChecker<TransactionsResult> = {
     const outcomes = `${grouped(committed)} committed, ${grouped(aborted)} aborted, ${grouped(unknown)} unknown`;
     const allowed = anomalies.filter(({ isForbidden }) => !isForbidden);
     const judged = valid === false ? violationText(result) : `no anomaly that ${isolation} forbids`;
-    const mention = allowed.length > 0 ? `; it allows the ${casesText(allowed)}` : '';
+    const mention = allowed.length > 0 ? `; allowed at this level: ${casesText(allowed)}` : '';
     const line = `${counted(result.transactions, 'transaction')} (${outcomes}): ${judged}${mention}`;
     return summarize(valid, result, { line });
   },
@@ -96,7 +96,7 @@ function withoutContention({ history }: HistoryInput): NoResult | undefined {
   const contended = countContended(toTransactions(history));
   if (contended >= CONTENDED_MIN) return undefined;
   return {
-    problem: `${counted(contended, 'transaction')} met another on a list, and a pass needs ${CONTENDED_MIN}`,
+    problem: `${counted(contended, 'transaction')} overlapped with another on the same list, and a pass needs ${CONTENDED_MIN}`,
     lacks: 'contention',
   };
 }

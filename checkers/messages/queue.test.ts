@@ -15,10 +15,10 @@ const mistakes = (takes: readonly Operation[], options: Partial<QueueOptions> = 
 const B_FIRST = 'reordered: "a" was acknowledged before "b" was sent, but the queue "q" gave "b" first';
 
 test.each([
-  [[take('b', 20)], 'lost: "a" was acknowledged, but the queue "q" never gave it'],
+  [[take('b', 20)], 'lost: "a" was acknowledged, but the queue "q" never delivered it'],
   [
     [take(null, 20)],
-    'lost: "b" was acknowledged, but the queue "q" never gave it; of its 2 missing messages, takes with an unknown outcome explain only 1',
+    'lost: "b" was acknowledged, but the queue "q" never delivered it; of its 2 missing messages, takes with an unknown outcome explain only 1',
   ],
   [[take('a', 20), take('b', 30), take('a', 40)], 'duplicated: the queue "q" gave "a" twice, but it was sent once'],
   [[take('a', 20), take('b', 30), take('x', 40)], 'neverSent: the queue "q" gave "x", which nobody sent to it'],

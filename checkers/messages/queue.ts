@@ -132,7 +132,7 @@ function findUnexplained(
 }
 
 function lostText({ text, unknownStarts: { length: unknown } }: Queue, message: string, missing: number): string {
-  const never = `${quoted(message)} was acknowledged, but ${text} never gave it`;
+  const never = `${quoted(message)} was acknowledged, but ${text} never delivered it`;
   if (unknown === 0) return never;
   return `${never}; of its ${grouped(missing)} missing messages, takes with an unknown outcome explain only ${grouped(unknown)}`;
 }

@@ -88,7 +88,7 @@ export class Words {
     const omitted = hops.length - shown.length;
     const first = this.#name(hops[0]!.source);
     const rest =
-      omitted > 0 ? [`So it goes on through ${counted(omitted, 'more transaction')}, back to ${first}.`] : [];
+      omitted > 0 ? [`The cycle continues through ${counted(omitted, 'more transaction')}, back to ${first}.`] : [];
     const links = shown.map((hop, index) => this.#link(hop, hops.at(index - 1)!));
     return {
       sentences: [...shown.map((hop) => this.#hop(hop)), ...rest, `So ${first} comes before itself.`],

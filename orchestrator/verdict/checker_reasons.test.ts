@@ -139,7 +139,7 @@ describe('lost writes', () => {
   test('of a counter have no time, and may be amounts that were counted twice', () => {
     const durability = { lostWrites: 1, lost: [{ operation: operation(39_000, 'add') }] };
     const [criterion] = withCheckerReasons(run({ durability }), [raisedBy('durability', 'fail', 'fired for 3 s')]);
-    expect(criterion!.reason).toBe('1 counter ends with a value that the acknowledged operations do not explain');
+    expect(criterion!.reason).toBe('1 counter ends with a value other than the sum of the acknowledged operations');
     expect(criterion).not.toHaveProperty('provenBy');
   });
 });

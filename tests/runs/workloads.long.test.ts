@@ -69,7 +69,7 @@ test('set is read at the promoted node if the leader stays dead, over several k6
     '{ name: promote, after: dies, operate: any, as: promote }',
   ]);
   const { finalReads, durability, reads } = playground.record().checkers!;
-  expect(finalReads).toBe('read at node 1, which leads');
+  expect(finalReads).toBe('read at node 1 (the leader)');
   expect([durability?.isExact, reads?.possible]).toEqual([true, true]);
 });
 

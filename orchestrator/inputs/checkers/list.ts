@@ -159,7 +159,7 @@ export const CHECKERS: readonly Checker[] = [
     alert: 'NotConverged',
     expected: 'After the load and the faults, all replicas come to hold the same data.',
     failure: 'The replicas do not converge',
-    progress: 'waiting until the replicas hold the same',
+    progress: 'waiting for the replicas to converge',
     metrics: {
       gameday_replicas_not_converged: {
         help: 'Replicas that stay different from the others after the load.',

@@ -35,6 +35,6 @@ export interface FinalReads {
   readonly watch?: Pick<ReplicaWatch<NodeEntries>, 'settle'> | undefined;
   /** Without `watch`: reads the entries of each node that answers. */
   readEach?(): Promise<readonly NodeEntries[]>;
-  /** A clause that says where the reads were made: `read at node 1, which leads`. */
+  /** A clause that says where the reads were made: `read at node 1 (the leader)`. */
   readonly text?: string;
 }

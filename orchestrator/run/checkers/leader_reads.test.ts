@@ -54,17 +54,17 @@ const TIME_OVER = { equalWithinMs: 0 };
 test('nodes that all hold everything are read once, without those that are down', async () => {
   expect(await play(['down leader:ab replica:ab'])).toEqual({
     keys: ['ab'],
-    text: 'read at node 1, which leads; node 0 is down',
+    text: 'read at node 1 (the leader); node 0 is down',
     polls: 1,
   });
 });
 
 test.each([
-  ['lags', 'leader:ab replica:a', 'ab', 'node 1 follows, and differs'],
-  ['has what the leader lacks', 'leader:a replica:ab', 'a', 'node 1 follows, and differs'],
+  ['lags', 'leader:ab replica:a', 'ab', 'node 1 (a follower) holds different data'],
+  ['has what the leader lacks', 'leader:a replica:ab', 'a', 'node 1 (a follower) holds different data'],
   ['resynchronises', 'leader:a replica:!', 'a', 'node 1 could not be read (LOADING)'],
 ])('the leader decides while a follower %s', async (_, poll, keys, note) => {
-  expect(await play([poll])).toMatchObject({ keys: [keys], text: `read at node 0, which leads; ${note}` });
+  expect(await play([poll])).toMatchObject({ keys: [keys], text: `read at node 0 (the leader); ${note}` });
 });
 
 test.each([

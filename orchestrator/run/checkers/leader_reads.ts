@@ -32,7 +32,7 @@ export interface LeaderReadsOptions extends FinalReadsOptions {
 export interface LeaderReads {
   /** The distinct states of the deciding nodes. */
   readonly states: readonly FinalState[];
-  /** A clause such as `read at node 1, which leads; node 0 is down`. */
+  /** A clause such as `read at node 1 (the leader); node 0 is down`. */
   readonly text: string;
 }
 
@@ -167,8 +167,10 @@ function describe({ seen, leaders, deciding, states }: Poll, nodes: readonly Rea
     if (node === undefined) return `node ${index} is ${state === 'paused' ? 'paused' : 'down'}`;
     if (node.state === undefined) return whyUnread(node);
     const { entries } = node.state;
-    return !states.some((judged) => isSame(judged.entries, entries)) && `node ${index} follows, and differs`;
+    return (
+      !states.some((judged) => isSame(judged.entries, entries)) && `node ${index} (a follower) holds different data`
+    );
   });
-  const where = `read at ${names}${leaders.length === 1 ? ', which leads' : ''}`;
+  const where = `read at ${names}${leaders.length === 1 ? ' (the leader)' : ''}`;
   return [where, ...notes, ...others].filter(Boolean).join('; ');
 }

@@ -64,7 +64,7 @@ test('of leaders that all lack appends, the one that lacks least counts', async 
 });
 
 test('there is no result if one leader has all appends and another does not', async () => {
-  await expect(finalReads(leader('1', '2'), leader('1'))).rejects.toThrow('either may prevail');
+  await expect(finalReads(leader('1', '2'), leader('1'))).rejects.toThrow('it is unknown whose data will survive');
 });
 
 test('there is no result if the reads always abort', async () => {

@@ -38,7 +38,9 @@ export async function readLists(input: Input): Promise<FinalReads> {
   const missing = states.map((state) => countMissing(acknowledged, state));
   const least = Math.min(...missing);
   if (least === 0 && missing.some((count) => count > 0))
-    throw new Error(`one node holds every acknowledged append and another does not, and either may prevail (${text})`);
+    throw new Error(
+      `one node holds every acknowledged append and another does not, and it is unknown whose data will survive (${text})`,
+    );
   return { operations: toReads(states[missing.indexOf(least)]!), text, watch: keys.length > 0 ? watch : undefined };
 }
 

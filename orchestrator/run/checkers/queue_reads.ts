@@ -36,7 +36,7 @@ export async function drainQueuesAt(nodes: MessageNodes, input: Input, pollMs = 
   const operations = drains.flatMap(({ takes, empty }) => takes.concat(empty ?? []));
   const taken = operations.filter(({ outcome }) => outcome === 'ok').length;
   const problem = drains.find((drain) => drain.problem !== undefined)?.problem;
-  const text = `the drain after the load took ${counted(taken, 'message')}`;
+  const text = `draining the queues after the load returned ${counted(taken, 'message')}`;
   return { operations, text: problem === undefined ? text : `${text}, and did not end (${problem})` };
 }
 

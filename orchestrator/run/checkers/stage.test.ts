@@ -254,13 +254,13 @@ describe('no result is no metric, and says why', () => {
   test('a load of which nothing succeeded shows nothing', async () => {
     const lines = [unanswered[0]!, operation(ofReads({ value: null, outcome: 'unknown', end: null }))];
     const { result, series } = await play({ lines, entries: {}, summary: { operations_succeeded: { count: 0 } } });
-    const writes = 'no write of the load was acknowledged, so none could be lost or overlooked';
+    const writes = 'no write of the load was acknowledged, so there is nothing to check';
     expect(result).toMatchObject({ linearizability: null, durability: null, states: null });
     expect(result.problems).toEqual({
       linearizability: writes,
       durability: writes,
-      convergence: 'no operation of the load succeeded, so the nodes had nothing to differ in',
-      states: 'no operation of the load succeeded, so the nodes had nothing to differ in',
+      convergence: 'no operation of the load succeeded, so there is nothing to compare',
+      states: 'no operation of the load succeeded, so there is nothing to compare',
     });
     expect(Object.keys(series).filter((name) => /violations|lost|checked|distinct/.test(name))).toEqual([]);
   });
@@ -275,7 +275,7 @@ describe('no result is no metric, and says why', () => {
     const lines = [add, operation(ofReads({ value: null, outcome: 'unknown', end: null }))];
     const checkers = { ...register({ a: '1' }), model: 'counter' as const };
     const { result } = await play({ lines, options: { checkers } });
-    expect(result.problems.reads).toBe('no read of the load was answered, so none could be wrong');
+    expect(result.problems.reads).toBe('no read of the load was answered, so there is nothing to check');
     expect(result.durability).toMatchObject({ durable: true, writes: 1 });
   });
 
@@ -291,7 +291,7 @@ describe('no result is no metric, and says why', () => {
 
   test('nor are equal states, of one node', async () => {
     const { result, series } = await play({ states: [[[7, 'x']]] });
-    const alone = 'one node alone has nothing to differ from';
+    const alone = 'there is only one node, so there is nothing to compare';
     expect(result.problems).toEqual({ states: alone, convergence: alone });
     expect(Object.keys(series).filter((name) => /pending|distinct/.test(name))).toEqual([]);
   });

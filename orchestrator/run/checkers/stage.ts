@@ -94,9 +94,9 @@ interface Recorded extends OwnInput {
 
 /** The next step for a load whose history has too little of something. */
 const REMEDIES: Readonly<Record<NonNullable<NoResult['lacks']>, string>> = {
-  writes: 'let the system serve more of the load, or make that longer',
+  writes: 'make the load longer, or the faults shorter',
   contention: 'give the load `concurrency: 10` and no `rate`, or fewer `keys`',
-  'answered takes': 'make the load longer, or its `deadline`',
+  'answered takes': 'make the load longer, or raise its `deadline`',
 };
 
 /** Names the checkers that will have a result if all goes well. */

@@ -3,8 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { createMetrics } from '../../../basics/metrics.ts';
+import { convergence as checker } from '../../inputs/checkers/replicas.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { entriesAtBridge } from '../../programs/bridge_api.ts';
+import { readMarkedOperations } from '../../report/marked_operations.ts';
+import { findingText } from '../../verdict/finding_text.ts';
 import { noteEarlierKeys } from './earlier_keys.ts';
 import { createCheckerMetrics } from './metrics.ts';
 import { type CheckersStageOptions, runCheckers } from './stage.ts';
@@ -128,7 +131,7 @@ describe('the follower', () => {
     const { durability, convergence } = await play({ ...waiting, follower: { entries: first(48) } });
     expect(durability?.durable).toBe(true);
     expect(convergence).toMatchObject({ converged: false, odd: [0], differentEntries: 2 });
-    expect(convergence?.reason).toMatch(/^node 0 differs from node 1, which leads, in 2 entries; /);
+    expect(convergence?.reason).toMatch(/^node 0 differs from node 1 \(the leader\) in 2 entries; /);
   });
 
   test('has the same entries, and another hash at the same index', async () => {
@@ -147,4 +150,23 @@ describe('the follower', () => {
     const { convergence, problems } = await play({ leader: first(50), ...change });
     expect([convergence, problems.convergence]).toEqual([null, problem]);
   });
+});
+
+test('the writes that a replica lacks are dated and marked', async () => {
+  const checkers = await play({ leader: first(50), follower: { entries: first(14) }, options: { equalWithinMs: 100 } });
+  const cut = { name: 'cut', from: 0, to: 1000 };
+  expect(findingText(checker.finding(checkers.convergence!)!, [cut], { from: -8000, to: -8000 })).toMatch(
+    /in 36 entries; .*; node 0 lacks 36 writes, acknowledged at \+8 s while cut/,
+  );
+  const marked = await readMarkedOperations({ checkers } as unknown as RunRecord, directory);
+  expect(marked.map(({ operation }) => operation.key)).toEqual(keys(50).slice(14));
+});
+
+test('an older run has the marks of its list of lost writes, or else of its examples', async () => {
+  const record = { checkers: await play({ leader: first(5) }) } as unknown as RunRecord;
+  for (const file of ['marked-operations.ndjson', 'lost-writes.ndjson']) {
+    expect(await readMarkedOperations(record, directory)).toHaveLength(45);
+    rmSync(join(directory, file));
+  }
+  expect(await readMarkedOperations(record, directory)).toHaveLength(20);
 });

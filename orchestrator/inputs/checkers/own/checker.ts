@@ -17,7 +17,7 @@ export const own: HistoryChecker<OwnCheckersResult, OwnInput> = {
   input: 'final reads',
   check: (input) => runOwnCheckers(input.own!, input),
   whyVacuous: ({ history }) =>
-    hasAnswer(history) ? undefined : { problem: 'no operation of the load was answered, so none could be wrong' },
+    hasAnswer(history) ? undefined : { problem: 'no operation of the load was answered, so there is nothing to check' },
   tally: ({ checks, operations }) => ({
     noun: "findings of the manifest's checkers",
     found: total(checks),

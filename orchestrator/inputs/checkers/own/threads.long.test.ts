@@ -18,6 +18,7 @@ writeFileSync(
       \`\${operations.map(({ value }) => value)} became \${entries.get('a')}\`,
       \`\${finalReads.length} final read with sync \${parameters.sync}\`,
     ],
+    names: ({ operations: [, last], finalReads }) => [{ text: 'it is gone', operations: [last, { ...last, start: 0 }, ...finalReads] }],
     throws: () => { throw new Error('no such row'); },
     forgets: () => {},
     exits: () => process.exit(0),
@@ -56,4 +57,11 @@ test('without a finding, one checker without a result leaves all undecided', asy
 test('an endless loop ends with its time, or with the run', async () => {
   expect(own.tally(await run(['loops'], 1000)).undecided).toBe('`ownCheckers.loops` has not finished after 1 s');
   await expect(run(['loops'], undefined, AbortSignal.timeout(100))).rejects.toMatchObject({ name: 'TimeoutError' });
+});
+
+test("a finding is dated by the clients' operations that it names, and by nothing else", async () => {
+  expect(own.finding(await run(['names']))).toMatchObject({
+    text: 'names: it is gone',
+    dated: { subject: 'this involves 1 operation', occurrences: { from: 3, to: 4 } },
+  });
 });

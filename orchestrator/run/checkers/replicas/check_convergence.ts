@@ -49,12 +49,12 @@ function judgeSettled(settled: Settled, { nodes: all, exemption }: NodesInput): 
     if (exemption !== undefined) return { problem: `the replicas differ, but ${exemption}`, isNotAsked: true };
     const { silent } = settled;
     const why = silent.length > 0 ? `${nodesText(silent)} did not answer` : 'they were still changing';
-    return { problem: `the replicas had not met after ${seconds} s, and ${why}` };
+    return { problem: `the replicas had not converged after ${seconds} s, and ${why}` };
   }
   const [first] = replicas;
   if (first === undefined || replicas.length === 1) return { problem: 'only one node could be read', isNotAsked: true };
   const same =
-    'entries' in first ? `hold the same ${counted(first.entries.size, 'entry', 'entries')}` : 'have applied the same';
+    'entries' in first ? `hold the same ${counted(first.entries.size, 'entry', 'entries')}` : 'are at the same index';
   const unread = all.map(({ index }) => index).filter((index) => !nodes.includes(index));
   const reason = `${nodes.length} replicas ${same}${unread.length === 0 ? '' : `; ${nodesText(unread)} could not be read`}`;
   return { result: { converged: true, nodes, odd: [], reason, ...NO_DIFFERENCES } };

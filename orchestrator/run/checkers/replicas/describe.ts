@@ -24,7 +24,7 @@ export function describeStuck(
   const others = replicas.filter((replica) => !haveMet(model, replica));
   const nodes = replicas.map(({ node }) => node);
   const common = { converged: false, nodes, odd: reference === undefined ? nodes : others.map(({ node }) => node) };
-  const who = `node ${model.node}${leader === undefined ? '' : ', which leads,'}`;
+  const who = `node ${model.node}${leader === undefined ? '' : ' (the leader)'}`;
   const still = `no node has changed for ${seconds} s`;
   if (!('entries' in model)) {
     const places = (others as NodeState[]).map(({ node, index }) => `node ${node} stays at index ${index}`);

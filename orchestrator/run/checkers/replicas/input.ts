@@ -18,7 +18,10 @@ export interface NodesInput {
   hasNothingSucceeded(): boolean;
 }
 
-export const ONE_NODE: NoResult = { problem: 'one node alone has nothing to differ from', isNotAsked: true };
+export const ONE_NODE: NoResult = {
+  problem: 'there is only one node, so there is nothing to compare',
+  isNotAsked: true,
+};
 export const NOTHING_SUCCEEDED: NoResult = {
-  problem: 'no operation of the load succeeded, so the nodes had nothing to differ in',
+  problem: 'no operation of the load succeeded, so there is nothing to compare',
 };
