@@ -48,7 +48,7 @@ export function issueText({ record, setup, omissions, files }: IssueInput): stri
     ],
     'Log lines': logLines(record),
     'Repeat it': repetition(record, setup),
-    Versions: [list(versions.map(([name, value]) => prose(`${name}: ${value}`)))],
+    'Versions and settings': [list(versions.map(([name, value]) => prose(`${name}: ${value}`)))],
     'Command lines and configuration': commandLines(setup?.commands ?? []),
     'Left out': [list(omissions.map(prose))],
     'Attached files': [list(attachments(files))],

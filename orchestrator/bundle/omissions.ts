@@ -30,6 +30,7 @@ export function omissionsOf({ record, setup, isKept, secrets }: Contents): strin
     canRepeat &&
       !isKept &&
       'The run kept no copy of its files. Those in `project/` were read later, and may have changed.',
+    !isKept && 'Secrets that were set only at the time of the run are unknown, so a log may still show them.',
     commands.length === 0 && "The nodes' command lines were not recorded.",
     canRepeat &&
       isElsewhere &&

@@ -12,7 +12,13 @@ const LINE_BYTES_MAX = 2 ** 26;
 export function bundledFiles(runDirectory: string): string[] {
   const folders = [RUN_FILES.logs, RUN_FILES.history, RUN_FILES.prometheus, OWN_FILES_FOLDER];
   const patterns = [...folders.map((folder) => `${folder}/**`), '*.ndjson', '*.json', RUN_FILES.kubernetes];
-  const ignore = [RUN_FILES.record, RUN_FILES.processes, 'resume.json', `${RUN_FILES.prometheus}/targets/**`];
+  const ignore = [
+    RUN_FILES.record,
+    RUN_FILES.processes,
+    'resume.json',
+    'k6-samples.json',
+    `${RUN_FILES.prometheus}/targets/**`,
+  ];
   return filesIn(runDirectory, patterns, ignore);
 }
 

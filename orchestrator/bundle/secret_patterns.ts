@@ -24,8 +24,9 @@ const NAME = `(?:${[
   '(?:api|access|account|app|auth|secret|private|master|signing|encryption|licen[sc]e)[_.-]?key',
 ].join('|')})`;
 const QUOTED = String.raw`(?<quote>\\?["'\x60])(?<value>(?:\\.|[^\\\n]){1,4096}?)\k<quote>`;
-const BARE = String.raw`(?<value>[^\s"'\x60\\,;]{1,4096}?)(?=[)}\]]*(?:[\s"'\x60\\,;]|&\w+=|$))`;
+const BARE = String.raw`(?<value>[^\s"'\x60\\,;]+?)(?=[)}\]]{0,9}(?:[\s"'\x60\\,;]|&\w{1,40}=|$))`;
 const IS = String.raw`\\?["']?\]?[ \t]*(?::=|=>|={1,3}|!==?|:|\|\||\?\?)[ \t]*`;
+const BEGINS_LINE = String.raw`(?<=^[ \t-]{0,40}(?:ENV |export )?[\w.-]{1,80})`;
 const DIRECTIVE = String.raw`(?:requirepass|masterauth|auth-pass [\w-]+|--[\w.-]{0,40}${NAME}|redis-cli[^\n]{0,80}? -a)`;
 
 interface Pattern {
@@ -48,8 +49,11 @@ const IN_CODE: readonly Pattern[] = [
   pattern(String.raw`\b(?<value>AKIA[A-Z0-9]{16}\b|eyJ[\w-]{8,4096}\.[\w-]{8,}\.[\w-]+)`, 'a token'),
   pattern(String.raw`hooks\.slack\.com/services/(?<value>[\w/]+)`, 'a webhook'),
   pattern(String.raw`curl [^\n]{0,200}?(?:-u|--user) ["']?[\w.@-]+:${BARE}`, 'a password of curl'),
-  pattern(String.raw`${NAME}:-(?<value>[^\s}]+)\}`),
-  pattern(`${NAME}${IS}${QUOTED}`),
+  pattern(String.raw`${NAME}:-(?<value>[^\s}]{1,500})\}`),
+  pattern(String.raw`${NAME}>(?<value>[^\s<]{1,500})</`),
+  pattern(String.raw`:(?<value>[^\s:"']{1,200})@tcp\(`, 'a password in a URL'),
+  pattern(String.raw`\buser [\w-]+ on >${BARE}`, 'a password in an ACL'),
+  pattern(String.raw`(?:${NAME}|\bpass(?=["']?: ["']))${IS}${QUOTED}`),
   pattern(String.raw`${DIRECTIVE}(?:["']?,\s*| +)${QUOTED}`),
   pattern(`${DIRECTIVE}(?:=| +(?!-))${BARE}`),
   pattern(String.raw`(?:password|identified by) '(?<value>[^\s',)][^\s']*)'`),
@@ -58,12 +62,25 @@ const IN_CODE: readonly Pattern[] = [
 const IN_TEXT: readonly Pattern[] = [
   ...IN_CODE,
   pattern(String.raw`${NAME}(?:=| +=[ \t]*|:[ \t]+)${BARE}`),
-  pattern(String.raw`${NAME}(?<=^[ \t]*(?:ENV )?[\w.-]+)[ \t]+${BARE};?$`),
+  pattern(String.raw`${NAME}${BEGINS_LINE}[ \t]+${BARE};?$`),
+  pattern(
+    String.raw`(?:${NAME}|\bpass)${BEGINS_LINE}(?:[ \t]*=|:[ \t])[ \t]*(?<value>[^\s"'#].{0,500}?)(?=[,;]?[ \t]*$| #| \\$| \w+=)`,
+  ),
 ];
 
-/** References to variables and files, switches, small numbers, versions of packages, and masks. */
-const NO_SECRET =
-  /\$[{(]|^\$+[A-Z_\d]+$|^\$+[a-z_]+$|^[{[<(|>=]|^%\w$|^\.{0,2}\/[a-z.][\w./-]*$|^(true|false|null|none|undefined|string|object|function|number|yes|no|on|off|include|omit|same-origin|latest|\d{1,3}|\*+|X+|REDACTEDX*)$|^[\^~]\d[\d.x|^ ]*$|^[\^~]?\d+\.\d+\.[\dx]/;
+/** Variables, templates, and the beginnings of nested values. */
+const REFERENCE = /\$[{(]|^\$+([A-Z_\d]+|[a-z_]+)$|^\{(\{|\w+\}?$)|^[[<]\w*[\]>]?$|^[{(|>=]+[+-]?$|^[{[]["\s]|^%\w$/;
+const NO_SECRETS = [
+  /^(true|false|null|none|undefined|yes|no|on|off|\d{1,3})$/i,
+  // The values of `typeof token`, and of `credentials` in a call of `fetch`.
+  /^(string|object|function|number|include|omit|same-origin)$/,
+  // The path of a file that holds the secret.
+  /^\.{0,2}\/[a-z.][a-z\d_./-]*$/,
+  // The version of a package, such as `jsonwebtoken`.
+  /^[\^~]\d[\d.x|^ ]*$|^[\^~]?\d+\.\d+\.[\dx]|^latest$/,
+  // A mask.
+  /^(\*+|X+|REDACTEDX*|\[secret\])$/,
+];
 const SECRET_NAME = new RegExp(`${NAME}$|^pass$`, 'i');
 
 export function isSecretName(name: string): boolean {
@@ -71,7 +88,7 @@ export function isSecretName(name: string): boolean {
 }
 
 export function mayBeSecret(value: string): boolean {
-  return value.trim() !== '' && !NO_SECRET.test(value);
+  return value.trim() !== '' && !NO_SECRETS.some((form) => form.test(value));
 }
 
 /** Whether a value looks generated, whatever its name. */
@@ -85,7 +102,7 @@ export function* findSecrets(text: string, kind: TextKind): Iterable<FoundSecret
       const value = match.groups!.value!;
       // The quote may end a string, or begin an empty one.
       if (/^\s*[+,)]\s|^\s.*\s$/.test(value)) continue;
-      if (!mayBeSecret(value) || value.startsWith(match.groups!.quote ?? '\n')) continue;
+      if (!mayBeSecret(value) || REFERENCE.test(value) || value.startsWith(match.groups!.quote ?? '\n')) continue;
       yield { name: name ?? wordAt(text, match.index), value, at: match.indices!.groups!.value![0] };
     }
 }

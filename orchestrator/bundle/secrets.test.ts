@@ -22,6 +22,10 @@ test.each([
   "const key = process.env.API_KEY || '%';",
   '{"msg":"{\\"clientSecret\\":\\"%\\"}"}',
   "CREATE USER app PASSWORD '%';",
+  '<password>%</password>',
+  'app:%@tcp(db:3306)/app',
+  'user app on >% ~* +@all',
+  '{ user: "app", pass: "%" }',
   'curl -u admin:% localhost',
 ])('the secret in %j is masked there, and wherever else it turns up', (form) => {
   const text = form.replace('%', VALUE);
@@ -57,4 +61,8 @@ test('a private key in a configuration is masked line by line', () => {
   const key = (line: string) =>
     `key: |\n  -----BEGIN PRIVATE KEY-----\n  ${line}\n  ${line}\n  -----END PRIVATE KEY-----`;
   expect(new Secrets().mask(key('MIIEvQIBAD'))).toBe(key('REDACTEDXX'));
+});
+
+test.each(['correct horse, battery', '(x7;Tq]9', '$2b$10$abcdef'])('the password %j is masked as a whole', (value) => {
+  expect(new Secrets().mask(`  password: ${value} # of the database`)).toMatch(/^ {2}password: REDACTEDX* # of/);
 });

@@ -62,7 +62,8 @@ export class Secrets {
     const rest = this.maskKnown(text);
     const parts: string[] = [];
     let end = 0;
-    for (const { name, value, at } of [...findSecrets(rest, kind)].sort((a, b) => a.at - b.at)) {
+    const found = [...findSecrets(rest, kind)].sort((a, b) => a.at - b.at || b.value.length - a.value.length);
+    for (const { name, value, at } of found) {
       if (at + value.length <= end) continue;
       parts.push(rest.slice(end, at), this.#hide(name, value).slice(Math.max(0, end - at)));
       end = at + value.length;

@@ -16,7 +16,9 @@ export async function containerCommands({ name, services }: OwnCopy): Promise<St
   const inspected = ids.length === 0 ? [] : (JSON.parse(await docker(['inspect', ...ids])) as Inspected[]);
   const commands = inspected.map(({ Path, Args, Image, Config }) => {
     const service = Config.Labels['com.docker.compose.service']!;
-    const { build, environment = {} } = services[service] ?? {};
+    const { environment = {} } = services[service] ?? {};
+    // Replicas share the image of the one that is built.
+    const build = services[service]?.build ?? services[Config.Image.replace(`${name}-`, '')]?.build;
     return {
       name: `container ${service}`,
       image: build === undefined ? `${Config.Image} (${Image.slice(0, 19)})` : `built from ${build.context}/`,
