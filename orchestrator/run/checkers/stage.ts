@@ -256,7 +256,8 @@ class CheckersStage {
     await this.#orProblem(async () => {
       const replicas = (await watch?.settle(false))?.replicas ?? (await readEach?.()) ?? [];
       const marks = new Marks();
-      const writes = findDifferingWrites(model, history, replicas, marks.add);
+      const odd = failed.flatMap(({ name }) => (results[name] as { odd: readonly number[] }).odd);
+      const writes = findDifferingWrites(model, history, replicas, odd, marks.add);
       for (const { name } of failed) results[name] = { ...(results[name] as object), writes };
       await marks.store(this.#options.runDirectory);
     });

@@ -8,7 +8,7 @@ import { findDifferingWrites } from './differing_writes.ts';
 /** @param values the entry `k` at each node */
 function find(model: Model, operations: readonly Operation[], ...values: string[]) {
   const replicas = values.map((value, node) => ({ node, entries: new Map([['k', value]]) }));
-  return findDifferingWrites(model, historyOf(operations), replicas, () => {});
+  return findDifferingWrites(model, historyOf(operations), replicas, [values.length - 1], () => {});
 }
 
 test('a replica with an older value lacks the later write', () => {

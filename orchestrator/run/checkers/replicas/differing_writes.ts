@@ -12,21 +12,27 @@ interface Difference {
   readonly nodes: readonly number[];
 }
 
-/** Returns undefined if the entries point to no write. The sum of a counter never does. */
+/**
+ * Returns undefined if the entries point to no write. The sum of a counter never does.
+ * @param odd the nodes that differ from the leader or the majority; what they lack takes precedence
+ */
 export function findDifferingWrites(
   model: Model,
   history: History,
   replicas: readonly NodeEntries[],
+  odd: readonly number[],
   mark: Mark,
 ): DifferingWrites | undefined {
   if (model === 'counter' || model === 'log' || model === 'queue') return undefined;
   // A write that every node lacks is lost, and is no difference.
   const isPartial = ({ nodes }: Difference) => nodes.length > 0 && nodes.length < replicas.length;
   const unshared = (model === 'list-append' ? appends : storedValues)(history, replicas).filter(isPartial);
-  const lacked =
+  const lackedByAny =
     model === 'list-append'
       ? unshared.filter(({ operation }) => operation.outcome === 'ok')
       : lackedWrites(model, history, replicas).filter(isPartial);
+  const lackedByOdd = lackedByAny.filter(({ nodes }) => nodes.every((node) => odd.includes(node)));
+  const lacked = lackedByOdd.length > 0 ? lackedByOdd : lackedByAny;
   const found = lacked.length > 0 ? lacked : unshared;
   const occurrences = occurrencesOf(found.map(({ operation }) => operation));
   if (occurrences === undefined) return undefined;
