@@ -93,6 +93,13 @@ test("the nodes' data, tokens, links, and paths that GitHub refuses stay out", (
   expect(copied).toEqual(['history', 'history/0.ndjson', 'report.html', 'report.md', 'run.json', 'tsdb', 'tsdb/wal']);
 });
 
+test('the files that a report names or reads are in the artifact', () => {
+  const files = ['logs/marks.ndjson', 'lost-messages.ndjson', 'lost-writes.ndjson', 'marked-operations.ndjson'];
+  for (const file of files) write(`runs/a/${file}`);
+  gather({ exitCode: 1, runs: [run('a', 'fail')] });
+  expect(globSync('**/*.ndjson', { cwd: join(folder, 'reports/a') }).sort()).toEqual(files);
+});
+
 test('large data is left out only of a run that passed', () => {
   const runs = [run('calm', 'pass'), run('broken', 'fail')];
   for (const { directory } of runs) truncateSync(join(directory, 'tsdb/wal/0'), 51 * 2 ** 20);
