@@ -140,7 +140,7 @@ export {
   slowestRecovery,
   slowestRecoveryText,
 } from './recovery.ts';
-export { backendOf, flagWords, kubernetesFacts, repeatCommand, runCommandText } from './repetition.ts';
+export { backendOf, flagWords, kubernetesFacts, recordedFlags, repeatCommand, runCommandText } from './repetition.ts';
 export {
   type HostPort,
   hostPortOf,

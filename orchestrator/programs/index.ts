@@ -89,6 +89,7 @@ export { type ProcessTable, readProcessTable } from './process/process_table.ts'
 export { type Ending, isAlive, ProcessTree, send, type TreeRoot } from './process/process_tree.ts';
 export { ProcessRegistry, type RegisteredProcess, readRegistry } from './process/registry.ts';
 export { isReady, type ServerPlace, type ServerProgram, startServer } from './process/server.ts';
+export type { StartedCommand } from './process/started_commands.ts';
 export {
   type ActiveAlert,
   type HistogramBucket,

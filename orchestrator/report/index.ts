@@ -2,6 +2,7 @@
 export { describeExample } from './anomaly.ts';
 export { withShortValues } from './checkers.ts';
 export type { ComparedFigure, Comparison } from './comparison.ts';
+export { expectationText } from './criteria_table.ts';
 export { type Figures, readFigures } from './figures.ts';
 export {
   explainOutcome,
@@ -27,11 +28,14 @@ export {
   trafficOfLoad,
   trafficOfNodes,
 } from './live/traffic.ts';
+export { formatLoad, loadName } from './load_sentence.ts';
+export { type MaskedCopy, reportMaskedCopy } from './masked_copy.ts';
 export { serveReport } from './open.ts';
 export { loadAssets } from './page/assets.ts';
 export { renderFrame } from './page/frame.ts';
 export { renderTable } from './page/table.ts';
 export { readWorst } from './requests/worst.ts';
+export { environmentFacts, setupFacts } from './setup_facts.ts';
 export { compareStoredRuns, reportRun } from './stored_run.ts';
 export { whatWasTested } from './tested.ts';
 export { describeSlowTraces } from './waterfall.ts';

@@ -20,6 +20,7 @@ import type { RunDirectory } from './directory.ts';
 import { lockDirectory } from './directory.ts';
 import type { RunEvent } from './events.ts';
 import { Journal, newRecord } from './journal.ts';
+import { recordSetup } from './kept_setup.ts';
 import type { RunOptions, StageInput, Tools } from './options.ts';
 import { pageStretched } from './stretched_pages.ts';
 
@@ -97,6 +98,7 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
 /** Performs the steps of a run, in order. */
 async function perform(withoutTools: ConductedRun): Promise<void> {
   const { options, journal, registry } = withoutTools;
+  const keepSetup = recordSetup(withoutTools);
   let run = withoutTools;
   try {
     if (options.backend.features.includes('realNodes')) await reportLimits(run);
@@ -113,6 +115,7 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
     journal.update(signal === undefined ? { error: errorRecord(error) } : { interrupted: { signal, at: Date.now() } });
   }
   if (!options.withoutReport) await writeReport(run);
+  await keepSetup();
   journal.enter('done');
 }
 

@@ -40,7 +40,7 @@ const linesOf = (run: EndedRun, width: number) =>
 
 test('a run ends with its figures, its fault, the verdict with its reasons, and what to do next', () => {
   const reason = 'WriteLatencyHigh: fired for 2 s (+11.6 s to +13.6 s) with no fault active; highest value 52 ms';
-  expect(linesOf(ended('fail', [reason]), 80).slice(-14)).toEqual([
+  expect(linesOf(ended('fail', [reason]), 80).slice(-15)).toEqual([
     'throughput    104/s served',
     'latency       p50 3.1 ms   p95 420 ms   p99 900 ms   max 1.25 s',
     'availability  86.52 % (242 of 1,796 operations failed)',
@@ -54,6 +54,7 @@ test('a run ends with its figures, its fault, the verdict with its reasons, and 
     '',
     'report  .gameday/runs/run-kill/report.html',
     'open    gameday open run-kill',
+    'send    gameday report run-kill --bundle finding.zip',
     'repeat  gameday run kill --seed 42',
   ]);
 });

@@ -94,6 +94,7 @@ export function nextSteps(place: Place, { record, directory }: StoredRun, name =
   return [
     `report  ${pathFrom(place.workingDirectory, join(directory.path, RUN_FILES.reportHtml))}`,
     `open    ${program} open ${shellWord(name)}`,
+    ...(record.verdict?.result === 'fail' ? [`send    ${program} report ${shellWord(name)} --bundle finding.zip`] : []),
     ...(repeat === undefined ? [] : [`repeat  ${repeat}`]),
   ].join('\n');
 }

@@ -1,4 +1,5 @@
 /** Formats the result of a search for the terminal. */
+import { dirname } from 'node:path';
 import { counted, grouped } from '../../../basics/counted.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { durationLiteral } from '../../model/index.ts';
@@ -17,6 +18,8 @@ export interface Words {
   path(path: string): string;
   /** Returns the command that runs a scenario file. */
   run(file: string): string;
+  /** Returns the command that bundles the run in a folder. */
+  bundle(directory: string): string;
   /** The command that repeats the search. */
   readonly repeat: string;
 }
@@ -117,11 +120,12 @@ function findingRows(finding: FindingResult, { interrupted }: SearchResult): Row
   ];
 }
 
-function fileRows({ scenario, report, directory }: FindingResult, { path, run }: Words): Row[] {
+function fileRows({ scenario, report, directory }: FindingResult, { path, run, bundle }: Words): Row[] {
   return [
     ['scenario', path(scenario)],
     ['report', report !== null && path(report)],
     ['first trial', path(directory)],
+    ['send it', bundle(report === null ? directory : dirname(report))],
     ['run it', run(scenario)],
   ];
 }
