@@ -169,6 +169,16 @@ export function loadScenario(input: LoadShape): OpenModelScenario | ClosedModelS
   return input.closed === undefined ? openModel(input) : closedModel(input, input.closed);
 }
 
+/** No operation outlasts so many segments. */
+const SEGMENTS_APART = 100;
+
+/** The number of a virtual user in the history. It differs between segments, since one begins while the last one's users still wait. */
+export function processNumber(input: LoadShape, user: number): number {
+  if (user === 0 || !input.segment) return user;
+  const scenario = loadScenario(input);
+  return user + (input.segment % SEGMENTS_APART) * ('maxVUs' in scenario ? scenario.maxVUs : scenario.vus);
+}
+
 function gracefulStop({ deadlineSeconds }: LoadShape): string {
   return `${deadlineSeconds * OPERATIONS_PER_ITERATION_MAX + 1}s`;
 }

@@ -42,6 +42,8 @@ export interface LoadInput {
   readonly mix?: Readonly<Record<string, number>>;
   /** Whether every operation is written to the console, for the checkers (see history.ts). Costs k6 60 to 80 µs of CPU each. */
   readonly history: boolean;
+  /** Whether the load may be stopped at any moment, so that the history has to announce each write. */
+  readonly mayBeStopped?: boolean;
   /** Whether a node may be behind what another one has acknowledged, as in the model `replicated`; no when absent. */
   readonly readsMayLag?: boolean;
   /** Share of the operations that are traced, in [0, 1]; none when absent. */
@@ -184,6 +186,7 @@ export function readLoadInput(
     valueBytes: document.valueBytes === undefined ? undefined : whole(document, 'valueBytes'),
     mix: document.mix === undefined ? undefined : weights(document.mix as Record<string, unknown>),
     history: document.history !== false,
+    mayBeStopped: document.mayBeStopped === true ? true : undefined,
     readsMayLag: document.readsMayLag === true ? true : undefined,
     summaryByOutcome: document.summaryByOutcome === true,
     objectives: objectives(document),

@@ -9,6 +9,15 @@ export interface Segment {
   readonly durationMs: number;
   /** The planned operations of this process and all earlier ones. */
   readonly planned: number;
+  /** How far a process has come that was started ahead of its turn. Absent once it makes load. */
+  readonly waiting?: 'starting' | 'in setup' | 'ready' | undefined;
+  /** When its load began. */
+  readonly beganAt?: number;
+}
+
+/** The name of a segment's process in the registry, and of its log. */
+export function k6Name(segment: number): string {
+  return segment === 0 ? 'k6' : `k6-${segment}`;
 }
 
 export function historyFile(segment: number): string {
@@ -20,7 +29,7 @@ export function loadFiles(segment: number): Pick<LoadRecord, 'summaryPath' | 'ea
   return {
     summaryPath: summaryPath(segment),
     earlierSummaryPaths: segment === 0 ? undefined : earlier,
-    logPath: `${RUN_FILES.logs}/${segment === 0 ? 'k6.log' : `k6-${segment}.log`}`,
+    logPath: `${RUN_FILES.logs}/${k6Name(segment)}.log`,
   };
 }
 

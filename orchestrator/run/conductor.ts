@@ -18,6 +18,7 @@ import { judgeRun } from '../verdict/index.ts';
 import type { Backend, RunContext, Source, StoredRun } from './backend.ts';
 import type { RunDirectory } from './directory.ts';
 import { lockDirectory } from './directory.ts';
+import { EarlyEnd, type EarlyEndOptions } from './early_end.ts';
 import type { RunEvent } from './events.ts';
 import { Journal, newRecord } from './journal.ts';
 import { recordSetup } from './kept_setup.ts';
@@ -33,7 +34,7 @@ export interface PlannedRun {
   readonly arguments: readonly string[];
 }
 
-export interface ConductOptions extends RunOptions, PlannedRun {
+export interface ConductOptions extends RunOptions, PlannedRun, EarlyEndOptions {
   readonly systems: Systems;
   /** Exempts the run from pruning. */
   readonly keep: boolean;
@@ -61,6 +62,7 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
     : directories.create(loaded.scenario.id, startedAt, options.keep);
   const unlock = lockDirectory(directory.path);
   let view: LiveView | undefined;
+  let earlyEnd: EarlyEnd | undefined;
   try {
     const record =
       killedRun?.record ??
@@ -79,17 +81,23 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
     options.emit({ type: 'created', record: journal.record, directory: directory.path });
     const lack = lackOfCores(record);
     if (lack !== undefined) options.emit({ type: 'warning', message: `${lack}: the run cannot pass` });
-    if (backend.features.includes('live')) view = new LiveView(options, journal);
-    await view?.start();
-    const registry = runRegistry(directory, killedRun?.processes);
     const emit = (event: RunEvent) => {
       options.emit(event);
+      earlyEnd?.follow(event);
       if (view) updateView(view, event);
     };
-    await perform({ options: { ...options, emit }, journal, registry, tools: new Map() });
+    if (backend.features.includes('live')) {
+      earlyEnd = new EarlyEnd(options, journal);
+      view = new LiveView({ ...options, emit }, journal);
+      await view.start();
+    }
+    const registry = runRegistry(directory, killedRun?.processes);
+    const cutShort = options.takeCtrlC || options.failFast ? earlyEnd?.signal : undefined;
+    await perform({ options: { ...options, emit, cutShort }, journal, registry, tools: new Map() });
     return { record: journal.record, directory };
   } finally {
     await view?.stop();
+    earlyEnd?.[Symbol.dispose]();
     unlock();
     directories.prune();
   }
@@ -112,7 +120,8 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
     // Nothing was taken over yet, so the run can still be resumed.
     if (options.killedRun !== undefined && run === withoutTools) throw error;
     const signal = interruptedBy(options.signal);
-    journal.update(signal === undefined ? { error: errorRecord(error) } : { interrupted: { signal, at: Date.now() } });
+    if (signal === undefined) journal.update({ error: errorRecord(error) });
+    else journal.update({ interrupted: journal.record.interrupted ?? { signal, at: Date.now() } });
   }
   if (!options.withoutReport) await writeReport(run);
   await keepSetup();

@@ -11,9 +11,11 @@ import {
   loadFiles,
   type PhaseName,
   processesOf,
+  RESULTS_SEEN_MS,
   RUN_FILES,
   remainingNodes,
   segmentFiles,
+  wasLoadStopped,
   withCredentials,
 } from '../model/index.ts';
 import { namedStatuses, type PromApi } from '../programs/index.ts';
@@ -32,9 +34,11 @@ import { nodeRecords } from './cluster/node_records.ts';
 import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
 import { faultStep } from './events.ts';
+import { faultSchedule } from './fault_schedule.ts';
 import { RunFaults } from './faults/run_faults.ts';
 import type { Heal } from './faults/types.ts';
 import { LoadChain } from './load/chain.ts';
+import { closeHistories } from './load/open_operations.ts';
 import { optionWarnings } from './load/option_warnings.ts';
 import type { SpeedMeter } from './load/speed_meter.ts';
 import { ClockWatch } from './machine/clock_watch.ts';
@@ -56,7 +60,7 @@ export interface Watcher {
   /** Returns the endpoint to which the nodes send their spans. */
   otlpEndpoint?(): string | undefined;
   /** Called whenever something changes that `gameday resume` would need. */
-  keep?(state: Pick<ResumeState, 'plan' | 'segment' | 'toxiproxyUrl' | 'clockSteps'>): void;
+  keep?(state: Pick<ResumeState, 'plan' | 'segment' | 'earlierSegments' | 'toxiproxyUrl' | 'clockSteps'>): void;
 }
 
 /** Runs every step even if an earlier one fails, since a full disk must not leave a process behind. Rejects with the first error. */
@@ -99,7 +103,7 @@ export class Experiment {
       tools,
       runDirectory: journal.directory.path,
       overrides: driver.faults,
-      silencers: { orchestrator: () => watcher.silence(), load: () => this.#load!.k6!.pause() },
+      silencers: { orchestrator: () => watcher.silence(), load: () => this.#load!.pause() },
       onChange: (outcome) => this.#faultChanged(outcome),
     });
   }
@@ -152,7 +156,7 @@ export class Experiment {
     for (const message of optionWarnings(loaded.scenario.load, process.env)) emit({ type: 'warning', message });
     const chain = this.#newChain();
     this.#load = chain;
-    const leftMs = await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
+    await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
     using clients =
       loaded.scenario.judge === 'recovery' ? new ClientWatch(this.#context.journal, chain.k6!) : undefined;
     this.#clients = clients;
@@ -161,8 +165,7 @@ export class Experiment {
     this.#clock.start();
     const warnWhenBusy = watchProcessors();
     try {
-      await chain.follow();
-      await chain.finish(leftMs());
+      await chain.finish();
       this.#sampled = clients?.finish();
       const message = warnWhenBusy();
       if (message !== undefined) emit({ type: 'warning', message });
@@ -177,7 +180,8 @@ export class Experiment {
 
   /** Waits until the system has recovered from all faults, for at most the scenario's `settle`. */
   async recover(): Promise<void> {
-    this.enter('settling', this.#context.options.loaded.scenario.settleMs);
+    const { loaded, cutShort } = this.#context.options;
+    this.enter('settling', cutShort?.aborted ? RESULTS_SEEN_MS : loaded.scenario.settleMs);
     await this.#faults.finish();
     this.#faults.assertLinked();
   }
@@ -206,6 +210,9 @@ export class Experiment {
     const clockSteps = this.#clock.steps();
     if (loaded.manifest.checkers === undefined) return;
     const { id, path } = journal.directory;
+    const files = segmentFiles(journal.record.load!, loaded.scenario.load.history);
+    const histories = files.historyFiles.map((file) => join(path, file));
+    const isClosed = wasLoadStopped(journal.record) && (await closeHistories(histories, signal));
     const checkers = await runCheckers({
       checkers: loaded.manifest.checkers,
       clusterSize: this.cluster.nodes.length,
@@ -218,7 +225,8 @@ export class Experiment {
       runDirectory: path,
       runId: id,
       metrics: this.#watcher.checkers,
-      ...segmentFiles(journal.record.load!, loaded.scenario.load.history),
+      ...files,
+      isClosed,
       workload: loaded.scenario.load.workload,
       ranBefore: loaded.manifest.elsewhere !== undefined,
       onProgress: (what) => emit({ type: 'checking', what }),
@@ -251,7 +259,7 @@ export class Experiment {
   #end(graceMs: number, endNodes: () => Promise<void>): Promise<void> {
     return runEveryStep([
       () => this.#clock.stop(),
-      () => Promise.all([this.#load?.k6?.stop(graceMs), this.#load?.meter?.stop(), endNodes()]),
+      () => Promise.all([this.#load?.stop(graceMs), this.#load?.meter?.stop(), endNodes()]),
       () => this.#faults.stop(graceMs),
     ]);
   }
@@ -264,7 +272,13 @@ export class Experiment {
     const { options, journal } = this.#context;
     const { scenario, manifest } = options.loaded;
     const { faults, load } = journal.record;
-    if (scenario.judge !== 'safety') return { nodes: remainingNodes(this.cluster.nodes, faults) };
+    const nodes = remainingNodes(this.cluster.nodes, faults);
+    const isRecovering = faults.some(
+      ({ healedAt, recoveredAt }) => healedAt !== undefined && recoveredAt === undefined,
+    );
+    if (wasLoadStopped(journal.record) && isRecovering)
+      return { nodes, unreadable: 'the run was cut short before the nodes had recovered' };
+    if (scenario.judge !== 'safety') return { nodes };
     const giveUpAt = load!.to! + scenario.settleMs;
     const health = await checkFinalHealth(this.cluster.all, faults, manifest, giveUpAt, options.signal);
     const { casualties, servesNobody, ...toCheck } = health;
@@ -273,33 +287,28 @@ export class Experiment {
     return toCheck;
   }
 
-  /**
-   * Starts the first k6 process.
-   * @returns a function for the milliseconds of load that remain after that process
-   */
-  async #beginLoad(chain: LoadChain): Promise<() => number> {
+  /** Starts the first k6 process. */
+  async #beginLoad(chain: LoadChain): Promise<void> {
     const { options, journal } = this.#context;
     const { home, scenario } = options.loaded;
     const { script, durationMs } = scenario.load;
     await assertMethods(this.cluster, options.loaded);
     const statuses = namedStatuses(scriptFile(home, scenario.load));
     await chain.calibrate();
-    const leftMs = await chain.next(durationMs);
+    await chain.begin(durationMs);
     this.#loadStartedAt = Date.now();
     this.enter('loading', durationMs);
     journal.update({ load: { script, from: this.#loadStartedAt, namedStatuses: statuses, ...loadFiles(0) } });
-    return () => leftMs;
   }
 
-  /** Continues the load of a resumed run, and returns the same as `#beginLoad`. The remaining load and faults are shifted by the pause. */
-  async #resumeLoad(chain: LoadChain, killedRun: KilledRun): Promise<() => number> {
+  /** Continues the load of a resumed run. The remaining load and faults are shifted by the pause. */
+  async #resumeLoad(chain: LoadChain, killedRun: KilledRun): Promise<void> {
     const { loaded, emit } = this.#context.options;
     const endsAt = await chain.resume(killedRun);
-    const leftMs = () => Math.floor((endsAt - Date.now()) / 1000) * 1000;
+    const leftMs = Math.floor((endsAt - Date.now()) / 1000) * 1000;
     this.#loadStartedAt = endsAt - loaded.scenario.load.durationMs;
     this.#watcher.phase?.('loading');
-    emit({ type: 'phase', phase: 'loading', expectedMs: leftMs() });
-    return leftMs;
+    emit({ type: 'phase', phase: 'loading', expectedMs: leftMs });
   }
 
   #newChain(): LoadChain {
@@ -324,9 +333,11 @@ export class Experiment {
   }
 
   #keepState(): void {
+    const { segments } = this.#load!;
     this.#watcher.keep?.({
       plan: this.cluster.plan,
-      segment: this.#load!.segment!,
+      segment: segments.at(-1)!,
+      earlierSegments: segments.slice(0, -1),
       toxiproxyUrl: this.#faults.toxiproxyUrl,
       clockSteps: this.#clock.seen,
     });
@@ -363,10 +374,7 @@ export class Experiment {
 
   #startFaults(): void {
     const { options, journal } = this.#context;
-    const { load, settleMs } = options.loaded.scenario;
-    const loadEndsAt = this.#loadStartedAt + load.durationMs;
-    const notBefore = journal.record.pauses?.at(-1)?.to;
-    const schedule = { loadStartedAt: this.#loadStartedAt, notBefore, loadEndsAt, giveUpAt: loadEndsAt + settleMs };
+    const schedule = faultSchedule(journal, this.#loadStartedAt, options.cutShort);
     this.#faults.begin(this.cluster.all, schedule, options.signal, journal.record.faults);
   }
 

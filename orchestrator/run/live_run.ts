@@ -32,7 +32,7 @@ import { noteStrain, watchBridge } from './bridge/in_run.ts';
 import { expectedCheckers } from './checkers/stage.ts';
 import { releaseOf } from './cluster/releases.ts';
 import { Experiment, runEveryStep, type Watcher } from './experiment.ts';
-import { systemClock } from './faults/clock.ts';
+import { systemClock, untilOrSkipped } from './faults/clock.ts';
 import type { Journal } from './journal.ts';
 import { measureIntakes } from './load/intake.ts';
 import { MachineWatch } from './machine/machine_watch.ts';
@@ -303,8 +303,8 @@ class LiveRun {
     await experiment.cluster.bridge?.verify();
     const times = scrapeTimes(loaded.manifest.metrics);
     const hasNews = !hasWaited || missesRecovery(this.#journal.record);
-    const endsAt = Math.max(settledAt, Date.now() + (hasNews ? RESULTS_SEEN_MS : QUERY_OFFSET_MS) + times.lateMs);
-    await systemClock.until(endsAt, signal);
+    await systemClock.until(Date.now() + (hasNews ? RESULTS_SEEN_MS : QUERY_OFFSET_MS) + times.lateMs, signal);
+    await untilOrSkipped(systemClock, settledAt, signal, this.#options.cutShort);
     if (this.#prometheus?.hasEnded())
       broken.push('Prometheus stopped before the run was over: see logs/prometheus.log');
     else await this.#noteSlowPages(times);

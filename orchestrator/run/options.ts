@@ -46,5 +46,7 @@ export interface RunOptions {
   readonly killedRun?: KilledRun;
   /** Aborts the run. `interruptedBy` tells whether the cause was a signal to the process. */
   readonly signal: AbortSignal;
+  /** Stops the load and heals the faults, but lets the run go on to its verdict. Absent if nothing can ask for that. */
+  readonly cutShort?: AbortSignal | undefined;
   readonly emit: (event: RunEvent) => void;
 }

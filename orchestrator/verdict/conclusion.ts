@@ -3,6 +3,7 @@
 import type { AlertLeftOut, CriterionResult, Verdict } from '../model/index.ts';
 import { lackOfCores, sentenceOf } from '../model/index.ts';
 import { bridgedCriterion, bridgedThreshold } from './bridge.ts';
+import { cutShortCriterion, cutShortEvidence, isFinal, withCaveat } from './cut_short.ts';
 import { exitFindings } from './evidence/exits.ts';
 import { type EvidenceInput, isLeftOpen } from './evidence/inputs.ts';
 import { watchesTest } from './evidence/judged.ts';
@@ -14,13 +15,13 @@ import { unattendedCriterion, unattendedThreshold } from './unattended.ts';
 
 /**
  * Returns the verdict. A run fails if a criterion fails, an objective was missed, or k6 crossed a threshold that it was
- * not meant to cross. Otherwise it passes only if it has every kind of evidence. An interrupted run is always
- * inconclusive.
+ * not meant to cross. Otherwise it passes only if it has every kind of evidence. A run that ended early can fail,
+ * but never passes.
  */
 export function concludeRun(given: EvidenceInput): Verdict {
   const { record } = given;
   const results = given.results.map((result) =>
-    bridgedCriterion(record, unattendedCriterion(record, excuseMonitoringGap(result))),
+    bridgedCriterion(record, unattendedCriterion(record, excuseMonitoringGap(cutShortCriterion(record, result)))),
   );
   const criteria = results.filter((result) => !isLeftOpen(result));
   const leftOpen = results.filter(isLeftOpen).map(({ alert, reason }): AlertLeftOut => {
@@ -28,7 +29,7 @@ export function concludeRun(given: EvidenceInput): Verdict {
     return known === undefined ? { alert, reason } : { ...known, applies: false };
   });
   const notJudged = [...(record.scenario.notJudged ?? []), ...leftOpen];
-  const evidence = gatherEvidence({ ...given, results });
+  const evidence = gatherEvidence({ ...given, results }).map((each) => cutShortEvidence(record, each));
   const texts = (wanted: 'fail' | 'inconclusive') =>
     evidence.flatMap(({ findings }) => findings.filter(({ result }) => result === wanted).map(({ text }) => text));
   const k6Reasons = foundByK6(given, criteria);
@@ -44,10 +45,9 @@ export function concludeRun(given: EvidenceInput): Verdict {
   const excused = lack === undefined ? [] : [lack, ...missed.filter((reason) => !failed.includes(reason))];
   // The run's own reasons come first, because whatever ended the run explains the others.
   const open = [...new Set([...runReasons(record), ...excused, ...texts('inconclusive'), ...k6Reasons.open])];
-  const isFailure = record.interrupted === undefined && failed.length > 0;
-  const otherwise = failed.length + open.length > 0 ? 'inconclusive' : 'pass';
+  const otherwise = open.length > 0 ? 'inconclusive' : 'pass';
   return {
-    result: isFailure ? 'fail' : otherwise,
+    result: failed.length > 0 ? 'fail' : otherwise,
     criteria,
     notJudged: notJudged.length === 0 ? undefined : notJudged,
     evidence,
@@ -77,7 +77,9 @@ function foundByK6({ record, load, machine }: EvidenceInput, criteria: readonly 
     bridgedThreshold(record, unattendedThreshold(record, threshold)),
   );
   const reasons = (some: readonly CrossedThreshold[]) => thresholdReasons(some, criteria, record.scenario.notJudged);
-  const unexcused = crossed.filter(({ because }) => because === undefined);
+  const ofSystem = crossed.filter(({ because }) => because === undefined);
+  const unexcused = ofSystem.filter((threshold) => isFinal(record, threshold));
+  const premature = reasons(ofSystem.filter((threshold) => !isFinal(record, threshold))).map(withCaveat);
   const failed = reasons(unexcused);
   if (exitCode === EXIT_CODE_THRESHOLDS && crossed.length === 0)
     failed.push(`k6 crossed a threshold that comes from the objectives: see ${logPath}`);
@@ -88,6 +90,6 @@ function foundByK6({ record, load, machine }: EvidenceInput, criteria: readonly 
   return {
     failed: [...failed, ...called],
     broken: [...reasons(unexcused.filter(countsWrongAnswers)), ...called],
-    open: reasons(crossed.filter(({ because }) => because !== undefined)),
+    open: [...premature, ...reasons(crossed.filter(({ because }) => because !== undefined))],
   };
 }

@@ -39,6 +39,8 @@ export interface RunFacts {
   readonly scrapeIntervalMs: number;
   /** Whether a signal ended the run, so that an expected firing might still have come. */
   readonly interrupted: boolean;
+  /** When Ctrl-C or `--fail-fast` stopped the load. */
+  readonly loadStoppedAt?: number | undefined;
   /** The machine's load during the run; absent if it was not measured. */
   readonly machine?: MachineSeries;
 }

@@ -17,12 +17,14 @@ import {
 } from '../inputs/index.ts';
 import type { Criterion, CriterionResult, Verdict } from '../model/index.ts';
 import {
+  endedEarlyAt,
   GamedayError,
   isAutomatic,
   isOwnRule,
   objectivesAt,
   RUN_FILES,
   type RunRecord,
+  wasLoadStopped,
   withOthers,
 } from '../model/index.ts';
 import type { PromApi } from '../programs/index.ts';
@@ -117,7 +119,7 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
 
 /** Reads k6's results; null if k6 did not run to its end or left no summary. */
 async function readLoad(api: PromApi, { record, runDirectory }: JudgeOptions): Promise<Load | null> {
-  if (!hasLoaded(record) || record.interrupted !== undefined) return null;
+  if (!hasLoaded(record) || (record.interrupted !== undefined && record.cutShort === undefined)) return null;
   const seen = await readK6Output(runDirectory);
   return seen && { ...seen, traffic: await readTraffic(api, record, seen.summary) };
 }
@@ -247,7 +249,8 @@ async function realTimeOptions(
             { nodes: scrapeIntervalMs, orchestrator: configuration.scrapeIntervalMs },
           ),
     scrapeIntervalMs,
-    interrupted: record.interrupted !== undefined,
+    interrupted: endedEarlyAt(record) !== undefined,
+    loadStoppedAt: wasLoadStopped(record) ? record.cutShort?.at : undefined,
     ...(live === null
       ? {}
       : { machine: await machineSeries(api, window, !record.nodes.some(({ pid }) => pid !== undefined)) }),
@@ -294,6 +297,7 @@ async function judgeStretched(
     // Stretching adds no samples. The check of the rule's inputs decides whether there are enough.
     scrapeIntervalMs: 0,
     interrupted: run.interrupted,
+    loadStoppedAt: run.loadStoppedAt && stretch.time(run.loadStoppedAt),
   };
   const raw = await storeStretched(realTime.api, realTime.data, selectors, stretch);
   const copy = { ...rules, variant: { raw, recorded: `${raw}judged:` } };

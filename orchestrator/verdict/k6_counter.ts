@@ -19,9 +19,14 @@ export interface Counted {
   late: number;
 }
 
+/** The lifetime of a k6 process. If processes overlap, `label` is the value of `segment` on its series. */
+interface Segment extends Span {
+  readonly label?: string | undefined;
+}
+
 export class K6Counter {
   readonly #api: Pick<PromApi, 'query'>;
-  readonly #segments: readonly Span[];
+  readonly #segments: readonly Segment[];
   readonly #disturbed: readonly Span[];
   /** The end of the last recovery, if the load went on for long enough to show that it was served again. */
   readonly #recoveredAt: number;
@@ -31,10 +36,14 @@ export class K6Counter {
     record: Pick<RunRecord, 'startedAt' | 'load' | 'faults'>,
     disturbed: readonly Span[],
   ) {
-    const { to = record.startedAt, segmentEnds = [to] } = record.load!;
+    const { to = record.startedAt, segmentEnds = [to], segmentStarts } = record.load!;
     this.#api = api;
     this.#segments = segmentEnds
-      .map((end, number) => ({ from: segmentEnds[number - 1] ?? record.startedAt, to: end }))
+      .map((end, number) => ({
+        from: segmentStarts?.[number] ?? segmentEnds[number - 1] ?? record.startedAt,
+        to: end,
+        label: segmentStarts && String(number),
+      }))
       .filter((segment) => segment.from < segment.to);
     this.#disturbed = disturbed;
     const recoveredAt = Math.max(0, ...record.faults.map((fault) => fault.recoveredAt ?? to));
@@ -59,7 +68,8 @@ export class K6Counter {
     };
     for (const segment of this.#segments) {
       const hasLate = this.#recoveredAt < segment.to;
-      const sums = await this.#last((range) => `sum by (${by.join(', ')}) (${counts(range)})`, segment);
+      const kept = segment.label === undefined ? by : [...by, 'segment'];
+      const sums = await this.#last((range) => `sum by (${kept.join(', ')}) (${counts(range)})`, segment);
       add(sums, { all: 1, calm: 1, late: hasLate ? 1 : 0 });
       // The count outside faults is the total minus the increase during each fault.
       const edges = intersect([segment], this.#disturbed).flatMap(({ from, to }) => [
@@ -94,14 +104,14 @@ export class K6Counter {
    */
   async *#valuesAt<Moment extends { readonly at: number }>(
     counts: Cumulative,
-    segment: Span,
+    segment: Segment,
     moments: readonly Moment[],
   ): AsyncGenerator<[Moment, Iterable<VectorElement>]> {
     const latest = new Map<string, VectorElement>();
     let from = segment.from;
     for (const moment of moments.toSorted((one, other) => one.at - other.at)) {
       if (moment.at > from) {
-        for (const element of await this.#last(counts, { from, to: moment.at }))
+        for (const element of await this.#last(counts, { ...segment, from, to: moment.at }))
           latest.set(keyOf(element.labels), element);
         from = moment.at;
       }
@@ -109,8 +119,9 @@ export class K6Counter {
     }
   }
 
-  async #last(counts: Cumulative, { from, to }: Span): Promise<VectorElement[]> {
+  async #last(counts: Cumulative, { from, to, label }: Segment): Promise<VectorElement[]> {
     const elements = await this.#api.query(counts(`[${Math.ceil(to - from)}ms]`), to);
-    return elements.filter(({ value }) => !Number.isNaN(value));
+    const isOwn = ({ labels }: VectorElement) => label === undefined || (labels.segment ?? '0') === label;
+    return elements.filter((element) => isOwn(element) && !Number.isNaN(element.value));
   }
 }

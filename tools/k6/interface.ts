@@ -55,6 +55,8 @@ export interface RunSettings {
   readonly writesRemotely: boolean;
   readonly isPaused: boolean;
   readonly isProfiled: boolean;
+  /** Leaves setup() to a request to `/v1/setup`. */
+  readonly setsUpAhead?: boolean | undefined;
 }
 
 /** Returns the arguments of a load; the script must follow. */
@@ -72,6 +74,7 @@ export function runArguments(settings: RunSettings): string[] {
     '--summary-export',
     settings.summaryFile,
     ...(settings.isPaused ? ['--paused'] : []),
+    ...(settings.setsUpAhead ? ['--no-setup'] : []),
     ...(settings.isProfiled ? ['--profiling-enabled'] : []),
     ...(settings.samplesFile ? ['--out', `json=${settings.samplesFile}`] : []),
     ...(settings.historyFile ? ['--console-output', settings.historyFile] : []),

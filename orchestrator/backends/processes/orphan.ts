@@ -9,9 +9,11 @@ import {
   BRIDGE,
   FAULTS,
   type FaultRecord,
+  k6Name,
   loadFiles,
   RUN_FILES,
   type RunRecord,
+  type Segment,
   stopTimeoutMs,
 } from '../../model/index.ts';
 import type { ExitStatus, Prometheus } from '../../programs/index.ts';
@@ -51,6 +53,7 @@ export class Orphan implements KilledRun {
 
   /** The orphaned run, or the reason why it cannot be resumed. */
   static find(path: string, record: RunRecord): Orphan | string {
+    if (record.cutShort !== undefined) return 'its load was stopped';
     if (record.interrupted !== undefined)
       return `it was stopped by ${record.interrupted.signal}, and its nodes with it`;
     if (record.load === null) return 'its load never started';
@@ -69,7 +72,9 @@ export class Orphan implements KilledRun {
     if (this.record.bridge !== undefined) needed.push(BRIDGE);
     const gone = needed.find((name) => this.#process(name) === undefined);
     if (gone !== undefined) return `its ${gone} is no longer running`;
-    return this.isLoading || this.#loadStatus().code !== null
+    const { segment, earlierSegments = [] } = this.state;
+    if (segment.waiting === 'in setup') return "it was killed in the script's setup(), so its history is not complete";
+    return [...earlierSegments, segment].every((each) => this.isRunning(each) || this.#loadStatus(each).code !== null)
       ? undefined
       : 'k6 was killed too, so its history is not complete';
   }
@@ -157,18 +162,17 @@ export class Orphan implements KilledRun {
     for (const name of readdirSync(this.path)) if (TEMPORARY_FOLDER.test(name)) tidyAway(join(this.path, name));
   }
 
-  get isLoading(): boolean {
-    const child = this.#process('k6');
+  isRunning(segment: Segment): boolean {
+    const child = this.#k6Process(segment);
     return child !== undefined && child.status === undefined;
   }
 
-  /** The last k6 process, which may have ended meanwhile. */
-  k6(): K6 {
-    const { number, apiPort } = this.state.segment;
-    const child = this.#process('k6');
+  k6(segment: Segment): K6 {
+    const { number, apiPort } = segment;
+    const child = this.#k6Process(segment);
     // The fault `silence` may have paused k6.
     child?.signal('SIGCONT');
-    const exited = Promise.resolve(child?.exited).then(() => this.#loadStatus());
+    const exited = Promise.resolve(child?.exited).then(() => this.#loadStatus(segment));
     const stop = async (graceMs: number) => child?.stop(graceMs) ?? exited;
     const signal = (name: NodeJS.Signals) => child?.signal(name);
     const logFile = join(this.path, loadFiles(number).logPath);
@@ -177,12 +181,17 @@ export class Orphan implements KilledRun {
   }
 
   /** Infers k6's exit status from its files, since only a parent learns an exit code. The judge finds crossed thresholds in the summary. */
-  #loadStatus(): ExitStatus {
-    const { summaryPath, logPath } = loadFiles(this.state.segment.number);
+  #loadStatus({ number }: Segment): ExitStatus {
+    const { summaryPath, logPath } = loadFiles(number);
     if (!existsSync(join(this.path, summaryPath))) return { code: null, signal: 'SIGKILL' };
     const log = readFileSync(join(this.path, logPath), 'utf8');
     if (/^test (run was )?aborted/m.test(log)) return { code: null, signal: 'SIGTERM' };
     return { code: /marked as failed/.test(log) ? FAILED_TEST.marked : 0, signal: null };
+  }
+
+  #k6Process({ number }: Segment): AdoptedProcess | undefined {
+    // Earlier versions ran one k6 at a time, under one name.
+    return this.#process(k6Name(this.state.earlierSegments === undefined ? 0 : number));
   }
 
   #process(wanted: string): AdoptedProcess | undefined {

@@ -4,11 +4,11 @@ import { CommanderError } from 'commander';
 import type { ExitCode, RunRecord, Verdict } from '../../model/index.ts';
 import { EXIT, GamedayError } from '../../model/index.ts';
 
-/** `warnInconclusive` turns inconclusive into success (`--inconclusive=warn`). */
+/** `warnInconclusive` turns inconclusive into success (`--inconclusive=warn`), unless the run was cut short. */
 export function exitCodeOfRun(record: RunRecord, warnInconclusive: boolean): ExitCode {
   if (record.interrupted) return EXIT[record.interrupted.signal];
   if (record.error || record.verdict === undefined) return EXIT.couldNotRun;
-  return exitCodeOfVerdict(record.verdict, warnInconclusive);
+  return exitCodeOfVerdict(record.verdict, warnInconclusive && record.cutShort === undefined);
 }
 
 /**

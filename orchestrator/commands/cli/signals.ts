@@ -1,6 +1,7 @@
 /**
  * Handles SIGINT, SIGTERM and SIGHUP. The first signal asks the command to end in order. A second signal, a timeout or a crash
- * kills its children and exits, so they outlive this process only after a SIGKILL.
+ * kills its children and exits, so they outlive this process only after a SIGKILL. A run under load takes one Ctrl-C before
+ * all that, to end with a verdict.
  */
 
 import { join } from 'node:path';
@@ -21,7 +22,9 @@ export class SignalWatch {
   readonly #controller = new AbortController();
   readonly #onForce: (message: string) => void;
   #runDirectory: string | undefined;
-  #firstAt = 0;
+  /** When the last signal came that was not a duplicate. */
+  #lastAt = Number.NEGATIVE_INFINITY;
+  #onCtrlC: (() => void) | undefined;
   #passOn: ((signal: InterruptionSignal) => void) | undefined;
 
   constructor(onForce: (message: string) => void) {
@@ -36,6 +39,25 @@ export class SignalWatch {
   /** Sets the run whose processes are killed on a forced exit. */
   watch(runDirectory: string): void {
     this.#runDirectory = runDirectory;
+  }
+
+  /**
+   * Hands the first Ctrl-C to `listener`. It then aborts `signal` only when the result is disposed of, so that the run can be
+   * judged and no further one starts.
+   */
+  takeCtrlC(listener: () => void): Disposable {
+    let isTaken = false;
+    this.#onCtrlC = () => {
+      isTaken = true;
+      this.#onCtrlC = undefined;
+      listener();
+    };
+    return {
+      [Symbol.dispose]: () => {
+        this.#onCtrlC = undefined;
+        if (isTaken) this.#controller.abort(interruption('SIGINT'));
+      },
+    };
   }
 
   /** Treats the death of the launcher as SIGTERM, since the caller knows only the launcher's process. */
@@ -71,11 +93,17 @@ export class SignalWatch {
       this.#controller.abort(interruption(signal));
       return;
     }
+    const isDuplicate = performance.now() - this.#lastAt <= DUPLICATE_MS;
     if (this.signal.aborted) {
-      if (performance.now() - this.#firstAt > DUPLICATE_MS) this.#force(signal, 'a second signal');
+      if (!isDuplicate) this.#force(signal, 'a second signal');
       return;
     }
-    this.#firstAt = performance.now();
+    if (signal === 'SIGINT' && isDuplicate) return;
+    this.#lastAt = performance.now();
+    if (signal === 'SIGINT' && this.#onCtrlC !== undefined) {
+      this.#onCtrlC();
+      return;
+    }
     this.#controller.abort(interruption(signal));
     setTimeout(() => this.#force(signal, `not finished after ${SHUTDOWN_MS_MAX / 1000} s`), SHUTDOWN_MS_MAX).unref();
   }

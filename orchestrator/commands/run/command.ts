@@ -2,12 +2,23 @@
 
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
+import { counted } from '../../../basics/counted.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { isCi } from '../../../tools/surroundings.ts';
 import type { BackendChoice, BackendFlagValues } from '../../backends/index.ts';
 import type { CatalogueEntry, LoadedScenario } from '../../inputs/index.ts';
 import { scenarioLoader } from '../../inputs/index.ts';
-import { EXIT, type ExitCode, flagWords, formatProblem, GamedayError, RUN_FILES, setWords } from '../../model/index.ts';
+import {
+  durationLiteral,
+  EXIT,
+  type ExitCode,
+  flagWords,
+  formatProblem,
+  GamedayError,
+  interruptedBy,
+  RUN_FILES,
+  setWords,
+} from '../../model/index.ts';
 import { findLeftovers, isInNamespaces } from '../../programs/index.ts';
 import type { PlannedRun, RunEvent, RunOptions, StoredRun } from '../../run/index.ts';
 import { conduct, conductEach, ParentLink, RunObserver, scenarioOfChild, traceShare } from '../../run/index.ts';
@@ -33,6 +44,11 @@ export interface RunFlags extends SystemFlags, SetFlags, BackendFlagValues {
   readonly hostNodes?: number;
   readonly seed?: number;
   readonly timeScale: number;
+  /** The length of the load, in milliseconds. */
+  readonly duration?: number;
+  /** The rate as a scenario writes it, such as `50/s`. */
+  readonly rate?: string;
+  readonly failFast?: boolean;
   /** The share of the operations that are traced. */
   readonly traces?: number;
   readonly remoteWrite?: string;
@@ -74,20 +90,30 @@ export async function runCommand(called: Context, named: readonly string[], give
   if (!isInNamespaces()) warnOfLeftovers(context);
   await using observer =
     flags.observe && !isInNamespaces() ? await RunObserver.start(viewerHost(context), plans) : undefined;
-  const results = await conductEach(createLauncher(context), plans, { remoteWrite, observer }, async (plan) => {
+  const runAndShow = async (plan: PlannedRun) => {
     const result = await runOne(context, plan, {
       observer,
       seed: flags.seed,
       keep: flags.keep,
+      failFast: flags.failFast,
+      judgesAtCtrlC: true,
       remoteWrite,
       traceShare: flags.traces ?? traceShare(plan.loaded.scenario.load),
     });
     return showResult(context, result, flags);
-  });
+  };
+  const isLast = (run: StoredRun) => flags.failFast === true && hasFailed(run);
+  const results = await conductEach(createLauncher(context), plans, { remoteWrite, observer }, runAndShow, isLast);
   if (typeof results === 'number') return results;
+  const skipped = plans.length - results.length;
+  if (skipped > 0) note(context, `\n${counted(skipped, 'scenario')} of ${plans.length} did not run`);
   const exitCode = conclude(context, results, flags);
   if (observer !== undefined) await keepObserving(context, observer, results, flags);
   return exitCode;
+}
+
+function hasFailed({ record }: StoredRun): boolean {
+  return record.verdict?.result === 'fail' || record.error !== undefined || record.cutShort !== undefined;
 }
 
 /** Keeps showing one of the runs until Ctrl-C. Returns at once if no person is there to press it. */
@@ -119,9 +145,13 @@ export async function loadAll(
   flags: RunFlags,
 ): Promise<LoadedScenario[]> {
   const loader = scenarioLoader(context.root, context.systems);
-  const { ci, timeScale, nodes, hostNodes, set } = flags;
-  const options = choice.scenarioOptions({ ci, timeScale, nodes, hostNodes, set });
-  const needs = { traces: flags.traces ? '--traces' : undefined, remoteWrite: flags.remoteWrite && '--remote-write' };
+  const { ci, timeScale, nodes, hostNodes, set, duration, rate } = flags;
+  const options = choice.scenarioOptions({ ci, timeScale, nodes, hostNodes, set, durationMs: duration, rate });
+  const needs = {
+    load: duration === undefined ? rate && '--rate' : '--duration',
+    traces: flags.traces ? '--traces' : undefined,
+    remoteWrite: flags.remoteWrite && '--remote-write',
+  };
   const scenarios: LoadedScenario[] = [];
   for (const entry of entries) {
     const loaded = await loader.load(entry.file, options);
@@ -136,9 +166,17 @@ export async function loadAll(
 }
 
 /** Returns the general flags that change what is run, for `run.json`. */
-export function recordedArguments({ ci, nodes, hostNodes, timeScale, traces, set }: RunFlags): string[] {
-  const values = { nodes, 'host-nodes': hostNodes, 'time-scale': timeScale === 1 ? undefined : timeScale, traces };
-  return [...(ci ? ['--ci'] : []), ...flagWords(values), ...setWords(set)];
+export function recordedArguments(flags: RunFlags): string[] {
+  const { ci, nodes, hostNodes, timeScale, duration, rate, failFast, traces, set } = flags;
+  const values = {
+    nodes,
+    'host-nodes': hostNodes,
+    'time-scale': timeScale === 1 ? undefined : timeScale,
+    duration: duration && durationLiteral(duration),
+    rate,
+    traces,
+  };
+  return [...(ci ? ['--ci'] : []), ...flagWords(values), ...(failFast ? ['--fail-fast'] : []), ...setWords(set)];
 }
 
 /** Prints the summary of all runs, and returns the worst exit code. */
@@ -148,7 +186,9 @@ export function conclude(
   flags: Pick<RunFlags, 'json' | 'inconclusive'>,
 ): ExitCode {
   const codes = results.map(({ record }) => exitCodeOfRun(record, flags.inconclusive === 'warn'));
-  const exitCode = worstExitCode(codes);
+  // A signal may come too late to interrupt a run, and still keep the next one from starting.
+  const signal = interruptedBy(context.signals.signal);
+  const exitCode = worstExitCode(signal === undefined ? codes : [...codes, EXIT[signal]]);
   const { stream, ...page } = outputPage(context, flags);
   if (results.length > 1) stream.write(`\n${suiteTable(context, results, page)}\n`);
   if (flags.json)
@@ -163,9 +203,11 @@ export async function chosenDefaultScenario({ systems }: Context, word: string |
 }
 
 interface OneRunOptions
-  extends Pick<RunFlags, 'seed' | 'keep'>,
+  extends Pick<RunFlags, 'seed' | 'keep' | 'failFast'>,
     Pick<RunOptions, 'remoteWrite' | 'routes' | 'traceShare' | 'killedRun' | 'images'> {
   readonly observer?: RunObserver;
+  /** Whether the first Ctrl-C leads to a verdict on what has run. */
+  readonly judgesAtCtrlC?: boolean;
   /** The kinds of events that the progress leaves out. */
   readonly unshown?: readonly RunEvent['type'][];
 }
@@ -174,7 +216,7 @@ interface OneRunOptions
 export async function runOne(
   context: Context,
   plan: PlannedRun,
-  { observer, unshown = [], ...options }: OneRunOptions,
+  { observer, unshown = [], judgesAtCtrlC, ...options }: OneRunOptions,
 ): Promise<StoredRun> {
   const progress = new RunProgress(context.terminal);
   using parent = ParentLink.open(progress.show);
@@ -196,6 +238,7 @@ export async function runOne(
     seed,
     repeat: plan.backend.features.includes('load') ? commandToRepeat(context, plan, seed) : undefined,
     signal: context.signals.signal,
+    takeCtrlC: judgesAtCtrlC ? (listener) => context.signals.takeCtrlC(listener) : undefined,
     emit,
     program: programName(context),
   });

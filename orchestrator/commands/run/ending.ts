@@ -73,7 +73,7 @@ export function resultText(
     [
       ...(record.verdict ? [headline(record, page), ...gravest, ...above] : []),
       ...(pauses === undefined ? [] : [indented(pauses, page.width)]),
-      ...(record.interrupted ? [colors.yellow(`interrupted by ${record.interrupted.signal}: no verdict`)] : []),
+      ...unjudgedLines(place, record, page),
       ...(record.error ? [colors.red(`could not run: ${withProgramNames(place, errorText(record.error))}`)] : []),
     ],
   ];
@@ -97,6 +97,19 @@ export function nextSteps(place: Place, { record, directory }: StoredRun, name =
     ...(record.verdict?.result === 'fail' ? [`send    ${program} report ${shellWord(name)} --bundle finding.zip`] : []),
     ...(repeat === undefined ? [] : [`repeat  ${repeat}`]),
   ].join('\n');
+}
+
+/** Says what is known of a run that ended without a verdict. */
+function unjudgedLines(place: Place, record: RunRecord, { colors }: Page): string[] {
+  const { verdict, interrupted, forbiddenAlerts, id } = record;
+  if (verdict !== undefined) return [];
+  const lines = interrupted ? [colors.yellow(`interrupted by ${interrupted.signal}: no verdict`)] : [];
+  if (forbiddenAlerts === undefined) return lines;
+  return [
+    ...lines,
+    colors.red(`  forbidden alerts that fired: ${printableLine(forbiddenAlerts.join(', '))}`),
+    `  to judge what was stored: ${programName(place)} recheck ${shellWord(id)}`,
+  ];
 }
 
 /** Says when faults were in force, since the reasons refer to them. */
@@ -129,6 +142,7 @@ function headline(record: RunRecord, { colors }: Page): string {
     .map(([each, count]) => `${count} ${each}`);
   if (record.scenario.judge === 'safety') counts.push('safety only');
   else if (notJudged.length > 0) counts.push(`${notJudged.length} not judged`);
+  if (record.cutShort ?? record.interrupted) counts.push('cut short');
   const sampled = sampledText(record.scenario);
   if (sampled !== undefined) counts.push(sampled);
   const word = resultPaints(colors)[result](colors.bold(`${SYMBOL[result]} ${result.toUpperCase()}`));

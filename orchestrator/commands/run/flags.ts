@@ -1,7 +1,7 @@
 /** The commands `start` and `run`, with their flags and help. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { integerFrom, share, variablesHelp } from '../../model/index.ts';
+import { integerFrom, parseDuration, parseRate, share, variablesHelp } from '../../model/index.ts';
 import { withBackends } from '../cli/backend_flags.ts';
 import type { Cli } from '../cli/cli.ts';
 import { HOST_NODES, inconclusiveOption, JSON_ONLY, SEED, setOption, withSystem } from '../cli/flags.ts';
@@ -32,6 +32,7 @@ export function declareRun(command: Command, cli: Cli): void {
         examples(
           'gameday run kv/leader-kill',
           'gameday run kv/leader-kill --observe',
+          'gameday run kv/soak --duration 8h --rate 50/s --fail-fast',
           'gameday run k6/load.js',
           'gameday run --dependencies',
           'gameday run k6/load.js --dependencies --only redis,postgres',
@@ -58,7 +59,7 @@ function withDependencyFlags(command: Command): Command {
       new Option(
         '--dependencies',
         'Pause, kill and slow each Compose service that yours depends on; fail if yours does not come back',
-      ).conflicts(['timeScale', 'observe', 'nodes', 'hostNodes', 'traces']),
+      ).conflicts(['timeScale', 'observe', 'nodes', 'hostNodes', 'traces', 'duration', 'rate', 'failFast']),
     )
     .addOption(
       new Option('--only <services>', 'With --dependencies: the services to break, such as redis,postgres')
@@ -79,6 +80,9 @@ function withRunFlags(command: Command): Command {
         .argParser(factor)
         .default(1),
     )
+    .option('--duration <time>', 'Length of the load, such as 30m; faults that repeat are fitted to it', duration)
+    .option('--rate <rate>', 'Operations to start, such as 50/s or 600/m (default: as in the scenario)', rate)
+    .option('--fail-fast', 'Stop a run at its first forbidden alert, and a suite at its first failure')
     .option(
       '--traces <share>',
       'Share of the operations to trace, such as 1%; 0 for none (default: five a second)',
@@ -89,6 +93,25 @@ function withRunFlags(command: Command): Command {
     .option('--json', JSON_ONLY, false)
     .option('--keep', 'Never delete this run; without it, only the last 30 runs are kept', false)
     .addOption(inconclusiveOption());
+}
+
+const WEEK_MS = 7 * 86_400_000;
+const RATE_MAX = 100_000;
+
+/** Returns milliseconds, rounded to seconds. A bare number means seconds. */
+function duration(text: string): number {
+  const ms = parseDuration(/^[\d.]+$/.test(text) ? `${text}s` : text) ?? 0;
+  if (ms < 1000 || ms > WEEK_MS) throw new InvalidArgumentError('Expected a time from 1s to 7d, such as 90s or 1h30m.');
+  return Math.round(ms / 1000) * 1000;
+}
+
+/** Returns the rate with its unit. A bare number means a second. */
+function rate(text: string): string {
+  const withUnit = text.includes('/') ? text : `${text}/s`;
+  const perSecond = parseRate(withUnit) ?? 0;
+  if (perSecond < 1 / 60 || perSecond > RATE_MAX)
+    throw new InvalidArgumentError(`Expected a rate from 1/m to ${RATE_MAX}/s, such as 50/s.`);
+  return withUnit;
 }
 
 function factor(text: string): number {

@@ -43,7 +43,14 @@ export async function resumeCommand(command: Context, word: string | undefined, 
   const result = await runOne(
     context,
     { loaded, backend: backend!, source, arguments: record.arguments ?? [] },
-    { seed: record.seed, keep: false, killedRun, traceShare: killedRun.state.traceShare },
+    {
+      seed: record.seed,
+      keep: false,
+      killedRun,
+      judgesAtCtrlC: true,
+      failFast: record.arguments?.includes('--fail-fast'),
+      traceShare: killedRun.state.traceShare,
+    },
   );
   return conclude(context, [await showResult(context, result, flags)], flags);
 }

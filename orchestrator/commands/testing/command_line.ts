@@ -44,7 +44,7 @@ export async function commandLine(
     systems: await Systems.project(root),
     catalogue: new ScenarioCatalogue(root),
     directories: new RunDirectories(base),
-    signals: { signal, watch: () => undefined } as unknown as SignalWatch,
+    signals: { signal, watch: () => undefined, takeCtrlC: () => undefined } as unknown as SignalWatch,
   };
   const program = await createProgram(
     cliOf(context, (code) => Object.assign(out, { code })),

@@ -13,11 +13,19 @@ const BURST_CONCURRENCY_MAX = 100;
 /** A script reads back and repeats some of its writes within an iteration, and each operation has its own deadline. */
 const OPERATIONS_PER_ITERATION_MAX = 3;
 
-/** Plans a load whose source has passed the schema. `timeScale` shortens the load and leaves its rate as it is. */
-export function loadPlan(source: LoadSource, overlay: OverlaySource['load'], timeScale: number): LoadPlan {
+/**
+ * Plans a load whose source has passed the schema. `timeScale` shortens the load and leaves its rate as it is.
+ * @param wantedMs replaces the duration, and is not scaled
+ */
+export function loadPlan(
+  source: LoadSource,
+  overlay: OverlaySource['load'],
+  timeScale: number,
+  wantedMs?: number,
+): LoadPlan {
   const { script = WORKLOAD_SCRIPT, workload, profile } = source;
   const durationText = overlay?.duration ?? source.duration;
-  const durationMs = durationText === undefined ? 0 : Math.round(parsed(durationText, parseDuration) * timeScale);
+  const durationMs = wantedMs ?? Math.round(parsed(durationText ?? '0s', parseDuration) * timeScale);
   const shared = {
     script,
     ...(workload !== undefined && { workload, sendTo: source.send_to, ...workloadOptions(source) }),
@@ -72,14 +80,6 @@ function segment(text: string | undefined, durationMs: number, timeScale: number
   return segmentMs > 0 && segmentMs < durationMs ? { segmentMs } : {};
 }
 
-/** Returns the number of k6 processes that run the load one after the other. */
-export function segmentsOf({ segmentMs, durationMs }: LoadPlan): number {
-  return segmentMs === undefined ? 1 : Math.ceil(durationMs / segmentMs);
-}
-
-/** The longest time from the end of one k6 process to the first operation of the next. */
-const HANDOVER_MS_MAX = 10_000;
-
 /**
  * Returns the longest time that the load can take, which is reached if every operation of every client runs into its
  * deadline.
@@ -87,7 +87,7 @@ const HANDOVER_MS_MAX = 10_000;
 export function loadTimeMaxMs(load: LoadPlan): number {
   const { durationMs, deadlineMs, closed, own } = load;
   if (own !== undefined) return own.limitMs;
-  if (closed === undefined) return durationMs + segmentsOf(load) * (deadlineMs + HANDOVER_MS_MAX) - HANDOVER_MS_MAX;
+  if (closed === undefined) return durationMs + deadlineMs;
   const rounds = Math.ceil(closed.count / closed.concurrency);
   const pauses = closed.burst === undefined ? 0 : Math.ceil(closed.count / closed.burst.size) * closed.burst.pauseMs;
   return durationMs + pauses + rounds * deadlineMs * OPERATIONS_PER_ITERATION_MAX;

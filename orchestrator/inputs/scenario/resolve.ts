@@ -14,6 +14,7 @@ import {
 } from '../../model/index.ts';
 import { readCriteria } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
+import { assertTakesRate, fitFaults } from './load_flags.ts';
 import { loadPlan } from './load_plan.ts';
 import { parsed } from './parsed.ts';
 import { onLoadClock } from './planned_faults.ts';
@@ -27,6 +28,10 @@ export interface ScenarioOptions {
   readonly ci: boolean;
   /** The factor for every duration in the schedule, in (0, 1]. Objectives and rules are never scaled. */
   readonly timeScale: number;
+  /** Overrides the length of the load. */
+  readonly durationMs?: number;
+  /** Overrides the rate of the load, such as `50/s`. */
+  readonly rate?: string;
   /** Overrides the scenario's number of nodes. */
   readonly nodes?: number;
   /** Overrides the number of nodes that one process hosts. */
@@ -60,7 +65,10 @@ export function resolveScenario(
   const hostNodes = options.hostNodes ?? source.host_nodes ?? defaults.hostNodes;
   const size = { nodes, hostNodes };
   const scaled = (text: string) => Math.round(duration(text) * options.timeScale);
-  const load = loadPlan(source.load, overlay.load, options.timeScale);
+  const { durationMs, rate = overlay.load?.rate } = options;
+  if (options.rate !== undefined) assertTakesRate(source);
+  const writtenMs = loadPlan(source.load, overlay.load, options.timeScale).durationMs;
+  const load = loadPlan(source.load, { ...overlay.load, rate }, options.timeScale, durationMs);
   const faults = (source.faults ?? []).map((fault): FaultPlan => {
     const plan = faultPlan(fault, overlay, scaled, processesOf(size));
     const sides = pairOf(fault[plan.kind]!)?.map((side) => defaults.containersNamed?.(side));
@@ -70,6 +78,7 @@ export function resolveScenario(
     if (containers !== undefined) return { ...plan, containers };
     return defaults.ownTargets?.includes(plan.target) ? { ...plan, isOwnTarget: true } : plan;
   });
+  const fitted = durationMs === undefined ? faults : fitFaults(source.id, faults, writtenMs, durationMs);
   const scenario: Scenario = {
     version: source.version,
     id: source.id,
@@ -83,7 +92,7 @@ export function resolveScenario(
     startFrom: source.start_from,
     load,
     objectives: objectives(source),
-    faults: onLoadClock(faults, load.durationMs),
+    faults: onLoadClock(fitted, load.durationMs),
     ...(source.may_exit && { mayExit: source.may_exit }),
     ...(source.judge && { judge: source.judge }),
     ...(source.judge === 'safety' ? forSafety(readCriteria(source)) : readCriteria(source)),

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { obtain } from '../../../tools/obtain.ts';
 import type { LoadPlan, Problem } from '../../model/index.ts';
-import { hasCode } from '../../model/index.ts';
+import { hasCode, parseRate } from '../../model/index.ts';
 import {
   addressValues,
   addressVariables,
@@ -65,7 +65,7 @@ async function withOwnLength(
   home: string,
   manifest: SystemManifest,
   load: LoadPlan,
-  { timeScale, obtainTools = obtain }: ScenarioOptions,
+  { timeScale, rate, obtainTools = obtain }: ScenarioOptions,
 ): Promise<LoadPlan> {
   const script = scriptFile(home, load);
   const environment = {
@@ -75,7 +75,7 @@ async function withOwnLength(
   };
   const binary = (await obtainTools(['k6'])).get('k6')!.path;
   const inspection = await inspect({ binary, script, environment, workingDirectory: home });
-  const fitted = fittedLoad(inspection, load.durationMs, timeScale);
+  const fitted = fittedLoad(inspection, load.durationMs, timeScale, rate === undefined ? undefined : parseRate(rate));
   const thresholds = Object.entries(inspection.thresholds ?? {}).flatMap(([metric, all]) =>
     all.map((each) => ({ metric, expression: typeof each === 'string' ? each : each.threshold })),
   );

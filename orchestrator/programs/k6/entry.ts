@@ -24,6 +24,8 @@ export interface ScriptChanges {
   readonly hosts?: Readonly<Record<string, string>> | undefined;
   /** Hosts to which k6 refuses to connect. */
   readonly blocked?: readonly string[];
+  /** The value of the tag `segment`, which keeps apart the series of k6 processes that overlap. */
+  readonly segment?: string | undefined;
   /** Executors that replace the script's own. */
   readonly scenarios?: Readonly<Record<string, object>> | undefined;
 }
@@ -75,10 +77,11 @@ ${DEFAULT_EXPORT}
 `;
 }
 
-function changedOptions({ hosts, blocked, scenarios }: ScriptChanges): string {
+function changedOptions({ hosts, blocked, scenarios, segment }: ScriptChanges): string {
   const fields = [
     ...blockingOptions(blocked),
     ...(hosts ? [`hosts: { ...script.options?.hosts, ...${JSON.stringify(hosts)} }`] : []),
+    ...(segment ? [`tags: { ...script.options?.tags, segment: '${segment}' }`] : []),
     // k6 refuses `scenarios` beside their short forms.
     ...(scenarios
       ? [`vus: null, duration: null, stages: null, iterations: null, scenarios: ${JSON.stringify(scenarios)}`]

@@ -33,6 +33,8 @@ export interface LoadInput {
   readonly clients?: number;
   /** Whether every operation is recorded. */
   readonly history: boolean;
+  /** Whether the load may be stopped at any moment, so that the history has to announce each write. */
+  readonly mayBeStopped?: boolean;
   /** Whether a node may lag behind a write that another node has acknowledged. */
   readonly readsMayLag?: boolean;
   /** Share of the operations that are traced. */
@@ -54,6 +56,7 @@ export interface LoadEnvironmentOptions {
   readonly targets: readonly string[];
   readonly scenario: Scenario;
   readonly traceShare?: number;
+  readonly mayBeStopped?: boolean;
   /** Base URL of the Prometheus that receives what k6 measures; undefined if there is none. */
   readonly prometheusUrl: string | undefined;
 }
@@ -79,6 +82,7 @@ export function loadInput(options: LoadEnvironmentOptions): LoadInput {
     clients,
     traceShare: options.traceShare,
     history: scenario.load.history,
+    mayBeStopped: options.mayBeStopped,
     readsMayLag: scenario.load.readsMayLag,
     deadlineSeconds: scenario.load.deadlineMs / 1000,
     faultsPlanned: scenario.faults.length > 0,

@@ -28,6 +28,10 @@ import { onOwnCore, pidsExceptK6 } from './own_core.ts';
 import { sourceFor } from './source.ts';
 
 export interface K6Options extends Pick<RunSettings, 'summaryFile' | 'historyFile' | 'samplesFile' | 'logFormat'> {
+  /** The process's name in the registry; `k6` by default. */
+  readonly name?: string;
+  /** Starts k6 paused. Call `initialised` and `setUp`; `running` then starts the load without delay. */
+  readonly setsUpAhead?: boolean;
   /** k6's binary. */
   readonly binary: string;
   /** Absolute path of the script. */
@@ -98,6 +102,7 @@ export class K6 {
   readonly #logFile: string;
   readonly #start: StartOptions;
   #wasEnded = false;
+  #hasCollected = false;
 
   constructor(child: K6Process, apiPort: number, logFile: string, start: StartOptions) {
     this.#start = start;
@@ -121,12 +126,12 @@ export class K6 {
       apiPort,
       configFile,
       writesRemotely: REMOTE_WRITE_URL in environment,
-      isPaused: hasOwnCore,
+      isPaused: hasOwnCore || options.setsUpAhead === true,
       isProfiled: hasOwnCore,
     });
     const shell = hasOwnCore ? { ...process.env, GOGC: process.env.GOGC || 'off' } : process.env;
     const command: ChildOptions = {
-      name: 'k6',
+      name: options.name ?? 'k6',
       command: binary,
       arguments: [...words, source.word],
       environment: { ...trustForGo(shell, () => directory), ...k6Environment(shell, environment), ...source.variables },
@@ -142,7 +147,28 @@ export class K6 {
    * Resolves with the time (epoch ms) at which iterations began. Rejects with LOAD_FAILED if k6 ends first.
    * @param onSetup called whenever k6 is seen in the script's setup()
    */
-  async running(signal: AbortSignal, onSetup?: () => void): Promise<number> {
+  running(signal: AbortSignal, onSetup?: () => void): Promise<number> {
+    return this.#reach(STATUS.running, signal, onSetup);
+  }
+
+  /** Resolves when a paused k6 has made its virtual users. Rejects like `running`. */
+  async initialised(signal: AbortSignal): Promise<void> {
+    await this.#reach(STATUS.pausedBeforeRun, signal);
+    await this.#collect();
+  }
+
+  /** Runs the script's setup() in a paused k6, which limits its time. Throws LOAD_FAILED. */
+  async setUp(signal: AbortSignal): Promise<void> {
+    const answer = (await this.#ask('/v1/setup', { method: 'POST', timeout: 0 }, signal)) as
+      | { errors?: { detail?: string }[] }
+      | undefined;
+    signal.throwIfAborted();
+    if (answer !== undefined && answer.errors === undefined) return;
+    const reason = answer?.errors?.[0]?.detail ?? this.logTail();
+    throw new GamedayError('LOAD_FAILED', `setup() failed for the next segment of the load: ${reason}`);
+  }
+
+  async #reach(wanted: number, signal: AbortSignal, onSetup?: () => void): Promise<number> {
     let deadline = performance.now() + INIT_TIMEOUT_MS;
     for (;;) {
       signal.throwIfAborted();
@@ -154,7 +180,7 @@ export class K6 {
         );
       }
       const status = await this.#status();
-      if (status !== undefined && status >= STATUS.running) return Date.now();
+      if (status !== undefined && status >= wanted) return Date.now();
       const hasResumed = status === STATUS.pausedBeforeRun && (await this.#resume());
       if (status === STATUS.setup) onSetup?.();
       if (status === STATUS.setup || hasResumed) deadline = performance.now() + INIT_TIMEOUT_MS;
@@ -258,15 +284,25 @@ export class K6 {
 
   /** Starts the load of a paused k6. Resolves with whether k6 answered. */
   async #resume(): Promise<boolean> {
-    // Requesting this heap profile makes Go collect garbage.
-    if (this.#start.collectsFirst) await this.#ask('/debug/pprof/heap?gc=1', { timeout: COLLECTION_TIMEOUT_MS });
+    await this.#collect();
     return (await this.#ask('/v1/status', { method: 'PATCH', body: RESUME })) !== undefined;
   }
 
+  async #collect(): Promise<void> {
+    if (!this.#start.collectsFirst || this.#hasCollected) return;
+    this.#hasCollected = true;
+    // Requesting this heap profile makes Go collect garbage.
+    await this.#ask('/debug/pprof/heap?gc=1', { timeout: COLLECTION_TIMEOUT_MS });
+  }
+
   /** Calls the REST API. Resolves with undefined if there is no JSON response. */
-  async #ask(path: string, { method = 'GET', body: sent = '', timeout = ANSWER_TIMEOUT_MS } = {}): Promise<unknown> {
+  async #ask(
+    path: string,
+    { method = 'GET', body: sent = '', timeout = ANSWER_TIMEOUT_MS } = {},
+    signal?: AbortSignal,
+  ): Promise<unknown> {
     return new Promise((resolve) => {
-      const asked = request(this.#api + path, { method, agent: false, timeout }, (response) => {
+      const asked = request(this.#api + path, { method, agent: false, timeout, signal }, (response) => {
         let body = '';
         response.setEncoding('utf8');
         response.on('data', (part: string) => {

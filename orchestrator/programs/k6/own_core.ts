@@ -57,5 +57,5 @@ export async function onOwnCore(k6: ChildOptions, pids: readonly number[], statu
 
 /** Returns the processes of a run that `own_core` keeps off k6's core. */
 export function pidsExceptK6(registry: ProcessRegistry): number[] {
-  return registry.processes.flatMap(({ name, pid }) => (name === 'k6' ? [] : [pid]));
+  return registry.processes.flatMap(({ name, pid }) => (/^k6(-\d+)?$/.test(name) ? [] : [pid]));
 }

@@ -1,24 +1,22 @@
-/** Runs the load of a run as one k6 process, or as several segments that follow each other. */
+/**
+ * Runs the load of a run as one k6 process, or as several segments. Each further k6 starts ahead of its turn, runs the script's
+ * setup(), and waits. It begins at the moment when the one before stops starting operations, so the load has no gap.
+ */
 
+import { addAbortListener } from 'node:events';
 import { join } from 'node:path';
-import { plannedOperations } from '../../../loadtests/profiles.ts';
-import { loadTimeMaxMs, scriptFile, toolPaths } from '../../inputs/index.ts';
-import { historyFile, loadedMs, loadFiles, RUN_FILES, type Segment } from '../../model/index.ts';
-import {
-  K6,
-  type LoadEnvironmentOptions,
-  type LoadProgress,
-  loadEnvironment,
-  loadInput,
-} from '../../programs/index.ts';
+import { loadTimeMaxMs, scriptFile } from '../../inputs/index.ts';
+import { formatDuration, loadedMs, RUN_FILES, type Segment } from '../../model/index.ts';
+import type { K6, LoadProgress } from '../../programs/index.ts';
+import { systemClock, untilOrSkipped } from '../faults/clock.ts';
 import type { KilledRun } from '../resume/killed_run.ts';
 import { WARM_UP_MS } from '../resume/pause.ts';
 import { addressing } from './addressing.ts';
 import { connectedNodes } from './connected_nodes.ts';
 import type { LoadContext } from './context.ts';
-import { LoadFiles } from './files.ts';
-import { k6Options } from './k6_options.ts';
+import { nextStartMs } from './head_start.ts';
 import { measurePeak } from './peak_search.ts';
+import { Segments } from './segments.ts';
 import { SpeedMeter } from './speed_meter.ts';
 import { noteEarlierEntries, routeWorkload } from './workload_start.ts';
 
@@ -26,34 +24,40 @@ import { noteEarlierEntries, routeWorkload } from './workload_start.ts';
 const CONNECTED_MS = 10_000;
 /** A setup() that takes longer than this is reported to the user. */
 const SETUP_NOTICE_MS = 3000;
-/** The delay before the next segment's files are prepared. Nodes need the CPU while their code warms up. */
-const PREPARE_DELAY_MS = 30_000;
 /** The shortest load that a script accepts. */
 const SEGMENT_MS_MIN = 1000;
+/** setup() waits for a moment without a fault, until its turn is this near. */
+const SETUP_AHEAD_MS = 5000;
+/** A segment that begins later than this is reported to the user. */
+const LATE_MS = 1000;
+const POLL_MS = 100;
 
 export class LoadChain {
   readonly #context: LoadContext;
-  readonly #files: LoadFiles;
-  #k6: K6 | undefined;
+  readonly #segments: Segments;
+  readonly #failure = new AbortController();
+  /** Aborts when the run does, or when a k6 process fails. */
+  readonly #signal: AbortSignal;
+  /** Also aborts when the run is cut short. */
+  readonly #ending: AbortSignal;
+  /** One promise for each process that has made load. It resolves when the process has ended. */
+  readonly #followed: Promise<void>[] = [];
+  /** The last known counts of each process. */
+  readonly #counts = new Map<number, LoadProgress>();
+  #shown: { readonly operations: number; readonly at: number } | undefined;
   #meter: SpeedMeter | undefined;
-  #segment: Segment | undefined;
-  /** The last known totals over all k6 processes. */
-  #total: LoadProgress = { operations: 0, failed: 0 };
+  /** The segment that makes the load now. */
+  #current: Segment | undefined;
+  /** The length of the load after that segment. */
+  #leftMs = 0;
+  #isSilenced = false;
 
   constructor(context: LoadContext) {
+    const { signal, cutShort = signal } = context.options;
     this.#context = context;
-    const {
-      options: { loaded, seed, signal },
-      journal,
-      tools,
-    } = context;
-    this.#files = new LoadFiles(loaded.manifest, {
-      script: loaded.scenario.load.script,
-      seed,
-      signal,
-      directory: join(journal.directory.path, RUN_FILES.load),
-      tools: toolPaths(loaded.manifest, tools),
-    });
+    this.#segments = new Segments(context);
+    this.#signal = AbortSignal.any([signal, this.#failure.signal]);
+    this.#ending = AbortSignal.any([this.#signal, cutShort]);
   }
 
   /**
@@ -85,46 +89,42 @@ export class LoadChain {
 
   /** Cancels the preparation of files for the next segment. */
   close(): void {
-    this.#files.close();
+    this.#segments.close();
   }
 
-  /** The k6 process that was started last. */
+  /** The k6 process that makes the load now. */
   get k6(): K6 | undefined {
-    return this.#k6;
+    return this.#current && this.#segments.k6(this.#current);
+  }
+
+  /** The segments that `gameday resume` would take over. */
+  get segments(): readonly Segment[] {
+    return this.#segments.open;
+  }
+
+  /** Suspends the load until the returned function is called. */
+  pause(): () => Promise<void> {
+    const resume = this.k6!.pause();
+    this.#isSilenced = true;
+    return () => {
+      this.#isSilenced = false;
+      return resume();
+    };
+  }
+
+  async stop(graceMs: number): Promise<void> {
+    await Promise.all(this.#segments.processes.map((k6) => k6.stop(graceMs)));
+  }
+
+  /** Starts the first k6 process, and resolves when it makes load. */
+  async begin(durationMs: number): Promise<void> {
+    this.#leftMs = durationMs;
+    await this.#segments.start(this.#nextMs);
+    await this.#takeTurn();
   }
 
   /**
-   * Starts the next k6 process, and resolves when it runs.
-   * @param leftMs the duration of the remaining load
-   * @returns the duration that remains after this process
-   */
-  async next(leftMs: number): Promise<number> {
-    const { loaded, signal, emit } = this.#context.options;
-    const durationMs = Math.min(leftMs, loaded.scenario.load.segmentMs ?? leftMs);
-    this.#k6 = await this.#start(durationMs);
-    let noticeAt: number | undefined;
-    await this.#k6.running(signal, () => {
-      noticeAt ??= Date.now() + SETUP_NOTICE_MS;
-      if (Date.now() < noticeAt) return;
-      noticeAt = Number.POSITIVE_INFINITY;
-      emit({ type: 'setup' });
-    });
-    const nextMs = Math.min(durationMs, leftMs - durationMs);
-    if (nextMs >= SEGMENT_MS_MIN)
-      this.#files.prepare(
-        this.#segment!.number + 1,
-        plannedOperations(loadInput(this.#nextInput(nextMs))),
-        Math.min(PREPARE_DELAY_MS, durationMs / 4),
-      );
-    return leftMs - durationMs;
-  }
-
-  get segment(): Segment | undefined {
-    return this.#segment;
-  }
-
-  /**
-   * Takes over the k6 process of a killed orchestrator, or starts the next one, and ends the pause.
+   * Takes over the k6 processes of a killed orchestrator, starts the next one if none makes load, and ends the pause.
    * @returns the time at which the load ends
    */
   async resume(killedRun: KilledRun): Promise<number> {
@@ -132,63 +132,151 @@ export class LoadChain {
     const { record } = journal;
     const pause = record.pauses!.at(-1)!;
     const restMs = Math.max(0, record.scenario.load.durationMs - loadedMs(record, pause.from));
-    this.#k6 = killedRun.k6();
-    this.#segment = killedRun.state.segment;
-    // A k6 whose orchestrator was killed may still be waiting to be resumed.
-    await this.#k6.runningOrEnded(this.#context.options.signal);
-    if (!killedRun.isLoading) {
-      await this.follow();
-      await this.next(WARM_UP_MS + restMs);
+    this.#segments.adopt(killedRun);
+    const begun = this.segments.filter(({ waiting }) => waiting === undefined);
+    const last = begun.at(-1);
+    this.#current = last !== undefined && killedRun.isRunning(last) ? last : undefined;
+    for (const segment of begun) if (segment !== this.#current) await this.#follow(segment);
+    if (this.#current === undefined) {
+      this.#leftMs = WARM_UP_MS + restMs;
+      await this.#getReady(Date.now());
+      await this.#takeTurn();
     }
     const to = Date.now() + WARM_UP_MS;
+    this.#leftMs = Math.floor((to + restMs - this.#turnAt) / 1000) * 1000;
     journal.update({ pauses: record.pauses!.with(-1, { ...pause, to }) });
     return to + restMs;
   }
 
-  /** Runs further processes until `leftMs` are over. */
-  async finish(leftMs: number): Promise<void> {
-    let remainingMs = leftMs;
-    while (remainingMs >= SEGMENT_MS_MIN) {
-      remainingMs = await this.next(remainingMs);
-      await this.follow();
+  /**
+   * Runs the rest of the load, and emits its progress. Resolves early if the run is cut short.
+   * @throws LOAD_FAILED
+   */
+  async finish(): Promise<void> {
+    const { options, journal } = this.#context;
+    using _ = addAbortListener(this.#ending, () => this.close());
+    await this.#runSegments().catch((error: unknown) => {
+      // The next segment is not needed if the run is cut short.
+      if (!options.cutShort?.aborted) this.#failure.abort(error);
+    });
+    await Promise.all(this.#followed);
+    this.#signal.throwIfAborted();
+    await this.#segments.discardWaiting();
+    const { peak, load } = journal.record;
+    if (peak !== undefined)
+      journal.update({ peak: { ...peak, loadSpeed: this.#meter?.recent((load!.to! - load!.from) / 1000) } });
+  }
+
+  get #nextMs(): number {
+    return Math.min(this.#leftMs, this.#context.options.loaded.scenario.load.segmentMs ?? this.#leftMs);
+  }
+
+  /** When the current segment stops starting operations. */
+  get #turnAt(): number {
+    const { beganAt = Date.now(), durationMs } = this.#current!;
+    return beganAt + durationMs;
+  }
+
+  async #runSegments(): Promise<void> {
+    for (;;) {
+      const current = this.#current!;
+      const turnAt = this.#turnAt;
+      const ended = new AbortController();
+      const followed = this.#follow(current).catch((error: unknown) => this.#failure.abort(error));
+      this.#followed.push(followed.then(() => ended.abort()));
+      if (this.#segments.last!.waiting === undefined) {
+        if (this.#leftMs < SEGMENT_MS_MIN) return;
+        this.#segments.prepareFiles(this.#nextMs);
+      }
+      const { record } = this.#context.journal;
+      const to = loadedMs(record, turnAt);
+      const aheadMs = to - nextStartMs({ from: to - current.durationMs, to }, record.scenario.faults);
+      await untilOrSkipped(systemClock, turnAt - aheadMs, this.#ending, ended.signal);
+      await this.#getReady(turnAt);
+      const lateMs = Date.now() - turnAt;
+      await untilOrSkipped(systemClock, turnAt, this.#ending, ended.signal);
+      await this.#waitWhile(() => this.#isSilenced);
+      await this.#takeTurn();
+      if (lateMs > LATE_MS) {
+        const message = `the load paused for ${formatDuration(lateMs)}: the next k6 was not ready in time`;
+        this.#context.options.emit({ type: 'warning', message });
+      }
     }
   }
 
-  /**
-   * Emits progress events until the current k6 process exits.
-   * @throws LOAD_FAILED
-   */
-  async follow(): Promise<void> {
-    const { options, journal, onTick } = this.#context;
-    const { signal, loaded, emit } = options;
-    const k6 = this.#k6!;
-    const { number, durationMs, planned } = this.#segment!;
-    const earlier = this.#total;
-    let last = { operations: (await k6.progress())?.operations ?? 0, at: Date.now() };
+  /** Starts the next k6 and runs its setup(), as far as a killed orchestrator has not done so. */
+  async #getReady(turnAt: number): Promise<void> {
+    const segments = this.#segments;
+    if (segments.last!.waiting === 'ready') return;
+    if (segments.last!.waiting === undefined) await segments.start(this.#nextMs);
+    const k6 = segments.k6(segments.last!);
+    await k6.initialised(this.#ending);
+    await this.#waitWhile(() => this.#isDisturbed() && Date.now() < turnAt - SETUP_AHEAD_MS);
+    segments.advance({ waiting: 'in setup' });
+    // A run that is cut short waits for setup(), whose writes belong in the history.
+    await k6.setUp(this.#signal);
+    segments.advance({ waiting: 'ready' });
+  }
+
+  #isDisturbed(): boolean {
+    const { faults } = this.#context.journal.record;
+    return faults.some(({ injectedAt, recoveredAt }) => injectedAt !== undefined && recoveredAt === undefined);
+  }
+
+  async #waitWhile(holds: () => boolean): Promise<void> {
+    while (holds()) await systemClock.until(Date.now() + POLL_MS, this.#ending);
+  }
+
+  /** Lets the k6 that was started last begin its load. */
+  async #takeTurn(): Promise<void> {
+    const segments = this.#segments;
+    let noticeAt: number | undefined;
+    const beganAt = await segments.k6(segments.last!).running(this.#signal, () => {
+      noticeAt ??= Date.now() + SETUP_NOTICE_MS;
+      if (Date.now() < noticeAt) return;
+      noticeAt = Number.POSITIVE_INFINITY;
+      this.#context.options.emit({ type: 'setup' });
+    });
+    segments.advance({ waiting: undefined, beganAt });
+    this.#current = segments.last!;
+    this.#leftMs -= this.#current.durationMs;
+  }
+
+  /** Follows a k6 process until it exits, and ends it if the run is cut short. Throws LOAD_FAILED. */
+  async #follow(segment: Segment): Promise<void> {
+    const { options, onTick } = this.#context;
+    const { loaded, cutShort } = options;
+    const k6 = this.#segments.k6(segment);
+    using _ = cutShort && addAbortListener(cutShort, () => void k6.end());
     const onPoll = async () => {
+      // A busy or suspended k6 may have missed the first request.
+      if (cutShort?.aborted) return k6.end();
+      const progress = await k6.progress();
+      if (progress !== undefined) this.#counts.set(segment.number, progress);
+      if (segment !== this.#current) return;
       onTick();
       await this.#noteConnections();
-      const progress = await k6.progress();
-      if (progress === undefined) return;
-      const now = { ...progress, at: Date.now() };
-      const ratePerSecond = ((now.operations - last.operations) * 1000) / Math.max(1, now.at - last.at);
-      last = now;
-      const times = { elapsedMs: loadedMs(journal.record, now.at), totalMs: loaded.scenario.load.durationMs };
-      this.#total = { operations: earlier.operations + progress.operations, failed: earlier.failed + progress.failed };
-      emit({ type: 'load', ...times, ...this.#total, ratePerSecond });
+      if (progress !== undefined) this.#showProgress(segment, progress);
     };
-    const durationMsMax = loadTimeMaxMs({ ...loaded.scenario.load, durationMs });
-    const status = await k6.follow({ signal, durationMsMax, onPoll });
-    const before = journal.record.load!;
-    // The highest exit code stays, so that one segment with a crossed threshold fails the run.
-    const exitCode = status.code === null ? before.exitCode : Math.max(status.code, before.exitCode ?? 0);
-    const to = Date.now();
-    const segmentEnds = [...(before.segmentEnds ?? []).slice(0, number), to];
-    journal.update({ load: { ...before, ...loadFiles(number), to, segmentEnds, planned, exitCode } });
-    const { peak } = journal.record;
-    const loadSpeed = this.#meter?.recent((to - before.from) / 1000);
-    if (peak !== undefined) journal.update({ peak: { ...peak, loadSpeed } });
+    const durationMsMax = loadTimeMaxMs({ ...loaded.scenario.load, durationMs: segment.durationMs });
+    this.#segments.noteEnd(segment, await k6.follow({ signal: this.#signal, durationMsMax, onPoll }));
     await k6.testFailure();
+  }
+
+  #showProgress({ beganAt = 0 }: Segment, { operations }: LoadProgress): void {
+    const { options, journal } = this.#context;
+    const at = Date.now();
+    const last = this.#shown !== undefined && this.#shown.at > beganAt ? this.#shown : { operations: 0, at: beganAt };
+    const total = (field: keyof LoadProgress) => [...this.#counts.values()].reduce((sum, each) => sum + each[field], 0);
+    this.#shown = { operations, at };
+    options.emit({
+      type: 'load',
+      elapsedMs: loadedMs(journal.record, at),
+      totalMs: options.loaded.scenario.load.durationMs,
+      operations: total('operations'),
+      failed: total('failed'),
+      ratePerSecond: ((operations - last.operations) * 1000) / Math.max(1, at - last.at),
+    });
   }
 
   async #noteConnections(): Promise<void> {
@@ -198,35 +286,5 @@ export class LoadChain {
     if (k6 === undefined || load!.connectedNodes !== undefined || Date.now() > load!.from + CONNECTED_MS) return;
     const connected = await connectedNodes(k6.pid, nodes);
     if (connected.length > 0) journal.update({ load: { ...journal.record.load!, connectedNodes: connected } });
-  }
-
-  /** Returns the input of the next k6 process. */
-  #nextInput(durationMs: number): LoadEnvironmentOptions {
-    const { options, journal, targets, prometheusUrl } = this.#context;
-    const { loaded, seed, traceShare } = options;
-    const segment = (this.#segment?.number ?? -1) + 1;
-    const { ratePerSecond, sendTo } = journal.record.scenario.load;
-    const scenario = { ...loaded.scenario, load: { ...loaded.scenario.load, durationMs, ratePerSecond, sendTo } };
-    return { runId: journal.directory.id, segment, seed, targets, scenario, prometheusUrl, traceShare };
-  }
-
-  async #start(durationMs: number): Promise<K6> {
-    const { journal, onSegment } = this.#context;
-    const { path } = journal.directory;
-    const input = this.#nextInput(durationMs);
-    const { segment, scenario } = input;
-    const operations = scenario.load.own === undefined ? plannedOperations(loadInput(input)) : 0;
-    const prepared = await this.#files.take(segment, operations);
-    const planned = (this.#segment?.planned ?? 0) + operations;
-    return K6.start({
-      ...k6Options(this.#context, { ...prepared, ...loadEnvironment(input) }),
-      onApiPort: (apiPort) => {
-        this.#segment = { number: segment, apiPort, durationMs, planned };
-        onSegment();
-      },
-      summaryFile: join(path, loadFiles(segment).summaryPath),
-      logFile: join(path, loadFiles(segment).logPath),
-      historyFile: join(path, historyFile(segment)),
-    });
   }
 }

@@ -13,7 +13,7 @@ export interface LoadContext {
   readonly front?: Front | undefined;
   /** Undefined if no Prometheus watches. */
   readonly prometheusUrl: string | undefined;
-  /** Called before each k6 process starts. */
+  /** Called before each k6 process starts, and when it has come a step further. */
   readonly onSegment: () => void;
   /** Called every second; throws when the run cannot go on. */
   readonly onTick: () => void;

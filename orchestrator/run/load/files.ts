@@ -1,6 +1,6 @@
 /**
  * Runs the manifest's `prepareLoad` for each k6 process. The next segment's files are prepared while the current one
- * runs, to keep the gap between them short.
+ * runs, so that the next k6 is ready in time.
  */
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -41,7 +41,7 @@ export class LoadFiles {
 
   /**
    * Returns the environment variables for a segment once its files are ready. Deletes the previous segment's files,
-   * except those of the first, because a day of them could fill the disk.
+   * except those of the first, because a day of them could fill the disk. A running k6 has its files in memory.
    */
   async take(segment: number, operations: number): Promise<Variables> {
     this.#next?.skipDelay.abort();

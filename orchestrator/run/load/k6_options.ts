@@ -8,10 +8,12 @@ import type { LoadContext } from './context.ts';
 /**
  * Returns the options that all k6 processes of a run share.
  * @param variables override those of the manifest
+ * @param segment set if the load has segments
  */
 export function k6Options(
   context: LoadContext,
   variables: Readonly<Record<string, string>>,
+  segment?: number,
 ): Omit<K6Options, 'summaryFile' | 'logFile'> {
   const { options, registry, tools } = context;
   const { home, manifest, scenario } = options.loaded;
@@ -22,7 +24,7 @@ export function k6Options(
     registry,
     hasOwnCore: scenario.load.hasOwnCore,
     script,
-    entry: entryFor(script, options.root, home, changes),
+    entry: entryFor(script, options.root, home, { ...changes, segment: segment?.toString() }),
     environment: { ...manifest.environment, ...environment, ...variables },
     workingDirectory: home,
   };

@@ -6,6 +6,7 @@ import { type Launcher, needsNamespaces, obtainForChild, type ParentOptions, run
 
 /**
  * @param conduct its result may be sent to another process, so it must be plain data
+ * @param isLast whether the remaining runs are skipped after this result
  * @returns the results, of which some are missing after an interruption; or the exit code with which the command must
  * end without further output
  */
@@ -14,6 +15,7 @@ export async function conductEach<Result>(
   plans: readonly PlannedRun[],
   options: ParentOptions,
   conduct: (plan: PlannedRun) => Promise<Result>,
+  isLast: (result: Result) => boolean = () => false,
 ): Promise<Result[] | ExitCode> {
   const file = scenarioOfChild();
   if (file !== undefined) {
@@ -31,6 +33,7 @@ export async function conductEach<Result>(
       : { result: await conduct(plan) };
     if ('exitCode' in ended) return ended.exitCode;
     results.push(ended.result);
+    if (isLast(ended.result)) break;
   }
   return results;
 }

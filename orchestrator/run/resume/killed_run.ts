@@ -1,6 +1,6 @@
 /** The parts of a killed run that another orchestrator takes over. */
 
-import type { RunRecord } from '../../model/index.ts';
+import type { RunRecord, Segment } from '../../model/index.ts';
 import type { K6, NodeProcess, Prometheus, RegisteredProcess, ToxiproxyApi } from '../../programs/index.ts';
 import type { Cluster, ClusterOptions } from '../cluster/types.ts';
 import type { ResumeState } from './state.ts';
@@ -13,14 +13,14 @@ export interface KilledRun {
   readonly state: ResumeState;
   /** The processes that still run. */
   readonly processes: readonly RegisteredProcess[];
-  /** Whether its k6 still runs. */
-  readonly isLoading: boolean;
+  /** Whether the segment's k6 still runs. */
+  isRunning(segment: Segment): boolean;
   /** Returns the time at which Prometheus last scraped the killed orchestrator. */
   lastSeen(): Promise<number>;
   prometheus(): Prometheus;
   toxiproxy(): { readonly child: NodeProcess; readonly api: ToxiproxyApi } | undefined;
-  /** Returns the run's last k6 process, which may have ended meanwhile. */
-  k6(): K6;
+  /** Returns the segment's k6 process, which may have ended meanwhile. */
+  k6(segment: Segment): K6;
   /** Adopts the nodes, and undoes the faults that were in force. */
   cluster(options: ClusterOptions): Promise<Cluster>;
   /** Ends the processes that were not taken over, and deletes the run's credentials. */

@@ -23,6 +23,8 @@ export interface ResumeState {
   readonly clockSteps: readonly { readonly ms: number; readonly text: string }[];
   /** The segment that was started last. */
   readonly segment: Segment;
+  /** The segments before it whose end is not recorded yet. */
+  readonly earlierSegments?: readonly Segment[];
 }
 
 export function writeResumeState(runDirectory: string, state: ResumeState): void {

@@ -1,0 +1,37 @@
+/** What the record says of a run that a signal or `--fail-fast` ended early. */
+import { listText } from '../../basics/list_text.ts';
+import { loadedMs, type RunRecord } from './record.ts';
+import { durationLiteral } from './units.ts';
+
+/** When the run was told to end; undefined if it ran to its end. */
+export function endedEarlyAt({ cutShort, interrupted }: RunRecord): number | undefined {
+  return (cutShort ?? interrupted)?.at;
+}
+
+/** Whether the run was told to end before its load was over. */
+export function wasLoadStopped(record: RunRecord): boolean {
+  const at = endedEarlyAt(record);
+  return at !== undefined && !record.phases.some(({ name, from }) => name === 'settling' && from < at);
+}
+
+/** Says what ended the run, and when: `the run was interrupted by SIGINT after 40s of 2h`. */
+export function earlyEndText(record: RunRecord): string | undefined {
+  const { cutShort, interrupted, scenario } = record;
+  const bySignal = interrupted && `the run was interrupted by ${interrupted.signal}`;
+  if (cutShort === undefined) return bySignal;
+  if (!wasLoadStopped(record)) return `${bySignal} after its load`;
+  const done = durationLiteral(Math.round(loadedMs(record, cutShort.at) / 1000) * 1000);
+  const { durationMs } = scenario.load;
+  const when = durationMs === 0 ? `after ${done}` : `after ${done} of ${durationLiteral(durationMs)}`;
+  if (cutShort.alert === undefined) return `${bySignal} ${when}`;
+  const stopped = `--fail-fast stopped the run ${when}, when ${cutShort.alert} fired`;
+  return bySignal === undefined ? stopped : `${stopped}; then ${bySignal}`;
+}
+
+/** Explains an interrupted run that has no verdict, and names the forbidden alerts that had fired. */
+export function noVerdictText({ interrupted, forbiddenAlerts = [] }: RunRecord): string {
+  const ended = `The run was interrupted by ${interrupted?.signal} before it could be judged.`;
+  if (forbiddenAlerts.length === 0) return ended;
+  const alerts = `${forbiddenAlerts.length === 1 ? 'alert' : 'alerts'} ${listText(forbiddenAlerts)}`;
+  return `${ended} The forbidden ${alerts} had fired.`;
+}

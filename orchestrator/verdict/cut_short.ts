@@ -1,0 +1,42 @@
+/** Keeps a run that ended early from failing by anything that the rest of it could have made up for. Pure. */
+
+import { type CriterionResult, type Evidence, endedEarlyAt, type RunRecord, wasLoadStopped } from '../model/index.ts';
+import type { CrossedThreshold } from './thresholds.ts';
+
+const CAVEAT = '; but only a part of the load ran';
+
+/** Matches the thresholds that no further sample can mend: upper limits of counts, extremes, and rates that allow no exception. */
+const FINAL = /^((count|max)<|min>|(count|rate)(===?|<=)0(\.0+)?$|rate(===?|>=)1(\.0+)?$)/;
+
+/** Whether a crossed threshold would also be crossed at the planned end of the load. */
+export function isFinal(record: RunRecord, { expression }: CrossedThreshold): boolean {
+  return !wasLoadStopped(record) || FINAL.test(expression.replaceAll(' ', ''));
+}
+
+export function withCaveat(reason: string): string {
+  return `${reason}${CAVEAT}`;
+}
+
+/** A failure that `stretch: auto` predicts rests on the last seconds of the load, which here are arbitrary. */
+export function cutShortCriterion(record: RunRecord, result: CriterionResult): CriterionResult {
+  if (result.result !== 'fail' || result.ifLasted === undefined || !wasLoadStopped(record)) return result;
+  const wasForbidden = record.forbiddenAlerts?.includes(result.alert);
+  // An alert that really fired under load is no prediction.
+  if (wasForbidden && result.alertsSeries.some(({ from }) => from <= endedEarlyAt(record)!)) return result;
+  return { ...result, result: 'inconclusive', reason: withCaveat(result.reason) };
+}
+
+/**
+ * Objectives that are judged by counts are shares of the whole load. Crashes and failed recoveries still count, unless a signal
+ * ended the run at once, since it may have reached the nodes too.
+ */
+export function cutShortEvidence(record: RunRecord, evidence: Evidence): Evidence {
+  if (evidence.result !== 'fail' || !wasLoadStopped(record)) return evidence;
+  if (evidence.kind === 'faults' && record.cutShort !== undefined) return evidence;
+  const findings = evidence.findings.map((finding) =>
+    finding.result === 'fail'
+      ? { ...finding, result: 'inconclusive' as const, text: withCaveat(finding.text) }
+      : finding,
+  );
+  return { ...evidence, result: 'inconclusive', findings };
+}
