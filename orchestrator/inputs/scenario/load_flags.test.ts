@@ -1,0 +1,38 @@
+import { expect, test } from '@jest/globals';
+import { fittedLoad } from '../../programs/index.ts';
+import { load } from './testing/scenario.ts';
+
+const MINUTE = 60_000;
+const SOAK = `version: 2
+id: soak
+title: Soak
+system: kv
+load: { script: kv/steady.ts, rate: 10/s, duration: 2h, segment: 10m }
+faults:
+  - { name: throughout, at: 2m, every: 10m, count: 12, kill: leader, heal_after: 30s }
+  - { name: early, at: 5m, every: 10m, count: 2, pause: any, heal_after: 20s }
+`;
+
+test.each([
+  [6, [1, 1]],
+  [30, [3, 2]],
+  [120, [12, 2]],
+  [480, [48, 2]],
+])('%d minutes have %j injections', async (minutes, counts) => {
+  const { scenario } = await load(SOAK, { durationMs: minutes * MINUTE, rate: '120/m' });
+  expect(scenario.load).toMatchObject({ durationMs: minutes * MINUTE, ratePerSecond: 2 });
+  expect(scenario.faults.map(({ repeat }) => repeat!.count)).toEqual(counts);
+});
+
+test('a fault that does not fit once is not dropped', async () => {
+  await expect(load(SOAK, { durationMs: 3 * MINUTE })).rejects.toThrow('the fault "early" ends at 5m20s');
+});
+
+test("--rate scales a script's arrival rate, and is refused for virtual users", () => {
+  const fitted = (executor: string) => {
+    const own = { executor, rate: 10, duration: '1m', preAllocatedVUs: 5 };
+    return fittedLoad({ scenarios: { own }, totalDuration: '1m' }, 0, 1, 40).own!.scenarios!.own;
+  };
+  expect(fitted('constant-arrival-rate')).toMatchObject({ rate: 10, timeUnit: '250000us', preAllocatedVUs: 20 });
+  expect(() => fitted('constant-vus')).toThrow('has virtual users, not a rate');
+});
