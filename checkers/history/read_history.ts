@@ -95,7 +95,7 @@ class FileReader {
   #take(line: string): void {
     this.#line++;
     // The writer's own output and its lines of latencies are no operations.
-    if (!line.startsWith('{') || line.startsWith('{"timed":')) return;
+    if (!line.startsWith('{') || line.startsWith('{"timed":') || line.startsWith('{"begun":')) return;
     const parsed = this.#parse(line);
     if (!OWN_KEYS.some((key) => key in parsed)) return;
     if (!this.#hasHeader) this.#takeHeader(parsed);

@@ -1,7 +1,8 @@
 /**
  * Records the history for the checkers: one line per client operation. k6 writes the console to a file in the run
  * directory (`--console-output history/<segment>.ndjson --log-format raw`). Each line is written whole, in one write,
- * before the virtual user's next operation begins, so a killed k6 loses only unanswered operations.
+ * before the virtual user's next operation begins, so a killed k6 loses only unanswered operations. In a run that Ctrl-C
+ * may cut short, a `begun` line announces each write. The operation's own line or a `noEffect` line closes it.
  *
  * ```
  * {"header":{"version":1,"segment":0,"runId":"…"}}
@@ -53,6 +54,9 @@ export interface Observation {
   readonly outcome: RegisterOutcome;
 }
 
+/** Returns what to record of operations that k6 drops before their answer. */
+type Unanswered = () => { readonly node: number; readonly observations: readonly (Observation | null)[] };
+
 export interface HistoryClocks {
   /** Milliseconds since the epoch, whole ones. */
   readonly wall: () => number;
@@ -66,6 +70,8 @@ export interface HistoryOptions {
   readonly clocks: HistoryClocks;
   /** Writes one line. */
   readonly write: (line: string) => void;
+  /** Writes a line that is no operation. Without it, writes are not announced. */
+  readonly announce?: ((line: string) => void) | undefined;
 }
 
 /** The wall clock may run away from the monotonic one by so much between two looks before it counts as a step … */
@@ -77,6 +83,16 @@ const LOOK_MS_MAX = 2;
 
 /** A process is sequential, so operations that are sent at once get numbers that no virtual user has. */
 const PROCESSES_APART = 1_000_000;
+
+/** The result of an operation that got no answer. */
+const UNANSWERED = {
+  ok: false,
+  uncertain: true,
+  node: 0,
+  seconds: 0,
+  attempts: 1,
+  reply: { status: 0, errorCode: 0, seconds: 0, body: null },
+};
 
 export class History {
   readonly #options: HistoryOptions;
@@ -90,35 +106,44 @@ export class History {
 
   /** The first line of a file. */
   begin(runId: string, segment: number): void {
-    this.#options.write(JSON.stringify({ header: { version: 1, segment, runId } }));
+    const announces = this.#options.announce && true;
+    this.#options.write(JSON.stringify({ header: { version: 1, segment, runId, announces } }));
   }
 
   /**
    * Runs one operation, and records what was observed of it. Both ends are truncated to milliseconds, so the end is one later.
-   * @param observe null when nothing was observed and nothing can have happened: a definite refusal is no operation
+   * @param observe null when nothing was observed and nothing can have happened: a definite refusal is no operation. It must have
+   * no side effects, since it is also asked beforehand what to record if no answer comes.
    */
   run<R extends Reply>(perform: () => OperationResult<R>, observe: (result: OperationResult<R>) => Observation | null) {
-    return this.runAll(perform, (result) => [observe(result)]);
+    return this.runAll(
+      perform,
+      (result) => [observe(result)],
+      () => ({ node: 0, observations: [observe(UNANSWERED as never)] }),
+    );
   }
 
   /** Like `run`, for operations that are sent to one node at once. Each has the start and the end of them all. */
   runAll<Result extends { readonly node: number }>(
     perform: () => Result,
     observe: (result: Result) => readonly (Observation | null)[],
+    unanswered?: Unanswered,
   ): Result {
     const { clocks, write } = this.#options;
     // Once an operation is enough: a step between two of them shows at the end of the second.
     if (this.#offset === null) this.#watchClock();
     const start = clocks.wall();
+    const announced = this.#announce(start, unanswered);
     const result = perform();
     const answeredAt = clocks.wall() + 1;
     this.#watchClock();
     const { node } = result;
     observe(result).forEach((observation, place) => {
       this.#isLastUnknown = observation?.outcome === 'unknown';
+      const process = this.#options.process + place * PROCESSES_APART;
+      if (observation === null && announced[place]) this.#options.announce!(`{"noEffect":${process}}`);
       if (observation === null) return;
       const { operation, key, value, expected, steps, outcome } = observation;
-      const process = this.#options.process + place * PROCESSES_APART;
       const end = outcome === 'unknown' ? null : answeredAt;
       write(JSON.stringify({ process, operation, key, value, expected, steps, start, end, outcome, node }));
     });
@@ -141,6 +166,26 @@ export class History {
   /** The `timed` line of a request that has just failed. */
   failedAttempt(node: number, outcome: AttemptOutcome, error?: string): string {
     return JSON.stringify({ timed: 'attempt', end: this.#options.clocks.wall(), node, outcome, error });
+  }
+
+  /** Writes the `begun` lines, and returns which operations have one. setup() is never cut off. */
+  #announce(start: number, unanswered: Unanswered | undefined): boolean[] {
+    const { process: first, announce } = this.#options;
+    if (announce === undefined || first === 0) return [];
+    try {
+      const { node, observations } = unanswered!();
+      return observations.map((observation, place) => {
+        if (observation === null) return false;
+        const { operation, key, value, expected, steps } = observation;
+        const process = first + place * PROCESSES_APART;
+        announce(JSON.stringify({ begun: { process, operation, key, value, expected, steps, start, node } }));
+        return true;
+      });
+    } catch {
+      // The script cannot tell. If this operation is cut off, the checkers give no result.
+      announce(JSON.stringify({ begun: { process: first } }));
+      return [true];
+    }
   }
 
   #watchClock(): void {

@@ -1,7 +1,7 @@
 /** The base of every virtual user, for any system: pacing, operations with retries, metrics and a history. */
 import { sleep } from 'k6';
 import exec from 'k6/execution';
-import { plannedOperations } from '../profiles.ts';
+import { plannedOperations, processNumber } from '../profiles.ts';
 import type { LoadInput } from './environment.ts';
 import { History } from './history.ts';
 import { type LoadListener, LoadMetrics } from './metrics.ts';
@@ -55,7 +55,10 @@ export class VirtualUser {
       console.log(line);
       this.metrics.recorded();
     };
-    this.history = input.history ? new History({ process: number, clocks, write }) : null;
+    const announce = input.mayBeStopped ? (line: string) => console.log(line) : undefined;
+    this.history = input.history
+      ? new History({ process: processNumber(input, number), clocks, write, announce })
+      : null;
     this.#pace = this.#newPace();
     this.#cap = this.#newCap();
   }

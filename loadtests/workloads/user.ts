@@ -104,7 +104,12 @@ export class WorkloadUser extends VirtualUser implements Store {
     const { targets, valueBytes } = this.input;
     const perform = () => ({ node, replies: askCalls(targets[node]!, calls, { timeoutSeconds, valueBytes }) });
     if (this.history === null) return perform().replies;
-    return this.history.runAll(perform, ({ replies }) => calls.map((call, at) => observed(call, replies[at]!))).replies;
+    const unanswered = () => ({ node, observations: calls.map((call) => call.unanswered) });
+    return this.history.runAll(
+      perform,
+      ({ replies }) => calls.map((call, at) => observed(call, replies[at]!)),
+      unanswered,
+    ).replies;
   }
 }
 

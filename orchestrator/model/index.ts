@@ -45,6 +45,7 @@ export {
 export { lackOfCores } from './cores.ts';
 export { isTestDrill, LINES_HOME } from './drill.ts';
 export { formatDuration, parseDuration, parsePrometheusDuration } from './duration.ts';
+export { earlyEndText, endedEarlyAt, noVerdictText, wasLoadStopped } from './early_end.ts';
 export { variablesHelp } from './environment.ts';
 export {
   type ErrorCode,
@@ -193,7 +194,7 @@ export {
   scrapeTimes,
 } from './scrape_times.ts';
 export { COMPOSE_SECRET, hasSecret, newSecret, secretFrom, withoutSecrets } from './secret.ts';
-export { historyFile, loadFiles, type Segment, segmentFiles } from './segment.ts';
+export { historyFile, k6Name, loadFiles, type Segment, segmentFiles } from './segment.ts';
 export { pathFrom, shellWord } from './shell_word.ts';
 export { sidecarName } from './sidecar_name.ts';
 export type { Resource, Second, SimulationFigures } from './simulation.ts';

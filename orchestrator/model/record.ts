@@ -235,6 +235,10 @@ export interface RunRecord {
   };
   /** Set when a signal ended the run early. */
   readonly interrupted?: { readonly signal: InterruptionSignal; readonly at: EpochMs };
+  /** Set if Ctrl-C or `--fail-fast` ended the run early, and it went on to its checkers. `alert` set off `--fail-fast`. */
+  readonly cutShort?: { readonly at: EpochMs; readonly alert?: string };
+  /** The forbidden alerts that were seen firing while the run was under way. The verdict does not depend on them. */
+  readonly forbiddenAlerts?: readonly string[];
   /** Set if an error ended the run. A failed criterion is no error; see `verdict`. */
   readonly error?: ErrorRecord;
   readonly verdict?: Verdict;
@@ -377,6 +381,8 @@ export interface LoadRecord {
   readonly script: string;
   readonly from: EpochMs;
   readonly to?: EpochMs;
+  /** When each k6 process of a load with `segment` was started. They overlap, and their series have the label `segment`. */
+  readonly segmentStarts?: readonly number[];
   /** When each k6 process ended; absent in the records of older versions. */
   readonly segmentEnds?: readonly number[];
   /** The statuses from 400 to 499 that the script names; absent in the records of older versions. */

@@ -42,8 +42,9 @@ const REMEDIES: readonly (readonly [pattern: RegExp, remedy: string, reason?: ty
 /** Resolves with the output of `docker`. Throws COMPOSE. */
 export async function docker(words: readonly string[], options: DockerOptions = {}): Promise<string> {
   const { workingDirectory, signal, input, defaults, withStderr } = options;
-  // A command without an abort signal, such as a clean-up, must not receive the terminal's Ctrl-C.
-  const detached = signal === undefined;
+  // The terminal's Ctrl-C must reach neither a clean-up nor a run that goes on to its verdict. Builds and pulls keep the
+  // terminal, where they may ask for a password.
+  const detached = signal === undefined || !words.some((word) => ['build', 'pull', 'create'].includes(word));
   const child = spawn('docker', words, {
     cwd: workingDirectory,
     env: { ...defaults, ...process.env },

@@ -29,7 +29,7 @@ export interface Figures {
  */
 export async function readFigures(record: RunRecord, runDirectory: string): Promise<Figures | null> {
   // After an interruption, do not make the user wait for a long history to be read.
-  const signal = record.interrupted && AbortSignal.abort();
+  const signal = record.interrupted && record.verdict === undefined ? AbortSignal.abort() : undefined;
   return (await measureLoad(record, runDirectory, { signal })).figures;
 }
 

@@ -8,6 +8,7 @@ import {
   formatSeconds,
   type Interval,
   loadedMs,
+  noVerdictText,
   type Reason,
   type Result,
   type RunRecord,
@@ -96,15 +97,14 @@ function firstLine(message: string): string {
 /**
  * All reasons why the run did not pass: the verdict's, most severe first, then errors, interruptions and other doubts.
  */
-export function reasonsOfRun({ verdict, error, interrupted, inconclusive }: RunRecord): readonly Reason[] {
+export function reasonsOfRun(record: RunRecord): readonly Reason[] {
+  const { verdict, error, interrupted, inconclusive } = record;
   const judged = verdict === undefined ? [] : reasonsOf(verdict);
   const besides = [
     ...(error === undefined
       ? []
       : [[firstLine(error.message), `The run failed: ${firstLine(error.message)}`] as const]),
-    ...(interrupted === undefined
-      ? []
-      : [[interrupted.signal, `The run was interrupted by ${interrupted.signal} before it could be judged.`] as const]),
+    ...(interrupted === undefined ? [] : [[interrupted.signal, noVerdictText(record)] as const]),
     ...inconclusive.map((text) => [text, text] as const),
   ];
   const unsaid = besides.filter(([core]) => !judged.some(({ text }) => text.includes(core)));

@@ -91,7 +91,7 @@ test.each<[Result[], Partial<RunRecord>, Result]>([
   [['fail'], { inconclusive: ['x'] }, 'fail'],
   [['pass'], { load: { exitCode: 99, logPath: 'logs/k6.log' } as RunRecord['load'] }, 'fail'],
   [['pass'], { load: { exitCode: 110, logPath: 'logs/k6.log' } as RunRecord['load'] }, 'fail'],
-  [['fail'], { interrupted: { signal: 'SIGINT', at: 5 } }, 'inconclusive'],
+  [['fail'], { interrupted: { signal: 'SIGINT', at: 5 } }, 'fail'],
   [['pass'], { interrupted: { signal: 'SIGINT', at: 5 } }, 'inconclusive'],
   [
     [],

@@ -177,6 +177,10 @@ class Judgement {
   /** Returns a failure, or inconclusive if the machine, not the system, explains the slowness of `fired`. */
   #blamed(fired: Firing, all: readonly Firing[], expectation = ''): Conclusion {
     const { reason, subjects } = this.#describe(fired, all);
+    const { loadStoppedAt = Number.POSITIVE_INFINITY } = this.#run;
+    // The missing load or an early heal may be the cause, except of lasting damage.
+    if (this.#rule.annotations.stays === undefined && all.every(({ from }) => from > loadStoppedAt))
+      return { ...inconclusive(`${reason}; but the load had been stopped by then`), subjects };
     const excuse = this.#machineReason(fired);
     if (excuse === null) return { result: 'fail', reason: `${expectation}${reason}`, subjects };
     return { ...inconclusive(`${reason}; but ${excuse}: repeat it on a quiet machine`), subjects };
@@ -232,7 +236,7 @@ class Judgement {
     const fired = this.#firings.in(this.#scope.unpaused([allowed]))[0] ?? null;
     const deadline = this.#criterion.withinMs;
     if (fired !== null && (deadline === undefined || fired.from <= target.from + deadline)) return null;
-    if (fired !== null && deadline !== undefined) {
+    if (fired !== null && deadline !== undefined && target.from + deadline < (this.#run.loadStoppedAt ?? fired.from)) {
       return {
         result: 'fail',
         reason: `fired ${formatDuration(fired.from - target.from)} after ${at(target.from, this.#run.loading)}, later than the ${formatDuration(deadline)} allowed`,
@@ -245,7 +249,9 @@ class Judgement {
       this.#capped([allowed]) ??
       this.#monitoringGap() ??
       this.#pendingAtEnd([allowed]) ??
-      (this.#run.interrupted ? inconclusive('did not fire before the run was interrupted') : null);
+      (this.#run.interrupted && allowed.to >= (this.#run.loadStoppedAt ?? this.#run.loading.to)
+        ? inconclusive('did not fire before the run was interrupted')
+        : null);
     if (objection !== null) return objection;
     const pending = this.data.life.pending.filter(
       (interval) => interval.from < allowed.to && interval.to > allowed.from,

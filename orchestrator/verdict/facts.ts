@@ -1,7 +1,7 @@
 /** Derives the phases, fault windows and reasons of a run from `run.json`. Pure. */
 
 import type { FaultRecord, RunRecord, Span } from '../model/index.ts';
-import { instanceOf } from '../model/index.ts';
+import { earlyEndText, instanceOf } from '../model/index.ts';
 import type { FaultWindow } from './inputs.ts';
 
 /** The time of the load, and the judged window (load and settling). Null if the load never began. */
@@ -79,7 +79,8 @@ export function runReasons(record: RunRecord): string[] {
   const { error, interrupted, scenario, bridge } = record;
   if (bridge?.bottleneck !== undefined && !bridge.setsPace) reasons.push(bridge.bottleneck);
   if (error !== undefined) reasons.push(`the run failed: ${error.message.split('\n', 1)[0]} (${error.code})`);
-  if (interrupted !== undefined) reasons.push(`the run was interrupted by ${interrupted.signal}`);
+  const earlyEnd = earlyEndText(record);
+  if (earlyEnd !== undefined) reasons.push(earlyEnd);
   if (scenario.criteria.length === 0) reasons.push('the scenario has no criteria, so there is nothing to judge');
   // A killed orchestrator records no interruption; its settling phase just has no end.
   if (hasLoaded(record) && interrupted === undefined && error === undefined && !hasSettled(record))

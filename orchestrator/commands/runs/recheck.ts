@@ -46,7 +46,7 @@ export async function recheckCommand(
     const judged = isCurrent
       ? await byCurrentRules(context, completed)
       : { ...completed.record, verdict: await judgeRun(completed) };
-    const verdict = withStoredHistory(judged.verdict, history, input.record);
+    const verdict = withStoredHistory(judged.verdict, history);
     const record: RunRecord = { ...judged, verdict };
     if (!isCurrent) {
       writeRecord(input.directory.path, record);

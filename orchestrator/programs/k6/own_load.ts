@@ -8,12 +8,17 @@ import { GamedayError, parseDuration } from '../../model/index.ts';
 import { entryWithoutLoneUsers } from './entry.ts';
 import { type Reading, read } from './reading.ts';
 
-/** One of k6's `scenarios`. Only the fields that say how long it lasts are typed. */
+/** One of k6's `scenarios`. Only the fields that say how long and how fast it runs are typed. */
 export interface Executor {
   readonly executor: string;
   readonly startTime?: string;
   readonly duration?: string;
-  readonly stages?: readonly { readonly duration: string }[];
+  readonly stages?: readonly { readonly duration: string; readonly target?: number }[];
+  readonly rate?: number;
+  readonly startRate?: number;
+  readonly timeUnit?: string;
+  readonly preAllocatedVUs?: number;
+  readonly maxVUs?: number;
   readonly vus?: number;
   readonly iterations?: number;
   readonly maxDuration?: string;
@@ -33,6 +38,8 @@ export interface Inspection {
 export const STAND_IN = { ratePerSecond: 10, durationMs: 30_000, users: 50 } as const;
 /** k6's default time for the last iterations to end. */
 const GRACEFUL_STOP_MS = 30_000;
+
+type Fitted = Pick<LoadPlan, 'durationMs' | 'ratePerSecond' | 'own'>;
 
 export interface InspectOptions {
   /** k6's binary. */
@@ -65,12 +72,54 @@ async function inspection(reading: Reading): Promise<Inspection> {
 /**
  * Returns the length of the script's load, and the executors that replace its own if it must have another length.
  * @param wantedMs the scenario's `duration`, already scaled; 0 without one
+ * @param ratePerSecond the value of `--rate`; throws USAGE if the script has no rate to change
  */
 export function fittedLoad(
+  inspection: Inspection,
+  wantedMs: number,
+  timeScale: number,
+  ratePerSecond?: number,
+): Fitted {
+  const fitted = withLength(inspection, wantedMs, timeScale);
+  if (ratePerSecond === undefined) return fitted;
+  const executors = (fitted.own!.scenarios ?? inspection.scenarios) as Inspection['scenarios'];
+  return {
+    ...fitted,
+    ratePerSecond: fitted.ratePerSecond && ratePerSecond,
+    own: { ...fitted.own!, scenarios: atRate(executors, ratePerSecond) },
+  };
+}
+
+/** Speeds all executors up or down by one factor, so that their highest rates add up to `ratePerSecond`. */
+function atRate(scenarios: Inspection['scenarios'], ratePerSecond: number): Inspection['scenarios'] {
+  const executors = Object.values(scenarios);
+  const closed = executors.find(({ executor }) => !executor.endsWith('-arrival-rate'));
+  if (closed !== undefined)
+    throw new GamedayError(
+      'USAGE',
+      `--rate cannot be used with this script: its executor ${closed.executor} has virtual users, not a rate. Use constant-arrival-rate, or remove the load from its options`,
+    );
+  const factor = ratePerSecond / executors.reduce((sum, executor) => sum + peakRate(executor), 0);
+  const users = (count?: number) => count && Math.ceil(count * Math.max(1, factor));
+  const changed = (executor: Executor): Executor => ({
+    ...executor,
+    // k6's rates are whole numbers, so the unit changes instead.
+    timeUnit: `${Math.round((1000 * parseMs(executor.timeUnit ?? '1s')) / factor)}us`,
+    preAllocatedVUs: users(executor.preAllocatedVUs),
+    maxVUs: users(executor.maxVUs),
+  });
+  return Object.fromEntries(Object.entries(scenarios).map(([name, executor]) => [name, changed(executor)]));
+}
+
+function peakRate({ rate = 0, startRate = 0, stages = [], timeUnit = '1s' }: Executor): number {
+  return (1000 * Math.max(rate, startRate, ...stages.map(({ target = 0 }) => target))) / parseMs(timeUnit);
+}
+
+function withLength(
   { scenarios, totalDuration, isOverridden }: Inspection,
   wantedMs: number,
   timeScale: number,
-): Pick<LoadPlan, 'durationMs' | 'ratePerSecond' | 'own'> {
+): Fitted {
   const executors = Object.values(scenarios);
   const replaced = (durationMs: number, change: (executor: Executor) => object, ratePerSecond = 0) => {
     const changed = Object.entries(scenarios).map(([name, executor]) => [name, change(executor)]);

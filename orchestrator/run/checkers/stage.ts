@@ -55,6 +55,8 @@ export interface CheckersStageOptions {
   readonly historyFiles: readonly string[];
   /** k6's summaries, relative to the run directory. */
   readonly summaryFiles: readonly string[];
+  /** Whether the load was stopped, and the history has the writes that were under way. */
+  readonly isClosed?: boolean;
   /** Steps of the orchestrator's own clock during the load, in words. */
   readonly clockSteps: readonly string[];
   readonly metrics: CheckerMetrics;
@@ -269,12 +271,12 @@ class CheckersStage {
   }
 
   async #readClientHistory(): Promise<History | NoResult> {
-    const { historyFiles, summaryFiles, clockSteps, signal } = this.#options;
+    const { historyFiles, summaryFiles, clockSteps, isClosed, signal } = this.#options;
     if (historyFiles.length === 0) return { problem: 'the scenario records no history (`history: false`)' };
-    const counts = readCounts(this.#paths(summaryFiles));
+    const counts = readCounts(this.#paths(summaryFiles), isClosed);
     if ('problem' in counts) return counts;
     const history = await this.#reader.read(this.#paths(historyFiles), signal);
-    const problem = whyIncomplete(history, counts);
+    const problem = whyIncomplete(history, counts, isClosed);
     if (problem !== null) return { problem };
     const [step] = [...clockSteps, ...history.clockSteps.map(({ detail }) => `a client saw ${detail}`)];
     if (step === undefined) return history;

@@ -26,13 +26,8 @@ export function withCompletedCheckers(record: RunRecord, results: readonly Store
   return { ...record, checkers: Object.assign({}, record.checkers, ...results.map(({ completed }) => completed)) };
 }
 
-/** Worsens the verdict where the new results contradict the recorded ones. An interrupted run keeps its verdict. */
-export function withStoredHistory(
-  verdict: Verdict,
-  results: readonly StoredHistoryResult[],
-  record: RunRecord,
-): Verdict {
-  if (record.interrupted !== undefined) return verdict;
+/** Worsens the verdict where the new results contradict the recorded ones. */
+export function withStoredHistory(verdict: Verdict, results: readonly StoredHistoryResult[]): Verdict {
   const textsOf = (wanted: Verdict['result']) =>
     results.filter(({ result }) => result === wanted).map(({ text }) => text);
   const failing = textsOf('fail');

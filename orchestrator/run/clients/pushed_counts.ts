@@ -120,7 +120,9 @@ export async function readTallies(api: Pick<PromApi, 'samples'>, load: LoadRecor
 }
 
 /** Returns each point with the value before it, and the number of points before it. Each k6 process begins anew. */
-function pushes<Value>(points: readonly (readonly [number, Value])[], { segmentEnds = [] }: LoadRecord) {
+function pushes<Value>(points: readonly (readonly [number, Value])[], load: LoadRecord) {
+  // Processes that overlap have series of their own.
+  const { segmentEnds = [] } = load.segmentStarts === undefined ? load : {};
   const byProcess = groupBy(points, ([at]) => segmentEnds.slice(0, -1).filter((end) => end < at).length);
   return [...byProcess.values()].flatMap((some) =>
     some.map(([at, value], place) => ({

@@ -8,6 +8,12 @@ export interface Clock {
   until(epochMs: number, signal?: AbortSignal): Promise<void>;
 }
 
+/** Like `clock.until`, but resolves early when `skip` aborts. */
+export function untilOrSkipped(clock: Clock, epochMs: number, signal: AbortSignal, skip?: AbortSignal): Promise<void> {
+  if (skip === undefined) return clock.until(epochMs, signal);
+  return clock.until(epochMs, AbortSignal.any([signal, skip])).catch(() => signal.throwIfAborted());
+}
+
 export const systemClock: Clock = {
   now: () => Date.now(),
   async until(epochMs, signal) {

@@ -28,7 +28,7 @@ import {
   whyUnstrikable,
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
-import type { Clock } from './clock.ts';
+import { type Clock, untilOrSkipped } from './clock.ts';
 import type { Struck } from './holds.ts';
 import { POLL_MS, RecoveryWatch, type Wait } from './recovery.ts';
 import { divide, isRunning, sidesOf, targetsOf } from './target.ts';
@@ -63,6 +63,8 @@ export interface Schedule {
   readonly loadEndsAt: number;
   /** The time at which waiting for recoveries ends. */
   readonly giveUpAt: number;
+  /** When this aborts, no further fault is injected, and those in force are healed. The two times above then move up. */
+  readonly cutShort?: AbortSignal | undefined;
 }
 
 /** How long to search for a target. During an election, for example, there is no leader. */
@@ -182,6 +184,7 @@ export class FaultScheduler {
         await this.#rest(injection, schedule, signal);
         const dueAt = await this.#dueAt(injection, schedule);
         signal.throwIfAborted();
+        if (schedule.cutShort?.aborted) return;
         if (dueAt !== undefined)
           await this.#runOne(injection, Math.max(dueAt, schedule.notBefore ?? dueAt), schedule, signal);
         // If a round is skipped, only its first fault records the reason.
@@ -231,7 +234,8 @@ export class FaultScheduler {
     const { clock } = this.#options;
     const { name, plan } = injection;
     const { loadEndsAt } = schedule;
-    await clock.until(plannedAt, signal);
+    await untilOrSkipped(clock, plannedAt, signal, schedule.cutShort);
+    if (schedule.cutShort?.aborted) return;
     const lateMs = clock.now() - plannedAt;
     const isLate = plan.repeat !== undefined && lateMs > LATE_MS_MIN;
     // An injection that outlasts the load proves nothing. It is skipped, and the evidence says so.
@@ -247,7 +251,7 @@ export class FaultScheduler {
     const inForceAt = this.#options.faults[plan.kind].isGradual ? clock.now() : injected.injectedAt;
     if (inForceAt > injected.injectedAt && inForceAt + coveredMs > loadEndsAt)
       this.#fail(name, 'it took so long to inject that the load covered less than half of it');
-    if (!plan.isPermanent) await this.#healAt(injection, inForceAt + plan.healAfterMs, signal);
+    if (!plan.isPermanent) await this.#healAt(injection, inForceAt + plan.healAfterMs, signal, schedule.cutShort);
     if (await injected.service) await this.#recovery.system(wait, () => this.#struck(name));
     else this.#update(name, { healthAfter: await this.#recovery.health() });
   }
@@ -273,9 +277,9 @@ export class FaultScheduler {
     return !isHealing && this.#expected().some(({ index, state }) => state === 'stopped' && !lost.has(index));
   }
 
-  async #healAt(injection: Injection, time: number, signal: AbortSignal): Promise<void> {
+  async #healAt(injection: Injection, time: number, signal: AbortSignal, skip?: AbortSignal): Promise<void> {
     const { name, plan } = injection;
-    await this.#options.clock.until(time, signal);
+    await untilOrSkipped(this.#options.clock, time, signal, skip);
     // The heal waits for followers that are planned to overlap on the same node, so that they also do on a slow machine.
     const meeting = this.#followers(injection).filter(
       (follower) => meansSame(follower.plan) && follower.plan.after!.waitMs < plan.healAfterMs,

@@ -6,7 +6,7 @@
 import { counted } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { Finding, LoadPlan, RunRecord } from '../../model/index.ts';
-import { formatDuration, intersect, lengthOf } from '../../model/index.ts';
+import { earlyEndText, formatDuration, intersect, lengthOf, wasLoadStopped } from '../../model/index.ts';
 import { operationsOf, totalOf, usesLibrary } from '../../programs/index.ts';
 import { EXIT_CODE_THRESHOLDS, faultWindows, hasLoaded } from '../facts.ts';
 import { thresholdsWithoutSamples } from '../thresholds.ts';
@@ -109,6 +109,7 @@ function disturbedTime(record: RunRecord): number {
 }
 
 function difference({ summary }: Load, record: RunRecord): string[] {
+  if (wasLoadStopped(record)) return [earlyEndText(record)!];
   const { exitCode, from, to = from } = record.load!;
   // k6 drops an iteration when all its clients are busy.
   const dropped = totalOf(summary, 'dropped_iterations');
