@@ -102,7 +102,7 @@ describe('the lines', () => {
     const { history, operate } = recorded();
     const timed = (ok: boolean) => JSON.parse(history.timed('write', ok, 0.0123456));
     operate(12, { ...READ, operation: 'update', outcome: 'unknown' });
-    expect(timed(false)).toEqual({ timed: 'write', start: 1000, ms: 12.346, outcome: 'unknown' });
+    expect(timed(false)).toEqual({ timed: 'write', start: 1000, ms: 12.346, outcome: 'unknown', process: 7, node: 1 });
     operate(12, null);
     expect([timed(false).outcome, timed(true).outcome]).toEqual(['failed', 'ok']);
     expect(history.failedAttempt(2, 'refused')).toBe('{"timed":"attempt","end":1024,"node":2,"outcome":"refused"}');

@@ -7,7 +7,7 @@
  * ```
  * {"header":{"version":1,"segment":0,"runId":"…"}}
  * {"process":12,"operation":"update","key":"<id>","value":"…","start":ms,"end":ms,"outcome":"ok","node":1}
- * {"timed":"write","start":ms,"ms":11.482,"outcome":"ok"}
+ * {"timed":"write","start":ms,"ms":11.482,"outcome":"ok","process":12,"node":1}
  * {"timed":"attempt","end":ms,"node":0,"outcome":"refused"}
  * {"clockStep":{"process":12,"at":ms,"milliseconds":-812}}
  * ```
@@ -97,6 +97,7 @@ const UNANSWERED = {
 export class History {
   readonly #options: HistoryOptions;
   #isLastUnknown = false;
+  #lastNode: number | undefined;
   /** Wall minus monotonic lies within these bounds; null before the first look. */
   #offset: { readonly from: number; readonly to: number; readonly at: number } | null = null;
 
@@ -138,6 +139,7 @@ export class History {
     const answeredAt = clocks.wall() + 1;
     this.#watchClock();
     const { node } = result;
+    this.#lastNode = node;
     observe(result).forEach((observation, place) => {
       this.#isLastUnknown = observation?.outcome === 'unknown';
       const process = this.#options.process + place * PROCESSES_APART;
@@ -160,7 +162,8 @@ export class History {
     const start = Math.round(this.#options.clocks.wall() - seconds * 1000);
     const ms = Math.round(seconds * 1e6) / 1000;
     const failure = this.#isLastUnknown ? 'unknown' : 'failed';
-    return `{"timed":"${kind}","start":${start},"ms":${ms},"outcome":"${ok ? 'ok' : failure}"}`;
+    const node = this.#lastNode === undefined ? '' : `,"node":${this.#lastNode}`;
+    return `{"timed":"${kind}","start":${start},"ms":${ms},"outcome":"${ok ? 'ok' : failure}","process":${this.#options.process}${node}}`;
   }
 
   /** The `timed` line of a request that has just failed. */

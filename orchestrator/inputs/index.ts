@@ -52,10 +52,15 @@ export {
   type FailedAttempt,
   isTimedLine,
   parseTimedLine,
+  readTimedOperations,
   readTimings,
   type Timing,
   timedLine,
 } from './history/timings.ts';
+export { type LogLine, readLogLines } from './logs/lines.ts';
+export { isSerious, LogPatterns } from './logs/patterns.ts';
+export { readableLine } from './logs/readable.ts';
+export { type LogSource, listLogs } from './logs/sources.ts';
 export { wrongAnswer } from './manifest/answer.ts';
 export { checkPromises, claimsOf, searchSpaceOf } from './manifest/claims.ts';
 export { fileOfConnect, forWorkloads, isProbed } from './manifest/connected.ts';

@@ -79,14 +79,16 @@ export function formatValue(value: number | null | undefined, unit: string, deci
   return format === undefined ? `${plain(value, decimals)} ${unit}` : format(value, decimals);
 }
 
-/** Formats the milliseconds since the start of the load, as in `+0:25` or `+1:02:03`. */
-export function formatOffset(ms: number): string {
-  const total = Math.round(Math.abs(ms) / 1000);
+/** Formats the milliseconds since the start of the load, as in `+0:25`, `+0:25.4` or `+1:02:03`. */
+export function formatOffset(ms: number, decimals = 0): string {
+  const seconds = (Math.abs(ms) / 1000).toFixed(decimals);
+  const total = Math.floor(Number(seconds));
+  const fraction = decimals === 0 ? '' : seconds.slice(-decimals - 1);
   const two = (value: number) => String(value).padStart(2, '0');
   const hours = Math.floor(total / 3600);
   const minutes = Math.floor((total % 3600) / 60);
   const clock = hours > 0 ? `${hours}:${two(minutes)}:${two(total % 60)}` : `${minutes}:${two(total % 60)}`;
-  return `${ms < 0 && total > 0 ? '-' : '+'}${clock}`;
+  return `${ms < 0 && Number(seconds) > 0 ? '-' : '+'}${clock}${fraction}`;
 }
 
 /** Formats epoch milliseconds as in `2026-03-04 03:00:25 UTC`. */

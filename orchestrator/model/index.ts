@@ -101,6 +101,7 @@ export { anyOf, jobMatcher } from './jobs.ts';
 export { parseThreshold, type ScriptThreshold, selectionText, tagsOfMetric, withBareUrls } from './k6_thresholds.ts';
 export { parseLabels } from './kubernetes_labels.ts';
 export { type DialledLink, dialledLinks, hasLinks, type Link } from './links.ts';
+export type { MemberRecord, MemberState } from './members.ts';
 export { baseUrl, instanceOf, urlOf, withCredentials, withoutPassword } from './node_address.ts';
 export { nodeFinder } from './node_finder.ts';
 export { cadenceMs, SCRAPES, slowestCadenceMs } from './observed.ts';
@@ -221,6 +222,7 @@ export {
   type AlertLeftOut,
   blindSpotsOf,
   type CriterionResult,
+  type EpochMs,
   type Grid,
   type Interval,
   type LastingFault,

@@ -11,6 +11,7 @@ import type { ExitRecord } from './exits.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import type { Hold, Impact } from './impact.ts';
 import type { InterruptionSignal } from './interruption.ts';
+import type { MemberRecord } from './members.ts';
 import type { PagingRecord } from './paging.ts';
 import type { PeakRecord } from './peak.ts';
 import type { RoutesRecord } from './routes.ts';
@@ -190,6 +191,8 @@ export interface RunRecord {
   /** The pauses of a resumed run. They are not judged, and they extend the load by their length. */
   readonly pauses?: readonly Pause[];
   readonly nodes: readonly NodeRecord[];
+  /** The states and roles of the cluster's members, by position. Absent without real nodes, and in older records. */
+  readonly members?: readonly MemberRecord[];
   /**
    * Set if the run has a network of its own. Other processes then cannot reach the nodes, and `watch` asks this URL
    * instead.

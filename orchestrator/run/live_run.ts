@@ -30,6 +30,8 @@ import {
 import type { ClusterDriver, RunContext, Source } from './backend.ts';
 import { noteStrain, watchBridge } from './bridge/in_run.ts';
 import { expectedCheckers } from './checkers/stage.ts';
+import { LogClock } from './cluster/log_clock.ts';
+import { MemberWatch } from './cluster/member_watch.ts';
 import { releaseOf } from './cluster/releases.ts';
 import { Experiment, runEveryStep, type Watcher } from './experiment.ts';
 import { systemClock, untilOrSkipped } from './faults/clock.ts';
@@ -95,6 +97,8 @@ class LiveRun {
   readonly #metrics: RunMetrics;
   readonly #registry: ProcessRegistry;
   readonly #machine: MachineWatch;
+  readonly #logClock: LogClock;
+  #members: MemberWatch | undefined;
   /** Set with `--remote-write`. */
   readonly #copy: RemoteCopy | undefined;
   readonly #rehearsal: Rehearsal | undefined;
@@ -115,6 +119,7 @@ class LiveRun {
     this.#journal = journal;
     this.#tools = tools;
     this.#registry = registry;
+    this.#logClock = new LogClock(join(journal.directory.path, RUN_FILES.logs));
     this.#copy = options.remoteWrite && new RemoteCopy(options.remoteWrite, journal.directory);
     this.#rehearsal =
       options.routes &&
@@ -156,8 +161,15 @@ class LiveRun {
     const prometheusUrl = () => this.#prometheus!.url;
     return {
       checkers: this.#metrics.checkers,
-      phase: (phase) => this.#metrics.phase(phase),
-      fault: (outcome) => this.#metrics.fault(outcome),
+      phase: (phase) => {
+        this.#metrics.phase(phase);
+        if (phase === 'loading')
+          this.#members ??= new MemberWatch(this.experiment.cluster, this.#options.loaded.manifest, this.#journal);
+      },
+      fault: (outcome) => {
+        this.#logClock.mark();
+        this.#metrics.fault(outcome);
+      },
       silence: () => this.#server!.silence(),
       prometheusUrl,
       prometheusApi: () => this.#prometheus!.api,
@@ -269,6 +281,7 @@ class LiveRun {
   /** @param otlpEndpoint where nodes that are already running send their spans */
   async #startWatching(otlpEndpoint?: string): Promise<void> {
     const { traceShare, emit } = this.#options;
+    this.#logClock.start();
     this.#server = await MetricsServer.start(this.#metrics);
     await this.#machine.start();
     // With these variables, the nodes send their spans to the user's own collector.
@@ -353,6 +366,8 @@ class LiveRun {
   /** Heals all faults and stops every child process. Safe to call at any time, even after a failed start. */
   stop(graceMs: number): Promise<void> {
     return runEveryStep([
+      () => this.#logClock.stop(),
+      () => this.#members?.stop(),
       () => this.experiment.heal(),
       () => drainCopy(this.#copy, this.#prometheus, this.#journal, this.#options),
       () => this.#noteChanges(),

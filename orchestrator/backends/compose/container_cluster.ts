@@ -85,6 +85,7 @@ export async function containerCluster(ready: ReadyCopy, given: ClusterOptions, 
         name,
         container,
         containerName,
+        log: copy.logFile(initial.service),
         service: isNode ? undefined : group,
         initial,
         setConnected: (isConnected) =>

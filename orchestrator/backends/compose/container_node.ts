@@ -21,6 +21,7 @@ export interface ContainerOptions {
   readonly name: string;
   readonly container: ContainerName;
   readonly containerName: string;
+  readonly log?: string;
   /** See `ClusterNode.service`. */
   readonly service: string | undefined;
   /** The container as it was when all were ready. */
@@ -84,6 +85,10 @@ export class ContainerNode implements ClusterNode {
 
   get state(): NodeState {
     return this.#held ?? (this.#exitCode === undefined ? 'running' : 'stopped');
+  }
+
+  get containerLog(): string | undefined {
+    return this.#options.log;
   }
 
   get isOtherContainer(): boolean {

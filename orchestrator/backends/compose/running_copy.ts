@@ -1,8 +1,10 @@
 /** The containers of the run's copy of a Compose project: builds and starts them, injects faults, and keeps their logs. */
 
+import { spawn } from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { appendStampedLog } from '../../files/index.ts';
 import { GamedayError, withoutSecrets } from '../../model/index.ts';
 import { Child, causeIn, docker, dockerError } from '../../programs/index.ts';
 import type { ClusterOptions } from '../../run/index.ts';
@@ -13,6 +15,7 @@ import { type CopyPlace, ofCopy } from './removal.ts';
 
 /** Docker's default for the timeout of a health check. */
 const HEALTH_TIMEOUT_MS = 30_000;
+const SAVED_LINES_MAX = 1_000_000;
 
 export interface ContainerState {
   readonly service: string;
@@ -122,13 +125,11 @@ export class RunningCopy {
   /** The end of an error message: the cause found in the container's log, and the log's path. */
   async causeOf(service: string): Promise<string> {
     const cause = causeIn(await logTail(this.containerOf(service), LOG_LINES));
-    return `${cause === undefined ? '' : `: ${cause}`}\n  log: ${this.#logFile(service)}`;
+    return `${cause === undefined ? '' : `: ${cause}`}\n  log: ${this.logFile(service)}`;
   }
 
   async saveLogs(): Promise<void> {
-    const saved = (await this.states()).map(async ({ service, id }) =>
-      writeFileSync(this.#logFile(service), await logTail(id, 100_000)),
-    );
+    const saved = (await this.states()).map(({ service, id }) => saveLog(id, this.logFile(service)));
     await Promise.all(saved);
   }
 
@@ -150,7 +151,7 @@ export class RunningCopy {
     }
   }
 
-  #logFile(service: string): string {
+  logFile(service: string): string {
     return join(this.#options.logDirectory, `container-${service}.log`);
   }
 }
@@ -163,6 +164,14 @@ function healthCheckOf({
   if (form !== 'CMD' && form !== 'CMD-SHELL') return undefined;
   const timeoutMs = Math.ceil((Healthcheck.Timeout ?? 0) / 1e6) || HEALTH_TIMEOUT_MS;
   return { command: form === 'CMD' ? words : [...Shell, ...words], timeoutMs };
+}
+
+/** Saves a container's output with the times at which Docker received it. The shell merges stdout and stderr in their order. */
+function saveLog(container: string, file: string): Promise<void> {
+  const words = ['-c', `exec docker logs --timestamps --tail ${SAVED_LINES_MAX} "$0" 2>&1`, container];
+  const child = spawn('sh', words, { stdio: ['ignore', 'pipe', 'ignore'], detached: true });
+  child.once('error', (error) => child.stdout.destroy(error));
+  return appendStampedLog(file, child.stdout.setEncoding('utf8'));
 }
 
 /** @param more further words for `docker logs` */

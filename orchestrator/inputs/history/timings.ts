@@ -12,6 +12,11 @@ export interface Timing {
   readonly ms: number | null;
   /** `unknown`: a write that failed, and may still take effect. */
   readonly outcome: 'ok' | 'failed' | 'unknown';
+  /** The client, and the node that it asked last. Absent in older histories. */
+  readonly process?: number | undefined;
+  readonly node?: number | undefined;
+  /** What was asked and answered. Absent if the history has no such line, as for a definite failure. */
+  readonly operation?: Operation;
 }
 
 /** A request that failed, whether or not a retry succeeded. */
@@ -46,10 +51,40 @@ export function isTimedLine(line: string): boolean {
  * Calls `take` for each operation, in the order in which they ended. Damaged lines are skipped: the checkers name them.
  * @returns null if the run has no history, or no operation in it
  */
-export async function readTimings(
+export function readTimings(
   runDirectory: string,
   take: (timing: Timing) => void,
   takeAttempt?: (attempt: FailedAttempt) => void,
+): Promise<Coverage | null> {
+  return readLoadLines(runDirectory, (line, coverage) => {
+    const timing = coverage === 'all' ? parseTimedLine(line) : parseOperationLine(line);
+    if (timing !== undefined) take(timing);
+    const attempt = takeAttempt && parseAttemptLine(line);
+    if (attempt !== undefined) takeAttempt!(attempt);
+  });
+}
+
+/** Like `readTimings`, but slower: each timing has its `operation`, which its client wrote just before it. */
+export function readTimedOperations(runDirectory: string, take: (timing: Timing) => void): Promise<Coverage | null> {
+  const lastOfClient = new Map<number | undefined, Timing>();
+  return readLoadLines(runDirectory, (line, coverage) => {
+    const timing = parseTimedLine(line);
+    if (timing === undefined) {
+      const recorded = parseOperationLine(line);
+      if (recorded !== undefined && coverage === 'all') lastOfClient.set(recorded.process, recorded);
+      else if (recorded !== undefined) take(recorded);
+      return;
+    }
+    const last = lastOfClient.get(timing.process);
+    lastOfClient.delete(timing.process);
+    const isSame = last?.outcome === timing.outcome;
+    take(isSame ? { ...timing, operation: last.operation } : timing);
+  });
+}
+
+async function readLoadLines(
+  runDirectory: string,
+  take: (line: string, coverage: Coverage | null) => void,
 ): Promise<Coverage | null> {
   let coverage: Coverage | null = null;
   for (const file of await historyFiles(runDirectory)) {
@@ -60,12 +95,7 @@ export async function readTimings(
       const lines = (rest + piece).split('\n');
       rest = lines.pop()!;
       coverage ??= detectCoverage(lines);
-      for (const line of lines) {
-        const timing = coverage === 'all' ? parseTimedLine(line) : parseOperationLine(line);
-        if (timing !== undefined) take(timing);
-        const attempt = takeAttempt && parseAttemptLine(line);
-        if (attempt !== undefined) takeAttempt!(attempt);
-      }
+      for (const line of lines) take(line, coverage);
     }
   }
   return coverage;
@@ -78,9 +108,9 @@ function detectCoverage(lines: readonly string[]): Coverage | null {
 
 export function parseTimedLine(line: string): Timing | undefined {
   if (!isTimedLine(line)) return undefined;
-  const { timed, start, ms, outcome } = parsed<Timing & { timed: Timing['kind'] }>(line);
+  const { timed, start, ms, outcome, process, node } = parsed<Timing & { timed: Timing['kind'] }>(line);
   if (typeof start !== 'number' || !Number.isFinite(ms) || outcome === undefined) return undefined;
-  return { kind: timed === 'read' ? 'read' : 'write', start, ms: ms!, outcome };
+  return { kind: timed === 'read' ? 'read' : 'write', start, ms: ms!, outcome, process, node };
 }
 
 function parseAttemptLine(line: string): FailedAttempt | undefined {
@@ -92,13 +122,15 @@ function parseAttemptLine(line: string): FailedAttempt | undefined {
 
 function parseOperationLine(line: string): Timing | undefined {
   if (!line.includes('"operation":')) return undefined;
-  const { process, operation, start, end } = parsed<Operation>(line);
+  const recorded = parsed<Operation>(line);
+  const { process, operation, start, end } = recorded;
   // Process 0 is setup().
   if (typeof start !== 'number' || !process) return undefined;
   const kind = operation === 'read' || operation === 'take' ? 'read' : 'write';
-  if (end == null || !Number.isFinite(end - start)) return { kind, start, ms: null, outcome: 'unknown' };
+  const known = { kind, start, process, operation: recorded as Operation } as const;
+  if (end == null || !Number.isFinite(end - start)) return { ...known, ms: null, outcome: 'unknown' };
   // A recorded end is a millisecond later than the measured one.
-  return { kind, start, ms: Math.max(0, end - start - 1), outcome: 'ok' };
+  return { ...known, ms: Math.max(0, end - start - 1), outcome: 'ok' };
 }
 
 function parsed<T>(line: string): Partial<T> {

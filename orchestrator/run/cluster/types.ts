@@ -48,6 +48,8 @@ export interface ClusterNode {
   readonly exitStatus?: ExitStatus | undefined;
   /** The file with the node's output; undefined if the output is not stored. */
   readonly logFile?: string;
+  /** The file into which a container's output is saved when the run ends. */
+  readonly containerLog?: string | undefined;
   /** Returns the last lines of the node's output since its last start. */
   logTail(lines: number): string;
 

@@ -1,8 +1,8 @@
 /** A node that runs as a pod of a StatefulSet. */
-import { createWriteStream } from 'node:fs';
-import { pipeline } from 'node:stream/promises';
+
 import type { NodeFaultSet, SystemManifest } from '../../../../api/system.ts';
 import { until } from '../../../../basics/until.ts';
+import { appendStampedLog } from '../../../files/index.ts';
 import { causeIn, type Ending } from '../../../programs/index.ts';
 import type { ClusterNode, ExitDetails, NodeState } from '../../../run/index.ts';
 import { NodeClient, untilOutOfService } from '../../../run/index.ts';
@@ -142,9 +142,12 @@ export class PodNode implements ClusterNode {
   }
 
   async #saveLog(words: readonly string[], withinMs: number): Promise<void> {
-    const child = this.#kubectl.spawn(['logs', this.place.pod, ...words], AbortSignal.timeout(withinMs));
+    const child = this.#kubectl.spawn(
+      ['logs', this.place.pod, '--timestamps', ...words],
+      AbortSignal.timeout(withinMs),
+    );
     child.stderr.resume();
-    await pipeline(child.stdout, createWriteStream(this.logFile, { flags: 'a' })).catch(() => undefined);
+    await appendStampedLog(this.logFile, child.stdout.setEncoding('utf8')).catch(() => undefined);
   }
 
   logTail(): string {

@@ -1,0 +1,55 @@
+/** Streams the lines of a log with the times at which they arrived, in bounded memory. */
+import { createReadStream } from 'node:fs';
+import { printable, withoutColors } from '../../../basics/printable.ts';
+import type { LogMark } from '../../files/index.ts';
+import { type EpochMs, withoutSecrets } from '../../model/index.ts';
+
+export interface LogLine {
+  /** Infinite for a line after the last mark. */
+  readonly at: EpochMs;
+  /** Counted from 1, as an editor does. */
+  readonly number: number;
+  /** Without colours, control characters and the cluster's secret. */
+  readonly text: string;
+}
+
+const LENGTH_MAX = 4000;
+/** The bytes that are read of a line. A character has up to four, so a secret that is cut here is not shown. */
+const BYTES_MAX = 5 * LENGTH_MAX;
+const NEWLINE = 10;
+
+/** Yields the lines that are not blank, in batches. A line has the time of its last byte. */
+export async function* readLogLines(file: string, marks: readonly LogMark[]): AsyncGenerator<LogLine[]> {
+  let batch: LogLine[] = [];
+  let mark = 0;
+  let number = 0;
+  const take = (raw: string, endsAt: number) => {
+    number += 1;
+    while (mark < marks.length && marks[mark]![2] < endsAt) mark += 1;
+    const text = cleaned(raw);
+    if (text !== '') batch.push({ at: marks[mark]?.[0] ?? Number.POSITIVE_INFINITY, number, text });
+  };
+  let read = 0;
+  let rest = Buffer.alloc(0);
+  for await (const piece of createReadStream(file, { highWaterMark: 1 << 18 })) {
+    const bytes = Buffer.concat([rest, piece as Buffer]);
+    const offset = read - rest.length;
+    let start = 0;
+    for (let end = bytes.indexOf(NEWLINE); end >= 0; end = bytes.indexOf(NEWLINE, start)) {
+      take(bytes.toString('utf8', start, Math.min(end, start + BYTES_MAX)), offset + end);
+      start = end + 1;
+    }
+    read = offset + bytes.length;
+    rest = bytes.subarray(start, start + BYTES_MAX);
+    yield batch;
+    batch = [];
+  }
+  take(rest.toString(), read);
+  yield batch;
+}
+
+function cleaned(raw: string): string {
+  const isPlain = !/[^\t -~]/.test(raw);
+  const text = withoutSecrets(isPlain ? raw : printable(withoutColors(raw).replaceAll('\r', ' '))).trimEnd();
+  return text.length > LENGTH_MAX ? `${text.slice(0, LENGTH_MAX)}…` : text;
+}

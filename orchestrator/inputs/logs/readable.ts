@@ -1,0 +1,31 @@
+/** Shortens a log line to what a person reads of it: its level, its message and its fields. */
+import { printableLine, withoutColors } from '../../../basics/printable.ts';
+import { orUndefined } from '../../files/index.ts';
+
+/** The fields of a JSON line that say when and where it was written. */
+const ORIGIN = new Set(['time', 'timestamp', '@timestamp', 'ts', 't', 'node', 'system', 'pid', 'hostname', 'caller']);
+/** The levels of pino and bunyan, divided by ten. */
+const LEVELS = ['', 'trace', 'debug', 'info', 'warn', 'error', 'fatal'];
+
+/** A beginning that has only ids and a date, and ends with a time of day. The run's clock takes its place. */
+const LEADING_TIME =
+  /^(?:time=|ts=)?(?:[\d\W]|(?<=\d):[A-Z] |(?<=\d)T|\b(?:Jan|Feb|Mar|Apr|May|Ju[nl]|Aug|Sep|Oct|Nov|Dec)\b){0,40}?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| UTC| ?[+-]\d\d:?\d\d)?["\]]?\s+/;
+
+/** Formats a JSON line as `error the state differs  peer=2`, and removes the time from the start of any other line. */
+export function readableLine(line: string): string {
+  const fields = line.startsWith('{') ? orUndefined(() => JSON.parse(line) as Record<string, unknown>) : undefined;
+  if (fields === undefined) return line.replace(LEADING_TIME, '');
+  const { level, msg, message, ...others } = fields;
+  const head = [typeof level === 'number' ? (LEVELS[level / 10] ?? level) : level, msg, message];
+  const rest = Object.entries(others)
+    .filter(([name]) => !ORIGIN.has(name))
+    .map(([name, value]) => `${name}=${fieldText(value)}`);
+  const words = head.filter((part) => part !== undefined).map(fieldText);
+  return printableLine(withoutColors(`${words.join(' ')}  ${rest.join(' ')}`.trim()));
+}
+
+/** An error is shown by its message. */
+function fieldText(value: unknown): string {
+  const shown = (value as { readonly message?: unknown } | null)?.message ?? value;
+  return typeof shown === 'string' ? shown : JSON.stringify(shown);
+}

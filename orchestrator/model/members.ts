@@ -1,0 +1,19 @@
+/** What each member of the cluster did over time: the nodes, the backing servers and the other containers. */
+import type { EpochMs } from './verdict.ts';
+
+export interface MemberRecord {
+  /** Such as `node 0`, `nats 1` or `db`. */
+  readonly name: string;
+  /** The log of a container, relative to the run directory. */
+  readonly log?: string;
+  /** Each entry holds until the next one. The first is from the start of the load. */
+  readonly states: readonly MemberState[];
+}
+
+export interface MemberState {
+  readonly at: EpochMs;
+  /** `silent`: it runs, but does not answer when it is asked for its role. `unknown`: it changed too often to record. */
+  readonly state: 'running' | 'paused' | 'stopped' | 'silent' | 'unknown';
+  /** The role that it claims, such as `leader`. */
+  readonly role?: string;
+}
