@@ -114,7 +114,7 @@ describe('the page', () => {
     const record = syntheticRecord('fail');
     const failed = record.verdict!.criteria.find(({ result }) => result === 'fail')!;
     const verdict = { ...record.verdict!, criteria: [failed, { ...failed, result: 'pass' as const, during: 'other' }] };
-    const lane = /alert: RecoveryTooSlow<\/span>.*?<\/svg>/.exec(page({ record: { ...record, verdict } }))![0];
+    const lane = /alert: RecoveryTooSlow<\/span>.*?<\/div>/.exec(page({ record: { ...record, verdict } }))![0];
     expect([...lane.matchAll(/<rect class="(\w+)"/g)].map(([, kind]) => kind)).toEqual(['pending', 'firing']);
   });
 

@@ -5,10 +5,11 @@ import { formatInstant } from '../model/index.ts';
 import { compareWithPublished } from './baseline.ts';
 import { OUTCOMES, outcomeOf, type ReportInput } from './input.ts';
 import type { PageAssets } from './page/assets.ts';
+import { renderAttempts } from './page/attempts.ts';
 import { renderBaseline } from './page/baseline.ts';
 import { renderDashboards, renderData } from './page/charts.ts';
 import { renderCheckers } from './page/checkers.ts';
-import { cluesTitle, renderClues } from './page/clues.ts';
+import { renderClues } from './page/clues.ts';
 import { renderCriteria } from './page/criteria.ts';
 import { renderEnvironment } from './page/environment.ts';
 import { renderEvidence } from './page/evidence.ts';
@@ -17,9 +18,10 @@ import { renderHeader, renderVerdictTiles } from './page/header.ts';
 import type { PageInput } from './page/input.ts';
 import { renderLoad } from './page/load.ts';
 import { renderPerformance } from './page/performance.ts';
+import { renderRecoveries } from './page/recoveries.ts';
 import { renderRequestCharts, renderRequestTables } from './page/requests.ts';
 import { topTiles } from './page/tiles.ts';
-import { renderFaults, renderTimeline } from './page/timeline.ts';
+import { renderPacks, renderTimeline, renderTimelineData } from './page/timeline.ts';
 import { renderTraces } from './page/traces.ts';
 import { withoutEmptyPanels } from './panels.ts';
 
@@ -29,7 +31,7 @@ function navigation(input: ReportInput): Markup {
     ['timeline', 'Timeline'],
     ...(input.requests ? ([['requests', 'Requests']] as const) : []),
     ['criteria', 'Criteria'],
-    ...(renderClues(input) === false ? [] : ([['clues', cluesTitle(input.logs)]] as const)),
+    ...(renderAttempts(input) === false ? [] : ([['attempts', 'Failed requests']] as const)),
     ...(record.verdict?.slowTraces === undefined ? [] : ([['traces', 'Traces']] as const)),
     ...(record.checkers === undefined ? [] : ([['checkers', 'Correctness']] as const)),
     ...(record.verdict?.evidence === undefined ? [] : ([['evidence', 'What was tested']] as const)),
@@ -54,23 +56,24 @@ export function renderHtml(whole: PageInput, assets: PageAssets): string {
   return renderFrame(
     `${symbol} ${word} · ${record.scenario.id} · ${formatInstant(record.startedAt)}`,
     html`<a class="skip" href="#criteria">Skip to the criteria</a>
-${renderHeader(input)}${renderRequestCharts(input)}
+${renderHeader(input)}${renderRequestCharts(input)}${renderClues(input)}
 ${renderTimeline(input)}
 ${renderVerdictTiles(tiles, record)}
 ${navigation(input)}
 <main>
-<noscript><p class="notice">Charts need JavaScript. The verdict, the criteria, the timeline and the tables are complete without it.</p></noscript>
+<noscript><p class="notice">Charts and logs need JavaScript. The verdict, the clues, the criteria and the tables are complete without it.</p></noscript>
 ${renderRequestTables(input)}${hasPassed && renderEvidence(input)}${renderCriteria(input)}
-${renderClues(input)}${renderTraces(input)}
+${renderAttempts(input)}${renderTraces(input)}
 ${renderCheckers(input)}${!hasPassed && renderEvidence(input)}
 ${renderBaseline(whole)}
-${renderFaults(input)}${renderPerformance(input)}
+${renderRecoveries(input)}${renderPerformance(input)}
 ${panels === null ? html`<section><h2>Charts</h2><p class="notice">No charts: the stored metrics of this run could not be read.</p></section>` : renderDashboards(panels, { hoisted: new Set(panels.dashboards[0]?.rows[0]?.panels) })}
 ${renderLoad(input)}
 ${renderEnvironment(input)}
 </main>
 <footer><p>Gameday ${record.gamedayVersion} · ${record.id}</p></footer>
-${renderData(input)}`,
+${renderData(input)}${renderTimelineData(input)}`,
     assets,
+    { afterScript: renderPacks(input) },
   );
 }

@@ -29,6 +29,7 @@ export {
   trafficOfNodes,
 } from './live/traffic.ts';
 export { formatLoad, loadName } from './load_sentence.ts';
+export { CLUES_TITLE, clueLines } from './logs/clue_text.ts';
 export { type MaskedCopy, reportMaskedCopy } from './masked_copy.ts';
 export { serveReport } from './open.ts';
 export { loadAssets } from './page/assets.ts';

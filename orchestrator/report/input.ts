@@ -23,16 +23,8 @@ import type { Figures } from './figures.ts';
 import type { Panels } from './panels.ts';
 import type { Performance } from './performance.ts';
 import type { Reference } from './reference.ts';
-import { passText } from './tested.ts';
 import type { Requests } from './requests/types.ts';
-
-/** The last lines of one node's log. */
-export interface NodeLog {
-  readonly node: number;
-  /** The path of the log, relative to the run directory. */
-  readonly file: string;
-  readonly lines: readonly string[];
-}
+import { passText } from './tested.ts';
 
 export interface ReportInput {
   readonly record: RunRecord;
@@ -45,8 +37,6 @@ export interface ReportInput {
   readonly requests?: Requests;
   /** Published figures to compare the run with. */
   readonly reference?: Reference | null;
-  /** The logs of the nodes that a failing criterion points to. */
-  readonly logs?: readonly NodeLog[];
   readonly figures?: Figures | null;
   readonly performance?: Performance | null;
   readonly attempts?: readonly FailedAttempts[];

@@ -152,8 +152,8 @@ test('what a node wrote over several lines, with colours, stays one line', () =>
 
 test('what nodes logged is code, whatever is in it', () => {
   const line = '```\n@somebody </details> #12 | <b>';
-  const logs = [{ node: 1, file: 'logs/node-1.log', lines: [line] }];
-  const { all, linkable } = shown(renderMarkdown({ record: syntheticRecord('fail'), ...rest, logs }));
+  const clues = [{ at: 0, source: 'node 1', file: 'logs/node_1.log', line: 1, text: line, count: 1 }];
+  const { all, linkable } = shown(renderMarkdown({ record: { ...syntheticRecord('fail'), clues }, ...rest }));
   expect(all).toContain(line);
   expect(linkable).not.toMatch(/@\w|#\d/);
 });

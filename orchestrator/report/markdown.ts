@@ -36,6 +36,7 @@ import {
   startedFromText,
 } from './input.ts';
 import { formatLoad } from './load_sentence.ts';
+import { CLUES_TITLE, clueLines } from './logs/clue_text.ts';
 import { tileName, tileText, topTiles } from './page/tiles.ts';
 import { PERFORMANCE_COLUMNS, performanceRow } from './performance.ts';
 import { setupWords } from './setup_facts.ts';
@@ -136,16 +137,18 @@ function repetition({ record, program }: ReportInput): string[] {
   return command === undefined ? [] : ['', 'Repeat the run:', '', ...asCodeBlock(command)];
 }
 
-function clues({ record, attempts = [], logs = [] }: ReportInput): string[] {
+function logClues({ record }: ReportInput): string[] {
+  const lines = clueLines(record);
+  return lines.length === 0 ? [] : ['', `**${CLUES_TITLE}**`, '', ...asCodeBlock(lines.join('\n'))];
+}
+
+function failedRequests({ record, attempts = [] }: ReportInput): string[] {
   const origin = loadStart(record);
   const failed = attempts.flatMap((each) => [
     `- ${asWritten(each.outcome)}: ${each.count}, ${spanText(each, origin)}, ${asWritten(nodesText(each.nodes))}`,
     ...errorsText(each).map((text) => `  - ${asWritten(text)}`),
   ]);
-  return [
-    ...(failed.length === 0 ? [] : ['', '**Failed requests**, retries included', '', ...failed]),
-    ...logs.flatMap(({ node, lines }) => ['', `**Node ${node}** logged last:`, '', ...asCodeBlock(lines.join('\n'))]),
-  ];
+  return failed.length === 0 ? [] : ['', '**Failed requests**, retries included', '', ...failed];
 }
 
 /** The number of columns of a code block that a comment shows without scrolling. */
@@ -194,6 +197,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...(record.simulated ? ['', asWritten(record.simulated)] : []),
     ...(record.pauses ? ['', pausesText(record)!] : []),
     ...(input.requests?.worst ?? []).flatMap(([label, text]) => ['', `**${label}:** ${asWritten(text)}.`]),
+    ...logClues(input),
     ...numbers(input),
     ...repetition(input),
     ...notMet(input),
@@ -201,7 +205,7 @@ export function renderMarkdown(input: ReportInput): string {
     ...evidence(input),
     ...faults(input),
     ...throughput(input),
-    ...clues(input),
+    ...failedRequests(input),
     ...traces(input),
     ...baseline(input),
     ...checkers(input),

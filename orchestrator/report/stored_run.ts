@@ -2,14 +2,14 @@
 import { openRunSeries, type SeriesAccess } from '../programs/index.ts';
 import { type Comparison, compareRuns } from './comparison.ts';
 import { type ReportedRun, reportOptions, requestsDashboard } from './run_options.ts';
-import { collectInput, type ReportOptions, writeComparison, writeReports } from './write.ts';
+import { collectInput, type ReportOptions, type WrittenReports, writeComparison, writeReports } from './write.ts';
 
 type StoredRun = ReportedRun & SeriesAccess & { readonly onProgress: (what: string) => void };
 
-/** Writes the reports. They have no charts if the stored series cannot be opened or the signal aborts. */
-export async function reportRun(run: StoredRun): Promise<void> {
+/** Writes the reports, and returns their clues. They have no charts if the stored series cannot be opened or the signal aborts. */
+export async function reportRun(run: StoredRun): Promise<WrittenReports['clues']> {
   run.onProgress('writing the report');
-  await withSeries(run, writeReports);
+  return (await withSeries(run, writeReports)).clues;
 }
 
 /** Returns the differences between two runs, and the path of the comparison page in the directory of `a`. */

@@ -17,9 +17,9 @@ import { renderHtml } from './html.ts';
 import { type ReportInput, reportWindow } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
 import { renderJunit } from './junit.ts';
+import { collectLogs } from './logs/collect.ts';
+import { findFailureTimes } from './logs/failure_times.ts';
 import { renderMarkdown } from './markdown.ts';
-import { readNodeLogs } from './node_logs.ts';
-import { readOperationDots } from './operation_dots.ts';
 import { collectOwnMetrics } from './own_metrics.ts';
 import { loadAssets } from './page/assets.ts';
 import { renderComparison } from './page/comparison.ts';
@@ -31,6 +31,7 @@ import { loadReference, type Reference } from './reference.ts';
 import type { SampleQueries } from './requests/batches.ts';
 import { withRequests } from './requests/collect.ts';
 import { loadRunbooks } from './runbooks.ts';
+import { readOperationDots } from './timeline/dots.ts';
 
 export interface ReportOptions {
   readonly record: RunRecord;
@@ -65,6 +66,7 @@ export interface WrittenReports {
   readonly html: string;
   readonly markdown: string;
   readonly junit: string;
+  readonly clues: RunRecord['clues'];
   /** A sentence for each thing that could not be included in the reports. */
   readonly problems: readonly string[];
 }
@@ -150,7 +152,6 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
     record: { ...record, ...checkers },
     program,
     panels,
-    logs: await readNodeLogs(record, runDirectory),
     // If Prometheus has ended by now, the panels already report the error.
     attempts:
       panels === null || attempts.length > 0
@@ -167,19 +168,22 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
 async function collectPageInput(input: ReportInput, options: ReportOptions, problems: string[]): Promise<PageInput> {
   const { record } = input;
   const { runDirectory, prometheus, signal } = options;
-  const operations = await readOperationDots(runDirectory, reportWindow(record), signal).catch((error: unknown) => {
+  const times = findFailureTimes(record, input.requests?.badTimes);
+  const logs = await collectLogs(record, runDirectory, times, signal);
+  const operations = await readOperationDots(record, runDirectory, times, signal).catch((error: unknown) => {
     problems.push(`The operations could not be drawn: ${messageOf(error)}`);
     return undefined;
   });
   const criterionCharts = prometheus && (await collectCriterionCharts(prometheus, record, runDirectory));
-  return { ...input, operations, criterionCharts };
+  return { ...input, record: { ...record, clues: logs.clues }, logs, operations, criterionCharts };
 }
 
 /** Writes the three reports. It rejects only when the run directory cannot be written. */
 export async function writeReports(options: ReportOptions): Promise<WrittenReports> {
   const { record, runDirectory } = options;
   const problems: string[] = [];
-  const input = await withRequests(await collectInput(options, problems), options, problems);
+  const collected = await withRequests(await collectInput(options, problems), options, problems);
+  const input = await collectPageInput(collected, options, problems);
   const files = {
     html: path.join(runDirectory, RUN_FILES.reportHtml),
     markdown: path.join(runDirectory, RUN_FILES.reportMarkdown),
@@ -187,9 +191,9 @@ export async function writeReports(options: ReportOptions): Promise<WrittenRepor
   };
   replaceFile(files.junit, withoutSecrets(renderJunit(record)));
   replaceFile(files.markdown, withoutSecrets(renderMarkdown(input)));
-  const page = renderHtml(await collectPageInput(input, options, problems), await loadAssets());
+  const page = renderHtml(input, await loadAssets());
   replaceFile(files.html, withoutSecrets(page));
-  return { ...files, problems };
+  return { ...files, clues: input.record.clues, problems };
 }
 
 /** Writes a page with two runs side by side into the directory of the first, and returns its absolute path. */

@@ -22,7 +22,16 @@ import {
   slowestRecoveryText,
   withCausesOnce,
 } from '../../model/index.ts';
-import { type Figures, loadStart, pausesText, readFigures, readWorst, spanText } from '../../report/index.ts';
+import {
+  CLUES_TITLE,
+  clueLines,
+  type Figures,
+  loadStart,
+  pausesText,
+  readFigures,
+  readWorst,
+  spanText,
+} from '../../report/index.ts';
 import type { StoredRun } from '../../run/index.ts';
 import { type Place, programName, withProgramNames } from '../cli/context.ts';
 import { type Colors, labelledLines, resultPaints } from '../cli/terminal.ts';
@@ -42,7 +51,7 @@ export interface Page {
 }
 
 const LABEL_WIDTH = 14;
-/** A screen of 24 lines has this many left for the reasons. */
+/** A screen of 24 lines has this many left for the reasons and the clues. */
 const REASON_LINES_MAX = 10;
 /** The width at which the viewer of a CI log is assumed to break lines. */
 const LOG_WIDTH = 100;
@@ -59,7 +68,7 @@ export function resultText(
   page: Page,
 ): string {
   const { colors } = page;
-  const { gravest, further } = reasonLines(record, page.width);
+  const { gravest, further } = reasonLines(record, page);
   const above = further.length === 0 ? [] : [`  and ${counted(further.length, 'further reason')}, above`];
   const pauses = pausesText(record);
   const blocks = [
@@ -76,6 +85,7 @@ export function resultText(
       ...unjudgedLines(place, record, page),
       ...(record.error ? [colors.red(`could not run: ${withProgramNames(place, errorText(record.error))}`)] : []),
     ],
+    clueBlock(record, page),
   ];
   return blocks
     .filter((lines) => lines.length > 0)
@@ -110,6 +120,13 @@ function unjudgedLines(place: Place, record: RunRecord, { colors }: Page): strin
     colors.red(`  forbidden alerts that fired: ${printableLine(forbiddenAlerts.join(', '))}`),
     `  to judge what was stored: ${programName(place)} recheck ${shellWord(id)}`,
   ];
+}
+
+/** Each clue takes one line, and the report has the rest of it. */
+function clueBlock(record: RunRecord, { width, colors }: Page): string[] {
+  const lines = clueLines(record).map((line) => `  ${printableLine(line)}`);
+  const fitting = lines.map((line) => (line.length > width ? `${line.slice(0, width - 1)}…` : line));
+  return lines.length === 0 ? [] : [colors.dim(CLUES_TITLE.toLowerCase()), ...fitting];
 }
 
 /** Says when faults were in force, since the reasons refer to them. */
@@ -150,12 +167,15 @@ function headline(record: RunRecord, { colors }: Page): string {
 }
 
 /** Splits the reasons, which are ordered by severity, into those that fit on the last screen and the others. */
-function reasonLines({ verdict }: RunRecord, width: number): { gravest: string[]; further: string[] } {
+function reasonLines(record: RunRecord, page: Page): { gravest: string[]; further: string[] } {
+  const { verdict } = record;
+  const { width } = page;
+  const room = REASON_LINES_MAX - clueBlock(record, page).length;
   const reasons = verdict === undefined ? [] : withCausesOnce(reasonsOf(verdict)).map(({ text }) => text);
   const heightOf = (count: number) =>
     reasons.slice(0, count).flatMap((reason) => indented(reason, Math.min(width, LOG_WIDTH)).split('\n')).length;
   let count = 1;
-  while (count < reasons.length && heightOf(count + 1) <= REASON_LINES_MAX) count += 1;
+  while (count < reasons.length && heightOf(count + 1) <= room) count += 1;
   const lines = reasons.map((reason) => indented(reason, width));
   return { gravest: lines.slice(0, count), further: lines.slice(count) };
 }

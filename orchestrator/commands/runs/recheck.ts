@@ -47,10 +47,10 @@ export async function recheckCommand(
       ? await byCurrentRules(context, completed)
       : { ...completed.record, verdict: await judgeRun(completed) };
     const verdict = withStoredHistory(judged.verdict, history);
-    const record: RunRecord = { ...judged, verdict };
+    let record: RunRecord = { ...judged, verdict, clues: undefined };
     if (!isCurrent) {
+      record = { ...record, clues: await reportRun({ ...input, record }) };
       writeRecord(input.directory.path, record);
-      await reportRun({ ...input, record });
     }
     for (const { text, same } of history) note(context, same ? text : context.terminal.errColors.yellow(text));
     const exitCode = exitCodeOfVerdict(verdict, flags.inconclusive === 'warn');

@@ -77,14 +77,16 @@ function formatValue(value                           , unit        , decimals   
   return format === undefined ? `${plain(value, decimals)} ${unit}` : format(value, decimals);
 }
 
-/** Formats the milliseconds since the start of the load, as in `+0:25` or `+1:02:03`. */
-function formatOffset(ms        )         {
-  const total = Math.round(Math.abs(ms) / 1000);
+/** Formats the milliseconds since the start of the load, as in `+0:25`, `+0:25.4` or `+1:02:03`. */
+function formatOffset(ms        , decimals = 0)         {
+  const seconds = (Math.abs(ms) / 1000).toFixed(decimals);
+  const total = Math.floor(Number(seconds));
+  const fraction = decimals === 0 ? '' : seconds.slice(-decimals - 1);
   const two = (value        ) => String(value).padStart(2, '0');
   const hours = Math.floor(total / 3600);
   const minutes = Math.floor((total % 3600) / 60);
   const clock = hours > 0 ? `${hours}:${two(minutes)}:${two(total % 60)}` : `${minutes}:${two(total % 60)}`;
-  return `${ms < 0 && total > 0 ? '-' : '+'}${clock}`;
+  return `${ms < 0 && Number(seconds) > 0 ? '-' : '+'}${clock}${fraction}`;
 }
 
 /** Formats epoch milliseconds as in `2026-03-04 03:00:25 UTC`. */
@@ -117,11 +119,11 @@ const UNSURE = /\b(?:pending|unknown|retried|rejected)\b|(?:^|status\W+)4\d\d\b/
 
 /** Whether the series is a limit, not a measurement. It is drawn dashed. */
 function isLimit(name        )          {
-  return /^(?:objective|limit)\b/.test(name);
+  return /^(?:objective|limit|threshold)\b/.test(name);
 }
 
 function classify(name        )                      {
-  if (name.startsWith('objective')) return 'objective';
+  if (/^(?:objective|threshold)/.test(name)) return 'objective';
   // In a comparison, the names begin with their run.
   const own = name.replace(/^[AB]: /, '');
   if (isLimit(own) || BAD.test(own)) return 'bad';
@@ -319,7 +321,7 @@ function createLegend(
     name.setAttribute('scope', 'row');
     name.append(button);
     const cell = element('td', text(lastValue(series.values)), 'number');
-    const row = document.createElement('tr');
+    const row = element('tr', '', isLimit(series.name) ? 'limit' : '');
     const max = element('td', text(extremeValue(series.values, chart)), 'number');
     row.append(name, cell, max);
     body.append(row);
@@ -443,20 +445,22 @@ function seriesOptions(panel           , colors                   )             
     return {
       label: name,
       stroke: () => color(colors[index] ?? 'muted'),
-      width: 1.5,
+      // A stacked series is only an area. Where it is 0, its line would run along the top of the series below.
+      width: panel.stacked ? 0 : 1.5,
       ...(dashed ? { dash: [6, 4] } : {}),
       ...(panel.stacked
         ? {
             fill: () =>
               color(colors[index] ?? 'muted')
                 .replace('rgb(', 'rgba(')
-                .replace(')', ', 0.3)'),
+                .replace(')', ', 0.6)'),
           }
         : {}),
       ...(panel.steps && stepped !== undefined ? { paths: stepped } : {}),
       // Draw a point for a sample between two gaps, since no line shows it.
       points: {
-        show: (plot, series, first, last) => !dashed && hasIsolatedSample(plot.data[series] ?? [], first, last),
+        show: (plot, series, first, last) =>
+          !dashed && !panel.stacked && hasIsolatedSample(plot.data[series] ?? [], first, last),
         size: 4,
       },
       spanGaps: false,
@@ -504,7 +508,7 @@ function axisOptions(panel           , data          )                   {
       splits: (plot, _, from, to) => timeSplits(from, to, data.origin, plot.width),
       size: 24,
     },
-    { ...line, grid, ticks, ...y, size: 66, gap: 4 },
+    { ...line, grid, ticks, ...y, size: 66, gap: 4, space: 24 },
   ];
 }
 

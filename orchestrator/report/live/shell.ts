@@ -50,7 +50,7 @@ export function renderShell(
 </div>
 ${dashboards}${problems.map((problem) => html`<p class="error">${problem}</p>`)}
 </div>`;
-  return renderFrame(subject.title, body, assets, true);
+  return renderFrame(subject.title, body, assets, { isLive: true });
 }
 
 export function renderRunbookPage(alert: string, markdown: string, assets: PageAssets): string {

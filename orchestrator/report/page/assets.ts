@@ -1,4 +1,4 @@
-/** Loads the page's style and script: uPlot from node_modules, `style.css`, and the scripts generated from `browser/`. */
+/** Loads the page's style and script: uPlot from node_modules, the style sheets, and the scripts generated from `browser/`. */
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -17,13 +17,14 @@ export async function loadAssets(script = 'page.js'): Promise<PageAssets> {
     fileURLToPath(new URL('../generated/shared.js', import.meta.url)),
     fileURLToPath(new URL(`../generated/${script}`, import.meta.url)),
     fileURLToPath(new URL('./style.css', import.meta.url)),
+    fileURLToPath(new URL('./timeline.css', import.meta.url)),
+    fileURLToPath(new URL('./requests.css', import.meta.url)),
   ];
-  const [library = '', libraryStyle = '', shared = '', page = '', style = ''] = await Promise.all(
+  const [library = '', libraryStyle = '', shared = '', page = '', ...styles] = await Promise.all(
     files.map((file) => readFile(file, 'utf8')),
   );
-  const ofRequests = await readFile(new URL('./requests.css', import.meta.url), 'utf8');
   return {
-    style: `${libraryStyle}\n${style}\n${ofRequests}`,
+    style: [libraryStyle, ...styles].join('\n'),
     script: `${library}\n(() => {\n'use strict';\n${shared}\n${page}\n})();\n`,
   };
 }

@@ -16,5 +16,6 @@ export function renderAttempts({ record, attempts = [] }: ReportInput): Markup |
       nodesText(failed.nodes),
     ];
   });
-  return renderTable(['Outcome', 'Requests', 'When', 'At'], rows, 'Requests that failed, retries included');
+  const table = renderTable(['Outcome', 'Requests', 'When', 'At'], rows, 'Requests that failed, retries included');
+  return html`<section id="attempts"><h2>Failed requests</h2>${table}</section>`;
 }

@@ -19,8 +19,20 @@ export function renderNavigation(sections: readonly (readonly [id: string, title
   return html`<nav aria-label="Sections"><ul>${sections.map(([id, title]) => html`<li><a href="#${id}">${title}</a></li>`)}</ul>${TOOLS}</nav>`;
 }
 
-/** Renders a whole page. With `isLive`, it may poll its own server. */
-export function renderFrame(title: string, body: Markup, assets: PageAssets, isLive = false): string {
+interface FrameOptions {
+  /** Whether the page may poll its own server. */
+  readonly isLive?: boolean;
+  /** Large data, which must not delay the script. */
+  readonly afterScript?: Markup;
+}
+
+/** Renders a whole page. */
+export function renderFrame(
+  title: string,
+  body: Markup,
+  assets: PageAssets,
+  { isLive, afterScript }: FrameOptions = {},
+): string {
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicy(assets)}${isLive && "; connect-src 'self'"}">
@@ -29,6 +41,6 @@ export function renderFrame(title: string, body: Markup, assets: PageAssets, isL
 <style>${trusted(assets.style)}</style></head>
 <body>${body}
 <script>${trusted(assets.script)}</script>
-</body></html>
+${afterScript}</body></html>
 `.text;
 }

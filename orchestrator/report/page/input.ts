@@ -2,10 +2,12 @@
 import type { CriterionResult } from '../../model/index.ts';
 import type { CriterionCharts } from '../criterion_charts.ts';
 import type { ReportInput } from '../input.ts';
-import type { OperationDots } from '../operation_dots.ts';
+import type { RunLogs } from '../logs/collect.ts';
+import type { OperationDots } from '../timeline/dots.ts';
 
 export interface PageInput extends ReportInput {
   /** Null if the run has no history; absent if it was not read. */
   readonly operations?: OperationDots | null;
+  readonly logs?: RunLogs;
   readonly criterionCharts?: ReadonlyMap<CriterionResult, CriterionCharts>;
 }

@@ -78,6 +78,7 @@ export async function collectRequests(sources: RequestSources): Promise<Requests
     worst: worstOf({ rows, failing, slow, summary, hasFailed: record.verdict?.result === 'fail' }),
     charts: rows.length === 0 ? [] : requestCharts(dashboard!, { steps, limits, isMixed: protocols.size > 1 }),
     tables,
+    badTimes: [...(onFailures?.steps ?? steps).failing(), ...(onLatency?.steps.slow() ?? [])],
   };
 }
 

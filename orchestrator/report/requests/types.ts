@@ -1,4 +1,5 @@
 /** What a report says about the requests of a plain k6 script. */
+import type { Span } from '../../model/index.ts';
 import type { PanelModel } from '../dashboards.ts';
 import type { ChartData } from '../page/data.ts';
 
@@ -7,6 +8,8 @@ export interface Requests {
   readonly charts: readonly RequestChart[];
   /** Only the tables that have rows. */
   readonly tables: readonly RequestTable[];
+  /** When requests failed, or were slow if a threshold on their latency was crossed. */
+  readonly badTimes: readonly Span[];
 }
 
 export type Worst = readonly [label: string, text: string];

@@ -1,0 +1,104 @@
+/** Ranks the new lines around a failure by their words, their time and their writer. */
+import { groupBy } from '../../../basics/group_by.ts';
+import { isSerious, readableLine } from '../../inputs/index.ts';
+import { type Clue, RUN_FILES } from '../../model/index.ts';
+import { distance, type FailureTimes, SLACK_MS } from './failure_times.ts';
+import type { NewLine } from './novelty.ts';
+
+const CLUES_MAX = 10;
+const TEXT_LENGTH_MAX = 300;
+
+/** What a line is about, and how much that usually explains. The first match counts. */
+const TOPICS: readonly { readonly words: { test(text: string): boolean }; readonly weight: number }[] = [
+  // Lost connections are the symptom of every fault.
+  {
+    words:
+      /connect(?:ion|ing)?\b.*\b(?:lost|closed|refused|reset)|(?:error|fail|could not|unable|lost).*\bconnect|ECONN|broken pipe|\bEOF\b/i,
+    weight: 2,
+  },
+  {
+    words: /\b(?:panic|assert|segfault|segmentation|out of memory|no space|ENOSPC|uncaught|unhandled)/i,
+    weight: 6,
+  },
+  // Data are thrown away, or are not what they were.
+  {
+    words:
+      /\b(?:drop|discard|flush|truncat|wip|purg|evict|los[est]|delet|remov|reset|restor|recover)\w*\W+(?:[\w,]+\W+){0,2}(?:data|entr|messages|records|writes|keys|log\b|wal\b)|\b(?:corrupt|diverg|roll(?:ed|ing)? ?back|rewind|mismatch|last (?:completed|committed|applied|valid))/i,
+    weight: 6,
+  },
+  // The leader changes.
+  {
+    words: /\b(?:switch|new|bec[ao]m|elected|step)\w*\W(?:\w+\W){0,2}(?:leader|master|primary|down)\b|\bpromot/i,
+    weight: 5,
+  },
+  { words: { test: (text) => isSerious(text) && !/\b(?:warn(?:ing)?|wrn)\b/i.test(text) }, weight: 5 },
+  { words: { test: isSerious }, weight: 3.5 },
+  { words: /fail-?over|\belect|leader|quorum|resync|snapshot|time-?out|slow|stall/i, weight: 2 },
+  { words: /^/, weight: 1 },
+];
+
+/** A line that continues another one, as those of a stack trace do. */
+const CONTINUATION = /^(?:\s+at |\s+File |\t|\s+\w+: .*,$|\P{L}*$)/u;
+
+/** The factors by which a line's weight is multiplied. */
+const FACTORS = {
+  implicatedNode: 1.2,
+  /** What several processes log is an event of the cluster, not a detail of one. */
+  severalLogs: 1.4,
+  /** A client only sees symptoms. */
+  client: 0.4,
+  harmlessBefore: 0.3,
+  /** For each better clue on the same topic, so that three clues tell three things. */
+  sameTopic: 0.55,
+  /** For each better clue that the same process logged within a second. */
+  sameBurst: 0.8,
+};
+/** The distances at which a turn adds half of its weight, and at which a line outside the failure has half of its own. */
+const HALF_MS = { turn: 1000, outside: 3000 };
+
+/**
+ * Returns the best clues first, one for each pattern.
+ * @param implicated the names of the members that the failure points to
+ */
+export function rankClues(lines: readonly NewLine[], times: FailureTimes, implicated: ReadonlySet<string>): Clue[] {
+  const turns = times.turns.map((at) => ({ from: at, to: at }));
+  const away = ({ line }: NewLine) => distance(line.at, times.failing);
+  const ordered = lines.toSorted((a, b) => away(a) - away(b) || a.line.at - b.line.at || a.line.number - b.line.number);
+  let candidates = [...groupBy(ordered, ({ pattern }) => pattern).values()].flatMap((alike) => {
+    const found = alike[0]!;
+    const { source, line, wasHarmless } = found;
+    const text = readableLine(line.text);
+    if (CONTINUATION.test(text) || (source.name === 'k6' && !isExceptionOfScript(text))) return [];
+    const topic = TOPICS.find(({ words }) => words.test(text.slice(0, TEXT_LENGTH_MAX)))!;
+    let score = topic.weight / (1 + away(found) / HALF_MS.outside);
+    score *= 1 + 0.5 / (1 + distance(line.at, turns) / HALF_MS.turn);
+    if (source.member === undefined) score *= FACTORS.client;
+    else if (implicated.has(source.member)) score *= FACTORS.implicatedNode;
+    if (alike.some((each) => each.source.name !== source.name)) score *= FACTORS.severalLogs;
+    if (wasHarmless) score *= FACTORS.harmlessBefore;
+    return [{ ...found, text, topic, score }];
+  });
+  const clues: Clue[] = [];
+  while (candidates.length > 0 && clues.length < CLUES_MAX) {
+    const { source, line, text, count, pattern, topic } = candidates.reduce((a, b) => (b.score > a.score ? b : a));
+    clues.push({
+      at: line.at,
+      source: source.name,
+      file: `${RUN_FILES.logs}/${source.file}`,
+      line: line.number,
+      text: text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)}…` : text,
+      count,
+    });
+    candidates = candidates.filter((each) => each.pattern !== pattern);
+    for (const each of candidates) {
+      if (each.topic === topic) each.score *= FACTORS.sameTopic;
+      if (each.source === source && Math.abs(each.line.at - line.at) < SLACK_MS) each.score *= FACTORS.sameBurst;
+    }
+  }
+  return clues;
+}
+
+/** The rest of k6's log repeats what the verdict and the failed requests say. */
+function isExceptionOfScript(text: string): boolean {
+  return /^\w*Error: /.test(text);
+}

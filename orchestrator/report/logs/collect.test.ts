@@ -1,0 +1,146 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { inflateSync } from 'node:zlib';
+import { expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../../basics/testing/folders.ts';
+import { type FaultRecord, newSecret, type RunRecord } from '../../model/index.ts';
+import { syntheticRecord } from '../testdata/synthetic.ts';
+import { at, failingBy, type Logged, losingWrites, writeLogs } from '../testing/logged_run.ts';
+import { collectLogs } from './collect.ts';
+import { findFailureTimes } from './failure_times.ts';
+
+const directory = folderForEachTest();
+
+function collected(record: RunRecord, logs: Record<string, Logged[]>) {
+  writeLogs(directory, logs);
+  return collectLogs(record, directory, findFailureTimes(record));
+}
+
+async function clueTexts(record: RunRecord, lines: Logged[]) {
+  return (await collected(record, { 'node_0.log': lines })).clues?.map(({ text }) => text);
+}
+
+const eachSecond = (text: (second: number) => string) =>
+  Array.from({ length: 60 }, (_, second): Logged => [second, text(second)]);
+
+function fault(kind: FaultRecord['kind'], from: number): FaultRecord {
+  return {
+    name: kind,
+    kind,
+    target: 'node:0',
+    node: 0,
+    injectedAt: at(from),
+    healedAt: at(from + 2),
+    recoveredAt: at(from + 3),
+  };
+}
+
+test('a clue is new: no usual error, no line of the start and none of the shutdown', async () => {
+  const { clues } = await collected(losingWrites(20, 30), {
+    'node_0.log': [
+      [-3, 'listening on 4001'],
+      ...eachSecond((n) => `ERROR cache miss for k${n}`),
+      [31, 'listening on 4002'],
+      [72, 'FATAL bye'],
+    ],
+    'node_1.agent.log': [
+      [-3, 'ready'],
+      [30, '12:00:30.123 starting afresh'],
+    ],
+    'prometheus.log': [[30, 'error in a tool']],
+  });
+  expect(clues).toEqual([
+    {
+      at: at(30),
+      source: 'agent of node 1',
+      file: 'logs/node_1.agent.log',
+      line: 2,
+      text: 'starting afresh',
+      count: 1,
+    },
+  ]);
+});
+
+test('what a follower logs at its start is news from the former leader', async () => {
+  const logs: Record<string, Logged[]> = { 'node_0.log': [[30, 'full sync']], 'node_1.log': [[-3, 'full sync']] };
+  expect((await collected(losingWrites(20, 30), logs)).clues).toMatchObject([{ source: 'node 0' }]);
+});
+
+test('a loss of all earlier writes is dated by the last one', async () => {
+  const lines = eachSecond((n) => `WARN slow client ${n}`);
+  expect(await clueTexts(losingWrites(0, 30), [...lines, [30, 'starting afresh']])).toEqual(['starting afresh']);
+});
+
+test('a loss that goes on from the start has the error that does', async () => {
+  const lines = [...eachSecond(() => 'queue is full, dropping a write'), ...eachSecond(() => 'tick')];
+  expect(await clueTexts(losingWrites(0, 59), lines)).toEqual(['queue is full, dropping a write']);
+});
+
+test('without a good time to compare with, the routine of the load is no clue', async () => {
+  const lines = [...eachSecond(() => 'GET /cart 200'), ...eachSecond(() => 'GET /cart 500')];
+  expect(await clueTexts(failingBy({}), lines)).toEqual(['GET /cart 500']);
+});
+
+test('the cause of an alert may come before it is pending', async () => {
+  const span = (from: number, to: number) => [{ from: at(from), to: at(to), labels: {}, peak: 1 }];
+  const record = failingBy({ pending: span(30, 50), firing: span(50, 55) });
+  expect(
+    await clueTexts(record, [
+      [5, 'warmed up'],
+      [22, 'compaction is off'],
+    ]),
+  ).toEqual(['compaction is off']);
+});
+
+test('the shutdown that a fault orders is no clue, unless it goes wrong', async () => {
+  const record = { ...losingWrites(20, 30), faults: [fault('restart', 30)] };
+  const lines: Logged[] = [
+    [30.1, 'got SIGTERM'],
+    [30.1, 'WARN closing'],
+    [30.2, 'cannot save'],
+    [72, 'WARN closing'],
+  ];
+  expect(await clueTexts(record, lines)).toEqual(['cannot save']);
+});
+
+test('what an earlier, harmless fault logged too comes last', async () => {
+  const record = { ...losingWrites(40, 41), faults: [fault('kill', 10), fault('kill', 40)] };
+  const lines: Logged[] = [
+    [12, 'ERROR unclean stop'],
+    [42, 'ERROR unclean stop'],
+    [42, 'WARN index is short'],
+  ];
+  expect(await clueTexts(record, lines)).toEqual(['WARN index is short', 'ERROR unclean stop']);
+});
+
+test('a loss of data ranks above symptoms, and a stack is no clue', async () => {
+  const lines: Logged[] = [
+    [20, 'ERROR connection refused'],
+    [20, '    at open (file.js:1:2)'],
+    [21, 'hello'],
+    [25, 'discarding 12 entries'],
+  ];
+  expect(await clueTexts(losingWrites(20, 30), lines)).toEqual([
+    'discarding 12 entries',
+    'ERROR connection refused',
+    'hello',
+  ]);
+});
+
+test('a run that passed has its logs, without the secret, and no clues', async () => {
+  const { clues, packs } = await collected(syntheticRecord('pass'), { 'node_0.log': [[2, `ERROR in ${newSecret()}`]] });
+  expect(clues).toBeUndefined();
+  expect(JSON.parse(inflateSync(Buffer.from(packs[0]!, 'base64')).toString())).toEqual([
+    [2000, 1, -1, 'ERROR in [secret]'],
+  ]);
+});
+
+test('an older run has its lines without times, and claims nothing about them', async () => {
+  const record = losingWrites(20, 30);
+  writeLogs(directory, { 'node_0.log': [[25, 'ERROR']] });
+  rmSync(join(directory, 'logs/marks.ndjson'));
+  const { clues, data } = await collectLogs(record, directory, findFailureTimes(record));
+  expect(clues).toBeUndefined();
+  expect(data.end.text).toContain('no times');
+  expect(data.sources[0]!.packs).toMatchObject([{ from: data.end.at, count: 1 }]);
+});

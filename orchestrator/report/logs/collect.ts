@@ -1,0 +1,119 @@
+/** Reads all logs of a run once: for the page, and for the clues. */
+import { join } from 'node:path';
+import { messageOf } from '../../../basics/message_of.ts';
+import { readLogMarks } from '../../files/index.ts';
+import { type LogSource, listLogs, readLogLines } from '../../inputs/index.ts';
+import { type Clue, type CriterionResult, RUN_FILES, type RunRecord, type Span } from '../../model/index.ts';
+import { loadStart, runEnd } from '../input.ts';
+import type { LogData, LogRow } from '../timeline/data.ts';
+import { memberNames, struckMembers } from '../timeline/member_lanes.ts';
+import { Packer } from '../timeline/packer.ts';
+import { rankClues } from './clues.ts';
+import type { FailureTimes } from './failure_times.ts';
+import { Novelty } from './novelty.ts';
+
+/** The compressed logs that a page holds. That is about 150 MB of ordinary text. */
+const PACKED_BYTES_MAX = 20_000_000;
+/** This many batches are read even after an abort, since that takes only a moment. */
+const ALWAYS_READ = 50;
+
+export interface RunLogs {
+  readonly data: LogData;
+  readonly packs: readonly (string | null)[];
+  /** Undefined if none were looked for. */
+  readonly clues: readonly Clue[] | undefined;
+}
+
+/** Never rejects: a log that cannot be read to its end has a `problem`. */
+export async function collectLogs(
+  record: RunRecord,
+  runDirectory: string,
+  times: FailureTimes | null,
+  signal?: AbortSignal,
+): Promise<RunLogs> {
+  const directory = join(runDirectory, RUN_FILES.logs);
+  const marks = readLogMarks(directory);
+  const origin = loadStart(record);
+  const stopsAt = record.phases.find(({ name }) => name === 'stopping')?.from;
+  const novelty = times !== null && marks.size > 0 ? new Novelty(times) : undefined;
+  const packer = new Packer(PACKED_BYTES_MAX, record, times);
+  const lastMarks = [...marks.values()].map((own) => own.at(-1)![0]);
+  const endsAt = stopsAt ?? Math.max(runEnd(record), ...lastMarks) + 1;
+  const logs = [];
+  let batches = 0;
+  for (const source of listLogs(directory).map((each) => withMember(each, record))) {
+    const stops = orderedStops(record, source);
+    const packs = [];
+    let problem: string | undefined;
+    try {
+      for await (const lines of readLogLines(join(directory, source.file), marks.get(source.file) ?? [])) {
+        batches += 1;
+        if (batches > ALWAYS_READ) signal?.throwIfAborted();
+        let hasNews = false;
+        const rows = lines.map((line): LogRow => {
+          const seen = novelty?.add(source, line.at < endsAt ? line : { ...line, at: Number.POSITIVE_INFINITY }, stops);
+          hasNews ||= seen?.isFirst ?? false;
+          return [Math.min(line.at, endsAt) - origin, line.number, seen?.id ?? -1, line.text];
+        });
+        if (rows.length > 0) packs.push(packer.add(rows, hasNews));
+      }
+    } catch (error) {
+      problem = signal?.aborted ? 'the run was interrupted' : messageOf(error);
+    }
+    if (packs.length > 0 || problem !== undefined) logs.push({ source, packs, problem });
+  }
+  const found = novelty?.finish();
+  const sources = logs.map(({ source, packs, problem }) => ({
+    name: source.name,
+    file: `${RUN_FILES.logs}/${source.file}`,
+    newPatterns: found?.ids.get(source) ?? [],
+    packs,
+    problem,
+  }));
+  const ending =
+    marks.size > 0 && stopsAt !== undefined ? 'Gameday stops the system' : 'The run has no times for the lines below';
+  return {
+    data: { sources, end: { at: endsAt - origin, text: ending } },
+    packs: packer.texts,
+    clues: found && rankClues(found.lines, times!, implicatedMembers(record)),
+  };
+}
+
+/** Adds to the name of a container which node it is. */
+function withMember(source: LogSource, { members }: RunRecord): LogSource {
+  const member = members?.find(({ log }) => log === `${RUN_FILES.logs}/${source.file}`)?.name;
+  return member === undefined || member === source.name
+    ? source
+    : { ...source, member, name: `${source.name} (${member})` };
+}
+
+/** The times in which a fault shut the log's writer down gracefully. */
+function orderedStops(record: RunRecord, { member }: LogSource): Span[] {
+  const position = memberNames(record).indexOf(member ?? '');
+  return record.faults.flatMap((fault) => {
+    const { kind, injectedAt, healedAt = runEnd(record) } = fault;
+    const isStop = (kind === 'restart' || kind === 'upgrade') && struckMembers(fault).includes(position);
+    return isStop && injectedAt !== undefined ? [{ from: injectedAt, to: healedAt }] : [];
+  });
+}
+
+function implicatedMembers(record: RunRecord): Set<string> {
+  const names = memberNames(record);
+  const failed = record.verdict!.criteria.filter(({ result }) => result === 'fail');
+  const positions = failed.flatMap((criterion) => implicatedNodes(criterion, record));
+  return new Set([
+    ...positions.flatMap((position) => names[position] ?? []),
+    ...(record.exits ?? []).map(({ name }) => name),
+  ]);
+}
+
+/** The nodes that a criterion points to: by the operations that prove it, or by the labels of its alert. */
+function implicatedNodes({ provenBy, firing }: CriterionResult, { nodes }: RunRecord): readonly number[] {
+  if (provenBy !== undefined) return provenBy.nodes;
+  const named = new Set(firing.flatMap(({ labels }) => [labels.node ?? [], labels.instance ?? []].flat()));
+  return nodes
+    .filter(
+      ({ index, url, target }) => named.has(`${index}`) || named.has(target?.instance ?? url.replace(/^\w+:\/\//, '')),
+    )
+    .map(({ index }) => index);
+}

@@ -1,0 +1,147 @@
+/** Collects a dot for each operation of the history, and a thinned overview if the chart has no room for all. */
+import type { Operation } from '../../../checkers/index.ts';
+import { readTimedOperations, type Timing } from '../../inputs/index.ts';
+import type { RunRecord, Span } from '../../model/index.ts';
+import { loadStart, reportWindow } from '../input.ts';
+import type { FailureTimes } from '../logs/failure_times.ts';
+import { type MarkedOperation, readMarkedOperations } from '../marked_operations.ts';
+import { DOT_KINDS, type Dot, type DotKind, LATENCY_MS_MIN, type OperationData, type Pack } from './data.ts';
+import { operationText } from './operation_text.ts';
+import { Packer } from './packer.ts';
+
+/** Up to this many dots of one kind are all in the overview. */
+const DOTS_MAX = 5000;
+/** Beyond that, it has one for each cell of a grid. A cell is about as large as a dot on a laptop's screen. */
+const COLUMNS = 400;
+const ROWS_PER_DECADE = 12;
+const PACK_DOTS = 4000;
+const PACKED_BYTES_MAX = 15_000_000;
+
+export interface OperationDots {
+  readonly data: OperationData;
+  readonly packs: readonly (string | null)[];
+  /** The number of operations by the outcome that their clients saw. */
+  readonly counts: Readonly<Record<Timing['outcome'], number>>;
+  /** What the red dots are, such as `lost write`, and how many. */
+  readonly findings: ReadonlyMap<string, number>;
+  /** False for the history of an older version, which lacks refused operations. */
+  readonly isComplete: boolean;
+  /** The number of operations that began after the window and have no dot. This happens in a run that was killed. */
+  readonly later: number;
+}
+
+/** Thins each kind separately, so that a million successes never take the place of one failure. */
+export class DotCollector {
+  readonly #window: Span;
+  readonly #origin: number;
+  readonly #packer: Packer;
+  readonly #counts = { ok: 0, unknown: 0, failed: 0 };
+  readonly #findings = new Map<string, number>();
+  /** The operations behind findings that have no dot yet. */
+  readonly #marked = new Map<string, MarkedOperation>();
+  readonly #overviews = new Map(DOT_KINDS.map((kind) => [kind, new Overview()]));
+  readonly #packs: Pack[] = [];
+  #unpacked: Dot[] = [];
+  #later = 0;
+
+  constructor(record: RunRecord, times: FailureTimes | null, marked: readonly MarkedOperation[]) {
+    this.#window = reportWindow(record);
+    this.#origin = loadStart(record);
+    this.#packer = new Packer(PACKED_BYTES_MAX, record, times);
+    for (const each of marked) {
+      if (this.#marked.has(identity(each.operation))) continue;
+      this.#marked.set(identity(each.operation), each);
+      this.#findings.set(each.what, (this.#findings.get(each.what) ?? 0) + 1);
+    }
+  }
+
+  add(timing: Timing): void {
+    const { outcome, start, ms, operation } = timing;
+    // The outcome was read from a file, so it may be any string.
+    if (!Object.hasOwn(this.#counts, outcome)) return;
+    this.#counts[outcome] += 1;
+    const finding = operation && this.#marked.size > 0 ? this.#marked.get(identity(operation)) : undefined;
+    if (finding !== undefined) this.#marked.delete(identity(operation!));
+    this.#draw(start, ms, finding === undefined ? outcome : 'wrong', operationText(timing, finding));
+  }
+
+  finish(isComplete: boolean): OperationDots {
+    // Final reads and the reads that verify the load have no timing of their own.
+    for (const finding of this.#marked.values()) {
+      const { operation } = finding;
+      const ms = operation.end === null ? null : operation.end - operation.start;
+      this.#draw(operation.start, ms, 'wrong', operationText({ operation }, finding));
+    }
+    this.#pack();
+    const overviews = [...this.#overviews.values()];
+    const isThinned = overviews.some(({ count }) => count > DOTS_MAX);
+    return {
+      data: { overview: overviews.flatMap((each) => each.dots()), packs: isThinned ? this.#packs : [] },
+      packs: isThinned ? this.#packer.texts : [],
+      counts: this.#counts,
+      findings: this.#findings,
+      isComplete,
+      later: this.#later,
+    };
+  }
+
+  #draw(start: number, ms: number | null, kind: DotKind, text: string): void {
+    const { from, to } = this.#window;
+    if (start > to) {
+      this.#later += 1;
+      return;
+    }
+    const dot: Dot = [start - this.#origin, ms, kind, text];
+    const column = Math.floor(Math.max(0, (start - from) / (to - from)) * COLUMNS);
+    const row = ms === null ? -1 : Math.floor(Math.log10(Math.max(1, ms / LATENCY_MS_MIN)) * ROWS_PER_DECADE);
+    this.#overviews.get(kind)!.add(dot, row * (COLUMNS + 1) + column);
+    if (this.#unpacked.push(dot) === PACK_DOTS) this.#pack();
+  }
+
+  #pack(): void {
+    if (this.#unpacked.length > 0) this.#packs.push(this.#packer.add(this.#unpacked));
+    this.#unpacked = [];
+  }
+}
+
+function identity({ process, start, operation, key, value }: Operation): string {
+  return `${process} ${start} ${operation} ${key} ${value?.slice(0, 100)}`;
+}
+
+class Overview {
+  count = 0;
+  readonly #first: Dot[] = [];
+  /** The slowest operation of each cell. */
+  readonly #cells = new Map<number, Dot>();
+
+  add(dot: Dot, cell: number): void {
+    this.count += 1;
+    if (this.count <= DOTS_MAX) this.#first.push(dot);
+    const known = this.#cells.get(cell);
+    if (known === undefined || (dot[1] ?? 0) > (known[1] ?? 0)) this.#cells.set(cell, dot);
+  }
+
+  dots(): Dot[] {
+    return this.count <= DOTS_MAX ? this.#first : [...this.#cells.values()];
+  }
+}
+
+/** This many operations are read even after an abort, since that takes only a moment. */
+const ALWAYS_READ = 50_000;
+
+/** Returns null if the run has no history. It rejects if the signal aborts while a long history is read. */
+export async function readOperationDots(
+  record: RunRecord,
+  runDirectory: string,
+  times: FailureTimes | null,
+  signal?: AbortSignal,
+): Promise<OperationDots | null> {
+  const collector = new DotCollector(record, times, await readMarkedOperations(record, runDirectory));
+  let count = 0;
+  const coverage = await readTimedOperations(runDirectory, (timing) => {
+    count += 1;
+    if (count > ALWAYS_READ) signal?.throwIfAborted();
+    collector.add(timing);
+  });
+  return coverage === null ? null : collector.finish(coverage === 'all');
+}

@@ -1,0 +1,83 @@
+/** A lane for each member of the cluster: up, down, paused or cut off, and its role. */
+import { FAULTS, type FaultRecord, LEADER, type MemberState, type RunRecord } from '../../model/index.ts';
+import { reportWindow } from '../input.ts';
+import type { Bar, Lane } from './lane.ts';
+
+/** The names of the members, by their position. */
+export function memberNames({ members, nodes }: RunRecord): string[] {
+  return members?.map(({ name }) => name) ?? nodes.map(({ index }) => `node ${index}`);
+}
+
+/** The positions of the members that a fault struck. */
+export function struckMembers({ node, nodes, groups }: FaultRecord): readonly number[] {
+  return groups?.flat() ?? nodes ?? (node === undefined ? [] : [node]);
+}
+
+export function memberLanes(record: RunRecord): Lane[] {
+  if (record.load === null) return [];
+  const names = memberNames(record);
+  const { from, to } = reportWindow(record);
+  return names.map((name, position) => {
+    const states = record.members?.[position]?.states ?? [];
+    const faults = record.faults.filter((fault) => isInForceOn(fault, position));
+    const changes = [
+      ...states.slice(1).map(({ at }) => at),
+      ...faults.flatMap(({ injectedAt, healedAt = to }) => [injectedAt!, healedAt]),
+    ];
+    const edges = [...new Set([from, ...changes.filter((at) => at > from && at < to)])].sort((a, b) => a - b);
+    const bars: Bar[] = [];
+    for (const [place, at] of edges.entries()) {
+      const active = faults.filter(({ injectedAt, healedAt = to }) => injectedAt! <= at && at < healedAt);
+      const state = states.findLast((each) => each.at <= at) ?? states[0];
+      const look = describe(state, active, (fault) => conditionText(fault, position, names));
+      const start = bars.at(-1)?.text === look.text ? bars.pop()!.from : at;
+      bars.push({ ...look, from: start, to: edges[place + 1] ?? to });
+    }
+    return { name, bars };
+  });
+}
+
+function isInForceOn(fault: FaultRecord, position: number): boolean {
+  const { injectedAt, healedAt, error, noEffect, kind } = fault;
+  const hasFailed = noEffect !== undefined || (error !== undefined && healedAt === undefined);
+  return injectedAt !== undefined && !hasFailed && kind !== 'operate' && struckMembers(fault).includes(position);
+}
+
+const STATE_BARS = {
+  stopped: { kind: 'down', text: 'down' },
+  paused: { kind: 'paused', text: 'paused' },
+  unknown: { kind: 'phase', text: 'not recorded' },
+};
+
+/** @param seen undefined in a run that did not record it, where the faults have to tell */
+function describe(
+  seen: MemberState | undefined,
+  faults: readonly FaultRecord[],
+  condition: (fault: FaultRecord) => string | undefined,
+): Pick<Bar, 'kind' | 'text'> {
+  const isStopping = ({ kind }: FaultRecord) => FAULTS[kind].restartsNode;
+  const isPausing = ({ kind }: FaultRecord) => kind === 'pause';
+  const ordered = faults.some(isStopping) ? 'stopped' : faults.some(isPausing) ? 'paused' : 'running';
+  const { state, role } = seen ?? { state: ordered };
+  if (state !== 'running' && state !== 'silent') return STATE_BARS[state];
+  const others = faults.filter((fault) => !isStopping(fault) && !isPausing(fault));
+  const conditions = [...new Set(others.flatMap((fault) => condition(fault) ?? []))];
+  const words = [...(state === 'silent' ? ['no answer'] : role === undefined ? [] : [role]), ...conditions];
+  const base = state === 'silent' ? 'silent' : role === LEADER || role === 'primary' ? 'leader' : 'up';
+  return { kind: conditions.length > 0 ? `${base} struck` : base, text: words.join(', ') || 'up' };
+}
+
+/** More members than this are counted instead of named. */
+const NAMED_MAX = 3;
+
+function conditionText({ kind, groups, parameters }: FaultRecord, position: number, names: readonly string[]) {
+  if (kind !== 'partition') return kind.replaceAll('_', ' ');
+  const way = parameters?.direction === 'in' || parameters?.direction === 'out' ? ' one way' : '';
+  if (groups === undefined) return `cut off${way}`;
+  const reached = new Set(groups.filter((group) => group.includes(position)).flat());
+  const others = [...new Set(groups.flat())].filter((other) => !reached.has(other));
+  if (others.length === 0) return undefined;
+  const whom =
+    others.length > NAMED_MAX ? `${others.length} nodes` : others.map((other) => names[other] ?? other).join(', ');
+  return `cut off${way} from ${whom}`;
+}

@@ -1,0 +1,25 @@
+/** What Gameday did and saw, to be shown between the lines of the logs: faults, alerts, roles and exits. */
+import { describeFaultRecord, injectionName, union } from '../../model/index.ts';
+import { loadStart, type ReportInput } from '../input.ts';
+import type { RunMoment } from './data.ts';
+
+export function runMoments({ record }: ReportInput): RunMoment[] {
+  const { load, faults, members = [], exits = [], verdict } = record;
+  const failed = verdict?.criteria.filter(({ result, ifLasted }) => result === 'fail' && !ifLasted) ?? [];
+  const moments = [
+    { at: load?.from, text: 'The load starts' },
+    { at: load?.to, text: 'The load ends' },
+    ...faults.flatMap((fault) => [
+      { at: fault.injectedAt, text: `Fault ${injectionName(fault)}: ${describeFaultRecord(fault)}` },
+      { at: fault.kind === 'operate' ? undefined : fault.healedAt, text: `Fault ${injectionName(fault)} is healed` },
+    ]),
+    ...exits.map(({ at, name, how }) => ({ at, text: `${name} ${how}` })),
+    ...members.flatMap(({ name, states }) =>
+      states
+        .slice(1)
+        .flatMap(({ at, role }) => (role === undefined ? [] : [{ at, text: `${name} says it is ${role}` }])),
+    ),
+    ...failed.flatMap(({ alert, firing }) => union(firing).map(({ from }) => ({ at: from, text: `${alert} fires` }))),
+  ];
+  return moments.flatMap(({ at, text }) => (at === undefined ? [] : [{ at: at - loadStart(record), text }]));
+}
