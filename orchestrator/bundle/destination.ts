@@ -1,6 +1,6 @@
 /** Makes a folder or an archive appear as a whole, or not at all. */
 import { createWriteStream, lstatSync, openAsBlob } from 'node:fs';
-import { mkdir, mkdtemp, rename, stat } from 'node:fs/promises';
+import { mkdir, mkdtemp, open, rename, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { noteWritten, orUndefined, tidyAway } from '../files/index.ts';
@@ -58,8 +58,8 @@ export async function writeWhole<T>(
 
 async function pack(folder: string, archive: string, signal: AbortSignal): Promise<string> {
   if (/\.zip$/i.test(archive)) {
-    const { readable, writable } = new TransformStream();
-    await Promise.all([pipeline(readable, createWriteStream(archive), { signal }), zip(folder, writable)]);
+    await using file = await open(archive, 'wx');
+    await zip(folder, new WritableStream({ write: (chunk) => file.writeFile(chunk, { signal }) }));
     return archive;
   }
   const { create } = await import('tar');
