@@ -4,6 +4,7 @@ import { type CriterionResult, type RunRecord, reasonsOf, withCausesOnce } from 
 import { describeExample, expectationText } from '../report/index.ts';
 
 const EXAMPLES_SHOWN = 3;
+const THRESHOLDS_HOLD = "The load script's thresholds hold.";
 const TITLE_LENGTH_MAX = 160;
 
 export interface Failure {
@@ -14,12 +15,25 @@ export interface Failure {
   readonly examples: readonly string[];
 }
 
-/** Returns the failures, the gravest first. If there are none, it returns what kept the run from passing. */
-export function failuresOf(record: RunRecord): Failure[] {
+/**
+ * Returns the failures, the gravest first. If there are none, it returns what kept the run from passing.
+ * @param worst the routes and checks of a plain script that did worst, each with its label
+ */
+export function failuresOf(record: RunRecord, worst: readonly (readonly [string, string])[] = []): Failure[] {
+  const [first, ...others] = recordedFailures(record);
+  if (first === undefined) return [];
+  // That a threshold was crossed does not say what went wrong.
+  const cause =
+    first.expected === THRESHOLDS_HOLD ? worst.find(([label]) => label !== 'slowest route')?.[1] : undefined;
+  const examples = [...first.examples, ...worst.map(([label, text]) => `${label}: ${text}`)];
+  return [{ ...first, headline: cause?.split('; ')[0] ?? first.headline, examples }, ...others];
+}
+
+function recordedFailures(record: RunRecord): Failure[] {
   const { verdict, error } = record;
   const ofCheckers = checkerFailures(record);
   const general = (seen: string, expected: string) => ({
-    headline: seen.split(/\n|; /)[0]!,
+    headline: seen.split(/\n|; | \(if /)[0]!,
     expected,
     seen,
     examples: [],
@@ -32,10 +46,7 @@ export function failuresOf(record: RunRecord): Failure[] {
     if (result === 'inconclusive') return general(text, 'The test has a result. This run was inconclusive.');
     if (criterion === undefined) {
       const isThreshold = /\bthreshold\b/.test(text);
-      return general(
-        text,
-        isThreshold ? "The load script's thresholds hold." : 'The system keeps running, and serves its clients.',
-      );
+      return general(text, isThreshold ? THRESHOLDS_HOLD : 'The system keeps running, and serves its clients.');
     }
     const found = ofCheckers.get(criterion.alert);
     return found === undefined ? alertFailure(criterion) : { ...found, seen: criterion.reason };

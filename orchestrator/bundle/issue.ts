@@ -5,7 +5,7 @@ import { printableLine } from '../../basics/printable.ts';
 import { backendOf, describeFaultRecord, type RunRecord, shellWord } from '../model/index.ts';
 import type { StartedCommand } from '../programs/index.ts';
 import { environmentFacts, formatLoad, loadName, loadStart, setupFacts } from '../report/index.ts';
-import { failuresOf, titleOf } from './failure.ts';
+import { type Failure, titleOf } from './failure.ts';
 import { repetitionOf } from './repeat.ts';
 import type { Setup } from './setup.ts';
 
@@ -24,6 +24,7 @@ const WORKLOADS: Readonly<Record<string, string>> = {
 
 export interface IssueInput {
   readonly record: RunRecord;
+  readonly failures: readonly Failure[];
   readonly setup: Setup | undefined;
   /** Sentences on what the bundle lacks. */
   readonly omissions: readonly string[];
@@ -31,8 +32,7 @@ export interface IssueInput {
   readonly files: readonly string[];
 }
 
-export function issueText({ record, setup, omissions, files }: IssueInput): string {
-  const failures = failuresOf(record);
+export function issueText({ record, failures, setup, omissions, files }: IssueInput): string {
   const seen = failures.map(({ seen, examples }) =>
     [prose(seen), ...examples.map((text) => `  - ${prose(text)}`)].join('\n'),
   );

@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { DATA_FOLDER, jsonOrUndefined } from '../files/index.ts';
 import { isBelow, isDownloaded, type RunLocation } from '../inputs/index.ts';
 import { GamedayError, RUN_FILES, type RunRecord } from '../model/index.ts';
-import type { MaskedCopy } from '../report/index.ts';
+import { type MaskedCopy, readWorst } from '../report/index.ts';
 import { checkDestination, writeWhole } from './destination.ts';
 import { failuresOf, titleOf } from './failure.ts';
 import { issueText } from './issue.ts';
@@ -60,9 +60,10 @@ export async function writeBundle(options: BundleOptions): Promise<Bundle> {
     if (repetition !== undefined) await put(folder, 'repeat.sh', repeatScript(repetition), true);
     if (setup?.commands.length) await put(folder, 'commands.json', jsonText(setup.commands));
     const omissions = omissionsOf({ record, setup, isKept: kept !== undefined, secrets });
-    await put(folder, 'issue.md', issueText({ record, setup, omissions, files: filesIn(folder) }));
+    const failures = failuresOf(record, await readWorst(run));
+    await put(folder, 'issue.md', issueText({ record, failures, setup, omissions, files: filesIn(folder) }));
     return {
-      title: titleOf(record, failuresOf(record)[0]!),
+      title: titleOf(record, failures[0]!),
       projectFiles: Object.keys(setup?.files ?? {}).sort(),
       omissions,
     };

@@ -1,8 +1,8 @@
 /** Writes the reports of a copy of a run whose secrets are masked. */
 import type { RunRecord } from '../model/index.ts';
 import { openRunSeries, type SeriesAccess } from '../programs/index.ts';
-import type { RangeQueries } from './panels.ts';
-import { type ReportedRun, reportOptions } from './run_options.ts';
+import type { SampleQueries } from './requests/batches.ts';
+import { type ReportedRun, reportOptions, requestsDashboard } from './run_options.ts';
 import { writeReports } from './write.ts';
 
 export interface MaskedCopy {
@@ -18,8 +18,11 @@ export async function reportMaskedCopy(original: ReportedRun & SeriesAccess, { r
   // Dashboards and runbooks are then read from the copy, as for a download.
   const options = reportOptions({ root, record, directory: { path, isOutside: true } });
   const series = await openRunSeries(original).catch(() => void signal.throwIfAborted());
-  const prometheus: RangeQueries | undefined = series && {
+  if (series === undefined) return writeReports({ ...options, signal });
+  const api: SampleQueries = {
     queryRange: async (...query) => mask(await series.api.queryRange(...query)),
+    samples: async (...query) => mask(await series.api.samples(...query)),
   };
-  return writeReports({ ...options, prometheus, signal }).finally(() => series?.stop());
+  const requests = { api, dashboard: requestsDashboard(root) };
+  return writeReports({ ...options, prometheus: api, requests, signal }).finally(() => series.stop());
 }

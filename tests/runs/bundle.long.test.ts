@@ -60,6 +60,8 @@ test('a bundle repeats the failure without the original, and has no secret', asy
   await extract({ file: join(folder, 'finding.tar.gz'), cwd: folder });
   const read = (name: string) => readFileSync(join(folder, 'finding', name), 'utf8');
   expect(filesIn(join(folder, 'finding')).filter((name) => read(name).includes('canary-'))).toEqual([]);
+  expect(read('issue.md')).toMatch(/^# till: .*\/checkout.* failed with .*500/);
+  expect(read('run/report.html')).toContain('/checkout');
   expect(read('issue.md')).toContain('node server.mjs --db postgres://till:REDACTEDXXXX@db/till');
   expect(read('run/logs/node_0.log')).toContain('the bank refused REDACTED');
   expect(shell('sh finding/repeat.sh')).toEqual({ status: 1, said: expect.stringContaining('http_req_failed') });
