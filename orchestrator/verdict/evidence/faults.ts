@@ -24,14 +24,19 @@ export function faultFindings(input: EvidenceInput): Finding[] {
 }
 
 function effectFindings({ name, repeat, containers }: FaultPlan, input: EvidenceInput): Finding[] {
-  const { faults, scenario } = input.record;
+  const { faults, scenario, cutShort } = input.record;
   const nodes = processesOf(scenario);
   const injections = faults.filter((fault) => fault.name === name);
+  // Advice on the fault's effect or on the load after it would mislead.
+  const isCutShort = ({ healedAt = 0, error }: FaultRecord) =>
+    cutShort && healedAt > cutShort.at && error === undefined;
+  const whole = injections.filter((fault) => !isCutShort(fault));
   const objections = [
-    ...injections.flatMap((fault) => objection(fault) ?? []),
+    ...injections.filter(isCutShort).map((fault) => `fault "${injectionName(fault)}" was healed early`),
+    ...whole.flatMap((fault) => objection(fault) ?? []),
     ...tooFew(name, repeat?.count ?? 1, injections),
   ];
-  const unserved = injections.flatMap((fault) => comebackFindings(fault, input));
+  const unserved = whole.flatMap((fault) => comebackFindings(fault, input));
   if (objections.length + unserved.length > 0) return [...unserved, ...objections.map(missing)];
   // Older versions did not note the effect.
   const effect = injections.at(-1)!.effect ?? 'injected and healed';
