@@ -29,6 +29,32 @@ function roundTicks({ from, to }           , most        )                      
   return { times, decimals: Math.max(0, 3 - Math.floor(Math.log10(step))) };
 }
 
+/** Places the bars of a lane. A label that does not fit into its bar stands beside it, if there is room. */
+
+/** About the width of a letter. */
+const PIXELS_PER_LETTER = 6;
+
+function placeBars(track         , shown           , pixels        )       {
+  const bars = [...track.querySelectorAll            ('.bar')].flatMap((bar) => {
+    const place = barPlace({ from: Number(bar.dataset.from), to: Number(bar.dataset.to) }, shown);
+    bar.setAttribute('x', `${place?.x ?? 0}%`);
+    bar.setAttribute('width', `${place?.width ?? 0}%`);
+    bar.dataset.label = 'none';
+    return place === null ? [] : [{ bar, ...place }];
+  });
+  bars.sort((a, b) => a.x - b.x);
+  let takenUpTo = 0;
+  for (const [index, { bar, x, width }] of bars.entries()) {
+    const label = bar.lastElementChild ;
+    const needed = (((label.textContent.length + 1) * PIXELS_PER_LETTER) / pixels) * 100;
+    const rooms = { inside: width, after: (bars[index + 1]?.x ?? 100) - x - width, before: x - takenUpTo };
+    const [side = 'none'] = Object.entries(rooms).find(([, room]) => room >= needed) ?? [];
+    bar.dataset.label = side;
+    label.setAttribute('dx', `${side === 'after' ? (width / 100) * pixels : side === 'before' ? -10 : 0}`);
+    takenUpTo = Math.max(takenUpTo, x + width + (side === 'after' ? needed : 0));
+  }
+}
+
 /** The data that the timeline passes to its script. Times are milliseconds since the start of the load. */
 
 /** Rows that are stored compressed in an element of their own, and unpacked when they are looked at. */
@@ -62,7 +88,7 @@ const packsArrived = new Promise((resolve) => addEventListener('DOMContentLoaded
 
 async function inflate     (id        )                                 {
   await packsArrived;
-  const base64 = document.getElementById(id)?.getAttribute('value');
+  const base64 = document.getElementById(id)?.textContent;
   if (!base64) return null;
   const binary = atob(base64);
   const bytes = new Uint8Array(binary.length);
@@ -384,8 +410,6 @@ class LogView {
 const DRAG_PIXELS_MIN = 5;
 const RANGE_MS_MIN = 10;
 const PIXELS_PER_TICK = 100;
-/** About the width of a letter in a bar. */
-const PIXELS_PER_LETTER = 6;
 
 class Timeline {
            #data              ;
@@ -422,13 +446,7 @@ class Timeline {
 
   repaint()       {
     const width = part('ticks').clientWidth;
-    for (const bar of this.#lanes.querySelectorAll            ('.bar')) {
-      const place = barPlace({ from: Number(bar.dataset.from), to: Number(bar.dataset.to) }, this.#shown);
-      const letters = bar.lastElementChild .textContent.length + 1;
-      bar.setAttribute('x', `${place?.x ?? 0}%`);
-      bar.setAttribute('width', `${place?.width ?? 0}%`);
-      bar.classList.toggle('narrow', ((place?.width ?? 0) / 100) * width < letters * PIXELS_PER_LETTER);
-    }
+    for (const track of this.#lanes.querySelectorAll('svg.track')) placeBars(track, this.#shown, width);
     const { times, decimals } = roundTicks(this.#shown, Math.max(2, width / PIXELS_PER_TICK));
     const labels = times.map((time) => {
       const label = textElement('span', `${formatOffset(time, decimals)}\n${formatClock(this.#data.origin + time)}`);

@@ -123,9 +123,12 @@ export function renderTimelineData(input: PageInput): Markup {
   return html`<script type="application/json" id="timeline-data">${json(data)}</script>`;
 }
 
-/** Renders the compressed logs and operations. They follow the script, so the page is drawn before they are read. */
+/**
+ * Renders the compressed logs and operations. They follow the script, so the page is drawn before they are read.
+ * Chromium parses plain text about twice as fast as an attribute or the content of a script.
+ */
 export function renderPacks({ logs, operations }: PageInput): Markup {
   const elements = (name: string, texts: readonly (string | null)[] = []) =>
-    texts.map((text, id) => text !== null && html`<data hidden id="${name}-${id}" value="${trusted(text)}"></data>\n`);
+    texts.map((text, id) => text !== null && html`<div hidden id="${name}-${id}">${trusted(text)}</div>\n`);
   return html`${elements('logs', logs?.packs)}${elements('operations', operations?.packs)}`;
 }

@@ -49,7 +49,7 @@ function outageLanes({ faults }: RunRecord): Lane[] {
   const outages = faults.flatMap(({ impact }) => impact?.outages ?? []);
   const byText = groupBy(outages, ({ of }) => (of === undefined ? 'outage' : `outage of ${of}`));
   const bars = [...byText].flatMap(([text, spans]) => mergedBars(spans, 'outage', text));
-  return bars.length === 0 ? [] : [{ name: 'clients', bars }];
+  return bars.length === 0 ? [] : [{ name: 'clients not served', bars }];
 }
 
 export function eventLanes({ record, panels }: ReportInput): Lane[] {

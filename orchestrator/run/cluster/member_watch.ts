@@ -37,6 +37,13 @@ export class MemberWatch {
   #look(): void {
     const { record, directory } = this.#journal;
     for (const node of this.#cluster.nodes) void this.#ask(node);
+    // The first states wait for the first roles, which would otherwise look like a change.
+    if (
+      record.members === undefined &&
+      [...this.#answers.values()].some(({ at }) => at === undefined) &&
+      !this.#isInFault()
+    )
+      return;
     const members = this.#cluster.all.map((node, position) => {
       const log = node.containerLog && relative(directory.path, node.containerLog);
       const known = record.members?.[position] ?? { name: node.name, log, states: [] };

@@ -1,7 +1,8 @@
 /** Makes the timeline answer the pointer: a drag zooms, and a click chooses an operation or a moment. */
 import { formatClock, formatOffset, formatSeconds } from '../../../model/format.ts';
 import type { Dot, TimelineData } from '../../timeline/data.ts';
-import { barPlace, percentAt, roundTicks, type TimeRange } from '../../timeline/scale.ts';
+import { percentAt, roundTicks, type TimeRange } from '../../timeline/scale.ts';
+import { placeBars } from './bars.ts';
 import { DotChart } from './dot_chart.ts';
 import { part, textElement } from './elements.ts';
 import { LogView } from './log_view.ts';
@@ -9,8 +10,6 @@ import { LogView } from './log_view.ts';
 const DRAG_PIXELS_MIN = 5;
 const RANGE_MS_MIN = 10;
 const PIXELS_PER_TICK = 100;
-/** About the width of a letter in a bar. */
-const PIXELS_PER_LETTER = 6;
 
 export class Timeline {
   readonly #data: TimelineData;
@@ -47,13 +46,7 @@ export class Timeline {
 
   repaint(): void {
     const width = part('ticks').clientWidth;
-    for (const bar of this.#lanes.querySelectorAll<SVGElement>('.bar')) {
-      const place = barPlace({ from: Number(bar.dataset.from), to: Number(bar.dataset.to) }, this.#shown);
-      const letters = bar.lastElementChild!.textContent.length + 1;
-      bar.setAttribute('x', `${place?.x ?? 0}%`);
-      bar.setAttribute('width', `${place?.width ?? 0}%`);
-      bar.classList.toggle('narrow', ((place?.width ?? 0) / 100) * width < letters * PIXELS_PER_LETTER);
-    }
+    for (const track of this.#lanes.querySelectorAll('svg.track')) placeBars(track, this.#shown, width);
     const { times, decimals } = roundTicks(this.#shown, Math.max(2, width / PIXELS_PER_TICK));
     const labels = times.map((time) => {
       const label = textElement('span', `${formatOffset(time, decimals)}\n${formatClock(this.#data.origin + time)}`);
