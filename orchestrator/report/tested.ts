@@ -9,7 +9,7 @@ export function whatWasTested(record: RunRecord): Evidence[] {
   const passed = passedCheckers(record);
   // Where only safety is judged, the stored evidence names the checkers.
   const isNamed = passed.length === 0 || record.scenario.judge === 'safety';
-  const checkers = isNamed ? [] : [{ result: 'pass', text: `checks passed: ${passed.join(', ')}` } as const];
+  const checkers = isNamed ? [] : [{ result: 'pass', text: `checkers passed: ${passed.join(', ')}` } as const];
   return (record.verdict?.evidence ?? [])
     .map((evidence) => {
       const findings = evidence.findings.filter((finding) => !isPlaceholder(finding));
@@ -27,7 +27,7 @@ export function passText(record: RunRecord): string {
     injected.length === 0 ? 'no faults injected' : `${counted(injected.length, 'fault')} injected (${kinds})`;
   const sentences = [`${metText(verdict?.criteria.length ?? 0)}, with ${under}.`];
   const passed = passedCheckers(record);
-  if (passed.length > 0) sentences.push(`Checks passed: ${passed.join(', ')}.`);
+  if (passed.length > 0) sentences.push(`Checkers passed: ${passed.join(', ')}.`);
   const blind = blindSpotsOf(verdict).length;
   if (scenario.judge === 'safety') sentences.push('Only safety was judged.');
   else if (blind > 0) sentences.push(`${counted(blind, 'alert was', 'alerts were')} not judged.`);

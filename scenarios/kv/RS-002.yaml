@@ -13,7 +13,7 @@ objectives:
   write_p99: 50ms # target under normal load
 
 criteria:
-  - { alert: KvFsyncSlow, not_judged: the disk is the machine's }
+  - { alert: KvFsyncSlow, not_judged: it depends on the machine's disk }
 
 ci:
   load: { bursts: 30, duration: 20s }

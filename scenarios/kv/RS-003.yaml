@@ -14,7 +14,7 @@ objectives:
   read_p99: 50ms
 
 criteria:
-  - { alert: KvFsyncSlow, not_judged: the disk is the machine's }
+  - { alert: KvFsyncSlow, not_judged: it depends on the machine's disk }
 
 ci:
   load: { count: 3000, duration: 20s }

@@ -24,4 +24,4 @@ criteria:
   # Latency is not judged, so that this scenario passes on any laptop. kv/RS-001 and others judge it.
   - { alert: WriteLatencyHigh, not_judged: it depends on the machine }
   - { alert: ReadLatencyHigh, not_judged: it depends on the machine }
-  - { alert: KvFsyncSlow, not_judged: the disk is the machine's }
+  - { alert: KvFsyncSlow, not_judged: it depends on the machine's disk }

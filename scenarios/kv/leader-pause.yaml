@@ -22,4 +22,4 @@ criteria:
   - { alert: WriteLatencyHigh, expect: silent, outside: faults }
   - { alert: ReadLatencyHigh, expect: silent, outside: faults }
   - { alert: KvFollowerLagging, expect: silent, outside: faults }
-  - { alert: KvFsyncSlow, not_judged: the disk is the machine's }
+  - { alert: KvFsyncSlow, not_judged: it depends on the machine's disk }

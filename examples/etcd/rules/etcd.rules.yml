@@ -11,8 +11,8 @@ groups:
         annotations:
           summary: The cluster has no leader with a majority, so reads and writes fail.
           description: >-
-            {{ $value | printf "%.0f" }} members know a leader. An election takes one to two seconds; this has lasted longer. Look at how
-            many members run, and whether they reach each other's peer URLs.
+            Members that know a leader: {{ $value | printf "%.0f" }}. An election normally takes one to two seconds. Check how many
+            members are up, and whether they reach each other's peer URLs.
           runbook_url: "{{ $externalLabels.runbook_base }}examples/etcd/runbooks/EtcdNoLeader.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-etcd"
           drill: drills/no-majority
@@ -24,8 +24,8 @@ groups:
         annotations:
           summary: The leader keeps changing.
           description: >-
-            About {{ $value | printf "%.0f" }} changes of leader in 20 s; each of them makes writes wait. Look at fsync durations, at the
-            round-trip times between members, and at the processor.
+            The leader changed about {{ $value | printf "%.0f" }} times in 20 s, and each change blocks writes. Check fsync latency,
+            round-trip times between members, and CPU usage.
           runbook_url: "{{ $externalLabels.runbook_base }}examples/etcd/runbooks/EtcdLeaderFlapping.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-etcd"
           drill: drills/leader-moves
@@ -55,8 +55,8 @@ groups:
         annotations:
           summary: The database of member {{ $labels.node }} has nearly reached its quota.
           description: >-
-            {{ $value | humanizePercentage }} of the space quota are used. When it is reached, all members refuse writes (alarm NOSPACE) until
-            somebody compacts, defragments and disarms the alarm. Look at what writes, and when history was compacted last.
+            The database uses {{ $value | humanizePercentage }} of its quota. At the quota, all members reject writes (alarm NOSPACE)
+            until you compact, defragment and disarm the alarm. Check what is writing, and when the history was last compacted.
           runbook_url: "{{ $externalLabels.runbook_base }}examples/etcd/runbooks/EtcdBackendQuotaLow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-etcd"
           drill: drills/large-values
@@ -69,8 +69,8 @@ groups:
         annotations:
           summary: No etcd member is exporting metrics.
           description: >-
-            etcd_server_has_leader has been missing on all members for at least 10 s, so no other rule on etcd can fire. All members are
-            down, or Prometheus reaches none. Look at `up{job="etcd"}`.
+            etcd_server_has_leader has been missing on all members for at least 10 s, so no other etcd alert can fire. All members are
+            down or unreachable. Check `up{job="etcd"}`.
           runbook_url: "{{ $externalLabels.runbook_base }}examples/etcd/runbooks/EtcdMetricsMissing.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-etcd"
           drill: drills/all-paused

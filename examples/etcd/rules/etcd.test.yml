@@ -23,7 +23,7 @@ tests:
           - exp_labels: { severity: critical, route: page, system: etcd }
             exp_annotations:
               summary: The cluster has no leader with a majority, so reads and writes fail.
-              description: 0 members know a leader. An election takes one to two seconds; this has lasted longer. Look at how many members run, and whether they reach each other's peer URLs.
+              description: "Members that know a leader: 0. An election normally takes one to two seconds. Check how many members are up, and whether they reach each other's peer URLs."
               runbook_url: examples/etcd/runbooks/EtcdNoLeader.md
               dashboard_url: d/gameday-etcd
               drill: drills/no-majority
@@ -43,7 +43,7 @@ tests:
           - exp_labels: { severity: warning, route: page, system: etcd, job: etcd }
             exp_annotations:
               summary: The leader keeps changing.
-              description: About 3 changes of leader in 20 s; each of them makes writes wait. Look at fsync durations, at the round-trip times between members, and at the processor.
+              description: The leader changed about 3 times in 20 s, and each change blocks writes. Check fsync latency, round-trip times between members, and CPU usage.
               runbook_url: examples/etcd/runbooks/EtcdLeaderFlapping.md
               dashboard_url: d/gameday-etcd
               drill: drills/leader-moves
@@ -137,7 +137,7 @@ tests:
           - exp_labels: { severity: critical, route: page, system: etcd, job: etcd, instance: a, node: "0" }
             exp_annotations:
               summary: The database of member 0 has nearly reached its quota.
-              description: 80% of the space quota are used. When it is reached, all members refuse writes (alarm NOSPACE) until somebody compacts, defragments and disarms the alarm. Look at what writes, and when history was compacted last.
+              description: The database uses 80% of its quota. At the quota, all members reject writes (alarm NOSPACE) until you compact, defragment and disarm the alarm. Check what is writing, and when the history was last compacted.
               runbook_url: examples/etcd/runbooks/EtcdBackendQuotaLow.md
               dashboard_url: d/gameday-etcd
               drill: drills/large-values
@@ -157,7 +157,7 @@ tests:
           - exp_labels: { severity: critical, route: page, system: etcd, job: etcd }
             exp_annotations:
               summary: No etcd member is exporting metrics.
-              description: etcd_server_has_leader has been missing on all members for at least 10 s, so no other rule on etcd can fire. All members are down, or Prometheus reaches none. Look at `up{job="etcd"}`.
+              description: etcd_server_has_leader has been missing on all members for at least 10 s, so no other etcd alert can fire. All members are down or unreachable. Check `up{job="etcd"}`.
               runbook_url: examples/etcd/runbooks/EtcdMetricsMissing.md
               dashboard_url: d/gameday-etcd
               drill: drills/all-paused

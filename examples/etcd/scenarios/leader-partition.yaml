@@ -16,4 +16,4 @@ faults:
   - { name: cut, at: 8s, partition: leader, heal_after: 10s }
 
 criteria:
-  - { alert: EtcdFsyncSlow, not_judged: the disk is the machine's }
+  - { alert: EtcdFsyncSlow, not_judged: it depends on the machine's disk }

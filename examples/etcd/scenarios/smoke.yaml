@@ -17,4 +17,4 @@ faults:
 
 criteria:
   - { alert: TargetMissing, expect: silent, outside: faults }
-  - { alert: EtcdFsyncSlow, not_judged: the disk is the machine's }
+  - { alert: EtcdFsyncSlow, not_judged: it depends on the machine's disk }

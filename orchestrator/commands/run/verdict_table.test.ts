@@ -70,7 +70,7 @@ test('alerts that the scenario does not name share a line; so do those that were
   expect(lines.slice(1).map((line) => line.trimEnd().replace(/ {2,}/g, ' | '))).toEqual([
     'TargetMissing | firing during leader-dies | ✔ pass | fired',
     'B | silent | ✘ fail | see below',
-    '2 other alerts | silent | ✔ pass | A, C',
+    '2 other alerts | silent | ✔ pass',
     '– not judged: Burn, Leak (the report says why)',
   ]);
 });

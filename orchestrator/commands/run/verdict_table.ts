@@ -81,8 +81,7 @@ function othersRow(met: readonly CriterionResult[], noun: string): string[][] {
   const [first] = met;
   if (first === undefined) return [];
   const stretched = met.filter(({ stretch }) => stretch !== undefined).length;
-  const names = met.map(({ alert }) => alert).join(', ');
-  const why = stretched === 0 ? names : `${stretched} in stretched time; ${names}`;
+  const why = stretched === 0 ? '' : `${stretched} in stretched time`;
   return [row(counted(met.length, noun), { ...first, stretch: undefined }, why)];
 }
 

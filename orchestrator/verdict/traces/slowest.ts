@@ -70,7 +70,7 @@ function faultText(fault: FaultRecord, traces: readonly Span[]): string | undefi
   const isHealed = touched.every(({ from }) => from > (fault.healedAt ?? Number.POSITIVE_INFINITY));
   const parts = [
     `${injectionName(fault)}: ${describeFaultRecord(fault)}`,
-    isHealed && 'healed but not yet recovered from',
+    isHealed && 'healed but still recovering',
     touched.length < traces.length && `in ${touched.length} of the ${traces.length} traces`,
   ];
   return parts.filter(Boolean).join(', ');
