@@ -59,5 +59,6 @@ test('a machine under foreign load is inconclusive', async () => {
   const { code, stdout } = await project.gate('--base', 'main', '--all', '--pairs', '2').ended;
   for (const loop of loops) loop.kill();
   expect(stdout).toMatch(/other programs used .* of the processors: repeat it on a quiet machine/);
+  expect(stdout).toMatch(/ 2 pairs[:,] .* worse.*; but other programs/);
   expect(code).toBe(3);
 });
