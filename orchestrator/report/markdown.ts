@@ -84,10 +84,10 @@ function others({ record }: ReportInput): string[] {
 
 /** Lists the evidence that was found. Missing evidence is among the reasons above it. */
 function evidence({ record }: ReportInput): string[] {
-  const lines = whatWasTested(record).map(({ kind, result, findings }) => {
+  const lines = whatWasTested(record).flatMap(({ kind, result, findings }) => {
     const texts = findings.filter((finding) => finding.result === 'pass').map(({ text }) => asWritten(text));
     const all = result === 'pass' ? texts : [...texts, 'see above'];
-    return `- ${OUTCOMES[result].emoji} ${EVIDENCE_TITLES[kind]}: ${all.join('; ')}`;
+    return [`- ${OUTCOMES[result].emoji} ${EVIDENCE_TITLES[kind]}`, ...all.map((text) => `  - ${text}`)];
   });
   return lines.length === 0 ? [] : ['', '**What was tested**', '', ...lines];
 }
