@@ -18,7 +18,7 @@ import { NODES, RUN } from './variables.ts';
 const slo = [
   stat({
     title: 'Final transactions',
-    description: 'Transactions that became final, for each second of the load (TPS).',
+    description: 'Transactions finalised per second of load (TPS).',
     unit: 'ops',
     query: {
       expr: perSecondOfLoad(`avalanche_transactions_total{${NODES},outcome="final"}`),
@@ -27,26 +27,25 @@ const slo = [
   }),
   stat({
     title: 'Accepted, p95',
-    description: 'From the submission to the promise of the polls, for 95 of 100 transactions of the whole window.',
+    description: 'Time from submission until polling accepts a transaction.',
     unit: 's',
     query: { expr: bucketQuantileInAll(0.95, 'avalanche_acceptance_seconds'), legend: 'p95' },
   }),
   stat({
     title: 'Confirmed, p95',
-    description:
-      'From the submission to the stronger promise of the polls, for 95 of 100 transactions of the whole window.',
+    description: 'Time from submission until polling confirms a transaction.',
     unit: 's',
     query: { expr: bucketQuantileInAll(0.95, 'avalanche_confirmation_seconds'), legend: 'p95' },
   }),
   stat({
     title: 'Final, p95',
-    description: 'From the submission to the certificate, for 95 of 100 transactions of the whole window.',
+    description: 'Time from submission until a transaction has its certificate.',
     unit: 's',
     query: { expr: bucketQuantileInAll(0.95, 'avalanche_finality_seconds'), legend: 'p95' },
   }),
   stat({
     title: 'Double spends',
-    description: 'Inputs of which clients were told twice that they are spent, by different transactions. Must be 0.',
+    description: 'Inputs that clients saw spent by two different transactions. Must be 0.',
     unit: 'none',
     query: { expr: countedByClients('k6_double_spends_total'), legend: 'inputs' },
     red: { above: 1 },
@@ -60,8 +59,7 @@ const slo = [
   }),
   stat({
     title: 'Accepted and reversed',
-    description:
-      'Transactions that were accepted, and whose rivals became final. That takes more than 15 % of hostile stake.',
+    description: 'Accepted transactions that lost to a conflicting one. This takes more than 15 % hostile stake.',
     unit: 'none',
     query: {
       expr: `sum(${highest(`avalanche_transactions_total{${NODES},outcome="reversed"}`)})`,
@@ -71,7 +69,7 @@ const slo = [
   }),
   stat({
     title: 'Confirmed and reversed',
-    description: 'Those of them that were confirmed, too. That takes more than 30 % of hostile stake.',
+    description: 'Confirmed transactions that lost to a conflicting one. This takes more than 30 % hostile stake.',
     unit: 'none',
     query: { expr: `sum(${highest(`avalanche_confirmed_reversed_total{${NODES}}`)})`, legend: 'transactions' },
     red: { above: 1 },
@@ -81,7 +79,7 @@ const slo = [
 const red = [
   timeseries({
     title: 'Transactions by outcome',
-    description: 'What became of the transactions that clients submitted, a second. A valid one is accepted and final.',
+    description: 'Submitted transactions per second. A valid one is accepted, then final.',
     unit: 'ops',
     queries: [
       { expr: `sum(rate(avalanche_submitted_total{${NODES}}[$__rate_interval]))`, legend: 'submitted' },
@@ -90,14 +88,14 @@ const red = [
   }),
   timeseries({
     title: 'Refused',
-    description: 'Transactions and vertices that were not taken, by what was wrong with them. An attack shows here.',
+    description: 'Refused transactions and vertices, by reason. An attack shows here.',
     unit: 'ops',
     queries: [{ expr: rateBy('reason', 'avalanche_refused_total'), legend: '{{reason}}' }],
   }),
   timeseries({
     title: 'Time to accepted',
     description:
-      'From the submission to the promise of the polls. With more than 18 % of the stake away or rejecting, it is the time to final.',
+      'From submission to acceptance. If over 18 % of the stake is offline or votes no, it equals the time to final.',
     unit: 's',
     queries: [
       { expr: `max(gameday_objective_acceptance_p95_seconds{${RUN}})`, legend: 'objective p95' },
@@ -108,7 +106,7 @@ const red = [
   timeseries({
     title: 'Time to confirmed',
     description:
-      'From the submission to the stronger promise of the polls. With more than 3 % of the stake away or rejecting, it is the time to final.',
+      'From submission to confirmation. If over 3 % of the stake is offline or votes no, it equals the time to final.',
     unit: 's',
     queries: [
       { expr: `max(gameday_objective_confirmation_p95_seconds{${RUN}})`, legend: 'objective p95' },
@@ -118,7 +116,7 @@ const red = [
   }),
   timeseries({
     title: 'Time to final',
-    description: 'From the submission to the certificate. Each leader that is away costs a view.',
+    description: 'From submission to the certificate. Each offline leader costs one view.',
     unit: 's',
     queries: [
       { expr: `max(gameday_objective_finality_p95_seconds{${RUN}})`, legend: 'objective p95' },
@@ -139,27 +137,26 @@ const own = [
   }),
   timeseries({
     title: 'Views',
-    description:
-      'Views that the next checkpoint has needed so far. More than 0 is a leader that was too slow, or away.',
+    description: 'View changes for the next checkpoint. Above 0, a leader was slow or offline.',
     unit: 'none',
     steps: true,
     queries: [{ expr: `avalanche_checkpoint_view{${NODES}}`, legend: 'process {{node}}' }],
   }),
   timeseries({
     title: 'Waiting for finality',
-    description: 'Transactions that are neither final nor rejected, at the processes that took them.',
+    description: 'Pending transactions, by the process that received them.',
     unit: 'short',
     queries: [{ expr: `avalanche_unfinal_transactions{${NODES}}`, legend: 'process {{node}}' }],
   }),
   timeseries({
-    title: 'Oldest that waits',
-    description: 'Age of the oldest transaction that is neither final nor rejected. A ramp is one that is stuck.',
+    title: 'Oldest pending transaction',
+    description: 'Its age. If the line keeps rising, a transaction is stuck.',
     unit: 's',
     queries: [{ expr: `avalanche_unfinal_age_seconds{${NODES}}`, legend: 'process {{node}}' }],
   }),
   timeseries({
     title: 'Byzantine nodes',
-    description: 'Nodes that misbehave by order of the game day, of all that answer.',
+    description: 'Nodes that Gameday told to misbehave, out of all nodes that are up.',
     unit: 'none',
     steps: true,
     queries: [
@@ -170,21 +167,21 @@ const own = [
   timeseries({
     title: 'Evidence',
     description:
-      'Pairs of signed statements that no honest node signs both, by what they are. Any is an attack, or a node that has forgotten.',
+      'Pairs of conflicting signed statements, by kind. Each means an attack, or a node that lost its state.',
     unit: 'none',
     steps: true,
     queries: [{ expr: `sum by (type) (avalanche_evidence_total{${NODES}})`, legend: '{{type}}' }],
   }),
   timeseries({
     title: 'Polls',
-    description: 'Polls that ended, a second. Those that time out count what is missing as "no".',
+    description: 'Completed polls per second. After a timeout, missing votes count as "no".',
     unit: 'ops',
     stacked: true,
     queries: [{ expr: rateBy('outcome', 'avalanche_polls_total'), legend: '{{outcome}}' }],
   }),
   heatmap({
-    title: 'Time for a checkpoint',
-    description: 'Checkpoints a second by how long they took from the first report to the certificate.',
+    title: 'Checkpoint duration',
+    description: 'Distribution of the time from the first report to the certificate.',
     unit: 's',
     expr: rateBy('le', 'avalanche_checkpoint_seconds_bucket'),
   }),
@@ -193,19 +190,19 @@ const own = [
 const use = [
   timeseries({
     title: 'Backlog',
-    description: 'How long what a process works on now has waited. Seconds: it is given more than it can do.',
+    description: 'How long work waits in the queue of each process. Seconds mean overload.',
     unit: 's',
     queries: [{ expr: `avalanche_backlog_seconds{${NODES}}`, legend: 'process {{node}}' }],
   }),
   timeseries({
-    title: 'Processor',
-    description: 'Cores that each process uses, its threads for signatures included.',
+    title: 'CPU',
+    description: 'Cores used by each process, including its signature threads.',
     unit: 'none',
     queries: [{ expr: nodeRate('process_cpu_seconds_total'), legend: 'process {{node}}' }],
   }),
   timeseries({
-    title: 'Memory for each node',
-    description: 'Resident memory of a process by the nodes that it hosts.',
+    title: 'Memory per node',
+    description: 'Resident memory of a process, divided by the number of nodes it hosts.',
     unit: 'bytes',
     queries: [
       {
@@ -216,7 +213,7 @@ const use = [
   }),
   timeseries({
     title: 'Signatures',
-    description: 'ML-DSA-65, a second: made, verified, and known already because the process had verified them.',
+    description: 'ML-DSA-65 signatures per second: created, verified, and found in the cache.',
     unit: 'ops',
     queries: [{ expr: rateBy('operation', 'avalanche_signatures_total'), legend: '{{operation}}' }],
   }),
@@ -227,23 +224,22 @@ const use = [
     queries: [{ expr: `sum(avalanche_vertices_total{${NODES}})`, legend: 'vertices' }],
   }),
   timeseries({
-    title: 'Between processes',
+    title: 'Bytes sent',
     description: 'Sent by each process to the others, before encryption.',
     unit: 'Bps',
     queries: [{ expr: nodeRate('avalanche_sent_bytes_total'), legend: 'process {{node}}' }],
   }),
   timeseries({
-    title: 'Peers away',
+    title: 'Disconnected peers',
     overStep: 'min',
-    description: 'Processes that each one is not connected to. Their nodes are missing in polls and checkpoints.',
+    description: 'Peers that each process has no connection to. Their nodes miss polls and checkpoints.',
     unit: 'none',
     steps: true,
     queries: [{ expr: `avalanche_peers{${NODES}} - avalanche_peers_connected{${NODES}}`, legend: 'process {{node}}' }],
   }),
   timeseries({
-    title: 'Messages left out',
-    description:
-      'What came from other processes and was not taken, by what was wrong, and frames that could not be sent.',
+    title: 'Dropped messages',
+    description: 'Incoming messages that were dropped, by reason, and frames that could not be sent.',
     unit: 'ops',
     queries: [
       { expr: rateBy('reason', 'avalanche_message_refused_total'), legend: '{{reason}}' },
@@ -252,7 +248,7 @@ const use = [
   }),
   timeseries({
     title: 'Flushes, p99',
-    description: 'How long the archive takes to make what waits durable. Everything that is signed waits for it.',
+    description: 'Time to flush the archive to disk. Everything that a node signs waits for it.',
     unit: 's',
     queries: [{ expr: bucketQuantile(0.99, 'avalanche_flush_seconds', NODES, ['node']), legend: 'process {{node}}' }],
   }),

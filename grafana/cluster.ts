@@ -43,7 +43,7 @@ const slo = [
   }),
   stat({
     title: 'Alerts firing',
-    description: 'Different alerts that fire at the end of the window. The chart below names them.',
+    description: 'Distinct alerts firing at the end of the window. The chart below names them.',
     unit: 'none',
     query: {
       expr: orNoAlerts(`count(count by (alertname) (${untilRunEnds(alertsNow('firing'), '15s')}))`),
@@ -53,14 +53,13 @@ const slo = [
   }),
   stat({
     title: 'Restarts',
-    description: 'Times that a node came back as a new process in this window.',
+    description: 'Node restarts in this window.',
     unit: 'none',
     query: { expr: `sum(changes(process_start_time_seconds{${NODES}}[$__range]))`, legend: 'restarts' },
   }),
   stat({
     title: 'Server errors',
-    description:
-      'Share of the clients’ requests in this window that the nodes answered with 5xx. A dead node answers none.',
+    description: 'Share of requests answered with 5xx in this window. Requests to a dead node are not counted.',
     unit: 'percentunit',
     decimals: 2,
     noValue: NO_REQUESTS,
@@ -68,7 +67,7 @@ const slo = [
   }),
   stat({
     title: 'Request p99',
-    description: '99 % of the clients’ requests in this window took at most this long, as the nodes measure.',
+    description: 'Request latency in this window, measured by the nodes.',
     unit: 's',
     noValue: NO_REQUESTS,
     query: { expr: bucketQuantileInAll(0.99, 'http_request_duration_seconds', OF_CLIENTS), legend: 'p99' },
@@ -86,7 +85,7 @@ const slo = [
 export const cluster: Dashboard = dashboard({
   uid: 'gameday-cluster',
   title: 'Gameday / Cluster',
-  description: 'Is the cluster healthy? Only what the nodes say about themselves, so it needs no run.',
+  description: 'Is the cluster healthy? It uses only the metrics of the nodes, so it needs no run.',
   rows: {
     slo,
     red: requestPanels,

@@ -6,9 +6,9 @@ import { countedByClients, result } from './queries.ts';
 export function violations(width: number) {
   return [
     stat({
-      title: 'Impossible results',
+      title: 'Consistency violations',
       description:
-        'Entries whose operations are not linearizable, or impossible reads of counters. Empty until the checker has finished.',
+        'Keys whose history is not linearizable, or impossible counter reads. Empty until the checker has finished.',
       unit: 'none',
       width,
       query: {
@@ -23,9 +23,9 @@ export function violations(width: number) {
 
 export function writesLost(width: number) {
   return stat({
-    title: 'Acknowledged writes lost, at least',
+    title: 'Acknowledged writes lost',
     description:
-      'Of the acknowledged writes, those of which nothing was left after the load. Several of one entry may count as one.',
+      'Writes that were acknowledged but missing after the load. Several writes to one key may count as one.',
     unit: 'none',
     width,
     query: { expr: result('gameday_acknowledged_writes_lost'), legend: 'writes' },
@@ -36,7 +36,7 @@ export function writesLost(width: number) {
 export function staleReads() {
   return stat({
     title: 'Stale reads',
-    description: 'Linearizable reads that missed an acknowledged write, as the client counts. Must be 0.',
+    description: 'Linearizable reads that missed an acknowledged write, counted by the clients. Must be 0.',
     unit: 'none',
     query: { expr: countedByClients('k6_stale_reads_total'), legend: 'reads' },
     red: { above: 1 },

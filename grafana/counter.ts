@@ -18,7 +18,7 @@ const slo = [
   }),
   stat({
     title: 'Convergence, p99',
-    description: 'From the stream to the values of the other nodes, for 99 of 100 deltas of the whole window.',
+    description: 'Time for a delta to get from the stream to the other nodes.',
     unit: 's',
     query: {
       expr: bucketQuantileInAll(0.99, 'counter_convergence_duration_seconds'),
@@ -27,7 +27,7 @@ const slo = [
   }),
   stat({
     title: 'Publish, p95',
-    description: 'From publishing to the word of JetStream that it is on disk, for 95 of 100 deltas of the window.',
+    description: 'Time from publishing a delta until JetStream confirms that it is on disk.',
     unit: 's',
     query: {
       expr: bucketQuantileInAll(0.95, 'counter_publish_duration_seconds'),
@@ -35,28 +35,28 @@ const slo = [
     },
   }),
   stat({
-    title: 'In memory',
-    description: 'Increments a second that the slowest node makes without the stream, measured when it started.',
+    title: 'In-memory increments',
+    description: 'Increments per second on the slowest node, without the stream. Measured at startup.',
     unit: 'ops',
     query: { expr: `min(${atEnd('counter_core_operations_per_second')})`, legend: 'increments' },
   }),
   stat({
-    title: 'Operations that count once',
-    description: 'Acknowledged operations whose sums were compared with the final values. 0 would prove nothing.',
+    title: 'Writes checked',
+    description: 'Acknowledged operations that were checked against the final values.',
     unit: 'none',
     query: { expr: result('gameday_acknowledged_writes_checked'), legend: 'operations' },
     red: { below: 1 },
   }),
   stat({
-    title: 'Different states',
-    description: 'State hashes of the nodes once all had applied the same message. Must be 1.',
+    title: 'Distinct states',
+    description: 'Distinct state hashes after all nodes applied the same message. Must be 1.',
     unit: 'none',
     query: { expr: result('gameday_state_hashes_distinct'), legend: 'hashes' },
     red: { above: 2 },
   }),
   stat({
     title: 'Impossible reads',
-    description: 'Impossible reads of counters. Empty until the checker has finished.',
+    description: 'Counter reads that the writes so far cannot explain. Empty until the checker has finished.',
     unit: 'none',
     query: { expr: result('gameday_impossible_reads'), legend: 'reads' },
     red: { above: 1 },
@@ -65,7 +65,7 @@ const slo = [
   staleReads(),
   stat({
     title: 'Reads checked',
-    description: 'Reads that were compared with what had been counted by then.',
+    description: 'Reads that were checked against the writes made by then.',
     unit: 'short',
     query: { expr: result('gameday_reads_checked'), legend: 'reads' },
   }),
@@ -74,14 +74,15 @@ const slo = [
 const red = [
   timeseries({
     title: 'Operations by outcome',
-    description: 'Increments and decrements. Refused: not counted for certain. Timed out: a repetition settles it.',
+    description:
+      'Increments and decrements. A refused one was not applied. One that timed out may have been, and is safe to retry.',
     unit: 'ops',
     stacked: true,
     queries: [{ expr: rateBy('outcome', 'counter_operations_total'), legend: '{{outcome}}' }],
   }),
   timeseries({
     title: 'Publish latency',
-    description: "From publishing a delta to JetStream's acknowledgement: it holds one fsync of the server.",
+    description: 'Time until JetStream acknowledges a delta. It includes one fsync on the server.',
     unit: 's',
     queries: [
       { expr: bucketQuantile(0.99, 'counter_publish_duration_seconds', NODES), legend: 'p99' },
@@ -101,7 +102,7 @@ function divergence(checkpoint: string): string {
 const own = [
   timeseries({
     title: 'Convergence time, p99',
-    description: "From the stream to a node's values, for deltas of other nodes. One line apart is one slow node.",
+    description: 'Time until a node applies the deltas of other nodes. An outlier is a slow node.',
     unit: 's',
     queries: [
       { expr: bucketQuantile(0.99, 'counter_convergence_duration_seconds', NODES, ['node']), legend: 'node {{node}}' },
@@ -109,7 +110,7 @@ const own = [
   }),
   heatmap({
     title: 'Convergence time',
-    description: 'Deltas a second by how long they took to the other nodes.',
+    description: 'Distribution of the time for a delta to reach the other nodes.',
     unit: 's',
     expr: rateBy('le', 'counter_convergence_duration_seconds_bucket'),
   }),
@@ -117,7 +118,7 @@ const own = [
     title: 'Replay lag',
     overStep: 'last',
     description:
-      'Messages that a node lacks of what all together know, and those that came between two scrapes. A ramp is a node that is cut off.',
+      'Messages that each node is behind, including those that arrived between two scrapes. A rising line is a node that is cut off.',
     unit: 'short',
     queries: [
       {
@@ -143,13 +144,13 @@ const own = [
     queries: [{ expr: `counter_buffered_operations{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
-    title: 'Waiting for an answer',
-    description: 'How long the delta under way has been published without an answer. Seconds mean trouble with NATS.',
+    title: 'Pending publish',
+    description: 'How long the current delta has waited for its acknowledgement. Seconds mean trouble with NATS.',
     unit: 's',
     queries: [{ expr: `counter_publish_wait_seconds{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
-    title: 'Operations for each delta',
+    title: 'Operations per delta',
     description: 'How many operations share one message, and one sync of the server.',
     unit: 'short',
     queries: [
@@ -160,8 +161,8 @@ const own = [
     ],
   }),
   timeseries({
-    title: 'Catching up',
-    description: 'How long a node took last until it knew the whole stream, after its start or after NATS was back.',
+    title: 'Catch-up time',
+    description: 'How long the last replay of the stream took, after a start or a reconnect.',
     unit: 's',
     steps: true,
     queries: [{ expr: `counter_catch_up_seconds{${NODES}}`, legend: 'node {{node}}' }],
@@ -181,15 +182,16 @@ const use = [
     ],
   }),
   timeseries({
-    title: 'Messages left out',
-    description: 'Messages of the stream that a node did not apply, by reason. Damaged and newer ones must not be.',
+    title: 'Skipped messages',
+    description:
+      'Stream messages that a node did not apply, by reason. None should be damaged or from a newer version.',
     unit: 'none',
     steps: true,
     queries: [{ expr: `sum by (reason) (counter_messages_refused_total{${NODES}})`, legend: '{{reason}}' }],
   }),
   timeseries({
     title: 'Counters and actors',
-    description: 'How many counters there are, and how many nodes whose parts are kept apart in each.',
+    description: 'The number of counters, and of the nodes that have their own part in them.',
     unit: 'short',
     queries: [
       { expr: `max(counter_counters{${NODES}})`, legend: 'counters' },
@@ -198,7 +200,7 @@ const use = [
   }),
   timeseries({
     title: 'Snapshots',
-    description: 'Snapshots so far, by what became of them. Refused ones could not be read.',
+    description: 'Snapshots so far, by outcome. Refused ones could not be read.',
     unit: 'none',
     steps: true,
     queries: [{ expr: `sum by (event) (counter_snapshots_total{${NODES}})`, legend: '{{event}}' }],
@@ -211,7 +213,7 @@ const use = [
   }),
   timeseries({
     title: 'Messages to replay',
-    description: 'What a node knows of and has not applied. It falls to 0 after a start.',
+    description: 'Known messages that a node has not applied yet. It falls to 0 after a start.',
     unit: 'short',
     queries: [{ expr: `counter_replay_lag_messages{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -220,7 +222,7 @@ const use = [
 export const counter: Dashboard = dashboard({
   uid: 'gameday-counter',
   title: 'Gameday / counter',
-  description: 'The counters over JetStream from the inside: convergence, the stream, what waits for it.',
+  description: 'The counters over JetStream from the inside: convergence, the stream and its backlog.',
   system: 'counter',
   rows: systemRows({ slo, red, own, use }),
 });

@@ -27,10 +27,10 @@ export interface Rows {
 const ROW_TITLES: readonly (readonly [keyof Rows, string])[] = [
   ['slo', 'Verdict and SLO'],
   ['red', 'Rate, errors, duration'],
-  ['own', 'The system itself'],
+  ['own', 'System internals'],
   ['use', 'Utilisation, saturation, errors'],
   ['k6', 'Load generator (k6)'],
-  ['telemetry', 'Health of the telemetry'],
+  ['telemetry', 'Telemetry health'],
 ];
 
 export interface DashboardOptions {

@@ -8,26 +8,27 @@ import { RUN, TARGETS } from './variables.ts';
 const OBJECTIVE = `max(${highest(`gameday_objective_availability_ratio{${RUN}}`)})`;
 const ITERATIONS = `sum(${loadRate('k6_iterations_total')})`;
 
-export const budgetLeft = () =>
+export const budgetUsed = () =>
   stat({
-    title: 'Error budget left',
+    title: 'Error budget used',
     description:
-      'What remains of the failures that the availability objective allows. Below 0 the objective is broken.',
+      'Failed operations, relative to what the availability objective allows. Above 100 %, the objective is missed.',
     unit: 'percentunit',
     decimals: 0,
     noValue: 'No budget (needs a run with an availability objective)',
     query: {
-      // An objective of 100 % has no budget: 0 / 0 is no number, and nothing is lost as long as nothing failed.
-      expr: `1 - (1 - (${AVAILABILITY_IN_ALL})) / (1 - ${OBJECTIVE}) <= 1 or (${AVAILABILITY_IN_ALL}) >= ${OBJECTIVE}`,
-      legend: 'budget left',
+      // An objective of 100 % has no budget: 0 / 0 is NaN, but nothing is used until something fails.
+      expr: `(1 - (${AVAILABILITY_IN_ALL})) / (1 - ${OBJECTIVE}) >= 0 or 0 * ((${AVAILABILITY_IN_ALL}) >= ${OBJECTIVE})`,
+      legend: 'budget used',
     },
-    red: { below: 0 },
+    // Exactly 100 % still meets the objective.
+    red: { above: 1.000001 },
   });
 
 export const loadPanels = () => [
   timeseries({
     title: 'Iterations',
-    description: 'Started iterations, and those that k6 had to drop: with drops the load was not what was asked for.',
+    description: 'Completed and dropped iterations. If k6 drops any, the load is lower than planned.',
     unit: 'ops',
     queries: [
       { expr: ITERATIONS, legend: 'done' },
@@ -36,7 +37,7 @@ export const loadPanels = () => [
   }),
   timeseries({
     title: 'Attempts by outcome',
-    description: 'Single requests of the client, before retries hide them. A refusal is definite, a time-out is not.',
+    description: 'Every request, retries included. A refused one had no effect; one that timed out may have had.',
     unit: 'ops',
     queries: [{ expr: `sum by (outcome) (${loadRate('k6_attempts_total')})`, legend: '{{outcome}}' }],
   }),
@@ -46,7 +47,7 @@ export const scrapePanels = () => [
   timeseries({
     title: 'Targets up',
     overStep: 'min',
-    description: 'Whether each target was scraped. Without data a criterion is inconclusive, never passed.',
+    description: '1 if the scrape succeeded. Missing data makes a criterion inconclusive.',
     unit: 'none',
     max: 1,
     steps: true,
@@ -64,7 +65,7 @@ export const scrapePanels = () => [
 export function systemRows(own: Omit<Rows, 'k6' | 'telemetry'> & Partial<Rows>): Rows {
   return {
     ...own,
-    slo: [...own.slo, budgetLeft()],
+    slo: [...own.slo, budgetUsed()],
     k6: loadPanels(),
     telemetry: [...(own.telemetry ?? []), timeSinceStart(), ...scrapePanels()],
   };

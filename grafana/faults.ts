@@ -27,7 +27,7 @@ const FAILED = `sum(${loadRate('k6_operations_total', 'outcome="failed"')})`;
 const slo = [
   stat({
     title: 'Faults injected',
-    description: 'Faults injected so far. A scenario that promises more than it injected is inconclusive.',
+    description: 'Faults injected so far. A run that skips a planned fault is inconclusive.',
     unit: 'none',
     query: { expr: orZeroInRun(`sum(${highest(`gameday_faults_injected_total{${RUN}}`)})`), legend: 'faults' },
   }),
@@ -39,23 +39,22 @@ const slo = [
     red: { above: 1 },
   }),
   stat({
-    title: 'Longest outage of the service',
-    description:
-      'Longest time from a fault until a client succeeded again, through any node, or that it has taken so far.',
+    title: 'Longest outage',
+    description: 'The longest outage that a fault caused for clients, including one that is not over.',
     unit: 's',
     width: 6,
     query: { expr: longest('gameday_recovery_service_seconds'), legend: 'service' },
   }),
   stat({
     title: 'Slowest full recovery',
-    description: 'Longest time from the heal of a fault until every node was ready again, or that it has taken so far.',
+    description: 'The longest time from the end of a fault to full recovery, including one that is not over.',
     unit: 's',
     width: 6,
     query: { expr: longest('gameday_recovery_seconds'), legend: 'recovery' },
   }),
   stat({
     title: 'Recovery objective',
-    description: 'Recovery may take this long; the limit is the same at every size and time scale.',
+    description: 'The longest recovery that the scenario allows.',
     unit: 's',
     noValue: 'None (needs a run with this objective)',
     query: { expr: `max(${last(`gameday_objective_recovery_seconds{${RUN}}`)})`, legend: 'objective' },
@@ -75,7 +74,7 @@ const red = [
   }),
   timeseries({
     title: 'Write and read duration, p99',
-    description: 'The stall that clients feel while the system finds a new leader.',
+    description: 'Latency as clients see it. It rises while the system elects a new leader.',
     unit: 's',
     queries: [
       { expr: operationQuantile(0.99, 'write'), legend: 'write p99' },
@@ -87,7 +86,7 @@ const red = [
 const own = [
   timeseries({
     title: 'Active faults',
-    description: '1 while a fault is in force.',
+    description: '1 while a fault is active.',
     unit: 'none',
     max: 1,
     steps: true,
@@ -100,8 +99,8 @@ const own = [
     ],
   }),
   timeseries({
-    title: 'Recovering for',
-    description: 'Age of a recovery that is still going on, by fault. It must not pass the objective.',
+    title: 'Recovery in progress',
+    description: 'Time spent recovering so far, by fault. It must stay below the objective.',
     unit: 's',
     noValue: NO_FAULTS,
     queries: [
@@ -112,7 +111,7 @@ const own = [
   timeseries({
     title: 'Nodes up',
     overStep: 'min',
-    description: 'Which node was gone, and for how long.',
+    description: 'Which node was down, and for how long.',
     unit: 'none',
     max: 1,
     steps: true,
@@ -127,19 +126,18 @@ const own = [
     queries: [{ expr: untilRunEnds(`max by (phase) (${overStep(`gameday_phase{${RUN}}`)})`), legend: '{{phase}}' }],
   }),
   timeseries({
-    title: 'What the faults broke for good',
-    description:
-      'Found by the checkers after the load: all of them have to be 0. A line begins when its checker concluded.',
+    title: 'Correctness violations',
+    description: 'What the checkers found after the load. All must be 0. Each line begins when its checker finishes.',
     unit: 'none',
     queries: [
       { expr: `max(gameday_linearizability_violations{${RUN}})`, legend: 'entries not linearizable' },
-      { expr: `max(gameday_acknowledged_writes_lost{${RUN}})`, legend: 'acknowledged writes lost, at least' },
-      { expr: `max(gameday_state_hashes_distinct{${RUN}}) - 1`, legend: 'states too many' },
+      { expr: `max(gameday_acknowledged_writes_lost{${RUN}})`, legend: 'acknowledged writes lost' },
+      { expr: `max(gameday_state_hashes_distinct{${RUN}}) - 1`, legend: 'diverged states' },
     ],
   }),
   timeseries({
     title: 'Faults inside nodes',
-    description: 'Faults that nodes say they commit, because Gameday asked them to.',
+    description: 'Faults that the nodes simulate because Gameday told them to.',
     unit: 'none',
     queries: [{ expr: orNone(`sum by (kind) (gameday_node_fault_active{${NODES}} == 1)`, 'kind'), legend: '{{kind}}' }],
   }),
@@ -147,8 +145,8 @@ const own = [
 
 const k6 = [
   timeseries({
-    title: 'Attempts that did not succeed',
-    description: 'Single requests that were refused, retried or timed out, before retries hide them.',
+    title: 'Failed attempts',
+    description: 'Requests that failed, including those for which a retry succeeded.',
     unit: 'ops',
     queries: [
       {
@@ -159,7 +157,7 @@ const k6 = [
   }),
   timeseries({
     title: 'Attempts by node',
-    description: 'Which node answered. A node that is gone has none.',
+    description: 'Requests by the node that they were sent to.',
     unit: 'ops',
     queries: [{ expr: `sum by (node) (${loadRate('k6_attempts_total')})`, legend: 'node {{node}}' }],
   }),
@@ -168,6 +166,6 @@ const k6 = [
 export const faults: Dashboard = dashboard({
   uid: 'gameday-faults',
   title: 'Gameday / Faults',
-  description: 'What was broken on purpose, what clients felt, and how fast the system came back.',
+  description: 'The injected faults, their effect on clients, and how fast the system recovered.',
   rows: { slo, red, own, k6 },
 });

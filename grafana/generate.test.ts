@@ -5,10 +5,10 @@ import { DASHBOARDS, stale } from './generate.ts';
 const ROW_ORDER = [
   'Verdict and SLO',
   'Rate, errors, duration',
-  'The system itself',
+  'System internals',
   'Utilisation, saturation, errors',
   'Load generator (k6)',
-  'Health of the telemetry',
+  'Telemetry health',
 ];
 
 /** The panels of a dashboard without its row headings. */

@@ -33,17 +33,17 @@ function syncOf(quantile: number, description: string) {
 const slo = [
   stat({
     title: 'Nodes with a relay',
-    description: 'Nodes that hear of the others, at the end of the window.',
+    description: 'Nodes connected to a relay at the end of the window.',
     unit: 'none',
     query: { expr: countOfNodes(`${atEnd('graph_relays_connected')} > bool 0`), legend: 'nodes' },
     red: { below: 1 },
   }),
-  syncOf(0.5, 'From one node to another, for half of all changes of the window.'),
-  syncOf(0.95, 'The same for 95 of 100 changes.'),
-  syncOf(0.99, 'The same for 99 of 100 changes.'),
+  syncOf(0.5, 'Median time for a change to reach another node.'),
+  syncOf(0.95, '95 % of changes reach another node within this time.'),
+  syncOf(0.99, '99 % of changes reach another node within this time.'),
   stat({
-    title: 'Changes a second',
-    description: 'Changes that clients asked for and that were made, at all nodes, for each second of the load.',
+    title: 'Changes per second',
+    description: 'Successful changes on all nodes, per second of load.',
     unit: 'ops',
     query: {
       expr: perSecondOfLoad(`graph_changes_total{${NODES}, outcome=~"changed|repeated"}`),
@@ -58,8 +58,8 @@ const slo = [
     red: { above: 1 },
   }),
   stat({
-    title: 'Different graphs',
-    description: 'State hashes of the nodes once all had the same operations. Must be 1.',
+    title: 'Distinct graphs',
+    description: 'Distinct state hashes after all nodes received the same operations. Must be 1.',
     unit: 'none',
     query: { expr: result('gameday_state_hashes_distinct'), legend: 'hashes' },
     red: { above: 2 },
@@ -71,14 +71,15 @@ const slo = [
 const red = [
   timeseries({
     title: 'Changes by outcome',
-    description: 'What clients asked for. Refused: not made for certain. Timed out: the disk did not answer in time.',
+    description:
+      'Changes requested by clients. A refused one was not applied. A timeout means that the disk was too slow.',
     unit: 'ops',
     stacked: true,
     queries: [{ expr: rateBy('outcome', 'graph_changes_total'), legend: '{{outcome}}' }],
   }),
   timeseries({
     title: 'Sync latency',
-    description: 'From the writing of a change at one node to its effect at another.',
+    description: 'Time from a write on one node until another node applies it.',
     unit: 's',
     queries: [
       { expr: bucketQuantile(0.99, 'graph_sync_duration_seconds', NODES), legend: 'p99' },
@@ -91,19 +92,19 @@ const red = [
 const own = [
   timeseries({
     title: 'Sync latency by node, p99',
-    description: 'Of the changes that a node hears of. One line apart is one slow node, or one that was cut off.',
+    description: 'Measured at the receiving node. An outlier is slow, or was cut off.',
     unit: 's',
     queries: [{ expr: bucketQuantile(0.99, 'graph_sync_duration_seconds', NODES, ['node']), legend: 'node {{node}}' }],
   }),
   heatmap({
     title: 'Sync time',
-    description: 'Changes a second by how long they took to the other nodes.',
+    description: 'Distribution of the time for a change to reach the other nodes.',
     unit: 's',
     expr: rateBy('le', 'graph_sync_duration_seconds_bucket'),
   }),
   timeseries({
     title: 'Nodes and edges',
-    description: 'How large the graph is, as each node sees it. Lines that part show who is behind.',
+    description: 'Graph size on each node. A line that differs is a node that is behind.',
     unit: 'short',
     queries: [
       { expr: `graph_nodes{${NODES}}`, legend: 'nodes at {{node}}' },
@@ -112,19 +113,19 @@ const own = [
   }),
   timeseries({
     title: 'Missing operations by node',
-    description: 'Changes that others are known to have and a node lacks. A moment is normal after a partition.',
+    description: 'Changes that a node knows of but has not received. A short spike after a partition is normal.',
     unit: 'short',
     queries: [{ expr: `graph_missing_operations{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
-    title: 'Heard of others',
-    description: 'Changes of other nodes that were new. Superseded: something later had replaced them already.',
+    title: 'Changes received',
+    description: 'New changes from other nodes. A superseded one had already been overwritten.',
     unit: 'ops',
     queries: [{ expr: rateBy('outcome', 'graph_operations_heard_total'), legend: '{{outcome}}' }],
   }),
   timeseries({
-    title: 'Edges without an end',
-    description: 'Ends of edges that are not in the graph, or have not arrived yet.',
+    title: 'Dangling edges',
+    description: 'Edge endpoints that are not in the graph, or have not arrived yet.',
     unit: 'short',
     queries: [{ expr: `graph_missing_ends{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -134,7 +135,7 @@ const use = [
   timeseries({
     title: 'Relays and peers',
     overStep: 'min',
-    description: 'Connections to relays, and other nodes that were heard of in the last five seconds.',
+    description: 'Relay connections, and peers seen in the last five seconds.',
     unit: 'none',
     steps: true,
     queries: [
@@ -143,21 +144,21 @@ const use = [
     ],
   }),
   timeseries({
-    title: 'Messages left out',
-    description: 'What came through the relay and could not be read, by what was wrong with it. Must be 0.',
+    title: 'Dropped messages',
+    description: 'Unreadable messages from the relay, by reason. Must be 0.',
     unit: 'none',
     steps: true,
     queries: [{ expr: `sum by (reason) (graph_messages_refused_total{${NODES}})`, legend: '{{reason}}' }],
   }),
   timeseries({
     title: 'Clock ahead',
-    description: 'How far the last change is ahead of the wall clock: by as much the clock of some node is.',
+    description: 'How far the newest timestamp is ahead of the wall clock. Above 0, the clock of some node is fast.',
     unit: 's',
     queries: [{ expr: `graph_clock_ahead_seconds{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Kept in memory',
-    description: 'Operations that still tell something, and changes that /history has.',
+    description: 'Operations that are still needed, and changes kept for /history.',
     unit: 'short',
     queries: [
       { expr: `graph_operations{${NODES}}`, legend: 'operations at {{node}}' },
@@ -165,8 +166,8 @@ const use = [
     ],
   }),
   timeseries({
-    title: 'Not on the disk yet',
-    description: 'Operations of other nodes that wait for the disk. A line that climbs is a slow disk.',
+    title: 'Waiting for the disk',
+    description: 'Operations from other nodes that are not stored yet. A rising line means a slow disk.',
     unit: 'short',
     queries: [{ expr: `graph_unsaved_operations{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -175,7 +176,7 @@ const use = [
 export const graph: Dashboard = dashboard({
   uid: 'gameday-graph',
   title: 'Gameday / graph',
-  description: 'The graph over GUN from the inside: how soon nodes hear of each other, and of everything.',
+  description: 'The graph over GUN from the inside: sync latency and convergence.',
   system: 'graph',
   rows: systemRows({ slo, red, own, use }),
 });

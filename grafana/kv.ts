@@ -22,7 +22,7 @@ import { NODES } from './variables.ts';
 const slo = [
   stat({
     title: 'Leaders',
-    description: 'Nodes that hold themselves for the leader at the end of the window. Anything but 1 is an alert.',
+    description: 'Nodes that claim to be leader at the end of the window. Must be 1.',
     unit: 'none',
     query: { expr: countOfNodes(atEnd('raft_is_leader')), legend: 'leaders' },
     red: { below: 1 },
@@ -36,8 +36,8 @@ const slo = [
     red: { above: 1 },
   }),
   stat({
-    title: 'Answered before sync',
-    description: 'Writes acknowledged before a majority had them on disk, as the disk layer counts. Must be 0.',
+    title: 'Acknowledged before fsync',
+    description: 'Writes acknowledged before a majority had them on disk. Must be 0.',
     unit: 'none',
     query: { expr: `sum(${highest(`kv_acknowledged_before_sync_total{${NODES}}`)})`, legend: 'writes' },
     red: { above: 1 },
@@ -45,7 +45,7 @@ const slo = [
   staleReads(),
   stat({
     title: 'Leader changes',
-    description: 'Times that leadership moved in this window. One for each leader that was killed; more is flapping.',
+    description: 'Leader changes in this window. Expect one per killed leader; more is flapping.',
     unit: 'none',
     decimals: 0,
     query: { expr: `max(increase(raft_leader_changes_total{${NODES}}[$__range]))`, legend: 'changes' },
@@ -58,8 +58,8 @@ const slo = [
   }),
   ...violations(6),
   stat({
-    title: 'Different states',
-    description: 'State hashes of the nodes once all had applied the same index. Must be 1.',
+    title: 'Distinct states',
+    description: 'Distinct state hashes after all nodes applied the same index. Must be 1.',
     unit: 'none',
     width: 6,
     query: { expr: result('gameday_state_hashes_distinct'), legend: 'hashes' },
@@ -67,7 +67,7 @@ const slo = [
   }),
   stat({
     title: 'Operations checked',
-    description: 'Operations in the history that was checked for linearizability. 0 would prove nothing.',
+    description: 'Operations that were checked for linearizability.',
     unit: 'short',
     width: 6,
     query: { expr: result('gameday_linearizability_operations_checked'), legend: 'operations' },
@@ -78,7 +78,8 @@ const slo = [
 const red = [
   timeseries({
     title: 'Proposals by outcome',
-    description: 'Writes at the leader. Refused: definitely not done. Timed out: nobody knows, and retries settle it.',
+    description:
+      'Writes at the leader. A refused one was not applied. One that timed out may have been, and is safe to retry.',
     unit: 'ops',
     stacked: true,
     queries: [{ expr: rateBy('outcome', 'raft_proposals_total'), legend: '{{outcome}}' }],
@@ -99,7 +100,7 @@ const red = [
   }),
   timeseries({
     title: 'Commit duration',
-    description: 'From proposal to applied. It contains one fsync here and one at a follower.',
+    description: 'From proposal to apply. It includes one fsync on the leader and one on a follower.',
     unit: 's',
     queries: [
       { expr: bucketQuantile(0.99, 'raft_commit_duration_seconds', NODES), legend: 'p99' },
@@ -108,7 +109,7 @@ const red = [
   }),
   timeseries({
     title: 'ReadIndex duration',
-    description: 'What makes a read linearizable: one round of heartbeats, and the wait until it is applied here.',
+    description: 'The cost of a linearizable read: one round of heartbeats, then waiting until the index is applied.',
     unit: 's',
     queries: [
       { expr: bucketQuantile(0.99, 'raft_read_index_duration_seconds', NODES), legend: 'p99' },
@@ -163,7 +164,7 @@ const use = [
   }),
   timeseries({
     title: 'Newest state hash',
-    description: 'Its log index. Where it stands still under load, divergence goes unseen.',
+    description: 'The log index of the newest hash. If it stalls under load, divergence goes undetected.',
     unit: 'short',
     queries: [{ expr: `kv_state_checkpoint_index{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -172,7 +173,7 @@ const use = [
 const telemetry = [
   timeseries({
     title: 'Checkpoints compared',
-    description: 'How often nodes compare their state with each other. At 0 silence about divergence proves nothing.',
+    description: 'How often nodes compare their state hashes. At 0, divergence goes undetected.',
     unit: 'ops',
     queries: [{ expr: nodeRate('kv_state_checkpoints_compared_total'), legend: 'node {{node}}' }],
   }),
@@ -181,7 +182,7 @@ const telemetry = [
 export const kv: Dashboard = dashboard({
   uid: 'gameday-kv',
   title: 'Gameday / kv',
-  description: 'The Raft key-value store from the inside: consensus, storage, what it promised.',
+  description: 'The Raft key-value store from the inside: consensus, storage and correctness.',
   system: 'kv',
   rows: systemRows({ slo, red, own: [...consensus, ...storage], use, telemetry }),
 });

@@ -5,9 +5,8 @@ import { NODES } from './variables.ts';
 
 export const consensus = [
   timeseries({
-    title: 'Who leads',
-    description:
-      '1 where a node holds itself for the leader. Two at once are possible for a moment, in different terms.',
+    title: 'Current leader',
+    description: '1 while a node claims to be leader. Two may overlap briefly, in different terms.',
     unit: 'none',
     max: 1,
     steps: true,
@@ -15,8 +14,7 @@ export const consensus = [
   }),
   timeseries({
     title: 'Term',
-    description:
-      'Rises by one with each election. A staircase without an end: votes are split or heartbeats come late.',
+    description: 'Rises with each election. If it keeps rising, votes are split or heartbeats are late.',
     unit: 'none',
     fromZero: false,
     steps: true,
@@ -24,7 +22,7 @@ export const consensus = [
   }),
   timeseries({
     title: 'Elections and step-downs',
-    description: 'Elections started and leaderships given up, in each scrape window. Pre-votes disturb nobody.',
+    description: 'Elections started and leaders that stepped down, per rate interval. Pre-votes are harmless.',
     unit: 'none',
     queries: [
       {
@@ -39,7 +37,7 @@ export const consensus = [
   }),
   timeseries({
     title: 'Nodes without a leader',
-    description: 'Nodes that know of no leader, and the share of the time that they spend so.',
+    description: 'Nodes that have no leader, and the share of time without one.',
     unit: 'none',
     queries: [
       { expr: eachSecond(`sum(1 - raft_has_leader{${NODES}})`), legend: 'nodes' },
@@ -48,7 +46,7 @@ export const consensus = [
   }),
   timeseries({
     title: 'Commit index',
-    description: 'Grows at all nodes alike. One that stands still is cut off or catching up by snapshot.',
+    description: 'Should rise equally on all nodes. A flat line is a node that is cut off or installing a snapshot.',
     unit: 'short',
     fromZero: false,
     queries: [{ expr: `raft_commit_index{${NODES}}`, legend: 'node {{node}}' }],
@@ -68,21 +66,20 @@ export const consensus = [
   }),
   timeseries({
     title: 'Last contact with followers',
-    description: 'Time since the leader last heard of a follower. A ramp is a node that is gone.',
+    description: 'Time since the leader last heard from each follower. It keeps rising for an unreachable node.',
     unit: 's',
     queries: [{ expr: `max by (peer) (raft_follower_last_contact_seconds{${NODES}})`, legend: 'peer {{peer}}' }],
   }),
   timeseries({
     title: 'Log length',
     overStep: 'last',
-    description:
-      'Entries between the first and the last of the log. It falls when a snapshot lets the log be compacted.',
+    description: 'Entries in the Raft log. It drops when the log is compacted after a snapshot.',
     unit: 'short',
     queries: [{ expr: `raft_last_log_index{${NODES}} - raft_first_log_index{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Snapshots and members',
-    description: 'Snapshots so far, by what happened to them, and members by kind.',
+    description: 'Snapshots so far by outcome, and members by kind.',
     unit: 'none',
     steps: true,
     queries: [
@@ -95,7 +92,7 @@ export const consensus = [
 export const storage = [
   timeseries({
     title: 'Fsync duration, p99',
-    description: 'The floor under every write. When it climbs on all nodes, look at the disk and not at Raft.',
+    description: 'Every write waits for an fsync. If it rises on all nodes, suspect the disk.',
     unit: 's',
     queries: [
       { expr: bucketQuantile(0.99, 'kv_wal_fsync_duration_seconds', NODES, ['node']), legend: 'node {{node}}' },
@@ -103,13 +100,13 @@ export const storage = [
   }),
   heatmap({
     title: 'Fsync duration',
-    description: 'Fsyncs a second by how long they took, all nodes.',
+    description: 'Distribution of fsync times on all nodes.',
     unit: 's',
     expr: rateBy('le', 'kv_wal_fsync_duration_seconds_bucket'),
   }),
   timeseries({
-    title: 'Records for each fsync',
-    description: 'Group commit at work: the mean number of log records that one fsync makes durable.',
+    title: 'Records per fsync',
+    description: 'The mean batch size of group commit.',
     unit: 'short',
     queries: [
       {
@@ -126,7 +123,7 @@ export const storage = [
   }),
   timeseries({
     title: 'Entries by node',
-    description: 'Size of the state machine. Lines apart are nodes that are behind; apart and still is divergence.',
+    description: 'Entries in each state machine. A brief difference is lag; a lasting one is divergence.',
     unit: 'short',
     queries: [{ expr: `kv_entries{${NODES}}`, legend: 'node {{node}}' }],
   }),
@@ -137,15 +134,14 @@ export const storage = [
     queries: [{ expr: `kv_state_bytes{${NODES}}`, legend: 'node {{node}}' }],
   }),
   timeseries({
-    title: 'Retries answered from the table',
-    description:
-      'Writes with an idempotency key that had already been done, so that they were answered and not done again.',
+    title: 'Deduplicated retries',
+    description: 'Writes with a known idempotency key, which were answered without being applied again.',
     unit: 'ops',
     queries: [{ expr: nodeRate('kv_idempotent_replays_total'), legend: 'node {{node}}' }],
   }),
   timeseries({
     title: 'Disk full',
-    description: '1 where a node refuses writes for want of space. It takes them again when space returns.',
+    description: '1 while a node refuses writes because its disk is full.',
     unit: 'none',
     max: 1,
     steps: true,

@@ -16,7 +16,7 @@ export const requestPanels = [
   }),
   heatmap({
     title: 'HTTP request duration',
-    description: 'Requests a second by how long the nodes took. A second band far above the first one is a stall.',
+    description: 'Distribution of response times at the nodes. A second band far above the first means stalls.',
     unit: 's',
     expr: rateBy('le', 'http_request_duration_seconds_bucket'),
   }),
@@ -24,8 +24,8 @@ export const requestPanels = [
 
 export const nodePanels = [
   timeseries({
-    title: 'Nodes that answer',
-    description: 'Nodes that Prometheus could scrape, against those that the run expects, or that Prometheus knows of.',
+    title: 'Reachable nodes',
+    description: 'Nodes that Prometheus could scrape, and the number expected.',
     unit: 'none',
     steps: true,
     queries: [
@@ -35,7 +35,7 @@ export const nodePanels = [
   }),
   timeseries({
     title: 'Request duration by node, p99',
-    description: 'Which node is slow. All at once: the leader or the disk; one: that node or its link.',
+    description: 'If all nodes are slow, suspect the leader or the disk. If one is, suspect that node or its link.',
     unit: 's',
     queries: [
       { expr: bucketQuantile(0.99, 'http_request_duration_seconds', NODES, ['node']), legend: 'node {{node}}' },
@@ -46,7 +46,7 @@ export const nodePanels = [
 export const resourcePanels = [
   timeseries({
     title: 'CPU',
-    description: 'Cores used by each node. At 1 a node has no more to give: it runs on one thread.',
+    description: 'Cores used by each node. A single-threaded node is saturated at 1.',
     unit: 'none',
     queries: [{ expr: nodeRate('process_cpu_seconds_total'), legend: 'node {{node}}' }],
   }),
@@ -64,7 +64,7 @@ export const resourcePanels = [
   }),
   timeseries({
     title: 'Requests in flight',
-    description: 'Requests that a node has accepted and not answered. At its bound it refuses with OVERLOADED.',
+    description: 'Requests in progress on each node. At its limit, a node answers OVERLOADED.',
     unit: 'none',
     queries: [{ expr: `sum by (node) (http_requests_in_flight{${NODES}})`, legend: 'node {{node}}' }],
   }),

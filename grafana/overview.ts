@@ -3,7 +3,7 @@
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { violations } from './correctness.ts';
 import { dashboard } from './dashboard.ts';
-import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
+import { budgetUsed, loadPanels, scrapePanels } from './every_system.ts';
 import { nodePanels, requestPanels, resourcePanels } from './nodes.ts';
 import { stat, timeseries } from './panels.ts';
 import {
@@ -31,8 +31,7 @@ const slo = [
   stat({
     title: 'Alerts that fired',
     noValue: 'Not stored in a simulated run',
-    description:
-      'Different alerts that fired in the whole window, once the load had begun; one that was expected counts too.',
+    description: 'Distinct alerts that fired after the load began, including expected ones.',
     unit: 'none',
     query: {
       expr: orNoAlerts(`count(count by (alertname) (max_over_time((${alertsNow('firing')})[$__range:1s])))`),
@@ -47,23 +46,23 @@ const slo = [
     decimals: 3,
     query: { expr: AVAILABILITY_IN_ALL, legend: 'availability' },
   }),
-  budgetLeft(),
+  budgetUsed(),
   stat({
     title: 'Write p99',
-    description: '99 % of the writes in the whole window took at most this long, as the client saw it.',
+    description: 'Write latency over the whole window, as clients saw it.',
     unit: 's',
     query: { expr: operationQuantileInAll(0.99, 'write'), legend: 'write p99' },
   }),
   stat({
     title: 'Read p99',
-    description: '99 % of the reads in the whole window took at most this long, as the client saw it.',
+    description: 'Read latency over the whole window, as clients saw it.',
     unit: 's',
     query: { expr: operationQuantileInAll(0.99, 'read'), legend: 'read p99' },
   }),
   stat({
     title: 'Recovery',
     description:
-      'Longest time from a fault until the service was back, or from its heal until every node was ready; 0 before the first fault.',
+      'The longest outage, or the longest time from the end of a fault to full recovery. 0 before the first fault.',
     unit: 's',
     query: {
       expr: orZeroInRun(`max(${RECOVERIES})`),
@@ -72,16 +71,15 @@ const slo = [
   }),
   ...violations(8),
   stat({
-    title: 'Checkers without a result',
-    description:
-      'Checkers whose result is still to come, or will not come. Above 0 at the end, silence proves nothing.',
+    title: 'Unfinished checkers',
+    description: 'Checkers that have no result yet. A run cannot pass while any is left.',
     unit: 'none',
     width: 8,
     query: { expr: `last_over_time((${PENDING})[$__range:1s])`, legend: 'checkers' },
     red: { above: 1 },
   }),
   timeseries({
-    title: 'Availability against its objective',
+    title: 'Availability over time',
     description: 'Share of client operations that succeed. A dip under the dashed objective spends error budget.',
     unit: 'percentunit',
     fromZero: false,
@@ -93,7 +91,7 @@ const slo = [
   }),
   timeseries({
     title: 'Alerts',
-    description: 'How many alerts fire or are pending. Which ones: the red marks above each chart, and the verdict.',
+    description: 'The number of firing and pending alerts. The red marks in the charts name them.',
     unit: 'none',
     steps: true,
     queries: [
@@ -106,8 +104,7 @@ const slo = [
 const red = [
   timeseries({
     title: 'Operations',
-    description:
-      'Client operations that ended, by kind. The load is an open model: a drop means that answers are late.',
+    description: 'Completed client operations, by kind. At a fixed arrival rate, a dip means slow responses.',
     unit: 'ops',
     queries: [{ expr: `sum by (operation) (${loadRate('k6_operations_total')})`, legend: '{{operation}}' }],
   }),
@@ -127,7 +124,7 @@ const red = [
   }),
   timeseries({
     title: 'Write duration',
-    description: 'As the client saw it, retries included. p99 over its objective for long is an alert.',
+    description: 'As clients saw it, retries included. An alert fires if p99 stays above the objective.',
     unit: 's',
     queries: [
       { expr: operationQuantile(0.99, 'write'), legend: 'p99' },
@@ -137,7 +134,7 @@ const red = [
   }),
   timeseries({
     title: 'Read duration',
-    description: 'As the client saw it, retries included. p99 over its objective for long is an alert.',
+    description: 'As clients saw it, retries included. An alert fires if p99 stays above the objective.',
     unit: 's',
     queries: [
       { expr: operationQuantile(0.99, 'read'), legend: 'p99' },
@@ -151,7 +148,7 @@ const red = [
 const k6 = [
   timeseries({
     title: 'Virtual users',
-    description: 'Users that k6 holds busy to keep the arrival rate; at the maximum it starts to drop iterations.',
+    description: 'Active and allocated virtual users. At a fixed arrival rate, k6 drops iterations when all are busy.',
     unit: 'none',
     queries: [
       { expr: eachSecond(`sum(k6_vus{${RUN}})`), legend: 'busy' },
@@ -172,9 +169,8 @@ const k6 = [
     ],
   }),
   timeseries({
-    title: 'Completeness of the history',
-    description:
-      'Iterations that begin and never end, or fewer lines than successes, leave the checkers without a result.',
+    title: 'History completeness',
+    description: 'The checkers need every iteration to end, and a history line for every successful operation.',
     unit: 'ops',
     queries: [
       { expr: `sum(${loadRate('k6_iterations_begun_total')})`, legend: 'iterations begun' },
@@ -188,23 +184,24 @@ const k6 = [
 const telemetry = [
   ...scrapePanels(),
   timeseries({
-    title: 'Processors of the machine',
+    title: 'Host CPU',
     overStep: 'last',
     description:
-      'Who used them: the run, other programs, or other machines on the same host. At 1 nothing is left, and latencies come from the machine.',
+      'CPU used by the run, by other programs, and stolen by the hypervisor. Near 100 %, the host adds latency.',
     unit: 'percentunit',
     stacked: true,
     queries: [{ expr: `gameday_machine_processors_ratio{${RUN}}`, legend: '{{by}}' }],
   }),
   timeseries({
-    title: 'Waiting for a processor',
-    description: 'Longest share of a second in which a node or k6 was ready to run and had to wait.',
+    title: 'CPU wait',
+    description: 'The largest share of a second that a node or k6 spent waiting for a CPU.',
     unit: 'percentunit',
     queries: [{ expr: `gameday_machine_waiting_ratio{${RUN}}`, legend: 'waiting' }],
   }),
   timeseries({
-    title: 'Delays of the machine',
-    description: "The orchestrator's own fsync of 4 KB, and its latest timer. No answer can be faster than these.",
+    title: 'Host delays',
+    description:
+      'The time of a 4 KB fsync, and how late timers fire, measured by Gameday. Spikes here slow the nodes too.',
     unit: 's',
     queries: [
       { expr: `gameday_machine_fsync_seconds{${RUN}}`, legend: 'fsync' },
@@ -221,8 +218,8 @@ const telemetry = [
     ],
   }),
   timeseries({
-    title: 'Time of the checkers',
-    description: 'How long each took after the load.',
+    title: 'Checker duration',
+    description: 'How long each checker ran after the load.',
     unit: 's',
     queries: [{ expr: `max by (checker) (gameday_checker_seconds{${RUN}})`, legend: '{{checker}}' }],
   }),
@@ -231,6 +228,6 @@ const telemetry = [
 export const overview: Dashboard = dashboard({
   uid: 'gameday-overview',
   title: 'Gameday / Overview',
-  description: 'Does the system keep its promise under load and under fault?',
+  description: 'Does the system meet its objectives under load and during faults?',
   rows: { slo, red, own: nodePanels, use: resourcePanels, k6, telemetry },
 });

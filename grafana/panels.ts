@@ -219,7 +219,7 @@ export function heatmap(o: HeatmapOptions): cog.Builder<Panel> {
 export function timeSinceStart(): cog.Builder<Panel> {
   return timeseries({
     title: 'Time since start',
-    description: 'Age of each process: a line that falls to 0 is a restart.',
+    description: 'Uptime of each process. A drop to 0 is a restart.',
     unit: 's',
     queries: [{ expr: `time() - process_start_time_seconds{${NODES}}`, legend: 'node {{node}}' }],
   });

@@ -35,9 +35,9 @@ const slo = [
 ];
 
 const red = [
-  bySystem('drift', 'Drift', 'All changes multiplied. A line that keeps rising is many small regressions.', 24),
-  bySystem('change', 'Each change', 'How much worse each commit was than its base. From 10 % the gate fails.'),
-  bySystem('upper', 'Upper bound of each change', 'With 95 % the change is below it. A pass needs less than 15 %.'),
+  bySystem('drift', 'Drift', 'The cumulative change. A steady rise means many small regressions.', 24),
+  bySystem('change', 'Change per commit', 'How much worse each commit was than its base. The gate fails at 10 %.'),
+  bySystem('upper', 'Upper bound per commit', 'The 95 % confidence bound of each change. A pass needs less than 15 %.'),
 ];
 
 export const regression: Dashboard = dashboard({

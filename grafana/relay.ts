@@ -6,7 +6,7 @@ import { RUN } from './variables.ts';
 
 const connections = stat({
   title: 'Connected nodes',
-  description: 'A node that is not connected hears of no changes.',
+  description: 'A disconnected node receives no changes.',
   unit: 'none',
   query: { expr: `sum(graph_relay_connections{${RUN}})`, legend: 'nodes' },
   red: { below: 1 },

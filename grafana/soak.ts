@@ -1,7 +1,7 @@
 /** For long runs: what grows, how fast, and when it reaches its limit. */
 import type { Dashboard } from '@grafana/grafana-foundation-sdk/dashboard';
 import { dashboard } from './dashboard.ts';
-import { budgetLeft, loadPanels, scrapePanels } from './every_system.ts';
+import { budgetUsed, loadPanels, scrapePanels } from './every_system.ts';
 import { stat, timeSinceStart, timeseries, type Unit } from './panels.ts';
 import { atEnd, bucketQuantile } from './queries.ts';
 import { NODES } from './variables.ts';
@@ -28,7 +28,7 @@ const timesLeft = RESOURCES.map(({ title, used, limit }) =>
   stat({
     title: `${title}: time to the limit`,
     description:
-      'For the first node that gets there, if it keeps growing as in this window; at most 1,000 hours. Leave starts out of the window.',
+      'Time until the first node hits its limit at this rate of growth, capped at 1,000 hours. Choose a window without restarts.',
     unit: 's',
     width: 8,
     query: {
@@ -42,7 +42,7 @@ const timesLeft = RESOURCES.map(({ title, used, limit }) =>
 const growth = RESOURCES.map(({ title, used, unit }) =>
   stat({
     title: `${title}: growth in an hour`,
-    description: 'Of the node where it grows fastest, by a straight line through this window.',
+    description: 'Linear trend over this window, on the node where it grows fastest.',
     unit,
     width: 8,
     query: { expr: `max(${slope(used)}) * ${HOUR}`, legend: 'growth' },
@@ -70,8 +70,8 @@ const red = [
     })),
   }),
   timeseries({
-    title: 'CPU time for each request',
-    description: 'Of all nodes together. It climbs before latencies do.',
+    title: 'CPU time per request',
+    description: 'Summed over all nodes. It rises before latency does.',
     unit: 's',
     queries: [
       {
@@ -84,7 +84,7 @@ const red = [
 
 const series = timeseries({
   title: 'Series by node',
-  description: 'Series in one scrape. A line that keeps climbing is a label whose values have no bound.',
+  description: 'Series per scrape. A steady rise means a label with unbounded values.',
   unit: 'short',
   queries: [{ expr: `scrape_samples_scraped{${NODES}}`, legend: 'node {{node}}' }],
 });
@@ -95,7 +95,7 @@ export const soak: Dashboard = dashboard({
   description: 'What grows during a long run, and when does it reach its limit?',
   from: 'now-1h',
   rows: {
-    slo: [...timesLeft, ...growth, budgetLeft()],
+    slo: [...timesLeft, ...growth, budgetUsed()],
     red,
     use,
     k6: loadPanels(),

@@ -37,13 +37,13 @@ const red = [
   }),
   timeseries({
     title: 'Spans',
-    description: 'All that reach the collector, before its sampling.',
+    description: 'Spans received by the collector, before sampling.',
     unit: 'ops',
     queries: [{ expr: calls(), legend: '{{span_name}}' }],
   }),
   timeseries({
     title: 'Failed spans',
-    description: 'The trace store has the trace of each of them.',
+    description: 'Spans that ended with an error. The trace store keeps all of their traces.',
     unit: 'ops',
     queries: [{ expr: orZeroOf(calls(',status_code="STATUS_CODE_ERROR"'), calls()), legend: '{{span_name}}' }],
   }),

@@ -21,28 +21,28 @@ import { NODES } from '../../grafana/variables.ts';
 const slo = [
   stat({
     title: 'Leaders',
-    description: 'Members that hold themselves for the leader at the end of the window. Anything but 1 is an alert.',
+    description: 'Members that claim to be leader at the end of the window. Anything but 1 is an alert.',
     unit: 'none',
     query: { expr: countOfNodes(atEnd('etcd_server_is_leader')), legend: 'leaders' },
     red: { below: 1 },
   }),
   stat({
     title: 'Leader changes',
-    description: 'Times that leadership moved in this window, as the member saw it that saw most.',
+    description: 'Leader changes in this window: the highest count of any member.',
     unit: 'none',
     decimals: 0,
     query: { expr: `max(increase(etcd_server_leader_changes_seen_total{${NODES}}[$__range]))`, legend: 'changes' },
   }),
   staleReads(),
   stat({
-    title: 'Different states',
+    title: 'Distinct states',
     description: 'Hashes of the members’ keys once all were at the same revision. Must be 1.',
     unit: 'none',
     query: { expr: result('gameday_state_hashes_distinct'), legend: 'hashes' },
     red: { above: 2 },
   }),
   stat({
-    title: 'Database of its quota',
+    title: 'Database quota used',
     description: 'Share of the space quota that the largest database takes. At 100 % all members refuse writes.',
     unit: 'percentunit',
     query: {
@@ -106,8 +106,8 @@ const red = [
 
 const own = [
   timeseries({
-    title: 'Who leads',
-    description: '1 where a member holds itself for the leader.',
+    title: 'Current leader',
+    description: '1 while a member claims to be leader.',
     unit: 'none',
     max: 1,
     steps: true,

@@ -48,5 +48,6 @@ function dashboards(root: string, { observed, scenario }: RunRecord, own: readon
   // For an existing system, only the series that rules read were copied. Most panels would be empty or show a false 0.
   if (observed !== undefined) return [];
   const soak = scenario.load.durationMs >= SOAK_MS_MIN ? [shared('soak')] : [];
-  return [shared('overview'), ...own, ...soak, shared('faults')].filter((file) => existsSync(file));
+  const faults = scenario.faults.length > 0 ? [shared('faults')] : [];
+  return [shared('overview'), ...own, ...soak, ...faults].filter((file) => existsSync(file));
 }

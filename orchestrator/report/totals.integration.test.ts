@@ -54,10 +54,10 @@ test('what succeeded and failed before the first sample counts, and so does the 
   const panels = dashboards.flatMap(({ rows }) => rows.flatMap((row) => row.panels));
   const value = (title: string) => tileValue(panels.find((panel) => panel.kind === 'stat' && panel.title === title)!);
   expect(value('Availability')).toMatchObject({ value: 304 / 947, text: '32.101 %' });
-  expect(value('Error budget left').value).toBeCloseTo(1 - (643 / 947) * 2);
+  expect(value('Error budget used').value).toBeCloseTo((643 / 947) * 2);
   expect(value('Stale reads').value).toBe(5);
   // 300 changes in 20 seconds of load; the settling after them does not make the system slower.
-  expect(Math.round(value('Changes a second').value! / 3)).toBe(5);
+  expect(Math.round(value('Changes per second').value! / 3)).toBe(5);
 });
 
 test('of a script without the library, requests are counted by their status', async () => {

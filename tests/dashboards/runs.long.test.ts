@@ -76,20 +76,20 @@ function tilesOf(run: Run): Record<string, unknown> {
   return {
     'Alerts that fired': run.alerts.length,
     Availability: about(1 - failedShare, 1e-9),
-    'Error budget left': about(1 - failedShare / 0.001, 1e-6),
+    'Error budget used': about(failedShare / 0.001, 1e-6),
     'Write p99': about(run.latency * 2 ** -0.01, 1e-6),
     'Read p99': about(run.latency * 2 ** -0.01, 1e-6),
     Recovery: passed ? 3.5 : 2.5,
-    'Impossible results': run.staleReads,
+    'Consistency violations': run.staleReads,
     'Impossible reads': run.staleReads,
     'Stale reads': run.staleReads,
     'Double spends': run.staleReads,
-    'Acknowledged writes lost, at least': run.lost,
-    'Checkers without a result': passed ? 0 : 1,
-    'Different states': states,
-    'Different graphs': states,
+    'Acknowledged writes lost': run.lost,
+    'Unfinished checkers': passed ? 0 : 1,
+    'Distinct states': states,
+    'Distinct graphs': states,
     'Operations checked': 12_000,
-    'Operations that count once': 6000,
+    'Writes checked': 6000,
     'Reads checked': 6000,
     'Nodes up': alive,
     'Nodes down': 3 - alive,
@@ -99,7 +99,7 @@ function tilesOf(run: Run): Record<string, unknown> {
     'Request p99': quantile(0.99),
     'Faults injected': 1,
     'Faults active': passed ? 0 : 1,
-    'Longest outage of the service': 2.5,
+    'Longest outage': 2.5,
     'Slowest full recovery': passed ? 3.5 : 0,
     'Recovery objective': 15,
     'Memory: time to the limit': memoryLeft,
@@ -111,13 +111,13 @@ function tilesOf(run: Run): Record<string, unknown> {
     Leaders: 1,
     'Leader changes': about(1),
     'State divergence': 3 * run.lost,
-    'Answered before sync': 3 * run.lost,
+    'Acknowledged before fsync': 3 * run.lost,
     'Conflicting certificates': 3 * run.lost,
     Entries: gauge,
     Keys: gauge,
-    'In memory': gauge,
+    'In-memory increments': gauge,
     'Missing operations': gauge,
-    'Database of its quota': gauge / 10_000,
+    'Database quota used': gauge / 10_000,
     'Nodes with a stream': alive,
     'Nodes with a relay': alive,
     'Convergence, p99': quantile(0.99),
@@ -128,7 +128,7 @@ function tilesOf(run: Run): Record<string, unknown> {
     'Accepted, p95': quantile(0.95),
     'Confirmed, p95': quantile(0.95),
     'Final, p95': quantile(0.95),
-    'Changes a second': about(counted / 60),
+    'Changes per second': about(counted / 60),
     'Final transactions': about(counted / 60),
     'Accepted and reversed': counted,
     'Confirmed and reversed': counted,
@@ -215,7 +215,7 @@ describe.each(VIEWS)('$name', (view) => {
 
   test('what lasted for seconds is on the charts', async () => {
     const [overview, faults, kv] = [await open('overview', view), await open('faults', view), await open('kv', view)];
-    const { up, expected } = extremes(overview, 'Nodes that answer');
+    const { up, expected } = extremes(overview, 'Reachable nodes');
     expect([up![0], expected]).toEqual([2, [3, 3]]);
     expect(up![1]).toBeLessThanOrEqual(3);
     expect(extremes(overview, 'Alerts')).toEqual({ firing: [0, 1], pending: [0, 1] });
@@ -228,8 +228,8 @@ describe.each(VIEWS)('$name', (view) => {
   });
 
   test('the failed run shows its losses, and its alerts do not fire on', async () => {
-    const lost = extremes(await open('faults', failedView), 'What the faults broke for good');
-    expect(lost).toEqual({ 'entries not linearizable': [13, 13], 'acknowledged writes lost, at least': [11, 11] });
+    const lost = extremes(await open('faults', failedView), 'Correctness violations');
+    expect(lost).toEqual({ 'entries not linearizable': [13, 13], 'acknowledged writes lost': [11, 11] });
     const overview = await open('overview', failedView);
     expect(extremes(overview, 'Alerts').firing).toEqual([0, 2]);
     expect(linesOf(overview, 'Alerts')[0]!.points.at(-1)![1]).toBe(0);
@@ -257,7 +257,7 @@ test('a tile counts the part of a run that is in the window', async () => {
   expect(await part(KILLED - 1, KILLED + 4)).toMatchObject({ Availability: 0.88 });
   expect(await part(40, 60)).toMatchObject({
     Availability: 1,
-    'Acknowledged writes lost, at least': 'Not measured (needs a run)',
+    'Acknowledged writes lost': 'Not measured (needs a run)',
   });
 });
 

@@ -112,7 +112,7 @@ describe.each(VIEWS)('production: $name', (each) => {
     expect(page.options).toMatchObject({ run_id: ['none', FAILED.id], job: ['kv'] });
     expect(page.tiles).toEqual({ ...CLUSTER_TILES, 'Alerts firing': 2 });
     expect([emptyPanels(page), badLines(page)]).toEqual([{}, []]);
-    expect(extremes(page, 'Nodes that answer')).toEqual({ up: [2, 3], expected: [3, 3] });
+    expect(extremes(page, 'Reachable nodes')).toEqual({ up: [2, 3], expected: [3, 3] });
     expect(extremes(page, 'Firing alerts')).toEqual({ none: [0, 0], KvFollowerLagging: [1, 1], TargetDown: [1, 1] });
     expect(linesOf(page, 'CPU').map(({ name, points }) => [name, name === 'node 0' || points.at(-1)![1]])).toEqual([
       ['node 0', true],
@@ -143,7 +143,7 @@ describe.each(VIEWS)('production: $name', (each) => {
     expect(await measured('kv')).toEqual({
       Leaders: 1,
       'State divergence': 0,
-      'Answered before sync': 0,
+      'Acknowledged before fsync': 0,
       'Leader changes': about(1, 0.1),
       Entries: GAUGE,
     });
@@ -151,8 +151,8 @@ describe.each(VIEWS)('production: $name', (each) => {
 
   test('the run is shown without the cluster of the same name', async () => {
     const page = await open('overview', { ...view, chosen: { run_id: FAILED.id } });
-    expect(page.tiles).toMatchObject({ 'Acknowledged writes lost, at least': 11, 'Alerts that fired': 2 });
-    expect(extremes(page, 'Nodes that answer')).toMatchObject({ up: { 0: 2 }, expected: [3, 3] });
+    expect(page.tiles).toMatchObject({ 'Acknowledged writes lost': 11, 'Alerts that fired': 2 });
+    expect(extremes(page, 'Reachable nodes')).toMatchObject({ up: { 0: 2 }, expected: [3, 3] });
   });
 
   test('traces, the relay and the gate', async () => {
@@ -177,8 +177,8 @@ describe.each(VIEWS)('production: $name', (each) => {
     expect(await shown('regression')).toEqual({
       'Largest drift': 0.12,
       'Drift: kv throughput': 0.12,
-      'Each change: kv throughput': 0.03,
-      'Upper bound of each change: kv throughput': 0.05,
+      'Change per commit: kv throughput': 0.03,
+      'Upper bound per commit: kv throughput': 0.05,
     });
   });
 });

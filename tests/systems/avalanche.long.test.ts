@@ -21,7 +21,7 @@ test('a run without faults keeps every alert silent that is not about speed, and
 test('every query of the dashboard has data, and of each pair one transaction was final and the other one lost', async () => {
   // The scenario has no objective `availability`, and so no budget.
   expect(await panelProblems(playground, 'avalanche')).toMatchObject([
-    { panel: 'Error budget left', problem: 'returned no data' },
+    { panel: 'Error budget used', problem: 'returned no data' },
   ]);
   const query = 'max by (outcome) (max_over_time(k6_operations_total{operation="write"}[2m]))';
   const pairs = await askSeries(playground, (api) => api.query(query, reportWindow(playground.record()).to));

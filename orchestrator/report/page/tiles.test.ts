@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
 import type { RunRecord } from '../../model/record.ts';
-import type { Panels } from '../panels.ts';
+import type { PanelData, Panels } from '../panels.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
-import { topTiles, withFigures } from './tiles.ts';
+import { tileText, topTiles } from './tiles.ts';
 
 test('a run that ended before its checkers began has no tile for their missing results', () => {
-  const tile = { kind: 'stat', title: 'Checkers without a result', series: [{ values: [2] }] };
+  const tile = { kind: 'stat', title: 'Unfinished checkers', series: [{ values: [2] }] };
   const panels = { dashboards: [{ rows: [{ panels: [tile] }] }] } as unknown as Panels;
   const record = syntheticRecord('fail');
   expect(topTiles(panels, record)).toEqual([tile]);
@@ -20,13 +20,28 @@ test('a run that ended before its first fault has no recovery', () => {
   expect([topTiles(panels, record), topTiles(panels, { ...record, faults })]).toEqual([[tile], []]);
 });
 
-test('the tile of lost writes says "at least" unless the count is exact', () => {
-  const queries = ['max(gameday_acknowledged_writes_lost)'];
-  const tile = { kind: 'stat', title: 'Acknowledged writes lost, at least', description: '', queries, series: [] };
-  const panels = { dashboards: [{ rows: [{ panels: [tile] }] }] } as unknown as Panels;
-  const titleWith = (isExact?: boolean) => {
-    const record = { ...syntheticRecord('fail'), checkers: { durability: { isExact } } } as unknown as RunRecord;
-    return withFigures(panels, null, record)?.dashboards[0]?.rows[0]?.panels[0]?.title;
-  };
-  expect([true, false, undefined].map(titleWith)).toEqual(['Acknowledged writes lost', tile.title, tile.title]);
+const tileOf = (title: string, value: number, unit = 'none') =>
+  ({ kind: 'stat', title, unit, thresholds: [], series: [{ values: [value] }] }) as unknown as PanelData;
+
+test('a run without alerts, checkers and operations has no tiles', () => {
+  const tiles = [tileOf('Alerts that fired', 0), tileOf('Unfinished checkers', 0)];
+  const panels = { dashboards: [{ rows: [{ panels: tiles }] }] } as unknown as Panels;
+  expect(topTiles(panels, syntheticRecord('fail'))).toEqual([]);
+});
+
+test.each([
+  [11, true, '11'],
+  [11, false, '≥ 11'],
+  [0, false, '0'],
+])('%d lost writes, exact: %s, are shown as %s', (lost, isExact, text) => {
+  const record = { ...syntheticRecord('fail'), checkers: { durability: { isExact } } } as unknown as RunRecord;
+  expect(tileText(tileOf('Acknowledged writes lost', lost), record)).toBe(text);
+});
+
+test.each([
+  [0.4, '40 %'],
+  [14.64, '14.6×'],
+  [Number.POSITIVE_INFINITY, 'all'],
+])('%d of the error budget is shown as %s', (used, text) => {
+  expect(tileText(tileOf('Error budget used', used, 'percentunit'), syntheticRecord('fail'))).toBe(text);
 });

@@ -13,18 +13,19 @@ export interface TileValue {
   readonly state: 'good' | 'bad' | 'plain';
 }
 
-/**
- * The tiles at the top of a report: the first row of the first dashboard. "Recovery" is left out if no fault was
- * injected, and the tile about checkers if the run ended before they began.
- */
+/** The tiles at the top of a report: those of the first dashboard's first row that say something about this run. */
 export function topTiles(panels: Panels | null, record: RunRecord): readonly PanelData[] {
-  const leftOut = [
-    record.faults.every(({ injectedAt }) => injectedAt === undefined) && 'Recovery',
-    outcomeOf(record) === 'none' && !record.checkers && 'Checkers without a result',
-  ];
-  return (panels?.dashboards[0]?.rows[0]?.panels ?? []).filter(
-    (panel) => panel.kind === 'stat' && hasData(panel) && !leftOut.includes(panel.title),
+  const tiles = (panels?.dashboards[0]?.rows[0]?.panels ?? []).filter(
+    (panel) => panel.kind === 'stat' && hasData(panel) && applies(panel, record),
   );
+  return tiles.every((tile) => tile.title === 'Alerts that fired' && reduce(tile) === 0) ? [] : tiles;
+}
+
+function applies(tile: PanelData, record: RunRecord): boolean {
+  if (tile.title === 'Recovery') return record.faults.some(({ injectedAt }) => injectedAt !== undefined);
+  if (tile.title !== 'Unfinished checkers') return true;
+  const haveBegun = outcomeOf(record) !== 'none' || record.checkers !== undefined;
+  return haveBegun && reduce(tile) !== 0;
 }
 
 /**
@@ -37,7 +38,7 @@ export function withFigures(panels: Panels | null, figures: Figures | null, reco
   const ofOperations = figures?.counted === 'operations' ? figures : undefined;
   const values = new Map([
     ['Availability', ofOperations?.availability],
-    ['Error budget left', budgetLeft(ofOperations?.availability ?? null, record.scenario.objectives.availability)],
+    ['Error budget used', budgetUsed(ofOperations?.availability ?? null, record.scenario.objectives.availability)],
     ['Write p99', ofOperations?.writeLatency?.p99],
     ['Read p99', ofOperations?.readLatency?.p99],
   ]);
@@ -63,22 +64,10 @@ export function withFigures(panels: Panels | null, figures: Figures | null, reco
     ...dashboard,
     rows: dashboard.rows.map((row) => ({
       ...row,
-      panels: row.panels.map((panel) => withExactLoss(exact(panel), record)),
+      panels: row.panels.map(exact),
     })),
   }));
   return { ...panels, dashboards };
-}
-
-/**
- * Removes "at least" from the number of lost writes if it is exact. The dashboards always call the number of lost
- * writes a lower bound, since they do not know the run's model.
- */
-function withExactLoss(panel: PanelData, { checkers }: RunRecord): PanelData {
-  const showsLoss = panel.queries.some((query) => query.includes('gameday_acknowledged_writes_lost'));
-  if (!showsLoss || checkers?.durability?.isExact !== true) return panel;
-  const exact = (text: string) => text.replace(/, at least$| Several of one entry may count as one\.$/, '');
-  const series = panel.series.map((each) => ({ ...each, name: exact(each.name) }));
-  return { ...panel, title: exact(panel.title), description: exact(panel.description), series };
 }
 
 /** The number of alerts that fired, if `ALERTS` lacks some: no Prometheus watched the run, or their time was stretched. */
@@ -90,10 +79,10 @@ function unwatchedAlerts({ simulated, observed, verdict }: RunRecord, panels: Pa
   return new Set([...fired, ...panels.firing].map(({ alert }) => alert)).size;
 }
 
-/** The share of the allowed failures that is left. An objective of 100 % allows none. */
-function budgetLeft(availability: number | null, objective: Objective | undefined): number | null {
+/** The share of the allowed failures that is used. An objective of 100 % allows none. */
+function budgetUsed(availability: number | null, objective: Objective | undefined): number | null {
   if (availability === null || objective === undefined) return null;
-  return availability === 1 ? 1 : 1 - (1 - availability) / (1 - objective.value);
+  return availability === 1 ? 0 : (1 - availability) / (1 - objective.value);
 }
 
 function reduce(panel: PanelData): number | null {
@@ -107,7 +96,12 @@ export function tileValue(panel: PanelData): TileValue {
   if (value === null) return { text: 'no data', value, state: 'plain' };
   const step = panel.thresholds.filter((threshold) => threshold.value === null || value >= threshold.value).at(-1);
   const state = step?.color === 'red' ? 'bad' : step?.color === 'green' ? 'good' : 'plain';
-  return { text: formatValue(value, panel.unit, panel.decimals), value, state };
+  return { text: valueText(panel, value), value, state };
+}
+
+function valueText({ title, unit, decimals }: PanelData, value: number): string {
+  if (title !== 'Error budget used' || value < 2) return formatValue(value, unit, decimals);
+  return Number.isFinite(value) ? `${formatValue(value, 'none')}×` : 'all';
 }
 
 /** Returns the objective that has the tile's name: "Write p99" has `write_p99`. */
@@ -129,6 +123,8 @@ export function isLatencyUnderFault(panel: PanelData, record: RunRecord): boolea
  */
 export function tileText(panel: PanelData, record: RunRecord): string {
   const { text, value } = tileValue(panel);
+  const isLowerBound = panel.title === 'Acknowledged writes lost' && record.checkers?.durability?.isExact !== true;
+  if (isLowerBound && value) return `≥ ${text}`;
   const unseen = record.faults.some(
     ({ injectedAt, recoveredAt }) => injectedAt !== undefined && recoveredAt === undefined,
   );
