@@ -86,7 +86,7 @@ export async function collectOwnMetrics(
     uid: 'own-metrics',
     title: `Metrics of ${job}`,
     description: 'Everything that the nodes export about themselves and that changed during the run.',
-    rows: [{ title: 'The system itself', panels: drawn }],
+    rows: [{ title: 'System internals', panels: drawn }],
     omitted: plans.map(({ name }) => name).filter((name) => !titles.has(name)),
   };
 }

@@ -1,10 +1,11 @@
 /** The report and the dashboard of a plain k6 script, against what the script is known to send. */
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { pathOf } from '../../grafana/generate.ts';
 import type { PageData } from '../../orchestrator/report/page/data.ts';
-import { Playground } from '../../orchestrator/testing/cli.ts';
+import { Playground, root } from '../../orchestrator/testing/cli.ts';
 import { Grafana, readDashboard } from '../dashboards/testing/grafana.ts';
 import { area, linesOf } from '../dashboards/testing/stage.ts';
 import { askSeries } from '../systems/testing/series.ts';
@@ -37,10 +38,12 @@ const read = (file: string) => readFileSync(join(playground.runDirectory, file),
 let terminal: string;
 
 beforeAll(async () => {
-  writeFileSync(join(playground.directory, 'server.mjs'), SERVER);
-  writeFileSync(join(playground.directory, 'load.js'), SCRIPT);
-  await playground.run('init', '--command', 'node server.mjs', '--script', 'load.js');
-  const { code, stdout, stderr } = await playground.run('run');
+  const { directory } = playground;
+  writeFileSync(join(directory, 'server.mjs'), SERVER);
+  writeFileSync(join(directory, 'load.js'), SCRIPT);
+  const init = [join(root, 'bin/gameday.mjs'), 'init', '--command', 'node server.mjs', '--script', 'load.js'];
+  execFileSync(process.execPath, init, { cwd: directory, stdio: 'pipe' });
+  const { code, stdout, stderr } = await playground.run('run', '--system', join(directory, 'system.ts'));
   if (code !== 1) throw new Error(`the threshold must fail the run, but it ended with ${code}:\n${stderr}`);
   terminal = stdout;
 });

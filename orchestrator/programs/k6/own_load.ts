@@ -51,12 +51,17 @@ export interface InspectOptions {
 
 /** Lets k6 run the top level of the script, which can send no request. Throws LOAD_FAILED with k6's reason. */
 export async function inspect({ script, ...k6 }: InspectOptions): Promise<Inspection> {
-  const seen = await inspection({ ...k6, words: [...INSPECT, script] });
+  const input = entryWithoutLoneUsers(script);
+  const wrapped = () => inspection({ ...k6, words: [...INSPECT, '-'], input, workingDirectory: dirname(script) });
+  const seen = await inspection({ ...k6, words: [...INSPECT, script] }).catch((error: Error) => {
+    // `k6 run` gives a lone `duration` or `iterations` one user, as the wrapper does. `k6 inspect` refuses them.
+    if (error.message.includes('the number of VUs must be more than 0')) return wrapped();
+    throw error;
+  });
   const { executor, vus, iterations } = seen.scenarios.default ?? {};
   if (executor !== 'shared-iterations' || vus !== iterations) return seen;
   // From 2.1 on, k6 takes a lone `vus: 10` for ten iterations, even beside `scenarios`. Earlier versions ignore it, and so does a run.
-  const input = entryWithoutLoneUsers(script);
-  const meant = await inspection({ ...k6, words: [...INSPECT, '-'], input, workingDirectory: dirname(script) });
+  const meant = await wrapped();
   return { ...meant, isOverridden: !isDeepStrictEqual(meant.scenarios, seen.scenarios) };
 }
 
