@@ -69,7 +69,7 @@ function percentile(some: readonly Line[], share: number): number {
 }
 
 const served = (some: readonly Line[]) => some.filter(({ outcome }) => outcome === 'ok');
-const FACTORS: Readonly<Record<string, number>> = { µs: 0.001, s: 1000 };
+const FACTORS: Readonly<Record<string, number>> = { µs: 0.001, s: 1000, '×': 100 };
 
 /** Expects a text such as `1.25 s` or `99.5 %` to be the value, rounded to the digits shown. Times are in milliseconds. */
 function expectShown(text: string | undefined, value: number): void {
@@ -134,13 +134,12 @@ describe('report.md', () => {
     const expected = {
       'Alerts that fired': new Set(fired).size,
       Availability: 100 * availability,
-      'Error budget left': 100 * (1 - (1 - availability) / 0.01),
+      'Error budget used': (100 * (1 - availability)) / 0.01,
       'Write p99, faults included': percentile(ofKind('write'), 0.99),
       'Read p99, faults included': percentile(ofKind('read'), 0.99),
       Recovery: Math.max(...recoveries),
-      'Impossible results': 0,
-      'Acknowledged writes lost, at least': 0,
-      'Checkers without a result': 0,
+      'Consistency violations': 0,
+      'Acknowledged writes lost': 0,
     };
     expect([...tiles.keys()]).toEqual(Object.keys(expected));
     for (const [name, value] of Object.entries(expected)) expectShown(tiles.get(name), value);

@@ -71,7 +71,7 @@ export function entryWithoutLoneUsers(script: string): string {
   return `import * as script from ${importSpecifier(script)};
 
 const own = script.options ?? {};
-export const options = own.duration || own.iterations || own.stages ? own : { ...own, vus: null };
+export const options = own.duration || own.iterations || own.stages ? { vus: 1, ...own } : { ...own, vus: null };
 export * from ${importSpecifier(script)};
 ${DEFAULT_EXPORT}
 `;

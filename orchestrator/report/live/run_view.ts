@@ -47,7 +47,7 @@ export class LiveView {
     this.#page = new LivePage({
       system,
       job: record.jobs?.[0],
-      dashboards: scenario.load.own ? [requestsDashboard(options.root), ...dashboards] : dashboards,
+      dashboards: scenario.load.workload ? dashboards : [...dashboards, requestsDashboard(options.root)],
       runbooks,
       home: record.home,
       title: scenario.title,
