@@ -133,7 +133,7 @@ export function clientsText(fault: FaultRecord): string | undefined {
   const clauses = [
     outageText(fault),
     backAt > healedAt && `served again ${formatDuration(backAt - healedAt)} after the heal`,
-    notBack?.result === 'fail' && 'never back to normal',
+    notBack?.result === 'fail' && !late?.isOpen && 'never back to normal',
   ];
   return clauses.filter(Boolean).join('; ') || undefined;
 }

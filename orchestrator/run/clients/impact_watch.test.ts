@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { timedLine } from '../../inputs/index.ts';
-import { clientsText, type FaultRecord, type RunRecord } from '../../model/index.ts';
+import { clientsText, type FaultRecord, type RunRecord, recoveryOf } from '../../model/index.ts';
 import type { MatrixSeries } from '../../programs/index.ts';
 import type { RunContext } from '../backend.ts';
 import { ImpactWatch } from './impact_watch.ts';
@@ -31,8 +31,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-async function watched(series: MatrixSeries[] = []) {
-  const loaded = { manifest: { paths: { probe: '/' } }, scenario: RECORD.scenario };
+async function watched(series: MatrixSeries[] = [], faults: object[] = []) {
+  const loaded = { manifest: { paths: { probe: '/' } }, scenario: { faults } };
   const context = { options: { loaded }, journal: { record: RECORD } } as unknown as RunContext;
   const feed = new LoadFeed(directory, RECORD, { samples: async () => series });
   const servedAt: number[] = [];
@@ -68,6 +68,13 @@ test('a script whose requests all hang is not served again', async () => {
   const { fault, servedAt } = await watched([requests('200', [3, 4, 5])]);
   expect(clientsText(fault)).toBe('outage for 15 s and not over');
   expect([fault.serviceRecoveredAt, servedAt]).toEqual([undefined, []]);
+});
+
+test('the outage of a fault that promises no availability counts only from the heal', async () => {
+  const series = [requests('200', [4, 5, 11, 12]), requests('500', [6, 7, 8, 9, 10])];
+  const judgedMs = async (objectives: object) =>
+    recoveryOf((await watched(series, [{ name: 'cut', objectives }])).fault, []).judgedMs;
+  expect([await judgedMs({}), await judgedMs({ availability: null })]).toEqual([5000, 1000]);
 });
 
 test('without a load, the probe counts and is named', async () => {

@@ -108,7 +108,10 @@ export class ImpactWatch {
       const last = outages.at(-1);
       const span = { from: fault.injectedAt!, to: Math.max(fault.recoveredAt ?? finder.lastAt, last?.to ?? 0) };
       const hasLoad = isLast ? finder.lastAt > span.from : !isUncounted;
-      this.#set(fault, hasLoad ? { outages, failed: finder.failedIn(span), counted, ...this.#terms() } : undefined);
+      this.#set(
+        fault,
+        hasLoad ? { outages, failed: finder.failedIn(span), counted, ...this.#terms(fault) } : undefined,
+      );
       if (last && !last.isOpen && last.to > this.#toldUntil && (isLast || finder.lastAt > last.to + SERVED_MS)) {
         this.#toldUntil = last.to;
         this.#listener.served(this.withImpact(fault), last.to);
@@ -126,11 +129,15 @@ export class ImpactWatch {
     if (from > 0 && at - from > CALM_MS && isUnderFault) finder.add({ name: '', from, at, good: 0, bad: 0 });
   }
 
-  /** A service cannot be expected to work while what it depends on is down, unless its manifest has a probe. */
-  #terms(): Pick<Impact, 'countsFromHeal'> {
+  /** An outage is expected while a service without a probe lacks a dependency, or a fault says `availability: none`. */
+  #terms({ injectedAt, healedAt = Number.POSITIVE_INFINITY }: FaultRecord): Pick<Impact, 'countsFromHeal'> {
     const { manifest, scenario } = this.#context.options.loaded;
     const isService = manifest.compose !== undefined || scenario.judge === 'recovery';
-    return isService && !isProbed(manifest) ? { countsFromHeal: true } : {};
+    const isSuspended = [...this.#watched.values()].some((other) => {
+      const stated = scenario.faults.find(({ name }) => name === other.name)?.objectives?.availability;
+      return stated === null && other.injectedAt! < healedAt && injectedAt! < (other.healedAt ?? healedAt);
+    });
+    return isSuspended || (isService && !isProbed(manifest)) ? { countsFromHeal: true } : {};
   }
 
   #set(fault: FaultRecord, impact: Impact | undefined): void {

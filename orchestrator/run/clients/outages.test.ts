@@ -104,6 +104,16 @@ test('an outage belongs to the fault that began it, and to one that strikes duri
   expect(outages(load(failing(10, 16)), [second, FAULT])).toEqual(['14-16']);
 });
 
+test('waits do not add up, but one after the heal counts', () => {
+  const ends = [
+    [11, 13.5],
+    [15, 18],
+    [24, 26.5],
+  ] as const;
+  const slow: Answer = (at) => ({ seconds: (ends.find(([from, to]) => within(at, from, to))?.[1] ?? at) - at });
+  expect(outages(load(slow))).toEqual(['15-18', '24-26.5']);
+});
+
 test('a paused k6 sees no outage', () => {
   expect(outages(load(hanging(10, 20)), [{ ...FAULT, kind: 'silence', target: 'load' }])).toEqual([]);
 });

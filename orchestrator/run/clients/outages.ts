@@ -83,7 +83,9 @@ export class OutageFinder {
     const isOfAll = (span: Span) =>
       intersect([span], ofAll).some((part) => lengthOf(span) - lengthOf(part) < SERVED_MS);
     const found: Gap[] = [...ofAll, ...ofKinds.filter((gap) => !isOfAll(gap))];
-    return union(found).map((span) => {
+    // Gaps that only touch have a success between them, so they stay apart.
+    return union(found.map(({ from, to }) => ({ from, to: to - 1 }))).map((merged) => {
+      const span = { from: merged.from, to: merged.to + 1 };
       const parts = found.filter(({ from, to }) => from >= span.from && to <= span.to);
       const kinds = [...new Set(parts.flatMap(({ of }) => of ?? []))];
       return {
@@ -187,16 +189,14 @@ function isServed(slots: readonly Slot[], place: number): boolean {
   return good > 0 && !(isFailing(1) && isFailing(-1));
 }
 
-/** Joins gaps that follow each other closely. If nothing failed in them, the system was only slow, and the longest stays. */
+/** Joins gaps with failures that follow each other closely. */
 function joined(gaps: readonly Gap[]): Gap[] {
   const result: Gap[] = [];
-  for (const [place, gap] of gaps.entries()) {
+  for (const gap of gaps) {
     const last = result.at(-1);
-    if (last === undefined || gap.from - gaps[place - 1]!.to >= SERVED_MS) result.push(gap);
-    else if (last.failed > 0 && gap.failed > 0 && Math.min(lengthOf(last), lengthOf(gap)) > gap.from - last.to)
+    if (last?.failed && gap.failed && gap.from - last.to < Math.min(SERVED_MS, lengthOf(last), lengthOf(gap)))
       result[result.length - 1] = { ...gap, from: last.from, failed: last.failed + gap.failed };
-    else if (last.failed > 0 || gap.failed > 0) result.push(gap);
-    else if (lengthOf(gap) > lengthOf(last)) result[result.length - 1] = gap;
+    else result.push(gap);
   }
   return result;
 }
