@@ -134,7 +134,7 @@ describe('in the reports', () => {
 
   test('Markdown has the table as it is, and nothing in it is more than text', () => {
     const text = renderMarkdown({ record, ...rest });
-    expect(text).toContain('- ❌ Linearizability: 3 operations on 1 entry, 12 not linearizable');
+    expect(text).toContain('- ❌ Linearizability: 3 recorded calls on 1 entry, 12 not linearizable');
     expect(text).toContain('- ⚠️ Equal states: node 2 is away');
     expect(text).toContain('      ✘ 1        2     read "a"                     20 ms  21 ms           ├──┤');
     const outside = text.split('\n').filter((line) => !line.startsWith('    '));

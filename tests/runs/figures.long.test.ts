@@ -194,7 +194,7 @@ describe('report.md', () => {
     const writes = checked.filter(({ operation, outcome }) => operation !== 'read' && outcome === 'ok');
     const entries = new Set(checked.flatMap(({ key }) => key ?? [])).size.toLocaleString('en');
     expect(markdown).toContain(
-      `${checked.length.toLocaleString('en')} operations on ${entries} entries, 0 not linearizable`,
+      `${checked.length.toLocaleString('en')} recorded calls on ${entries} entries, 0 not linearizable`,
     );
     expect(markdown).toContain(
       `${writes.length.toLocaleString('en')} acknowledged writes on ${entries} entries, 0 lost`,

@@ -182,9 +182,10 @@ export class RunProgress {
     else this.#temporary('cluster', text);
   }
 
-  #load({ elapsedMs, totalMs, operations, failed, ratePerSecond }: RunEvent & { type: 'load' }): void {
+  #load(event: RunEvent & { type: 'load' }): void {
+    const { elapsedMs, totalMs, counted = 'operations', operations, failed, ratePerSecond } = event;
     const elapsed = Math.min(elapsedMs, totalMs);
-    const done = `${operations} operations, ${Math.round(ratePerSecond)}/s${failed > 0 ? `, ${failed} failed` : ''}`;
+    const done = `${operations} ${counted}, ${Math.round(ratePerSecond)}/s${failed > 0 ? `, ${failed} failed` : ''}`;
     // A load without a duration has no known end.
     const text = totalMs === 0 ? `${clock(elapsedMs)}  ${done}` : `${clock(elapsed)} of ${clock(totalMs)}  ${done}`;
     this.#temporary('load', totalMs === 0 ? text : `${bar(elapsed / totalMs)} ${text}`);

@@ -72,7 +72,7 @@ export async function loadCommand(context: BombarderContext, name: LoadName, fla
         // `chaosRun` is awaited below. Until then, its failure must not be an unhandled rejection.
         chaosRun?.catch(() => undefined);
       },
-      onProgress: ({ operations }) => progress.show(operations, performance.now() - startedAt),
+      onProgress: ({ iterations }) => progress.show(iterations, performance.now() - startedAt),
     });
     const measured = (performance.now() - startedAt) / 1000;
     const history = existsSync(historyFile) ? readFileSync(historyFile, 'utf8').split('\n') : [];
