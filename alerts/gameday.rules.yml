@@ -33,8 +33,8 @@ groups:
         annotations:
           summary: Recovery from the fault {{ $labels.fault }} takes longer than the objective allows.
           description: >-
-            Recovery took {{ $value | humanizeDuration }}, from the injection until clients were served again, or from the heal until
-            every node was ready. Check which node was not ready, and read its log from the heal on.
+            Recovery took {{ $value | humanizeDuration }}: the length of the outage, or the time from the heal until
+            clients were served and every node was ready. Check which node was not ready, and read its log from the heal on.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/RecoveryTooSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-faults"
           drill: kv/drills/no-majority

@@ -26,8 +26,8 @@ export const linearizability: HistoryChecker<LinearizabilityResult> = {
     const { linearizable, operations, keys, violatingKeys } = result;
     const wrong = `${grouped(violatingKeys)} not linearizable`;
     return summarize(linearizable, result, {
-      line: `${grouped(operations)} operations on ${grouped(keys)} entries: ${linearizable === true ? 'linearizable' : wrong}`,
-      sentence: `${grouped(operations)} operations on ${counted(keys, 'entry', 'entries')}, ${wrong}`,
+      line: `${grouped(operations)} recorded calls on ${grouped(keys)} entries: ${linearizable === true ? 'linearizable' : wrong}`,
+      sentence: `${grouped(operations)} recorded calls on ${counted(keys, 'entry', 'entries')}, ${wrong}`,
     });
   },
   finding(result) {

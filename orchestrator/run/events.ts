@@ -25,6 +25,8 @@ export type RunEvent =
       readonly type: 'load';
       readonly elapsedMs: number;
       readonly totalMs: number;
+      /** What `operations` counts, if the script has no operations. */
+      readonly counted?: string;
       readonly operations: number;
       readonly failed: number;
       readonly ratePerSecond: number;

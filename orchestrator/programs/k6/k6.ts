@@ -52,7 +52,10 @@ export interface K6Options extends Pick<RunSettings, 'summaryFile' | 'historyFil
 }
 
 export interface LoadProgress {
-  /** Operations finished since the start. */
+  readonly iterations: number;
+  /** What `operations` counts. It is the same as in the run's figures. */
+  readonly counted: 'operations' | 'requests' | 'iterations';
+  /** The number of those that have ended. */
   readonly operations: number;
   /** The number of those that failed; 0 if the script does not count them. */
   readonly failed: number;
@@ -244,18 +247,23 @@ export class K6 {
 
   /** Returns the operation counts so far, or undefined if k6 does not answer, as when it has ended. */
   async progress(): Promise<LoadProgress | undefined> {
-    const [iterations, operations = 0] = await Promise.all([this.#count('iterations'), this.#count('operations')]);
+    const [iterations, operations] = await Promise.all([this.#count('iterations'), this.#count('operations')]);
     // Successes are asked for last. Otherwise an operation that ends between the two answers would look failed.
-    const succeeded = (await this.#count('operations_succeeded')) ?? operations;
+    const succeeded = (await this.#count('operations_succeeded')) ?? operations ?? 0;
     if (iterations === undefined) return undefined;
-    return { operations: iterations, failed: Math.max(0, operations - succeeded) };
+    if (operations !== undefined)
+      return { iterations, counted: 'operations', operations, failed: Math.max(0, operations - succeeded) };
+    const requests = await this.#count('http_reqs');
+    if (!requests) return { iterations, counted: 'iterations', operations: iterations, failed: 0 };
+    const failed = Math.round(requests * ((await this.#count('http_req_failed', 'rate')) ?? 0));
+    return { iterations, counted: 'requests', operations: requests, failed };
   }
 
-  async #count(metric: string): Promise<number | undefined> {
+  async #count(metric: string, field: 'count' | 'rate' = 'count'): Promise<number | undefined> {
     const answer = (await this.#ask(`/v1/metrics/${metric}`)) as
-      | { data?: { attributes?: { sample?: { count?: number } } } }
+      | { data?: { attributes?: { sample?: { count?: number; rate?: number } } } }
       | undefined;
-    return answer?.data?.attributes?.sample?.count;
+    return answer?.data?.attributes?.sample?.[field];
   }
 
   /**

@@ -263,16 +263,18 @@ export class LoadChain {
     await k6.testFailure();
   }
 
-  #showProgress({ beganAt = 0 }: Segment, { operations }: LoadProgress): void {
+  #showProgress({ beganAt = 0 }: Segment, { operations, counted }: LoadProgress): void {
     const { options, journal } = this.#context;
     const at = Date.now();
     const last = this.#shown !== undefined && this.#shown.at > beganAt ? this.#shown : { operations: 0, at: beganAt };
-    const total = (field: keyof LoadProgress) => [...this.#counts.values()].reduce((sum, each) => sum + each[field], 0);
+    const total = (field: 'operations' | 'failed') =>
+      [...this.#counts.values()].reduce((sum, each) => sum + each[field], 0);
     this.#shown = { operations, at };
     options.emit({
       type: 'load',
       elapsedMs: loadedMs(journal.record, at),
       totalMs: options.loaded.scenario.load.durationMs,
+      counted,
       operations: total('operations'),
       failed: total('failed'),
       ratePerSecond: ((operations - last.operations) * 1000) / Math.max(1, at - last.at),

@@ -32,7 +32,7 @@ export const own: HistoryChecker<OwnCheckersResult, OwnInput> = {
       ...problems(checks),
       ...(clean.length === 0 ? [] : [`${listText(clean.map(({ name }) => name))} found nothing wrong`]),
     ];
-    const line = `${grouped(operations)} operations: ${parts.join('; ')}`;
+    const line = `${grouped(operations)} recorded calls: ${parts.join('; ')}`;
     return { result: total(checks) > 0 ? 'fail' : 'pass', line, seconds };
   },
   finding({ checks, occurrences }) {

@@ -44,7 +44,7 @@ test('findings count, also beside a checker that has no result', async () => {
   expect(own.finding(result)?.text).toBe('tells: first,second became first (and 1 more finding)');
   expect(own.examples!(result).items[1]).toBe('tells: 1 final read with sync off');
   expect(own.summary(result).line).toBe(
-    '3 operations: tells has 2 findings; `ownCheckers.throws` failed: no such row; clean found nothing wrong',
+    '3 recorded calls: tells has 2 findings; `ownCheckers.throws` failed: no such row; clean found nothing wrong',
   );
 });
 
