@@ -105,7 +105,7 @@ function steps(record: RunRecord): string[] {
     ...(checkers === undefined
       ? []
       : [
-          `After the load, compare the stored data with what the clients were told${checkers.finalReads ? ` (${checkers.finalReads})` : ''}.`,
+          `After the load, compare the stored data with what the clients were told${checkers.finalReads ? `: ${checkers.finalReads}` : ''}.`,
         ]),
   ];
 }

@@ -46,7 +46,7 @@ function bundle(options: Partial<BundleOptions> = {}) {
     directory: { path: run },
     path,
     signal,
-    report: async () => {},
+    report: async (copy) => copy.record,
     ...options,
   });
 }

@@ -25,7 +25,7 @@ export interface BundleOptions {
   readonly path: string;
   readonly signal: AbortSignal;
   /** Writes the reports of the masked copy. */
-  report(copy: MaskedCopy): Promise<unknown>;
+  report(copy: MaskedCopy): Promise<Pick<RunRecord, 'clues'>>;
 }
 
 export interface Bundle {
@@ -49,12 +49,15 @@ export async function writeBundle(options: BundleOptions): Promise<Bundle> {
   for (const [value, name] of setup?.exposed ?? []) secrets.add(name, value);
   const masked = secrets.maskData(original);
   const repetition = repetitionOf(masked, setup);
-  const record = { ...masked, repeat: repetition?.run ?? masked.repeat };
+  const copy = { ...masked, repeat: repetition?.run ?? masked.repeat };
   return writeWhole(path, signal, async (folder) => {
     const run = join(folder, 'run');
-    await put(run, RUN_FILES.record, jsonText(record));
+    await mkdir(run);
     for (const file of bundledFiles(directory.path)) await copyMasked(file, run, secrets, options);
-    await options.report({ record, path: run, mask: (data) => secrets.maskData(data) });
+    // The clues are found again, because a stored one may be cut off in the middle of a secret.
+    const { clues } = await options.report({ record: copy, path: run, mask: (data) => secrets.maskData(data) });
+    const record = { ...copy, clues };
+    await put(run, RUN_FILES.record, jsonText(record));
     for (const [file, { text, isExecutable }] of Object.entries(setup?.files ?? {}))
       await put(join(folder, 'project'), file, text, isExecutable);
     if (repetition !== undefined) await put(folder, 'repeat.sh', repeatScript(repetition), true);

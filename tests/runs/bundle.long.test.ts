@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { inflateSync } from 'node:zlib';
 import { expect, test } from '@jest/globals';
 import { extract } from 'tar';
 import { PROJECT_ROOT } from '../../basics/installation.ts';
@@ -63,6 +64,11 @@ test('a bundle repeats the failure without the original, and has no secret', asy
   expect(read('issue.md')).toMatch(/^# till: .*\/checkout.* failed with .*500/);
   expect(read('run/report.html')).toContain('/checkout');
   expect(read('issue.md')).toContain('node server.mjs --db postgres://till:REDACTEDXXXX@db/till');
+  // The page has its logs in zlib streams, as Base64.
+  const packed = read('run/report.html').match(/(?<=[">])e[AFJN][\w+/=]{30,}/g) ?? [];
+  const unpacked = packed.map((text) => inflateSync(Buffer.from(text, 'base64'))).join();
+  expect(unpacked).toContain('the bank refused REDACTED');
+  expect(unpacked).not.toContain('canary-');
   expect(read('run/logs/node_0.log')).toContain('the bank refused REDACTED');
   expect(shell('sh finding/repeat.sh')).toEqual({ status: 1, said: expect.stringContaining('http_req_failed') });
 }, 300_000);
