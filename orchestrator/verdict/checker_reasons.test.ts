@@ -67,7 +67,7 @@ const kills = (...names: string[]) => ({
 describe('lost writes', () => {
   test('are dated by all of them, not by those that are described', () => {
     expect(lostCriterion(every(10, 7900, 9990))).toMatchObject({
-      reason: 'at least 210 writes acknowledged in the 2.1 s before kill are lost',
+      reason: 'at least 210 writes acknowledged in the 2.1 s before the fault "kill" are lost',
       provenBy: { from: 7900, to: 9995, nodes: [1] },
       faultsActive: [],
     });
@@ -78,7 +78,7 @@ describe('lost writes', () => {
       'the node answered once more before the signal reached it',
       every(10, 9000, 10_020),
       {},
-      'at least 103 writes acknowledged in the 1 s before kill are lost',
+      'at least 103 writes acknowledged in the 1 s before the fault "kill" are lost',
     ],
     [
       'they end long before the fault',
@@ -90,37 +90,37 @@ describe('lost writes', () => {
       'they go on through the fault',
       every(10, 1000, 30_000),
       {},
-      'at least 2,901 acknowledged writes are lost, acknowledged from +1 s to +30 s, 2 s of it while kill was active',
+      'at least 2,901 acknowledged writes are lost, acknowledged from +1 s to +30 s, 2 s of it during the fault "kill"',
     ],
     [
       'a few are elsewhere',
       [...every(10, 9000, 9990), operation(30_000)],
       {},
-      'at least 101 acknowledged writes are lost, 100 of them acknowledged in the 1 s before kill',
+      'at least 101 acknowledged writes are lost, 100 of them acknowledged in the 1 s before the fault "kill"',
     ],
     [
       'each injection of a fault loses some',
       [...every(100, 9500, 9900), ...every(100, 19_000, 19_900)],
       kills('kill', 'kill'),
-      'at least 15 writes acknowledged in the 1 s before kill are lost',
+      'at least 15 writes acknowledged in the 1 s before the fault "kill" are lost',
     ],
     [
       'two faults lose some',
       [...every(100, 9500, 9900), ...every(100, 19_000, 19_900)],
       kills('first', 'second'),
-      'at least 15 acknowledged writes are lost, 5 acknowledged in the 500 ms before first and 10 in the 1 s before second',
+      'at least 15 acknowledged writes are lost, 5 acknowledged in the 500 ms before the fault "first" and 10 in the 1 s before the fault "second"',
     ],
     [
       'all are within the injections of a fault',
       [...every(100, 10_500, 11_900), ...every(100, 20_500, 21_900)],
       kills('cut', 'cut'),
-      'at least 30 acknowledged writes are lost, acknowledged from +10.5 s to +21.9 s while cut was active',
+      'at least 30 acknowledged writes are lost, acknowledged from +10.5 s to +21.9 s during the fault "cut"',
     ],
     [
       'one fault is active when the next one strikes',
       every(100, 11_000, 11_400),
       { faults: [...kills('freeze').faults, { name: 'kill', injectedAt: 11_500, healedAt: 13_000 }] },
-      'at least 5 acknowledged writes are lost, acknowledged from +11 s to +11.4 s while freeze was active, right before kill',
+      'at least 5 acknowledged writes are lost, acknowledged from +11 s to +11.4 s during the fault "freeze", right before the fault "kill"',
     ],
   ])('when %s', (_, writes, change, reason) => {
     expect(lostCriterion(writes, change).reason).toBe(reason);
@@ -150,10 +150,10 @@ test('entries that are not linearizable are dated by what clients saw, or else b
       raisedBy('linearizability', 'fail', 'fired for 3 s (+40 s to +43 s)'),
     ])[0]!.reason;
   expect(reasonOf({ occurrences: occurrencesOf(every(100, 12_100, 13_000)) })).toBe(
-    '40 entries are not linearizable, 10 of them seen by clients from +12.1 s to +13 s while the system recovered from kill',
+    '40 entries are not linearizable, 10 of them seen by clients from +12.1 s to +13 s while the system recovered from the fault "kill"',
   );
   expect(reasonOf({ occurrences: occurrencesOf(every(10, 9600, 9990)), isSeenOnlyAfterLoad: true })).toBe(
-    '40 entries are not linearizable, last written in the 400 ms before kill',
+    '40 entries are not linearizable, last written in the 400 ms before the fault "kill"',
   );
 });
 
@@ -164,7 +164,7 @@ test('what the criterion expected stays in its reason', () => {
     raisedBy('reads', 'fail', 'fired 30 s after +10 s, later than the 9 s allowed'),
   ]);
   expect(elsewhere!.reason).toBe(
-    'must fire only during the fault "kill", but 1 read was impossible, made at +11 s while kill was active',
+    'must fire only during the fault "kill", but 1 read was impossible, made at +11 s during the fault "kill"',
   );
   expect(late!.reason).toBe('fired 30 s after +10 s, later than the 9 s allowed');
 });

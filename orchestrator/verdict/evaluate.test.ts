@@ -23,13 +23,13 @@ describe('silent', () => {
       SILENT,
       { firing: [during(40, 52)] },
       'fail',
-      'fired for 12 s (+40 s to +52 s), 10 s after kill was over; highest value 7 of `x`, at i a',
+      'fired for 12 s (+40 s to +52 s), 10 s after the fault "kill" was over; highest value 7 of `x`, at i a',
     ],
     ['it fired at the first evaluation', SILENT, { firing: [during(0, 1)] }, 'fail', 'with no fault active'],
     ['it fired at the last evaluation', SILENT, { firing: [during(69, 70)] }, 'fail', 'fired'],
     ['it fired only before the load', SILENT, { firing: [during(-4, 0)] }, 'pass', 'silent'],
     ['it fired from before the load into it', SILENT, { firing: [during(-4, 2)] }, 'fail', '(+0 ms to +2 s)'],
-    ['it fired in a fault', SILENT, { firing: [during(22, 25)] }, 'fail', 'while kill was active'],
+    ['it fired in a fault', SILENT, { firing: [during(22, 25)] }, 'fail', 'during the fault "kill"'],
     [
       'low is bad',
       SILENT,
@@ -206,7 +206,13 @@ describe('silent during a fault', () => {
   test.each<Row>([
     ['nothing fired', SILENT_DURING, {}, 'pass', 'during the fault "kill"'],
     ['fired elsewhere', SILENT_DURING, { firing: [during(2, 5), during(50, 55)] }, 'pass', 'silent'],
-    ['fired in its shadow', SILENT_DURING, { firing: [during(35, 37)] }, 'fail', ', 5 s after kill was over'],
+    [
+      'fired in its shadow',
+      SILENT_DURING,
+      { firing: [during(35, 37)] },
+      'fail',
+      ', 5 s after the fault "kill" was over',
+    ],
     [
       'a fault too short to be seen',
       SILENT_DURING,

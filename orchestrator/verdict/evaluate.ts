@@ -402,7 +402,8 @@ class Judgement {
     const pending = this.data.life.pending.find((interval) => interval.to > toMs);
     if (!inScope || pending === undefined) return null;
     const requires = `${formatDuration(this.#rule.forMs)} that \`for\` requires`;
-    const since = toMs > pending.from ? `for ${formatDuration(toMs - pending.from)} of the` : 'for only one evaluation of the';
+    const since =
+      toMs > pending.from ? `for ${formatDuration(toMs - pending.from)} of the` : 'for only one evaluation of the';
     return inconclusive(
       `still pending at the end, ${since} ${requires}: make the run longer, or mark it \`not_judged\` if that is expected`,
     );

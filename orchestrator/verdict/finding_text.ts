@@ -5,7 +5,7 @@ import type { Dated, Finding, Moment } from '../../checkers/index.ts';
 import type { Span } from '../model/index.ts';
 import { formatDuration } from '../model/index.ts';
 import type { FaultWindow } from './inputs.ts';
-import { activeFaults, at, underFault } from './sentence.ts';
+import { activeFaults, at, theFaults, underFault } from './sentence.ts';
 
 /** A fault may undo what was done right before it, such as a write that was on no disk. */
 const SHORTLY_MS = 1000;
@@ -21,7 +21,7 @@ interface CasesBeforeFault {
   readonly count: number;
 }
 
-/** Returns a text such as `at least 173 writes acknowledged in the 2.1 s before node-dies are lost` */
+/** Returns a text such as `at least 173 writes acknowledged in the 2.1 s before the fault "node-dies" are lost` */
 export function findingText(finding: Finding, faults: readonly FaultWindow[], loading: Span): string {
   const { text, count, dated } = finding;
   if (dated === undefined) return text;
@@ -35,7 +35,7 @@ export function findingText(finding: Finding, faults: readonly FaultWindow[], lo
     return withTime(finding, dated, all, spanText(moments, faults, loading));
   const byFault = [...groupBy(beforeFaults, ({ fault }) => fault.name)].map(([name, some]) => ({
     count: sum(some),
-    when: `in the ${formatDuration(Math.max(...some.map(({ ms }) => ms)))} before ${name}`,
+    when: `in the ${formatDuration(Math.max(...some.map(({ ms }) => ms)))} before ${theFaults([name])}`,
   }));
   if (byFault.length > 1)
     return `${text}, ${listText(byFault.map((part, place) => `${part.count} ${place === 0 ? `${dated.verb} ` : ''}${part.when}`))}`;
@@ -70,7 +70,7 @@ function casesBeforeFaults(moments: readonly Moment[], faults: readonly FaultWin
   });
 }
 
-/** Returns a text such as `from +3 s to +12 s while cut was active`, or `at +3 s with no fault active`. */
+/** Returns a text such as `from +3 s to +12 s during the fault "cut"`, or `at +3 s with no fault active`. */
 function spanText(moments: readonly Moment[], faults: readonly FaultWindow[], loading: Span): string {
   const { from } = moments[0]!;
   const { to } = moments.at(-1)!;
@@ -87,7 +87,7 @@ function spanText(moments: readonly Moment[], faults: readonly FaultWindow[], lo
         around.map(({ name }) => ({ name, from, to: to + 1 })),
       )
     : underFault({ from, to: to + 1 }, faults);
-  return `${when}${circumstance}${next === undefined ? '' : `, right before ${next.name}`}`;
+  return `${when}${circumstance}${next === undefined ? '' : `, right before ${theFaults([next.name])}`}`;
 }
 
 function isWithin({ from, to }: Span, fault: FaultWindow): boolean {

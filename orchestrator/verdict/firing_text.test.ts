@@ -45,7 +45,7 @@ test('a firing that spills into a fault has the value and the limit of that time
   const rule = { ...DISK, expr: 'latency > on () gameday_objective_p99_seconds' };
   const latency = [series({}, 17, [0.58, 0.5, 0.5, 0.3])];
   expect(judged(rule, latency, (second) => (second < 20 ? 0.1 : 0.25), SILENT_DURING).reason).toBe(
-    'fired for 1 s (+20 s to +21 s) while kill was active, and had been firing since +17 s; highest value 300 ms, objective p99 250 ms',
+    'fired for 1 s (+20 s to +21 s) during the fault "kill", and had been firing since +17 s; highest value 300 ms, objective p99 250 ms',
   );
 });
 

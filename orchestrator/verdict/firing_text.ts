@@ -29,7 +29,7 @@ export interface Firing extends Interval {
 const QUOTED_LENGTH_MAX = 70;
 
 /**
- * Returns a text such as `fired for 12 s (+31 s to +43 s) while leader-dies was active; highest value 249 ms, limit 125
+ * Returns a text such as `fired for 12 s (+31 s to +43 s) during the fault "leader-dies"; highest value 249 ms, limit 125
  * ms (from the objective write p99 250 ms), at nodes 0, 1 and 2`. It describes the uninterrupted episode that contains
  * `first`, and counts the other episodes.
  */

@@ -129,7 +129,7 @@ test('the record of an earlier version is dated by what proves its alerts, and t
     runWith([lost], {}, { checkers, faults, scenario: { objectives: {} } } as unknown as RunRecord),
   );
   expect(record.verdict!.reasons).toEqual([
-    'AcknowledgedWriteLost: at least 1 acknowledged write is lost, acknowledged at +12 s while kill was active',
+    'AcknowledgedWriteLost: at least 1 acknowledged write is lost, acknowledged at +12 s during the fault "kill"',
   ]);
   expect(record.verdict!.criteria[0]).toMatchObject({
     provenBy: { from: 12_000, to: 12_400, nodes: [2] },

@@ -41,7 +41,7 @@ const STAYS = { annotations: { stays: 'what is lost does not come back' } };
 
 test.each<Row>([
   ['a firing during the recovery', OUTSIDE, { firing: [during(23, 30)] }, 'pass', 'outside the faults'],
-  ['a later one', OUTSIDE, { firing: [during(50, 55)] }, 'fail', 'while kill was active'],
+  ['a later one', OUTSIDE, { firing: [during(50, 55)] }, 'fail', 'during the fault "kill"'],
   ['the way to allow it', OUTSIDE, { firing: [during(50, 55)] }, 'fail', 'and `outside: kill` to the end'],
   ['the lost node', OUTSIDE, { firing: about({ node: '1' }) }, 'pass', 'may fire for the nodes that "kill" lost'],
   ['its address', OUTSIDE, { pending: about({ instance: '127.0.0.1:8001' }) }, 'pass', 'outside the faults'],

@@ -7,13 +7,13 @@ const FULL = { name: 'full', from: 16_000, healedAt: 17_000, to: 17_000 };
 const SLOW = { name: 'slow', from: 15_000, healedAt: 18_000, to: 18_000 };
 
 test.each([
-  ['within a fault', 11_000, 14_000, ' while kill was active'],
-  ['within two', 17_000, 18_000, ' while kill and slow were active'],
-  ['within three', 16_000, 17_000, ' while kill, slow and full were active'],
-  ['beyond its end', 18_000, 30_000, ', 2 s of it while kill was active'],
-  ['while the system recovered', 21_000, 22_000, ' while the system recovered from kill'],
-  ['afterwards', 30_000, 31_000, ', 10 s after kill was over'],
-  ['across two injections of one fault', 19_000, 41_000, ', 2 s of it while kill was active'],
+  ['within a fault', 11_000, 14_000, ' during the fault "kill"'],
+  ['within two', 17_000, 18_000, ' during the faults "kill" and "slow"'],
+  ['within three', 16_000, 17_000, ' during the faults "kill", "slow" and "full"'],
+  ['beyond its end', 18_000, 30_000, ', 2 s of it during the fault "kill"'],
+  ['while the system recovered', 21_000, 22_000, ' while the system recovered from the fault "kill"'],
+  ['afterwards', 30_000, 31_000, ', 10 s after the fault "kill" was over'],
+  ['across two injections of one fault', 19_000, 41_000, ', 2 s of it during the fault "kill"'],
   ['before all faults', 1000, 2000, ' with no fault active'],
 ])('a time %s', (_, from, to, text) => {
   expect(underFault({ from, to }, [KILL, SLOW, FULL, AGAIN])).toBe(text);

@@ -23,29 +23,29 @@ function endOf({ to, healedAt = to, lost }: FaultWindow): number {
 }
 
 /**
- * Relates a span to the faults: ` while leader-dies was active`, `, 3 s of it while …` or
- * `, 5 s after leader-dies was over`. It is empty without faults: a system that runs elsewhere may have had some of its own.
+ * Relates a span to the faults: ` during the fault "leader-dies"`, `, 3 s of it during …` or
+ * `, 5 s after the fault "leader-dies" was over`. It is empty without faults: a system that runs elsewhere may have had some of its own.
  */
 export function underFault(span: Span, faults: readonly FaultWindow[]): string {
   if (faults.length === 0) return '';
   const broken = faults.map((fault) => ({ ...fault, to: Math.min(fault.healedAt ?? fault.to, endOf(fault)) }));
-  const active = namesWithVerb(activeFaults([span], broken));
-  if (active !== null) {
+  const active = activeFaults([span], broken);
+  if (active.length > 0) {
     const shared = intersect([span], broken).reduce((sum, piece) => sum + lengthOf(piece), 0);
     const part = shared < lengthOf(span) ? `, ${formatDuration(shared)} of it` : '';
-    return `${part} while ${active} active`;
+    return `${part} during ${theFaults(active)}`;
   }
   const recovering = activeFaults([span], faults);
-  if (recovering.length > 0) return ` while the system recovered from ${listText(recovering)}`;
+  if (recovering.length > 0) return ` while the system recovered from ${theFaults(recovering)}`;
   const last = broken.filter((fault) => fault.to <= span.from).sort((a, b) => b.to - a.to)[0];
   return last === undefined
     ? ' with no fault active'
-    : `, ${formatDuration(span.from - last.to)} after ${last.name} was over`;
+    : `, ${formatDuration(span.from - last.to)} after ${theFaults([last.name])} was over`;
 }
 
-/** Returns `leader-dies was` or `a and b were`, or null if there are no names. */
-function namesWithVerb(names: readonly string[]): string | null {
-  return names.length === 0 ? null : `${listText(names)} ${names.length === 1 ? 'was' : 'were'}`;
+/** Returns `the fault "cut"` or `the faults "a" and "b"`. A bare name such as `disk` would read as a word. */
+export function theFaults(names: readonly string[]): string {
+  return `the ${names.length === 1 ? 'fault' : 'faults'} ${listText(names.map((name) => `"${name}"`))}`;
 }
 
 /** Says which series a rule lacks. An objective is given by its name in the scenario. */
