@@ -5,7 +5,6 @@ import type { LoadSummary, MatrixSeries, NativeHistogram } from '../../programs/
 import { requestsDashboard } from '../run_options.ts';
 import type { SampleQueries } from './batches.ts';
 import { collectRequests } from './collect.ts';
-import { readRequestSpans } from './spans.ts';
 
 const START = 1_800_000_000_000;
 const FAILED = { status: '500', expected_response: 'false' };
@@ -104,9 +103,10 @@ test('a load with operations has no such report', async () => {
 });
 
 test('finds when requests failed and when they were slow', async () => {
-  const api = apiOf([pushed({}, 0, 10), pushed(FAILED, 2, 4), pushed({ name: 'slow' }, 6, 7, 1)]);
-  expect(await readRequestSpans(api, recordOf(10))).toEqual({
-    failing: [{ from: START + 2000, to: START + 4000 }],
-    slow: [{ from: START + 6000, to: START + 7000 }],
-  });
+  const series = [pushed({}, 0, 10), pushed(FAILED, 2, 4), pushed({ name: 'slow' }, 1, 10, 1)];
+  const thresholds = [{ metric: 'http_req_duration', expression: 'p(95)<200', ok: false }];
+  expect((await collect(series, { thresholds }))!.badTimes).toEqual([
+    { from: START + 2000, to: START + 4000 },
+    { from: START + 1000, to: START + 10_000 },
+  ]);
 });

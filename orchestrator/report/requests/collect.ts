@@ -78,7 +78,10 @@ export async function collectRequests(sources: RequestSources): Promise<Requests
     worst: worstOf({ rows, failing, slow, summary, hasFailed: record.verdict?.result === 'fail' }),
     charts: rows.length === 0 ? [] : requestCharts(dashboard!, { steps, limits, isMixed: protocols.size > 1 }),
     tables,
-    badTimes: [...(onFailures?.steps ?? steps).failing(), ...(onLatency?.steps.slow() ?? [])],
+    badTimes: [
+      ...(onFailures?.steps ?? steps).failing(),
+      ...(onLatency?.steps.slow(onLatency.statistic, onLatency.limit) ?? []),
+    ],
   };
 }
 

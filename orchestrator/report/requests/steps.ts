@@ -7,9 +7,6 @@ export interface Step extends Span {
   readonly tally: RequestTally;
 }
 
-/** A step is slow if its p95 is this many times that of a quiet step, and this much longer. */
-const SLOW = { factor: 3, seconds: 0.1 };
-
 export class Steps {
   readonly all: readonly { readonly from: number; to: number; readonly tally: RequestTally }[];
   readonly #stepMs: number;
@@ -40,14 +37,9 @@ export class Steps {
     return union(this.all.filter(({ tally }) => tally.failed > 0));
   }
 
-  /** The spans that are much slower than the fastest quarter of the load. */
-  slow(): Span[] {
-    // A refused connection takes no time, which says nothing about the usual speed.
-    const served = this.all.filter(({ tally }) => tally.failed < tally.count);
-    const latencies = served.flatMap(({ tally }) => tally.quantile(0.95) ?? []).sort((a, b) => a - b);
-    const usual = latencies[Math.floor(latencies.length / 4)] ?? 0;
-    const limit = Math.max(usual * SLOW.factor, usual + SLOW.seconds);
-    return union(this.all.filter(({ tally }) => (tally.quantile(0.95) ?? 0) > limit));
+  /** The spans in which a statistic such as `p95` is above a limit in seconds. */
+  slow(statistic: string, limit: number): Span[] {
+    return union(this.all.filter(({ tally }) => (tally.statistic(statistic) ?? 0) > limit));
   }
 
   #placeOf(time: number): number {
