@@ -43,7 +43,7 @@ test('set names exactly the writes that a driver acknowledged and dropped', asyn
   expect([code, stdout]).toEqual([1, expect.stringContaining(`AcknowledgedWriteLost: ${sentence}, acknowledged from`)]);
   const report = readFileSync(join(playground.runDirectory, 'report.html'), 'utf8');
   expect(report).toContain(sentence);
-  expect(report).not.toMatch(/lost, at least|at least \d+ (more|acknowledged)/);
+  expect(report).not.toMatch(/class="value">≥|at least \d+ (more|acknowledged)/);
   const again = await playground.run('recheck');
   expect(again.code).toBe(1);
   expect(again.stdout + again.stderr).toContain(`again: ${dropped.length} acknowledged writes lost, as recorded`);
