@@ -105,3 +105,18 @@ test.each<[Omit<Criterion, 'alert'>, number, string]>([
   const { kind, because } = judgeFiring(recordWith([{ alert: 'A', ...criterion }]), rulesWith(false), sample(second));
   expect(`${kind}: ${because}`).toBe(text);
 });
+
+test.each([
+  ['RecoveryTooSlow', 32, 38],
+  ['Other', 32, 34],
+  ['RecoveryTooSlow', 36, 39],
+  ['RecoveryTooSlow', 50, 39],
+])('%s, after an outage until %d s, is excused until %d s', (alert, outageEnd, until) => {
+  const record = recordWith([{ alert, expect: 'silent', outside: 'faults' }]);
+  const impact = { outages: [{ from: s(20), to: s(outageEnd) }], failed: 9, counted: 'requests' } as const;
+  const text = JSON.stringify({ groups: [{ name: 'a', rules: [{ alert, expr: 'x > 1' }] }] });
+  const rules = parseRules([{ name: 'alerts/a.yml', text }], 1000);
+  const faults = [{ ...record.faults[0]!, impact }];
+  const kindAt = (second: number) => judgeFiring({ ...record, faults }, rules, sample(second, {}, alert)).kind;
+  expect([kindAt(until - 1), kindAt(until)]).toEqual(['allowed', 'forbidden']);
+});

@@ -4,6 +4,9 @@ import type { FaultRecord, RunRecord, Span } from '../model/index.ts';
 import { earlyEndText, instanceOf } from '../model/index.ts';
 import type { FaultWindow } from './inputs.ts';
 
+/** The load tells of an outage's end up to 1.5 s late, and the metrics may then show its length for 2.5 s. */
+const OUTAGE_SHOWN_MS = 4000;
+
 /** The time of the load, and the judged window (load and settling). Null if the load never began. */
 export function judgedPhases(
   record: RunRecord,
@@ -37,7 +40,9 @@ export function faultWindows(record: RunRecord, windowEnd: number): FaultWindow[
     const recovered = Math.min(recoveredAt, healed + allowedMs);
     const window = { name: fault.name, from: fault.injectedAt, healedAt: healed, to: Math.max(healed, recovered) };
     const undiscovered = record.undiscovered?.findLast(({ from }) => window.from <= from && from <= healed);
-    return [{ ...window, rediscoveredAt: undiscovered?.to }];
+    const outage = fault.impact?.outages.findLast(({ to }) => to <= window.to);
+    const outageShownUntil = outage && Math.min(outage.to + OUTAGE_SHOWN_MS, healed + allowedMs);
+    return [{ ...window, rediscoveredAt: undiscovered?.to, outageShownUntil }];
   });
 }
 

@@ -62,8 +62,10 @@ export class Scope {
   }
 
   /** Returns the time in which a fault can make the rule fire, which outlasts the fault. */
-  shadow({ from, to, rediscoveredAt = to }: Span & Pick<FaultWindow, 'rediscoveredAt'>): Span {
-    return { from, to: Math.min(Math.max(to, rediscoveredAt) + this.shadowMs, this.#run.window.to) };
+  shadow(fault: Span & Pick<FaultWindow, 'rediscoveredAt' | 'outageShownUntil'>): Span {
+    const { from, to, rediscoveredAt = to, outageShownUntil = to } = fault;
+    const shownUntil = this.#criterion.alert === 'RecoveryTooSlow' ? outageShownUntil : to;
+    return { from, to: Math.min(Math.max(to, rediscoveredAt, shownUntil) + this.shadowMs, this.#run.window.to) };
   }
 
   /** Returns the parts of the spans in which a firing is judged. Permanent damage counts during pauses too. */

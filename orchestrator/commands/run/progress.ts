@@ -197,7 +197,7 @@ export class RunProgress {
   #fault({ step, outcome, loadStartedAt, at = this.#now() }: RunEvent & { type: 'fault' }): void {
     const { errColors } = this.#terminal;
     this.#faults.set(injectionName(outcome), outcome);
-    const what = describeFault(step, outcome, [...this.#faults.values()]);
+    const what = describeFault(step, outcome, [...this.#faults.values()], at);
     const text = `${clock(at - loadStartedAt)} ${injectionName(outcome)}: ${what}`;
     const paint = step === 'injected' || step === 'failed' ? errColors.yellow : errColors.green;
     this.#line('fault', paint(text));
@@ -283,6 +283,7 @@ function describeFault(
   step: (RunEvent & { type: 'fault' })['step'],
   outcome: FaultRecord,
   faults: readonly FaultRecord[],
+  at: number,
 ): string {
   const { injectedAt, healedAt, healthAfter, rivalLeaders } = outcome;
   const after = (from: number | undefined, to: number | undefined) =>
@@ -291,7 +292,8 @@ function describeFault(
     case 'injected':
       return describeFaultRecord(outcome);
     case 'service-recovered': {
-      const { from, to, of } = outagesOf(outcome).at(-1)!;
+      const outages = outagesOf(outcome);
+      const { from, to, of } = outages.find((outage) => outage.to === at) ?? outages.at(-1)!;
       if (outcome.impact === undefined) return `a probe succeeds${after(from, to)}`;
       return `clients are served again${after(from, to)}${of === undefined ? '' : ` (outage of ${of})`}`;
     }

@@ -112,9 +112,10 @@ export class ImpactWatch {
         fault,
         hasLoad ? { outages, failed: finder.failedIn(span), counted, ...this.#terms(fault) } : undefined,
       );
-      if (last && !last.isOpen && last.to > this.#toldUntil && (isLast || finder.lastAt > last.to + SERVED_MS)) {
-        this.#toldUntil = last.to;
-        this.#listener.served(this.withImpact(fault), last.to);
+      for (const { to, isOpen } of outages) {
+        if (isOpen || to <= this.#toldUntil || (!isLast && finder.lastAt <= to + SERVED_MS)) continue;
+        this.#toldUntil = to;
+        this.#listener.served(this.withImpact(fault), to);
       }
       if (finder.lastAt > span.to + RELAPSE_MS + REQUEST_MS_MAX) this.#watched.delete(injectionName(fault));
     }

@@ -1,5 +1,5 @@
 /** Finds the times in which the load kept trying and was not served. Pure. */
-import { intersect, lengthOf, type Outage, type Span, union } from '../../model/index.ts';
+import { intersect, lengthOf, longest, type Outage, type Span, union } from '../../model/index.ts';
 import type { Tally } from './tallies.ts';
 
 /** A tally with the time at which its first request began. One without counts only shows that a request waited. */
@@ -87,7 +87,9 @@ export class OutageFinder {
     return union(found.map(({ from, to }) => ({ from, to: to - 1 }))).map((merged) => {
       const span = { from: merged.from, to: merged.to + 1 };
       const parts = found.filter(({ from, to }) => from >= span.from && to <= span.to);
-      const kinds = [...new Set(parts.flatMap(({ of }) => of ?? []))];
+      const named = parts.filter(({ of }) => of !== undefined);
+      const main = named.filter((part) => lengthOf(longest(named)) - lengthOf(part) < SERVED_MS);
+      const kinds = [...new Set(main.map(({ of }) => of))];
       return {
         ...span,
         failed: Math.max(...parts.map(({ failed }) => failed)),
