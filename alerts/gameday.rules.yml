@@ -33,7 +33,7 @@ groups:
         annotations:
           summary: Recovery from the fault {{ $labels.fault }} takes longer than the objective allows.
           description: >-
-            Recovery took {{ $value | humanizeDuration }}: the length of the outage, or the time from the heal until
+            Recovery took {{ $value | humanizeDuration }}. That is the length of the outage, or the time from the heal until
             clients were served and every node was ready. Check which node was not ready, and read its log from the heal on.
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/RecoveryTooSlow.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-faults"

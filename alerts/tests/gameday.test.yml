@@ -63,7 +63,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, fault: kill, job: gameday, instance: g }
             exp_annotations:
               summary: Recovery from the fault kill takes longer than the objective allows.
-              description: Recovery took 11s: the length of the outage, or the time from the heal until clients were served and every node was ready. Check which node was not ready, and read its log from the heal on.
+              description: Recovery took 11s. That is the length of the outage, or the time from the heal until clients were served and every node was ready. Check which node was not ready, and read its log from the heal on.
               runbook_url: docs/runbooks/RecoveryTooSlow.md
               dashboard_url: d/gameday-faults
               drill: kv/drills/no-majority

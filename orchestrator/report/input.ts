@@ -226,8 +226,3 @@ export function expandDescription(criterion: CriterionResult): string | null {
 export function startedFromText({ startedFrom }: RunRecord): string | false {
   return startedFrom !== undefined && `started from ${startedFrom.version} (${startedFrom.ref})`;
 }
-
-/** Formats the time between two instants, or `–` if either is unknown. */
-export function tookText(from: number | undefined, to: number | undefined): string {
-  return from === undefined || to === undefined ? '–' : formatSeconds((to - from) / 1000);
-}

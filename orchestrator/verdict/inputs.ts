@@ -14,6 +14,8 @@ export interface FaultWindow extends Span {
   readonly healedAt?: number;
   /** Set if the fault took a target off discovery: the time at which Prometheus was sure to have found it again. */
   readonly rediscoveredAt?: number | undefined;
+  /** Set if the load saw an outage: the time until which the metrics of the recovery may still show it. */
+  readonly outageShownUntil?: number | undefined;
   /**
    * Set for a fault that is never healed: the labels of each node that it lost. Its window ends with the recovery, and
    * `healedAt` is the end of the run. See permanent_faults.ts.

@@ -76,7 +76,7 @@ test.each([80, Infinity])('with many reasons the gravest stays on the last scree
   const reasons = Array.from({ length: 30 }, (_, place) => `Alert${place}: ${'fired '.repeat(20).trim()}`);
   const lines = linesOf(ended('fail', reasons), width);
   const screen = lines.slice(-23).join('\n');
-  for (const text of ['throughput', '✘ FAIL', 'Alert0:', 'and 25 further reasons, above', 'repeat'])
+  for (const text of ['throughput', '✘ FAIL', 'Alert0:', 'and 26 further reasons, above', 'repeat'])
     expect(screen).toContain(text);
   expect(lines.filter((line) => line.startsWith('  Alert'))).toHaveLength(30);
 });

@@ -52,7 +52,7 @@ export interface Page {
 
 const LABEL_WIDTH = 14;
 /** A screen of 24 lines has this many left for the reasons and the clues. */
-const REASON_LINES_MAX = 10;
+const REASON_LINES_MAX = 8;
 /** The width at which the viewer of a CI log is assumed to break lines. */
 const LOG_WIDTH = 100;
 
