@@ -24,8 +24,10 @@ test.each([
   ['rate==1', 'fail'],
   ['count>1000', 'inconclusive'],
   ['count==100', 'inconclusive'],
-  ['rate<=0.01', 'inconclusive'],
-  ['p(95)<200', 'inconclusive'],
+  ['rate<=0.01', 'fail'],
+  ['rate>0.99', 'fail'],
+  ['rate>=100', 'inconclusive'],
+  ['p(95)<200', 'fail'],
 ])('the crossed threshold %s makes it %s', (expression, result) => {
   const input = cutShort();
   const load = { ...input.load!, crossed: [{ metric: 'own', expression, value: 5 }] };

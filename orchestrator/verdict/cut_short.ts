@@ -1,16 +1,16 @@
-/** Keeps a run that ended early from failing by anything that the rest of it could have made up for. Pure. */
+/** Keeps a run that ended early from failing only because the rest of it is missing. Pure. */
 
 import { type CriterionResult, type Evidence, endedEarlyAt, type RunRecord, wasLoadStopped } from '../model/index.ts';
 import type { CrossedThreshold } from './thresholds.ts';
 
 const CAVEAT = '; but only a part of the load ran';
 
-/** Matches the thresholds that no further sample can mend: upper limits of counts, extremes, and rates that allow no exception. */
-const FINAL = /^((count|max)<|min>|(count|rate)(===?|<=)0(\.0+)?$|rate(===?|>=)1(\.0+)?$)/;
+/** Matches the thresholds that ask a load to reach something: a total, a throughput, an extreme, or a gauge's last value. */
+const GOAL = /^(count>|count===?[1-9]|count!=|max>|min<|value|rate>(?!=?(0?\.\d+|1(\.0+)?)$))/;
 
-/** Whether a crossed threshold would also be crossed at the planned end of the load. */
+/** Whether a crossed threshold fails the run. Shares and percentiles hold for the part of the load that ran, as in k6. */
 export function isFinal(record: RunRecord, { expression }: CrossedThreshold): boolean {
-  return !wasLoadStopped(record) || FINAL.test(expression.replaceAll(' ', ''));
+  return !wasLoadStopped(record) || !GOAL.test(expression.replaceAll(' ', ''));
 }
 
 export function withCaveat(reason: string): string {
