@@ -7,7 +7,8 @@ title: The primary is cut off from its replicas
 system: redis
 
 load: { workload: set, send_to: leader, rate: 50/s, duration: 40s }
-objectives: { recovery: 30s } # Sentinel takes up to 20 s to demote an old primary that is back
+objectives: { recovery: 33s } # The partition, and up to 21 s until Sentinel has demoted the old primary
+settle: 11s
 
 faults:
   - { name: cut, at: 5s, partition: leader, heal_after: 12s }
