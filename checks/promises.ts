@@ -81,6 +81,8 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['gameday run kv/soak --observe', 'gameday up'],
     guards: long('orchestrator/run/observe/observe', 'run --observe shows the run', 'starts Grafana without'),
   },
+  { quotes: ['Ctrl-C judges the run so far'], guards: long('tests/runs/soak_end') },
+  { quotes: ['gameday report --bundle'], guards: long('tests/runs/bundle') },
   {
     quotes: ['gameday watch', 'turns red when a forbidden alert fires'],
     guards: [...long('orchestrator/commands/watch/command'), ...long('orchestrator/report/live/page', 'turns red')],

@@ -29,6 +29,14 @@ export interface BaselineRow {
 
 const NONE = '–';
 
+/** A user's reference file may name a shared panel by its title before 0.5.0. */
+const RENAMED = new Map<string | undefined, string>([
+  ['Impossible results', 'Consistency violations'],
+  ['Acknowledged writes lost, at least', 'Acknowledged writes lost'],
+  ['Checkers without a result', 'Unfinished checkers'],
+  ['Longest outage of the service', 'Longest outage'],
+]);
+
 const WORDING = {
   measurements: { title: 'Published measurements', column: 'Published measurement', figures: 'measurements' },
   limits: { title: 'Published limits', column: 'Published limit', figures: 'expected limits' },
@@ -70,7 +78,7 @@ function compare(row: ReferenceRow, panels: readonly PanelData[], record: RunRec
   const { documented, bound } = row;
   const judged = criteriaOn(row.alerts, record);
   const outcome = worst(judged);
-  const panel = panels.find(({ title }) => title === row.panel);
+  const panel = panels.find(({ title }) => title === row.panel || title === RENAMED.get(row.panel));
   const value = panel === undefined ? null : tileValue(panel).value;
   const isMeasured = outcome !== null && panel !== undefined && value !== null;
   const isVerified = row.panel === undefined && outcome === 'pass';

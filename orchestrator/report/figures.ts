@@ -55,6 +55,8 @@ export async function measureLoad(
   const count = (timing: Timing) => {
     if (tally.total >= ALWAYS_READ) signal?.throwIfAborted();
     tally.add(timing);
+    const isInPause = record.pauses?.some(({ from, to }) => from <= timing.start && timing.start < to);
+    if (isInPause && timing.outcome === 'ok') tally.servedInPauses += 1;
     take?.(timing);
   };
   const coverage = await readTimings(runDirectory, count, takeAttempt).catch(() => null);
@@ -81,6 +83,8 @@ class Tally {
   total = 0;
   failed = 0;
   lastEnd = 0;
+  /** The pauses of a resumed run count neither by their time nor by their operations towards the throughput. */
+  servedInPauses = 0;
 
   add({ kind, start, ms, outcome }: Timing): void {
     this.total += 1;
@@ -105,18 +109,18 @@ function loadSeconds(record: RunRecord, lastEnd: number): number {
 }
 
 function figuresFromHistory(record: RunRecord, tally: Tally): Figures {
-  const { total, failed, lastEnd } = tally;
+  const { total, failed, lastEnd, servedInPauses } = tally;
   return {
     counted: 'operations',
-    ...shares(total, failed, loadSeconds(record, lastEnd)),
+    ...shares(total, failed, loadSeconds(record, lastEnd), servedInPauses),
     ...tally.latencies(),
     source: SOURCES.all,
   };
 }
 
-function shares(total: number, failed: number | null, seconds: number) {
+function shares(total: number, failed: number | null, seconds: number, servedInPauses = 0) {
   const served = total - (failed ?? 0);
-  return { total, failed, servedPerSecond: served / seconds, availability: failed === null ? null : served / total };
+  return { total, failed, servedPerSecond: (served - servedInPauses) / seconds, availability: failed === null ? null : served / total };
 }
 
 function figuresFromSummary(record: RunRecord, summary: LoadSummary): Figures | null {

@@ -27,14 +27,17 @@ import { withoutEmptyPanels } from './panels.ts';
 
 function navigation(input: ReportInput): Markup {
   const { panels, record } = input;
+  const hasPassed = outcomeOf(record) === 'pass';
+  const evidence = record.verdict?.evidence === undefined ? [] : ([['evidence', 'What was tested']] as const);
   const sections = [
     ['timeline', 'Timeline'],
     ...(input.requests ? ([['requests', 'Requests']] as const) : []),
+    ...(hasPassed ? evidence : []),
     ['criteria', 'Criteria'],
     ...(renderAttempts(input) === false ? [] : ([['attempts', 'Failed requests']] as const)),
     ...(record.verdict?.slowTraces === undefined ? [] : ([['traces', 'Traces']] as const)),
     ...(record.checkers === undefined ? [] : ([['checkers', 'Correctness']] as const)),
-    ...(record.verdict?.evidence === undefined ? [] : ([['evidence', 'What was tested']] as const)),
+    ...(hasPassed ? [] : evidence),
     ...(compareWithPublished(input) === null ? [] : ([['reference', 'Baseline']] as const)),
     ...(record.faults.length === 0 ? [] : ([['faults', 'Recoveries']] as const)),
     ...(input.performance ? ([['performance', 'Throughput']] as const) : []),

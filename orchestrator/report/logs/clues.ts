@@ -68,7 +68,7 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes, implic
     const found = alike[0]!;
     const { source, line, wasHarmless } = found;
     const text = readableLine(line.text);
-    if (CONTINUATION.test(text) || (source.name === 'k6' && !isExceptionOfScript(text))) return [];
+    if (CONTINUATION.test(text) || isOwnNoise(source, text)) return [];
     const topic = TOPICS.find(({ words }) => words.test(text.slice(0, TEXT_LENGTH_MAX)))!;
     let score = topic.weight / (1 + away(found) / HALF_MS.outside);
     score *= 1 + 0.5 / (1 + distance(line.at, turns) / HALF_MS.turn);
@@ -98,7 +98,7 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes, implic
   return clues;
 }
 
-/** The rest of k6's log repeats what the verdict and the failed requests say. */
-function isExceptionOfScript(text: string): boolean {
-  return /^\w*Error: /.test(text);
+/** Apart from a script's exceptions, k6 logs what the verdict says anyway. A probe is no part of the load. */
+function isOwnNoise({ name }: NewLine['source'], text: string): boolean {
+  return name === 'k6' ? !/^\w*Error: /.test(text) : text.includes("Gameday's probe: ");
 }
