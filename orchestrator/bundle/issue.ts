@@ -128,7 +128,7 @@ function repetition(record: RunRecord, setup: Setup | undefined): string[] {
     ),
     code(['sh repeat.sh']),
     'That runs the following in `project/`. Timing differs from run to run, so a rare failure may take several tries.',
-    code([commands.install ?? [], commands.run].flat()),
+    code([...commands.install, commands.run]),
   ];
 }
 

@@ -3,20 +3,22 @@
  * project is nobody else's business.
  */
 import { isUtf8 } from 'node:buffer';
-import { spawnSync } from 'node:child_process';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
-import { globSync } from 'tinyglobby';
-import { DATA_FOLDER, orUndefined } from '../files/index.ts';
+import { PROJECT_ROOT } from '../../basics/installation.ts';
+import { isSecretFile, secretCells } from '../../basics/secrets/secret_patterns.ts';
+import { orUndefined } from '../files/index.ts';
 import { isBelow } from '../inputs/index.ts';
-import { isSecretFile } from './secret_patterns.ts';
+import { listFolder, nearestWith, projectTop, SKIPPED_FOLDERS } from './project_folders.ts';
 
 const FILE_BYTES_MAX = 5 * 2 ** 20;
 const BYTES_MAX = 20 * 2 ** 20;
 const FOLDER_FILES_MAX = 2000;
 /** A larger file is data, and is not searched for the names of others. */
 const FOLLOWED_BYTES_MAX = 200_000;
-const SKIPPED_FOLDERS = ['node_modules', '.git', '.venv', '__pycache__', DATA_FOLDER];
+const OUTSIDE = 'it is outside the project';
+/** Programs read these without naming them. */
+const ENVIRONMENT_FILES = ['.env', '.env.local', '.env.test', '.env.development', '.env.production'];
 const MODULE_ENDINGS = ['.js', '.ts', '.mjs', '.cjs', '.json', '/index.js', '/index.ts'];
 const WITHOUT_EFFECT = /^\s*(#|\/\/|\/?\*|(import|export) type ).*|\s(#|\/\/) .*/gm;
 /** A build context, or the source of a bind mount. */
@@ -38,23 +40,30 @@ export class NeededFiles {
   readonly secretFiles = new Map<string, string>();
   /** Why a needed file or folder is not among `files`. */
   readonly leftOut = new Map<string, string>();
+  /** The texts of the files outside the project. Only their secrets are of use. */
+  readonly outside = new Map<string, string>();
+  /** The folders of the npm packages to which the programs belong. */
+  readonly packages = new Set<string>();
   readonly #home: string;
+  readonly #top: string;
+  readonly #scenario: string;
   readonly #folders = new Set<string>();
   #bytes = 0;
 
-  constructor(home: string) {
+  /** @param scenario may be anywhere, and have any name */
+  constructor(home: string, scenario: string) {
     this.#home = home;
+    this.#top = projectTop(realPath(home));
+    this.#scenario = scenario;
   }
 
   /** Adds a file, if it exists, and those that it names. */
   follow(file: string): void {
     const text = this.add(file);
+    if (text !== undefined) this.#addImplied(file);
     if (text === undefined || text.length > FOLLOWED_BYTES_MAX || /\.md$|[.-]lock(\.json|\.yaml)?$/.test(file)) return;
     const code = text.replace(WITHOUT_EFFECT, '');
-    const quoted = [...code.matchAll(/["']([\p{L}\w ./@-]+\.\w+)["']/gu)].map((match) => match[1]!);
-    // In `${folder}/server.js`, the folder is most likely that of the file.
-    const words = code.replaceAll('}/', '} ./').match(/[\p{L}\w./@-]+/gu) ?? [];
-    for (const word of new Set([...quoted, ...words]))
+    for (const word of wordsOf(code))
       for (const name of spellings(word, file))
         for (const folder of new Set([dirname(file), this.#home])) this.#followName(folder, name);
     if (!/\.ya?ml$/.test(file) || !/^services:/m.test(code)) return;
@@ -67,20 +76,23 @@ export class NeededFiles {
   followWord(word: string): void {
     const name = word.replace(/^-[\w.-]+=/, '');
     this.#followName(this.#home, name);
+    // As in `python -m shop.main` and `uvicorn shop.main:app`.
+    const module = /^(\w[\w.]*)(:\w+)?$/.exec(name)?.[1]?.replaceAll('.', '/');
+    if (module !== undefined)
+      for (const ending of ['.py', '/__main__.py']) this.#followName(this.#home, module + ending);
     if (/^\.(\/|$)/.test(name)) this.addFolder(resolve(this.#home, name));
   }
 
   /** Adds the files of a folder, without those that Git ignores. */
-  addFolder(folder: string): void {
-    if (this.#folders.has(folder) || !orUndefined(() => statSync(folder).isDirectory())) return;
-    this.#folders.add(folder);
-    const ignore = SKIPPED_FOLDERS.map((name) => `**/${name}/**`);
-    const all = globSync('**', { cwd: folder, dot: true, ignore, followSymbolicLinks: false }).sort();
-    const ignored = ignoredByGit(folder, all);
-    const names = all.filter((name) => !ignored.has(name) || isSecretFile(join(folder, name)));
-    if (names.length < all.length) this.leftOut.set(folder, 'the files in it that Git ignores');
-    if (names.length > FOLDER_FILES_MAX) this.leftOut.set(folder, `it has more than ${FOLDER_FILES_MAX} files`);
-    else for (const name of names) this.add(join(folder, name));
+  addFolder(folder: string, names = /./): void {
+    const key = `${folder} ${names}`;
+    if (this.#folders.has(key) || !orUndefined(() => statSync(folder).isDirectory())) return;
+    this.#folders.add(key);
+    if (!isBelow(this.#top, realPath(folder))) return void this.leftOut.set(folder, OUTSIDE);
+    const { files, hasIgnored } = listFolder(folder, FOLDER_FILES_MAX);
+    if (hasIgnored) this.leftOut.set(folder, 'the files in it that Git ignores');
+    if (files.length > FOLDER_FILES_MAX) this.leftOut.set(folder, `it has more than ${FOLDER_FILES_MAX} files`);
+    else for (const file of files) if (names.test(file)) this.add(file);
   }
 
   /** Adds one file. Returns its text if it is new. */
@@ -93,15 +105,45 @@ export class NeededFiles {
     const bytes = orUndefined(() => readFileSync(file));
     if (bytes === undefined) return leaveOut('it could not be read');
     const text = bytes.toString();
-    if (isSecretFile(file) || isSecretFile(realpathSync(file)) || /^-----BEGIN[A-Z ]* PRIVATE KEY/.test(text)) {
+    const real = realPath(file);
+    const isScenario = file === this.#scenario && /\bid["']?:/.test(text);
+    const hasSecretName = !isScenario && (isSecretFile(file) || isSecretFile(real));
+    if (hasSecretName || secretCells(file, text).length > 0 || /^-----BEGIN[A-Z ]* PRIVATE KEY/.test(text)) {
       this.secretFiles.set(file, text);
       return leaveOut('it may hold secrets');
     }
     if (bytes.includes(0) || !isUtf8(bytes)) return leaveOut('it is binary, so it cannot be searched for secrets');
+    if (!isScenario && !isBelow(this.#top, real)) {
+      this.outside.set(file, text);
+      return leaveOut(OUTSIDE);
+    }
     if (this.#bytes + bytes.length > BYTES_MAX) return leaveOut('the files together would exceed 20 MiB');
     this.#bytes += bytes.length;
     this.files.set(file, { text, isExecutable: (status.mode & 0o100) !== 0 });
     return text;
+  }
+
+  /** Adds what a program needs without naming it. */
+  #addImplied(file: string): void {
+    const folder = dirname(file);
+    if (/\.[cm]?[jt]s$/.test(file)) {
+      const root = this.#addNearest(folder, 'package.json', 'package-lock.json');
+      if (root !== undefined) this.packages.add(root);
+    } else if (file.endsWith('.py')) {
+      this.follow(join(folder, '__init__.py'));
+      for (const name of ['requirements.txt', 'pyproject.toml']) this.#addNearest(folder, name);
+    } else if (file.endsWith('.go')) {
+      const root = this.#addNearest(folder, 'go.mod', 'go.sum');
+      if (root !== undefined) this.addFolder(root, /(?<!_test)\.go$/);
+    }
+  }
+
+  /** Adds the nearest file of a name and some beside it, and returns their folder. Gameday's own does not count. */
+  #addNearest(folder: string, name: string, ...beside: string[]): string | undefined {
+    const root = nearestWith(name, folder);
+    if (root === undefined || root === PROJECT_ROOT) return undefined;
+    for (const each of [name, ...beside, ...ENVIRONMENT_FILES]) this.add(join(root, each));
+    return root;
   }
 
   #followName(folder: string, name: string): void {
@@ -126,14 +168,17 @@ function spellings(word: string, file: string): string[] {
   return [word, word.replace(/\.js$/, '.ts'), ...MODULE_ENDINGS.map((ending) => word + ending)];
 }
 
-/** Outside a repository, and without Git, nothing is ignored. */
-function ignoredByGit(folder: string, names: readonly string[]): Set<string> {
-  const options = {
-    cwd: folder,
-    input: names.join('\0'),
-    encoding: 'utf8',
-    maxBuffer: 2 ** 28,
-    timeout: 10_000,
-  } as const;
-  return new Set(spawnSync('git', ['check-ignore', '-z', '--stdin'], options).stdout?.split('\0'));
+/** Returns the words of a text that may name a file. */
+function wordsOf(code: string): Set<string> {
+  const quoted = [...code.matchAll(/["']([\p{L}\w ./@-]+\.\w+)["']/gu)].map((match) => match[1]!);
+  // In `${folder}/server.js`, the folder is most likely that of the file.
+  const words = code.replaceAll('}/', '} ./').match(/[\p{L}\w./@-]+/gu) ?? [];
+  const modules = [...code.matchAll(/\bfrom ([\w.]+) import (\([^)]*|.*)/g)].flatMap(([, parent, names]) =>
+    (names!.match(/\w+/g) ?? []).map((name) => `${parent}.${name}`),
+  );
+  return new Set([...quoted, ...words, ...modules]);
+}
+
+function realPath(path: string): string {
+  return orUndefined(() => realpathSync(path)) ?? path;
 }

@@ -1,9 +1,9 @@
 /** Says what a bundle lacks, and what its reader has to supply. Pure. */
 import { groupBy } from '../../basics/group_by.ts';
 import { listText } from '../../basics/list_text.ts';
+import type { Secrets } from '../../basics/secrets/secrets.ts';
 import { backendOf, type RunRecord } from '../model/index.ts';
 import { repetitionOf } from './repeat.ts';
-import type { Secrets } from './secrets.ts';
 import type { Setup } from './setup.ts';
 
 const NAMES_MAX = 20;

@@ -5,8 +5,8 @@ import { EXIT, type RunRecord, recordedFlags, runCommandText, shellWord } from '
 import type { Setup } from './setup.ts';
 
 export interface Repetition {
-  /** The command that installs the manifest's packages, if it has any. */
-  readonly install: string | undefined;
+  /** The commands that install the npm packages. */
+  readonly install: readonly string[];
   readonly run: string;
 }
 
@@ -20,7 +20,7 @@ export function repetitionOf(record: RunRecord, setup: Setup | undefined): Repet
   );
   const system = manifest === 'system.ts' ? undefined : manifest;
   return {
-    install: packages && `npm install --prefix ${shellWord(packages)}`,
+    install: packages.map((folder) => `npm install --prefix ${shellWord(folder)}`),
     run: runCommandText({ program: 'gameday', scenario: `./${scenario}`, system, seed: record.seed, flags }),
   };
 }
@@ -34,7 +34,7 @@ export function repeatScript({ install, run }: Repetition): string {
     `  exit ${EXIT.couldNotRun}`,
     'fi',
     `cd "$(dirname "$0")/project" || exit ${EXIT.couldNotRun}`,
-    ...(install === undefined ? [] : [`${install} >&2 || exit ${EXIT.couldNotRun}`]),
+    ...install.map((command) => `${command} >&2 || exit ${EXIT.couldNotRun}`),
     `exec ${run} "$@"`,
   ];
   return `${lines.join('\n')}\n`;

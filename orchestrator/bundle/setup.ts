@@ -2,18 +2,24 @@
  * The setup of a run: the user's files as they were when it began, and the commands that started its nodes. A run that
  * does not pass keeps it in `setup/setup.json`, with the secrets masked.
  */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { PROJECT_ROOT } from '../../basics/installation.ts';
+import {
+  isEnvironmentFile,
+  isSecretFile,
+  kindOf,
+  looksRandom,
+  secretCells,
+} from '../../basics/secrets/secret_patterns.ts';
+import { flagBefore, Secrets } from '../../basics/secrets/secrets.ts';
 import { DATA_FOLDER, jsonOrUndefined, orUndefined } from '../files/index.ts';
 import { isBelow, scriptFile } from '../inputs/index.ts';
 import { RUN_FILES, type RunRecord } from '../model/index.ts';
 import type { StartedCommand } from '../programs/index.ts';
 import { type NeededFile, NeededFiles } from './needed_files.ts';
+import { nearestWith } from './project_folders.ts';
 import { bundledFiles, filesIn, piecesOf } from './run_files.ts';
-import { isEnvironmentFile, isSecretFile, kindOf } from './secret_patterns.ts';
-import { flagBefore, Secrets } from './secrets.ts';
 
 const SETUP_FILE = join('setup', 'setup.json');
 const VARIABLE = /(?:\b(?:env|__ENV|environ|[gG]etenv)(?:\.get)?[.[(]["']?|\$\{?)([A-Z][A-Z\d_]+)/g;
@@ -27,8 +33,8 @@ export interface Setup {
   readonly scenario: string | undefined;
   /** Gameday's own systems have none. */
   readonly manifest: string | undefined;
-  /** The folder in which packages have to be installed. */
-  readonly packages: string | undefined;
+  /** The folders in which packages have to be installed. */
+  readonly packages: readonly string[];
   /** Why a needed file is missing, by its path. */
   readonly leftOut: Readonly<Record<string, string>>;
   /** The environment variables that the files read, and that were set. */
@@ -44,8 +50,10 @@ export interface Setup {
   readonly exposed: readonly (readonly [value: string, name: string])[];
 }
 
+/** Returns undefined if the run has none, or a damaged one. */
 export function readSetup(runDirectory: string): Setup | undefined {
-  return jsonOrUndefined<Setup>(join(runDirectory, SETUP_FILE));
+  const setup = jsonOrUndefined<Setup>(join(runDirectory, SETUP_FILE));
+  return [setup?.commands, setup?.packages, setup?.exposed].every(Array.isArray) ? setup : undefined;
 }
 
 /** Returns the secrets that the record and this process's environment show. */
@@ -62,16 +70,15 @@ export class SetupRecorder {
   readonly #home: string;
   readonly #needed: NeededFiles;
   readonly #scenario: string;
-  readonly #packageFile: string | undefined;
 
   /** Reads the files at once, because the user may edit them while the run lasts. */
   constructor(record: RunRecord, home: string) {
     const { manifestFile, files, scenario } = record;
-    const needed = new NeededFiles(home);
+    this.#scenario = resolve(home, record.scenarioPath);
+    const needed = new NeededFiles(home, this.#scenario);
     this.#record = record;
     this.#home = home;
     this.#needed = needed;
-    this.#scenario = resolve(home, record.scenarioPath);
     // The other files of Gameday's own systems come with Gameday.
     if (manifestFile === undefined) {
       needed.add(this.#scenario);
@@ -81,10 +88,6 @@ export class SetupRecorder {
     if (scenario.load.workload === undefined) needed.follow(scriptFile(home, scenario.load));
     for (const file of [...(files?.rules ?? []), ...(files?.dashboards ?? [])]) needed.add(resolve(home, file));
     if (files?.runbooks !== undefined) needed.addFolder(resolve(home, files.runbooks));
-    this.#packageFile = nearestPackageFile(home);
-    if (this.#packageFile === undefined) return;
-    needed.add(this.#packageFile);
-    needed.add(join(dirname(this.#packageFile), 'package-lock.json'));
   }
 
   /** Stores the setup where only the run's owner can read it. */
@@ -97,7 +100,7 @@ export class SetupRecorder {
 
   async finish(runDirectory: string, started: readonly StartedCommand[]): Promise<Setup> {
     const { manifestFile } = this.#record;
-    const { files, leftOut, secretFiles } = this.#needed;
+    const { files, leftOut, secretFiles, packages } = this.#needed;
     if (manifestFile !== undefined) this.#followCommands(runDirectory, started);
     const variables = readVariables([...files.values()]);
     const secrets = this.#learnSecrets(started, variables);
@@ -115,7 +118,8 @@ export class SetupRecorder {
       { text: secrets.mask(portable(file, text), kindOf(file)), isExecutable },
     ]);
     const commands = secrets.maskData(started.map(withoutInherited));
-    const hasPackages = /ependencies"/.test(files.get(this.#packageFile ?? '')?.text ?? '');
+    const hasDependencies = (folder: string) =>
+      /ependencies"/.test(files.get(join(folder, 'package.json'))?.text ?? '');
     const why = (file: string) => {
       const names = isEnvironmentFile(file)
         ? Object.keys(parseEnv(secretFiles.get(file) ?? '')).filter((name) => /^\w+$/.test(name))
@@ -127,7 +131,7 @@ export class SetupRecorder {
       files: Object.fromEntries(masked),
       scenario: kept(this.#scenario),
       manifest: kept(manifestFile),
-      packages: hasPackages ? pathOf(dirname(this.#packageFile!)) : undefined,
+      packages: [...packages].filter(hasDependencies).map(pathOf),
       leftOut: Object.fromEntries([...leftOut.keys()].map((file) => [pathOf(file), why(file)])),
       variables,
       commands,
@@ -139,11 +143,12 @@ export class SetupRecorder {
 
   /** Adds the files that a manifest names in a way that only its commands show. */
   #followCommands(runDirectory: string, commands: readonly StartedCommand[]): void {
+    const packageFile = join(nearestWith('package.json', this.#home) ?? this.#home, 'package.json');
     for (const { words, environment } of commands.filter(({ image }) => image === undefined).map(withoutInherited)) {
       // `npm start` runs what package.json says.
       const isScript = /^(npm|pnpm|yarn)$/.test(words[0] ?? '');
       const script = isScript
-        ? jsonOrUndefined<{ scripts?: Record<string, string> }>(this.#packageFile ?? '')?.scripts?.[
+        ? jsonOrUndefined<{ scripts?: Record<string, string> }>(packageFile)?.scripts?.[
             words[words[1] === 'run' ? 2 : 1] ?? ''
           ]
         : '';
@@ -157,9 +162,10 @@ export class SetupRecorder {
     secrets.learnVariables(Object.fromEntries(variables.map((name) => [name, process.env[name]])), true);
     for (const [file, text] of this.#needed.secretFiles) {
       if (isEnvironmentFile(file)) secrets.learnVariables(parseEnv(text) as Record<string, string>, true);
-      else if (text.length < 10_000) secrets.add(basename(file), text.trim());
+      else for (const value of secretValues(file, text)) secrets.add(basename(file), value);
       secrets.learnText(text);
     }
+    for (const [file, text] of this.#needed.outside) secrets.learnText(text, kindOf(file));
     for (const { words, environment, files = {} } of commands) {
       secrets.learnVariables(environment);
       for (const [index, word] of words.entries()) secrets.learnVariables({ [flagBefore(words, index)]: word });
@@ -188,20 +194,21 @@ function withoutInherited(command: StartedCommand): StartedCommand {
   return { ...command, environment: Object.fromEntries(own) };
 }
 
-/** Looks upwards to the top of the repository. Gameday's own package does not count. */
-function nearestPackageFile(folder: string): string | undefined {
-  const file = join(folder, 'package.json');
-  if (existsSync(file)) return folder === PROJECT_ROOT ? undefined : file;
-  return existsSync(join(folder, '.git')) || folder === dirname(folder)
-    ? undefined
-    : nearestPackageFile(dirname(folder));
+/** Returns the values that a file of secrets may hold. */
+function secretValues(file: string, text: string): string[] {
+  const cells = secretCells(file, text);
+  if (cells.length > 0) return cells;
+  const generated = text.split(/[\s"',:;.]+/).filter(looksRandom);
+  return text.length < 10_000 ? [text.trim(), ...generated] : generated;
 }
 
-/** Removes from npm's files what only this machine can reach: its registry, and its copy of Gameday. */
+/** Removes from npm's files what only this machine has: its registry, its Git hooks and its copy of Gameday. */
 function portable(file: string, text: string): string {
   if (!/^package(-lock)?\.json$/.test(basename(file))) return text;
   const isLocal = (key: string, value: unknown) =>
-    /^(node_modules\/)?gameday$/.test(key) || (key === 'resolved' && /^https?:.*\/-\//.test(String(value)));
+    /^(node_modules\/)?gameday$/.test(key) ||
+    (/^(prepare|postinstall)$/.test(key) && /^(husky|lefthook)[^&;]*$/.test(String(value))) ||
+    (key === 'resolved' && /^https?:.*\/-\//.test(String(value)));
   const parsed = orUndefined(() => JSON.parse(text, (key, value) => (isLocal(key, value) ? undefined : value)));
   return parsed === undefined ? text : `${JSON.stringify(parsed, null, 2)}\n`;
 }
@@ -210,14 +217,14 @@ function commonFolder(folder: string, files: readonly string[]): string {
   return files.every((file) => isBelow(folder, file)) ? folder : commonFolder(dirname(folder), files);
 }
 
-async function exposedIn(runDirectory: string, { known }: Secrets): Promise<Setup['exposed']> {
+async function exposedIn(runDirectory: string, secrets: Secrets): Promise<Setup['exposed']> {
+  const { known } = secrets;
   if (known.size === 0) return [];
-  const values = [...known.keys()];
   const found = new Set<string>();
   const others = filesIn(runDirectory, [RUN_FILES.record, `${RUN_FILES.tsdb}/**`]);
   for (const file of [...bundledFiles(runDirectory), ...others])
     for await (const piece of piecesOf(join(runDirectory, file)))
-      for (const value of values) if (!found.has(value) && piece.includes(value)) found.add(value);
+      for (const value of secrets.knownIn(piece)) found.add(value);
   // The files were read as Latin-1, and JSON has escapes. A text that was parsed has the secret in its plain form.
   const isFound = (value: string) =>
     [value, Buffer.from(value).toString('latin1'), JSON.stringify(value).slice(1, -1)].some((form) => found.has(form));

@@ -1,4 +1,5 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { folderForEachTest } from '../../basics/testing/folders.ts';
@@ -77,6 +78,75 @@ test('a Compose project brings its build contexts and mounts', async () => {
     'crash.yaml',
     'system.ts',
   ]);
+});
+
+test('no file comes from outside the repository, by a path, a mount or a link', async () => {
+  write({
+    ...FILES,
+    '.git/HEAD': '',
+    'system.ts': "['../other/notes.txt', 'linked.conf', 'compose.yaml']",
+    'compose.yaml': 'services:\n  api:\n    volumes: ["../other:/other"]',
+    '../other/notes.txt': 'private',
+    '../other/app.conf': 'password = flag-value-3',
+  });
+  symlinkSync('../other/app.conf', join(home, 'linked.conf'));
+  expect((await bundle()).projectFiles).toEqual(['compose.yaml', 'crash.yaml', 'system.ts']);
+  expect(read('issue.md')).toContain('`linked.conf` (it is outside the project)');
+  expect(read('run/logs/node_0.log')).not.toContain('flag-value');
+});
+
+test('a folder that Git ignores is not searched', async () => {
+  const compose = 'services:\n  api:\n    build: .';
+  write({ ...FILES, 'system.ts': "'c.yaml'", 'c.yaml': compose, '.gitignore': 'target/', 'target/deep/a.key': '' });
+  execFileSync('git', ['init', '--quiet'], { cwd: home });
+  expect((await bundle()).projectFiles).toContain('lib/store.js');
+  expect(read('issue.md')).not.toContain('a.key');
+});
+
+test.each([
+  ['users.csv', 'name,password\nann,wonderland\n', 'wonderland'],
+  ['tokens.json', '["a1b2c3d4e5f6g7"]', 'a1b2c3d4e5f6g7'],
+  ['secrets.yaml', 'stripe: a1b2c3d4e5f6g7\nother: x', 'a1b2c3d4e5f6g7'],
+])('the secrets in %s are in no file', async (name, text, secret) => {
+  write({ ...FILES, 'system.ts': `'${name}'`, [name]: text, [LOG]: `refused ${secret}\n` });
+  await bundle();
+  expect(filesIn(path).filter((file) => read(file).includes(secret))).toEqual([]);
+});
+
+test('a scenario about tokens is no secret', async () => {
+  write({ ...FILES, 'refresh-token.yaml': 'id: refresh-token' });
+  await bundle({ record: { ...record, scenarioPath: 'refresh-token.yaml' } });
+  expect(read('repeat.sh')).toContain('./refresh-token.yaml');
+});
+
+test.each([
+  ['api/main.go', { 'api/main.go': '"shop/store"', 'api/go.mod': '', 'api/store/store.go': '' }],
+  ['app.py', { 'app.py': 'from shop import db', 'shop/__init__.py': '', 'shop/db.py': '', 'requirements.txt': '' }],
+  ['shop.main:app', { 'shop/main.py': '', 'shop/__init__.py': '' }],
+  ['.docker/nginx.conf', { '.docker/nginx.conf': '' }],
+])('a command with %s brings the files that it needs', async (word, files) => {
+  write({ ...FILES, ...files });
+  await new SetupRecorder(record, home).keep(run, [{ name: 'node 0', words: ['run', word], environment: {} }]);
+  expect((await bundle()).projectFiles).toEqual(expect.arrayContaining(Object.keys(files)));
+});
+
+test("a server's own package is installed without its Git hooks, and its .env is known", async () => {
+  write({
+    ...FILES,
+    'system.ts': "'api/server.js'",
+    'api/server.js': '',
+    'api/package.json': JSON.stringify({ scripts: { prepare: 'husky install' }, dependencies: { pg: '^8' } }),
+    'api/.env.local': 'TOKEN=flag-value-3',
+  });
+  await bundle();
+  expect(read('repeat.sh')).toContain('npm install --prefix api');
+  expect(read('project/api/package.json')).not.toContain('husky');
+  expect(read('run/logs/node_0.log')).not.toContain('flag-value');
+});
+
+test('a damaged setup counts as none', async () => {
+  write({ ...FILES, '.gameday/runs/one/setup/setup.json': '{}' });
+  expect((await bundle()).omissions[0]).toContain('may have changed');
 });
 
 test("an older run gets today's files, and says so", async () => {

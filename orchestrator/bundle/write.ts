@@ -3,6 +3,7 @@ import { createWriteStream, existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import type { Secrets } from '../../basics/secrets/secrets.ts';
 import { DATA_FOLDER, jsonOrUndefined } from '../files/index.ts';
 import { isBelow, isDownloaded, type RunLocation } from '../inputs/index.ts';
 import { GamedayError, RUN_FILES, type RunRecord } from '../model/index.ts';
@@ -13,7 +14,6 @@ import { issueText } from './issue.ts';
 import { omissionsOf } from './omissions.ts';
 import { repeatScript, repetitionOf } from './repeat.ts';
 import { bundledFiles, filesIn, piecesOf } from './run_files.ts';
-import type { Secrets } from './secrets.ts';
 import { readSetup, type Setup, SetupRecorder, secretsOf } from './setup.ts';
 
 export interface BundleOptions {

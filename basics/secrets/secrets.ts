@@ -3,8 +3,9 @@
  * stored by byte offset. It is also a valid password, so a server and a client that shared one still do.
  */
 import { findSecrets, isSecretName, looksRandom, mayBeSecret, type TextKind } from './secret_patterns.ts';
+import { ValueSearch } from './value_search.ts';
 
-/** The form of `plan.secret`, as in `model/secret.ts`. */
+/** The form of `plan.secret`, as in `orchestrator/model/secret.ts`. */
 const CLUSTER_SECRET = /gdsecret[0-9a-f]{32}/g;
 /** A shorter value would match by chance. */
 const SEARCHED_LENGTH_MIN = 6;
@@ -18,7 +19,7 @@ export class Secrets {
   /** The name of each secret, by its value in each encoding. */
   readonly known = new Map<string, string>();
   readonly #words: ReadonlySet<string>;
-  #expression: RegExp | undefined;
+  readonly #search = new ValueSearch();
 
   /** @param publicText has names that must stay readable even if one is also a password, such as the system's */
   constructor(publicText = '') {
@@ -41,8 +42,10 @@ export class Secrets {
         .map((line) => line.trim())
         .filter(looksRandom),
     ];
-    for (const form of forms) if (!this.known.has(form)) this.known.set(form, name);
-    this.#expression = undefined;
+    for (const form of forms.filter((each) => !this.known.has(each))) {
+      this.known.set(form, name);
+      this.#search.add(form);
+    }
   }
 
   learnText(text: string, kind: TextKind = 'text'): void {
@@ -74,9 +77,19 @@ export class Secrets {
   /** Masks only the secrets that were learnt. */
   maskKnown(text: string): string {
     const rest = text.replace(CLUSTER_SECRET, maskOf);
-    if (this.known.size === 0) return rest;
-    this.#expression ??= anyOf([...this.known.keys()]);
-    return rest.replace(this.#expression, (value) => this.#hide(this.known.get(value)!, value));
+    const parts: string[] = [];
+    let end = 0;
+    for (const { value, at } of this.#search.find(rest)) {
+      if (at < end || isPartOfWord(value, rest, at)) continue;
+      parts.push(rest.slice(end, at), this.#hide(this.known.get(value)!, value));
+      end = at + value.length;
+    }
+    return parts.join('') + rest.slice(end);
+  }
+
+  /** Returns the learnt values that a text contains. */
+  knownIn(text: string): string[] {
+    return this.#search.find(text).map(({ value }) => value);
   }
 
   /** Masks each string of a value that JSON can hold, and the keys of its objects. */
@@ -119,12 +132,7 @@ function maskOf(value: string): string {
   return value.replace(/(?<=^[ \t]*)\S.*/gm, ({ length }) => (length < 8 ? '' : 'REDACTED').padEnd(length, 'X'));
 }
 
-/** A plain word or number matches only as a whole. The longest value wins. */
-function anyOf(values: readonly string[]): RegExp {
-  const sources = values
-    .toSorted((a, b) => b.length - a.length)
-    .map((value) =>
-      /^([a-z]{1,11}|\d+)$/i.test(value) ? `\\b${value}\\b` : value.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'),
-    );
-  return new RegExp(sources.join('|'), 'g');
+/** A plain word or number matches only as a whole. */
+function isPartOfWord(value: string, text: string, at: number): boolean {
+  return /^([a-z]{1,11}|\d+)$/i.test(value) && /\w/.test(text.charAt(at - 1) + text.charAt(at + value.length));
 }

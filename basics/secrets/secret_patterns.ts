@@ -1,8 +1,8 @@
 /** Recognises secrets in a text by what stands around them, and files of secrets by their names. Pure. */
 import { basename } from 'node:path';
 
-/** In `code`, a word without quotes is a variable and no value. */
-export type TextKind = 'code' | 'text';
+/** A word without quotes is a variable in `code`. In a `message` it is a value only after `=`. */
+export type TextKind = 'code' | 'message' | 'text';
 
 export interface FoundSecret {
   /** What the text calls it, such as `DB_PASSWORD`. */
@@ -16,7 +16,8 @@ const NAME = `(?:${[
   'pass(?:word|wd|phrase)',
   'requirepass',
   'masterauth',
-  '(?<=[_.-])(?<!(?:proxy|cgi|uwsgi|grpc|memcached)_)(?:pass|pwd?)',
+  '(?:rediscli|basic)_auth',
+  '(?<=[_.;-]|db|admin|user|root)(?<!(?:proxy|cgi|uwsgi|grpc|memcached)_)(?:pass|pwd?)',
   'secret(?:_key_base)?',
   'token',
   'credentials?',
@@ -27,7 +28,10 @@ const QUOTED = String.raw`(?<quote>\\?["'\x60])(?<value>(?:\\.|[^\\\n]){1,4096}?
 const BARE = String.raw`(?<value>[^\s"'\x60\\,;]+?)(?=[)}\]]{0,9}(?:[\s"'\x60\\,;]|&\w{1,40}=|$))`;
 const IS = String.raw`\\?["']?\]?[ \t]*(?::=|=>|={1,3}|!==?|:|\|\||\?\?)[ \t]*`;
 const BEGINS_LINE = String.raw`(?<=^[ \t-]{0,40}(?:ENV |export )?[\w.-]{1,80})`;
-const DIRECTIVE = String.raw`(?:requirepass|masterauth|auth-pass [\w-]+|--[\w.-]{0,40}${NAME}|redis-cli[^\n]{0,80}? -a)`;
+const DIRECTIVE = String.raw`(?:requirepass|masterauth|auth-pass [\w-]+|--[\w.-]{0,40}${NAME}|redis-cli[^\n]{0,80}?[ "']-a)`;
+/** Where a name leaves doubt, a value needs eight characters, with a letter and a digit. */
+const GENERATED = String.raw`(?=[\w+/=.!-]{0,99}\d)(?=[\w+/=.!-]{0,99}[a-zA-Z])(?<value>[\w+/=.!-]{8,4096})`;
+const LIKELY_NAME = String.raw`(?:_KEY|(?:PASSWORD|SECRET|TOKEN)_(?!\w{0,40}(?:FILE|PATH|NAME|HOST|ID)\b)[A-Z\d_]{1,40})`;
 
 interface Pattern {
   readonly expression: RegExp;
@@ -37,6 +41,11 @@ interface Pattern {
 
 function pattern(source: string, name?: string): Pattern {
   return { expression: new RegExp(source, 'dgim'), name };
+}
+
+/** Only capitals count: `STRIPE_KEY` is likely a secret, and `cache_key` is not. */
+function variablePattern(source: string): Pattern {
+  return { expression: new RegExp(source, 'dgm') };
 }
 
 const IN_CODE: readonly Pattern[] = [
@@ -57,16 +66,34 @@ const IN_CODE: readonly Pattern[] = [
   pattern(String.raw`${DIRECTIVE}(?:["']?,\s*| +)${QUOTED}`),
   pattern(`${DIRECTIVE}(?:=| +(?!-))${BARE}`),
   pattern(String.raw`(?:password|identified by) '(?<value>[^\s',)][^\s']*)'`),
+  pattern(String.raw`${NAME}(?::? &?str(?:ing)? =\s{1,40}| =\r?\n[ \t]{1,40})${QUOTED}`),
+  pattern(String.raw`${NAME}(?<=(?:env|environ\.get|env\.fetch|OrDefault)\(["'][\w.-]{1,80})["'], ?${QUOTED}`),
+  pattern(String.raw`(?:${NAME}(?<=\(["'][\w.-]{1,80})["'], ?|authorization${IS})["']${GENERATED}["']`),
+  // A setting inside a string: `'host=db password=…'`.
+  pattern(String.raw`${NAME}(?<=["'\x60](?:[\w ]{1,40}=[^\s"',;]{1,200}[ ;]){0,9}\w{1,40})=(?![?:@])${BARE}`),
+  pattern(String.raw`(?:b64encode|btoa)\(b?["'][\w.@-]+:${BARE}`, 'an Authorization header'),
+  pattern(`(?:https?|nats)://${GENERATED}(?<=//[^/]+)@`, 'a token in a URL'),
+  pattern(String.raw`cookie: (?<value>[\w.-]+=[^\s"';]*(?:; [\w.-]+=[^\s"';]*)+)`),
+  pattern(String.raw`NEO4J_AUTH\W{1,4}neo4j/${BARE}`),
+  variablePattern(String.raw`(?:mysql|mariadb)[^\n]{0,120}?[ "']-p${BARE}`),
+  variablePattern(`${LIKELY_NAME}${IS}["']${GENERATED}["']`),
 ];
 
+const IN_MESSAGE: readonly Pattern[] = [...IN_CODE, pattern(`${NAME}=${BARE}`)];
+
 const IN_TEXT: readonly Pattern[] = [
-  ...IN_CODE,
-  pattern(String.raw`${NAME}(?:=| +=[ \t]*|:[ \t]+)${BARE}`),
+  ...IN_MESSAGE,
+  variablePattern(`${LIKELY_NAME}${IS}${GENERATED}`),
+  // In YAML, the value of a variable or a flag may be on the next line.
+  pattern(String.raw`(?:${NAME}["']?\r?\n *value:|${DIRECTIVE}["']?\r?\n *-) ["']?(?!-)${BARE}`),
+  pattern(String.raw`${NAME}(?: +=[ \t]*|:[ \t]+)${BARE}`),
   pattern(String.raw`${NAME}${BEGINS_LINE}[ \t]+${BARE};?$`),
   pattern(
     String.raw`(?:${NAME}|\bpass)${BEGINS_LINE}(?:[ \t]*=|:[ \t])[ \t]*(?<value>[^\s"'#].{0,500}?)(?=[,;]?[ \t]*$| #| \\$| \w+=)`,
   ),
 ];
+
+const PATTERNS = { code: IN_CODE, message: IN_MESSAGE, text: IN_TEXT };
 
 /** Variables, templates, and the beginnings of nested values. */
 const REFERENCE = /\$[{(]|^\$+([A-Z_\d]+|[a-z_]+)$|^\{(\{|\w+\}?$)|^[[<]\w*[\]>]?$|^[{(|>=]+[+-]?$|^[{[]["\s]|^%\w$/;
@@ -97,7 +124,7 @@ export function looksRandom(value: string): boolean {
 }
 
 export function* findSecrets(text: string, kind: TextKind): Iterable<FoundSecret> {
-  for (const { expression, name } of kind === 'code' ? IN_CODE : IN_TEXT)
+  for (const { expression, name } of PATTERNS[kind])
     for (const match of text.matchAll(expression)) {
       const value = match.groups!.value!;
       // The quote may end a string, or begin an empty one.
@@ -125,10 +152,20 @@ export function isEnvironmentFile(file: string): boolean {
   return /^\.env|\.env$/.test(basename(file));
 }
 
+/** Returns the values in those columns of a CSV file that are named like a secret. */
+export function secretCells(file: string, text: string): string[] {
+  if (!/\.[ct]sv$/.test(file)) return [];
+  const separator = /[,;\t]/.exec(text)?.[0] ?? ',';
+  const cellsOf = (line: string) => line.split(separator).map((cell) => cell.trim().replace(/^"|"$/g, ''));
+  const [header = '', ...rows] = text.split('\n');
+  const isSecret = cellsOf(header).map(isSecretName);
+  return isSecret.includes(true) ? rows.flatMap((row) => cellsOf(row).filter((_, column) => isSecret[column])) : [];
+}
+
 /** Whether the whole file is a secret. */
 export function isSecretFile(file: string): boolean {
   const name = basename(file);
-  if (isEnvironmentFile(file) || /\/\.(ssh|aws|kube|docker|gnupg)\//.test(file)) return true;
+  if (isEnvironmentFile(file) || /\/\.(ssh|aws|kube|gnupg)\/|\/\.docker\/config\.json$/.test(file)) return true;
   if (
     /\.(key|p12|pfx|jks|tfstate|tfvars)$|key\.pem$|^id_(rsa|ed25519|ecdsa)|^\.(npmrc|netrc|pgpass)$|kubeconfig/.test(
       name,
