@@ -126,7 +126,7 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
     await stage.run(checker, () =>
       checker.input === 'nodes'
         ? stage.checkNodes(checkConvergence, recorded)
-        : checkHistory(checker, recorded, runDirectory),
+        : checkHistory(checker, recorded, options),
     );
   if (!('problem' in recorded)) await stage.dateDifferences(checkers, recorded);
   const { results, problems, finalReads } = stage;
@@ -137,7 +137,7 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
 async function checkHistory(
   checker: CheckerOfHistory,
   input: Recorded | NoResult,
-  runDirectory: string,
+  { runDirectory, onProgress }: CheckersStageOptions,
 ): Promise<Outcome> {
   if ('problem' in input) return input;
   if (checker.input === 'final reads' && input.finalProblem !== undefined) return input.finalProblem;
@@ -149,10 +149,12 @@ async function checkHistory(
   const vacuous = found > 0 ? undefined : checker.whyVacuous?.(input);
   if (vacuous?.lacks !== undefined) return { problem: `${vacuous.problem}: ${REMEDIES[vacuous.lacks]}` };
   if (vacuous !== undefined) return vacuous;
-  await marks.store(runDirectory);
+  // The result stands even if the disk is full.
+  const warn = (error: unknown) => onProgress(`could not store the operations behind a finding: ${messageOf(error)}`);
+  await marks.store(runDirectory).catch(warn);
   // An empty file would say that nothing is lost, which only an exact count can show.
   if (checker.casesFile !== undefined && (marks.count > 0 || !isLowerBound))
-    await marks.writeOperations(join(runDirectory, checker.casesFile));
+    await marks.writeOperations(join(runDirectory, checker.casesFile)).catch(warn);
   return { result };
 }
 

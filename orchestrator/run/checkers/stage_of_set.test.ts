@@ -93,6 +93,14 @@ test.each([20, 0])('a leader with %d of 50 writes: every lost one is in the file
   );
 });
 
+test('a loss counts even if its operations cannot be stored', async () => {
+  mkdirSync(join(directory, 'lost-writes.ndjson'));
+  const said: string[] = [];
+  const { durability } = await play({ leader: first(20), options: { onProgress: (text) => said.push(text) } });
+  expect(durability?.lostWrites).toBe(30);
+  expect(said.join()).toContain('could not store');
+});
+
 test('an entry that nobody wrote is wrong, unless it was there before the load', async () => {
   const { reads, durability } = await play({ before: { old: '1' }, leader: { ...first(50), old: '1', ghost: '2' } });
   expect(reads?.impossible.map(({ operation }) => operation.key)).toEqual(['ghost']);
