@@ -65,7 +65,7 @@ export const PROMISES: readonly ReadmePromise[] = [
     guards: long('docs/guides/tutorials', 'your-own-system.md'),
   },
   { quotes: ['gameday init'], guards: long('orchestrator/init/home') },
-  { quotes: ['The report of a run'], guards: long('orchestrator/report/report') },
+  { quotes: ['The report puts'], guards: long('orchestrator/report/report') },
   {
     quotes: ['gameday list', 'gameday report', 'gameday open', 'gameday down'],
     guards: [SMOKE],

@@ -58,7 +58,7 @@ export {
   timedLine,
 } from './history/timings.ts';
 export { type LogLine, readLogLines } from './logs/lines.ts';
-export { isSerious, LogPatterns } from './logs/patterns.ts';
+export { isAlarming, isSerious, LogPatterns } from './logs/patterns.ts';
 export { readableLine } from './logs/readable.ts';
 export { type LogSource, listLogs } from './logs/sources.ts';
 export { wrongAnswer } from './manifest/answer.ts';

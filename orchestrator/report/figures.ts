@@ -120,7 +120,12 @@ function figuresFromHistory(record: RunRecord, tally: Tally): Figures {
 
 function shares(total: number, failed: number | null, seconds: number, servedInPauses = 0) {
   const served = total - (failed ?? 0);
-  return { total, failed, servedPerSecond: (served - servedInPauses) / seconds, availability: failed === null ? null : served / total };
+  return {
+    total,
+    failed,
+    servedPerSecond: (served - servedInPauses) / seconds,
+    availability: failed === null ? null : served / total,
+  };
 }
 
 function figuresFromSummary(record: RunRecord, summary: LoadSummary): Figures | null {

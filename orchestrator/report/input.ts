@@ -5,7 +5,6 @@ import {
   type CriterionResult,
   compareReasons,
   formatOffset,
-  formatSeconds,
   type Interval,
   loadedMs,
   noVerdictText,

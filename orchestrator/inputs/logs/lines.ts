@@ -13,7 +13,7 @@ export interface LogLine {
   readonly text: string;
 }
 
-const LENGTH_MAX = 4000;
+const LENGTH_MAX = 16_000;
 /** The bytes that are read of a line. A character has up to four, so a secret that is cut here is not shown. */
 const BYTES_MAX = 5 * LENGTH_MAX;
 const NEWLINE = 10;

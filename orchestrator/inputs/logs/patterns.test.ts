@@ -38,7 +38,7 @@ test.each([
 test.each([
   [
     '{"level":50,"time":1,"msg":"no answer","peer":2,"err":{"message":"gone","stack":"…"}}',
-    'error no answer  peer=2 err=gone',
+    'error no answer  err=gone peer=2',
   ],
   ['{"msg":"\\u001b[33mslow\\u001b[39m\\n\\u0007"}', 'slow \\u0007'],
   ['{"not": "closed', '{"not": "closed'],

@@ -5,10 +5,13 @@
  */
 
 const SERIOUS =
-  /\b(?:err|fatal|ftl|panic|crit(?:ical)?|severe|warn(?:ing)?|wrn|fail(?:ed|ure|s)?|cannot|could not|unable|refused|denied|timed out|out of memory|no space)\b(?!=(?:0|null|nil|false|<nil>))|(?:error|exception)\b(?!=(?:0|null|nil|false|<nil>))|^[EWF]\d{4} /i;
+  /(?:\b(?:err|fatal|ftl|panic(?:ked)?|emerg|crit(?:ical)?|severe|warn(?:ing)?|wrn|fail(?:ed|ure|s)?|cannot|could not|unable|refused|denied|timed out|exceeded|exhausted|deadlock|oom|killed|out of memory|no space)|error|exception)\b|\[alert\]|^[EWF]\d{4} /i;
+/** A field that says that there was no error: `failed=0`, `error=""`. */
+const NO_ERROR = /\b(?:err|error|failed)"?(?:=(?=\s|$)|[=:] ?(?:0|null|nil|false|<nil>|"")(?=[\s,}]|$))/gi;
+const LOSS = /\b(?:drop|discard|los[est]|skip|ignor|evict)/i;
 /** An HTTP status of failure, where access logs have it. It is the only number that belongs to a pattern. */
 const STATUS =
-  /(?:HTTP\/[\d.]+"? |status(?:_?code)?["=: ]{1,3}|\b(?:GET|POST|PUT|PATCH|DELETE) \S+ (?:-> )?|\| )([45]\d\d)(?![\w.])/i;
+  /(?:HTTP\/[\d.]+"? |status(?:_?code)?["=: ]{1,3}|\b(?:GET|POST|PUT|PATCH|DELETE) \S+ (?:-> )?|\| )([45]\d\d)(?![\w.]| ?[mµ]?s\b)/i;
 const WORD = /[+-]?[\p{L}\d_][\p{L}\d_.-]*/gu;
 const MASK = '#';
 
@@ -23,7 +26,12 @@ const REMEMBERED_MAX = 100_000;
 
 /** Whether the line reports an error or a warning. */
 export function isSerious(line: string): boolean {
-  return SERIOUS.test(line) || (STATUS.exec(line)?.[1]?.startsWith('5') ?? false);
+  return SERIOUS.test(line.replace(NO_ERROR, '')) || (STATUS.exec(line)?.[1]?.startsWith('5') ?? false);
+}
+
+/** Whether the line is serious, or says that something is thrown away. */
+export function isAlarming(line: string): boolean {
+  return isSerious(line) || LOSS.test(line);
 }
 
 interface Family {
@@ -47,7 +55,7 @@ export class LogPatterns {
     const key = `${status} ${words.join(' ')}`;
     const known = this.#ids.get(key);
     if (known !== undefined) return known;
-    const id = this.#join(this.#findFamily(`${words.length} ${status} ${isSerious(start)}`, words));
+    const id = this.#join(this.#findFamily(`${words.length} ${status} ${isAlarming(start)}`, words));
     if (this.#ids.size < REMEMBERED_MAX || !this.#families[id]!.isMerged) this.#ids.set(key, id);
     return id;
   }
@@ -61,9 +69,10 @@ export class LogPatterns {
   #findFamily(shape: string, words: readonly string[]): Family {
     const families = this.#shapes.get(shape) ?? [];
     this.#shapes.set(shape, families);
+    if (families.length === FAMILIES_MAX) return families.at(-1)!;
     const similar = families.find((family) => similarity(family.words, words) >= SIMILARITY_MIN);
     if (similar !== undefined) return similar;
-    if (families.length < FAMILIES_MAX) families.push({ words, ids: [], isMerged: false });
+    families.push({ words, ids: [], isMerged: false });
     return families.at(-1)!;
   }
 

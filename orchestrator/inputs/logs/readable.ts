@@ -4,6 +4,8 @@ import { orUndefined } from '../../files/index.ts';
 
 /** The fields of a JSON line that say when and where it was written. */
 const ORIGIN = new Set(['time', 'timestamp', '@timestamp', 'ts', 't', 'node', 'system', 'pid', 'hostname', 'caller']);
+/** A request with all its headers must leave room for the fields after it. */
+const OBJECT_LENGTH_MAX = 100;
 /** The levels of pino and bunyan, divided by ten. */
 const LEVELS = ['', 'trace', 'debug', 'info', 'warn', 'error', 'fatal'];
 
@@ -19,6 +21,7 @@ export function readableLine(line: string): string {
   const head = [typeof level === 'number' ? (LEVELS[level / 10] ?? level) : level, msg, message];
   const rest = Object.entries(others)
     .filter(([name]) => !ORIGIN.has(name))
+    .sort(([a], [b]) => Number(b.startsWith('err')) - Number(a.startsWith('err')))
     .map(([name, value]) => `${name}=${fieldText(value)}`);
   const words = head.filter((part) => part !== undefined).map(fieldText);
   return printableLine(withoutColors(`${words.join(' ')}  ${rest.join(' ')}`.trim()));
@@ -27,5 +30,7 @@ export function readableLine(line: string): string {
 /** An error is shown by its message. */
 function fieldText(value: unknown): string {
   const shown = (value as { readonly message?: unknown } | null)?.message ?? value;
-  return typeof shown === 'string' ? shown : JSON.stringify(shown);
+  if (typeof shown === 'string') return shown;
+  const text = JSON.stringify(shown);
+  return text.length > OBJECT_LENGTH_MAX ? `${text.slice(0, text.lastIndexOf(',"', OBJECT_LENGTH_MAX) + 1)}…` : text;
 }

@@ -9,8 +9,18 @@ import type { NewLine } from './novelty.ts';
 const CLUES_MAX = 10;
 const TEXT_LENGTH_MAX = 300;
 
+/** A line of an access log. */
+const REQUEST = /\b(?:GET|HEAD|POST|PUT|PATCH|DELETE) +"?\/\S*.*\b[1-5]\d\d\b/;
+/** An ordinary line falls below this when it is a few seconds away from the failure. */
+const SCORE_MIN = 0.25;
+
 /** What a line is about, and how much that usually explains. The first match counts. */
 const TOPICS: readonly { readonly words: { test(text: string): boolean }; readonly weight: number }[] = [
+  // The exception of a stack trace.
+  { words: /^(?:Caused by: |[\w.$]+(?:Error|Exception): )/, weight: 6 },
+  // Failed requests are in the report anyway, and served ones explain nothing.
+  { words: { test: (text) => REQUEST.test(text) && !/error|fail|warn|slow|\b[45]\d\d\b/i.test(text) }, weight: 0 },
+  { words: { test: (text) => REQUEST.test(text) && !/error|fail/i.test(text) }, weight: 2 },
   // Lost connections are the symptom of every fault.
   {
     words:
@@ -39,7 +49,7 @@ const TOPICS: readonly { readonly words: { test(text: string): boolean }; readon
 ];
 
 /** A line that continues another one, as those of a stack trace do. */
-const CONTINUATION = /^(?:\s+at |\s+File |\t|\s+\w+: .*,$|\P{L}*$)/u;
+const CONTINUATION = /^(?:\s(?!\s*\W?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL))|Traceback |\P{L}*$)/u;
 
 /** The factors by which a line's weight is multiplied. */
 const FACTORS = {
@@ -65,11 +75,18 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes, implic
   const turns = times.turns.map((at) => ({ from: at, to: at }));
   const away = ({ line }: NewLine) => distance(line.at, times.failing);
   const ordered = lines.toSorted((a, b) => away(a) - away(b) || a.line.at - b.line.at || a.line.number - b.line.number);
+  // Of the causes in a Java stack trace, the last one is the root.
+  const causes = lines.filter(({ line }) => line.text.startsWith('Caused by: '));
+  const isWrapper = (found: NewLine) =>
+    causes.includes(found) &&
+    causes.some(
+      ({ source, line }) => source === found.source && line.at === found.line.at && line.number > found.line.number,
+    );
   let candidates = [...groupBy(ordered, ({ pattern }) => pattern).values()].flatMap((alike) => {
     const found = alike[0]!;
     const { source, line, wasHarmless } = found;
     const text = readableLine(line.text);
-    if (CONTINUATION.test(text) || isOwnNoise(source, text)) return [];
+    if (CONTINUATION.test(text) || isOwnNoise(source, text) || isWrapper(found)) return [];
     const topic = TOPICS.find(({ words }) => words.test(text.slice(0, TEXT_LENGTH_MAX)))!;
     let score = topic.weight / (1 + away(found) / HALF_MS.outside);
     score *= 1 + 0.5 / (1 + distance(line.at, turns) / HALF_MS.turn);
@@ -77,7 +94,7 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes, implic
     else if (implicated.has(source.member)) score *= FACTORS.implicatedNode;
     if (alike.some((each) => each.source.name !== source.name)) score *= FACTORS.severalLogs;
     if (wasHarmless) score *= FACTORS.harmlessBefore;
-    return [{ ...found, text, topic, score }];
+    return score < SCORE_MIN && topic.weight <= 1 ? [] : [{ ...found, text, topic, score }];
   });
   const clues: Clue[] = [];
   // Clues travel further than logs: into CI's output, and its summary.

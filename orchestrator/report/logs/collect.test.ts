@@ -144,3 +144,39 @@ test('an older run has its lines without times, and claims nothing about them', 
   expect(data.end.text).toContain('no times');
   expect(data.sources[0]!.packs).toMatchObject([{ from: data.end.at, count: 1 }]);
 });
+
+test.each([-3, 3])('an error that fills the failure is a clue, although it occurred once at %i s', async (second) => {
+  const lines = eachSecond(() => 'ERROR pool is empty').slice(20, 30);
+  expect(await clueTexts(losingWrites(20, 30), [[second, 'ERROR pool is empty'], ...lines])).toEqual([
+    'ERROR pool is empty',
+  ]);
+});
+
+test.each([
+  ['Python', ['Traceback (most recent call last):', '    assert handle_error(e)', 'db.OperationalError: locked']],
+  [
+    'Java',
+    [
+      'ERROR request failed',
+      'Caused by: a.WrapException: no',
+      '\tat a.b(C.java:1)',
+      'Caused by: b.PoolException: all are busy',
+    ],
+  ],
+  ['nginx', ['"GET /a HTTP/1.1" 502 12', '[alert] 7#7: worker_connections are not enough']],
+])('the best clue of %s is the root cause', async (_, texts) => {
+  const found = await clueTexts(
+    losingWrites(20, 30),
+    texts.map((text) => [20, text]),
+  );
+  expect(found![0]).toBe(texts.at(-1));
+});
+
+test('neither a served request nor an ordinary line long after the failure is a clue', async () => {
+  expect(
+    await clueTexts(losingWrites(20, 30), [
+      [25, 'GET /users/ivan 200'],
+      [59, 'rotating files'],
+    ]),
+  ).toEqual([]);
+});

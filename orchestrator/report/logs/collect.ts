@@ -20,7 +20,7 @@ const ALWAYS_READ = 50;
 export interface RunLogs {
   readonly data: LogData;
   readonly packs: readonly (string | null)[];
-  /** Undefined if none were looked for. */
+  /** Undefined if none were looked for, or if none were found in logs that are incomplete. */
   readonly clues: readonly Clue[] | undefined;
 }
 
@@ -72,10 +72,12 @@ export async function collectLogs(
   }));
   const ending =
     marks.size > 0 && stopsAt !== undefined ? 'Gameday stops the system' : 'The run has no times for the lines below';
+  const clues = found && rankClues(found.lines, times!, implicatedMembers(record));
+  const isWhole = logs.length > 0 && logs.every(({ problem }) => problem === undefined);
   return {
     data: { sources, end: { at: endsAt - origin, text: ending } },
     packs: packer.texts,
-    clues: found && rankClues(found.lines, times!, implicatedMembers(record)),
+    clues: isWhole || clues?.length ? clues : undefined,
   };
 }
 

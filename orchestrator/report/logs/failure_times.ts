@@ -25,6 +25,8 @@ export interface FailureTimes {
 
 /** A rule sees its cause late, by its range and the scrapes. */
 const ALERT_LEAD_MS = 15_000;
+/** A node may log its trouble before the first operation suffers from it. */
+const FINDING_LEAD_MS = 4000;
 /** A node logs a moment before or after its clients notice, and k6 begins a moment before its start is recorded. */
 export const SLACK_MS = 1000;
 const AFTER_FAULT_MS = 3000;
@@ -51,6 +53,7 @@ export function findFailureTimes(record: RunRecord, failedRequests: readonly Spa
   const failing = union([...padded, ...faults.filter((fault) => intersect([fault], padded).length > 0)]);
   const turns = [
     ...padded.flatMap(({ from, to }) => [from + SLACK_MS, to - SLACK_MS]),
+    ...failed.flatMap(({ provenBy }) => provenBy?.from ?? []),
     ...record.faults.flatMap(({ injectedAt, healedAt }) => [injectedAt ?? [], healedAt ?? []].flat()),
     ...members.flatMap(({ states }) => states.slice(1).map(({ at }) => at)),
   ];
@@ -78,8 +81,10 @@ function faultSpans({ faults }: RunRecord, end: EpochMs): Span[] {
 
 function criterionSpans(criterion: CriterionResult, start: EpochMs, faults: readonly Span[]): Span[] {
   const { provenBy, expr, firing, pending, outside } = criterion;
-  if (provenBy !== undefined)
-    return [{ from: isLostFromStart(criterion, start) ? provenBy.to : provenBy.from, to: provenBy.to }];
+  if (provenBy !== undefined) {
+    const from = isLostFromStart(criterion, start) ? provenBy.to : provenBy.from;
+    return [{ from: from - Math.min(FINDING_LEAD_MS, (from - start) / 5), to: provenBy.to }];
+  }
   // A checker's alert fires after the load, which says nothing of when the damage was done.
   if (expr.includes('gameday_checker_pending')) return [];
   const pendingSince = new Map(pending.map(({ from, to }) => [to, from]));

@@ -1,8 +1,8 @@
 /** Finds the patterns of log lines that are new around a failure: those that did not occur while all was well. */
 
 import { groupBy } from '../../../basics/group_by.ts';
-import { isSerious, type LogLine, LogPatterns, type LogSource, readableLine } from '../../inputs/index.ts';
-import type { Span } from '../../model/index.ts';
+import { isAlarming, type LogLine, LogPatterns, type LogSource, readableLine } from '../../inputs/index.ts';
+import { lengthOf, type Span } from '../../model/index.ts';
 import { distance, type FailureTimes, SLACK_MS } from './failure_times.ts';
 
 /** A new pattern in one log, with its first line of the failure, or else the nearest one. */
@@ -20,16 +20,18 @@ export interface NewLine {
 interface Sighting {
   readonly id: number;
   readonly source: LogSource;
-  readonly periods: Set<Period>;
+  /** The number of its lines in each period. */
+  readonly periods: Partial<Record<Period, number>>;
   count: number;
   nearest?: { readonly line: LogLine; readonly distance: number; readonly isStopping: boolean };
 }
 
-type Period = 'start-up' | 'well' | 'harmless fault' | 'failure' | 'shutdown';
+type Period = 'start-up' | 'well' | 'harmless fault' | 'failure' | 'later' | 'shutdown';
 
 /** A pattern with this many lines that begins with the load is its routine, such as a log of requests. */
 const ROUTINE_LINES = 5;
-const LOSS = /\b(?:drop|discard|los[est]|skip|ignor|evict)/i;
+/** An error that occurred before is still new if the failure has it this many times as often. */
+const SURGE = 5;
 
 export class Novelty {
   readonly #times: FailureTimes;
@@ -50,10 +52,10 @@ export class Novelty {
     if (!this.#sightings.has(source)) this.#sightings.set(source, new Map());
     const own = this.#sightings.get(source)!;
     const isFirst = !own.has(id);
-    if (isFirst) own.set(id, { id, source, periods: new Set(), count: 0 });
+    if (isFirst) own.set(id, { id, source, periods: {}, count: 0 });
     const sighting = own.get(id)!;
     const period = this.#period(line.at);
-    sighting.periods.add(period);
+    sighting.periods[period] = (sighting.periods[period] ?? 0) + 1;
     if (period === 'start-up' || period === 'shutdown') return { id, isFirst };
     sighting.count += 1;
     if (sighting.nearest?.distance === 0) return { id, isFirst };
@@ -67,46 +69,67 @@ export class Novelty {
   finish(): { readonly lines: NewLine[]; readonly ids: Map<LogSource, number[]> } {
     const all = [...this.#sightings.values()].flatMap((own) => [...own.values()]);
     const patterns = [...groupBy(all, ({ id }) => this.#patterns.resolve(id)).values()];
-    let found = patterns.filter((each) => !occurs(each, 'well')).flatMap((each) => this.#newLines(each));
+    let found = patterns
+      .filter((each) => !occurs(each, 'well') || this.#surges(each, 'well'))
+      .flatMap((each) => this.#newLines(each));
     if (found.length === 0 && this.#times.isWellInDoubt)
-      found = patterns.flatMap((each) => this.#newLines(each)).filter(({ line }) => isAlarming(line));
+      found = patterns.flatMap((each) => this.#newLines(each)).filter(({ line }) => alarms(line));
     const bySource = [...groupBy(found, ({ source }) => source)];
     return { lines: found, ids: new Map(bySource.map(([source, own]) => [source, own.map(({ id }) => id)])) };
   }
 
   /** @param sightings those of one pattern */
   #newLines(sightings: readonly Sighting[]): (NewLine & { readonly id: number })[] {
-    if (!occurs(sightings, 'failure')) return [];
+    if (!occurs(sightings, 'failure') && !occurs(sightings, 'later')) return [];
     const count = sightings.reduce((sum, each) => sum + each.count, 0);
     const beginsWithLoad = ({ nearest }: Sighting) =>
-      nearest !== undefined && nearest.line.at < this.#times.start + SLACK_MS && !isAlarming(nearest.line);
+      nearest !== undefined && nearest.line.at < this.#times.start + SLACK_MS && !alarms(nearest.line);
     if (count >= ROUTINE_LINES && sightings.some(beginsWithLoad)) return [];
     // What other nodes logged at their start is still news from this one: a former leader that syncs as a follower.
-    const started = new Set(sightings.filter(({ periods }) => periods.has('start-up')).map(({ source }) => source));
+    const started = new Set(
+      sightings
+        .filter((each) => occurs([each], 'start-up') && !this.#surges([each], 'start-up'))
+        .map(({ source }) => source),
+    );
     const wasHarmless = occurs(sightings, 'harmless fault');
     return sightings.flatMap(({ id, source, nearest }) => {
       if (nearest === undefined || started.has(source)) return [];
       const { line, isStopping } = nearest;
       // Of a shutdown that a fault has ordered, only an error that the last shutdown lacks is news.
-      if (isStopping && (occurs(sightings, 'shutdown') || !isAlarming(line))) return [];
+      if (isStopping && (occurs(sightings, 'shutdown') || !alarms(line))) return [];
       return [{ id, pattern: this.#patterns.resolve(id), source, line, count, wasHarmless }];
     });
+  }
+
+  /** Whether an error is far more frequent in the failure, by its count and, against the load before, by its rate. */
+  #surges(sightings: readonly Sighting[], before: 'start-up' | 'well'): boolean {
+    const { failing, well } = this.#times;
+    const longer = before === 'well' ? Math.max(1, totalMs(failing) / totalMs(well)) : 1;
+    const isFrequent = linesIn(sightings, 'failure') >= SURGE * longer * linesIn(sightings, before);
+    return isFrequent && sightings.some(({ nearest }) => alarms(nearest?.line));
   }
 
   #period(at: number): Period {
     const { start, failing, well } = this.#times;
     if (!Number.isFinite(at)) return 'shutdown';
-    if (at >= failing[0]!.from) return 'failure';
+    if (at >= failing[0]!.from) return distance(at, failing) === 0 ? 'failure' : 'later';
     if (at < start) return 'start-up';
     return distance(at, well) === 0 ? 'well' : 'harmless fault';
   }
 }
 
-function occurs(sightings: readonly Sighting[], period: Period): boolean {
-  return sightings.some(({ periods }) => periods.has(period));
+function linesIn(sightings: readonly Sighting[], period: Period): number {
+  return sightings.reduce((sum, { periods }) => sum + (periods[period] ?? 0), 0);
 }
 
-function isAlarming({ text }: LogLine): boolean {
-  const readable = readableLine(text);
-  return isSerious(readable) || LOSS.test(readable);
+function occurs(sightings: readonly Sighting[], period: Period): boolean {
+  return linesIn(sightings, period) > 0;
+}
+
+function alarms(line: LogLine | undefined): boolean {
+  return line !== undefined && isAlarming(readableLine(line.text));
+}
+
+function totalMs(spans: readonly Span[]): number {
+  return spans.reduce((sum, span) => sum + lengthOf(span), 0);
 }

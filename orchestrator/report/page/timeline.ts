@@ -15,6 +15,8 @@ import type { PageInput } from './input.ts';
 /** Further members are folded away, those to which nothing happened first. */
 const MEMBER_LANES_OPEN = 7;
 const MEMBER_LANES_MAX = 200;
+/** From this many on, the red dots may be a sample. The verdict has their number. */
+const MARKS_COUNTED_MAX = 50_000;
 
 export function renderTimeline(input: PageInput): Markup {
   const { record } = input;
@@ -53,13 +55,14 @@ function renderLane({ name, bars }: Lane, { record }: PageInput): Markup {
 }
 
 function legendEntries({ counts, findings }: OperationDots): { readonly kind: string; readonly text: string }[] {
+  const isSample = [...findings.values()].reduce((sum, count) => sum + count, 0) >= MARKS_COUNTED_MAX;
   const outcomes = Object.entries(counts).filter(([, count]) => count > 0);
   return [
     ...outcomes.map(([kind, count]) => ({
       kind,
       text: `${grouped(count)} ${kind === 'unknown' ? 'failed, may have taken effect' : kind}`,
     })),
-    ...[...findings].map(([what, count]) => ({ kind: 'wrong', text: `${what} × ${grouped(count)}` })),
+    ...[...findings].map(([what, count]) => ({ kind: 'wrong', text: isSample ? what : `${what} × ${grouped(count)}` })),
   ];
 }
 

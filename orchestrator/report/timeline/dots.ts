@@ -1,5 +1,5 @@
 /** Collects a dot for each operation of the history, and a thinned overview if the chart has no room for all. */
-import type { Operation } from '../../../checkers/index.ts';
+import { identityOf } from '../../../checkers/index.ts';
 import { readTimedOperations, type Timing } from '../../inputs/index.ts';
 import type { RunRecord, Span } from '../../model/index.ts';
 import { loadStart, reportWindow } from '../input.ts';
@@ -49,8 +49,8 @@ export class DotCollector {
     this.#origin = loadStart(record);
     this.#packer = new Packer(PACKED_BYTES_MAX, record, times);
     for (const each of marked) {
-      if (this.#marked.has(identity(each.operation))) continue;
-      this.#marked.set(identity(each.operation), each);
+      if (this.#marked.has(identityOf(each.operation))) continue;
+      this.#marked.set(identityOf(each.operation), each);
       this.#findings.set(each.what, (this.#findings.get(each.what) ?? 0) + 1);
     }
   }
@@ -60,8 +60,8 @@ export class DotCollector {
     // The outcome was read from a file, so it may be any string.
     if (!Object.hasOwn(this.#counts, outcome)) return;
     this.#counts[outcome] += 1;
-    const finding = operation && this.#marked.size > 0 ? this.#marked.get(identity(operation)) : undefined;
-    if (finding !== undefined) this.#marked.delete(identity(operation!));
+    const finding = operation && this.#marked.size > 0 ? this.#marked.get(identityOf(operation)) : undefined;
+    if (finding !== undefined) this.#marked.delete(identityOf(operation!));
     this.#draw(start, ms, finding === undefined ? outcome : 'wrong', operationText(timing, finding));
   }
 
@@ -102,10 +102,6 @@ export class DotCollector {
     if (this.#unpacked.length > 0) this.#packs.push(this.#packer.add(this.#unpacked));
     this.#unpacked = [];
   }
-}
-
-function identity({ process, start, operation, key, value }: Operation): string {
-  return `${process} ${start} ${operation} ${key} ${value?.slice(0, 100)}`;
 }
 
 class Overview {

@@ -52,7 +52,7 @@ test('colours go, control characters become text, and a huge line is cut without
   ]);
   expect(await linesIn(directory)).toEqual([
     { at: 1, number: 1, text: 'red\\u0007' },
-    { at: 1, number: 3, text: `${'x'.repeat(4000)}…` },
+    { at: 1, number: 3, text: `${'x'.repeat(16_000)}…` },
     { at: 2, number: 4, text: 'last' },
   ]);
 });
