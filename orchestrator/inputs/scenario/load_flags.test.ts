@@ -36,3 +36,8 @@ test("--rate scales a script's arrival rate, and is refused for virtual users", 
   expect(fitted('constant-arrival-rate')).toMatchObject({ rate: 10, timeUnit: '250000us', preAllocatedVUs: 20 });
   expect(() => fitted('constant-vus')).toThrow('has virtual users, not a rate');
 });
+
+test('a long load skips rounds, so that at most 100 cover all of it', async () => {
+  const { scenario } = await load(SOAK, { durationMs: 48 * 60 * MINUTE });
+  expect(scenario.faults[0]!.repeat).toEqual({ everyMs: 30 * MINUTE, count: 96 });
+});

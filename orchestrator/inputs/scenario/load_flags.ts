@@ -4,6 +4,9 @@ import { durationLiteral, type FaultPlan, GamedayError } from '../../model/index
 import type { ScenarioSource } from './document.ts';
 import { lastHealMs, onLoadClock } from './planned_faults.ts';
 
+/** The schema's limit for `count`. Each injection has its own series, and its own record in `run.json`. */
+const ROUNDS_MAX = 100;
+
 /** Throws USAGE if the scenario's load has no rate that `--rate` could replace. */
 export function assertTakesRate({ id, load }: ScenarioSource): void {
   const refusal = (why: string) => new GamedayError('USAGE', `--rate cannot be used with ${id}: ${why}`);
@@ -27,7 +30,10 @@ export function fitFaults(id: string, faults: readonly FaultPlan[], writtenMs: n
     const recoveryMs = Math.min(restMs, Math.max(0, everyMs - fault.healAfterMs));
     const more = Math.floor((wantedMs - recoveryMs - endMs) / everyMs);
     const mayGrow = writtenMs > 0 && restMs < 2 * everyMs - fault.healAfterMs && count > 1;
-    return { ...fault, repeat: { everyMs, count: Math.max(1, count + (mayGrow ? more : Math.min(0, more))) } };
+    const rounds = Math.max(1, count + (mayGrow ? more : Math.min(0, more)));
+    // Skipping whole rounds keeps apart the faults that the scenario keeps apart.
+    const step = Math.ceil(rounds / ROUNDS_MAX);
+    return { ...fault, repeat: { everyMs: everyMs * step, count: Math.ceil(rounds / step) } };
   });
   const [last] = onLoadClock(fitted, 0).sort((one, other) => lastHealMs(other) - lastHealMs(one));
   if (last === undefined || (lastHealMs(last) <= wantedMs && last.atMs < wantedMs)) return fitted;
