@@ -104,11 +104,15 @@ export class LoadChain {
 
   /** Suspends the load until the returned function is called. */
   pause(): () => Promise<void> {
-    const resume = this.k6!.pause();
+    // A k6 that waits for its turn sends metrics too. A setup() is left to finish, since it would time out.
+    const inSetup = this.segments
+      .filter(({ waiting }) => waiting === 'in setup')
+      .map((each) => this.#segments.k6(each));
+    const resumes = this.#segments.processes.filter((k6) => !inSetup.includes(k6)).map((k6) => k6.pause());
     this.#isSilenced = true;
-    return () => {
+    return async () => {
       this.#isSilenced = false;
-      return resume();
+      await Promise.all(resumes.map((resume) => resume()));
     };
   }
 
@@ -192,6 +196,7 @@ export class LoadChain {
       const to = loadedMs(record, turnAt);
       const aheadMs = to - nextStartMs({ from: to - current.durationMs, to }, record.scenario.faults);
       await untilOrSkipped(systemClock, turnAt - aheadMs, this.#ending, ended.signal);
+      await this.#waitWhile(() => this.#isSilenced);
       await this.#getReady(turnAt);
       const lateMs = Date.now() - turnAt;
       await untilOrSkipped(systemClock, turnAt, this.#ending, ended.signal);
