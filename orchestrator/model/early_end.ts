@@ -1,6 +1,7 @@
 /** What the record says of a run that a signal or `--fail-fast` ended early. */
 import { listText } from '../../basics/list_text.ts';
-import { loadedMs, type RunRecord } from './record.ts';
+import { recoveryStart } from './permanent_faults.ts';
+import { type FaultRecord, loadedMs, type RunRecord } from './record.ts';
 import { durationLiteral } from './units.ts';
 
 /** When the run was told to end; undefined if it ran to its end. */
@@ -12,6 +13,18 @@ export function endedEarlyAt({ cutShort, interrupted }: RunRecord): number | und
 export function wasLoadStopped(record: RunRecord): boolean {
   const at = endedEarlyAt(record);
   return at !== undefined && !record.phases.some(({ name, from }) => name === 'settling' && from < at);
+}
+
+/** When the load was to stop sending. k6 ends later, after its last answers and the script's teardown(). */
+export function sendingEnd(record: RunRecord): number {
+  const plannedEnd = record.load!.from + record.scenario.load.durationMs;
+  return Math.min(plannedEnd, endedEarlyAt(record) ?? plannedEnd);
+}
+
+/** Whether the load was stopped before a recovery. One from a permanent fault may need a step that then never came. */
+export function wasStoppedUnrecovered(record: RunRecord): boolean {
+  const isRecovering = (fault: FaultRecord) => recoveryStart(fault) !== undefined && fault.recoveredAt === undefined;
+  return wasLoadStopped(record) && record.faults.some(isRecovering);
 }
 
 /** Says what ended the run, and when: `the run was interrupted by SIGINT after 40s of 2h`. */

@@ -16,6 +16,7 @@ import {
   remainingNodes,
   segmentFiles,
   wasLoadStopped,
+  wasStoppedUnrecovered,
   withCredentials,
 } from '../model/index.ts';
 import { namedStatuses, type PromApi } from '../programs/index.ts';
@@ -273,10 +274,7 @@ export class Experiment {
     const { scenario, manifest } = options.loaded;
     const { faults, load } = journal.record;
     const nodes = remainingNodes(this.cluster.nodes, faults);
-    const isRecovering = faults.some(
-      ({ healedAt, recoveredAt }) => healedAt !== undefined && recoveredAt === undefined,
-    );
-    if (wasLoadStopped(journal.record) && isRecovering)
+    if (wasStoppedUnrecovered(journal.record))
       return { nodes, unreadable: 'the run was cut short before the nodes had recovered' };
     if (scenario.judge !== 'safety') return { nodes };
     const giveUpAt = load!.to! + scenario.settleMs;

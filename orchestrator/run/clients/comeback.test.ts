@@ -19,12 +19,18 @@ interface More {
   readonly faults?: readonly object[];
   readonly checks?: readonly Tally[];
   readonly recovery?: number;
+  readonly cutShort?: RunRecord['cutShort'];
   readonly unready?: Unready['members'];
 }
 
-function comeback(requests: Tally[], { faults = [FAULT], checks = [], recovery, unready = [] }: More = {}) {
+function comeback(requests: Tally[], { faults = [FAULT], checks = [], recovery, cutShort, unready = [] }: More = {}) {
   const objectives = recovery === undefined ? {} : { recovery: { unit: 'seconds', value: recovery } };
-  const record = { faults, load: { from: 0, to: 50_000 }, scenario: { load: { durationMs: 20_000 }, objectives } };
+  const record = {
+    faults,
+    cutShort,
+    load: { from: 0, to: 50_000 },
+    scenario: { load: { durationMs: 20_000 }, objectives },
+  };
   const tallies = { requests, checks, users: [], iterations: [] };
   return withComeback(record as unknown as RunRecord, tallies, 50_000, { at: 28_000, members: unready });
 }
@@ -146,4 +152,9 @@ test("the operations of Gameday's library count, and not its requests", async ()
   const samples = async (selector: string) => (selector.includes('k6_operations_total') ? all : []);
   const { requests } = await readTallies({ samples } as never, { from: 0 } as never);
   expect(requests).toMatchObject([{ name: 'the operations "read"', at: 1000, good: 7, bad: 0, isRejected: false }]);
+});
+
+test('no requests are missed after a load that was cut short', () => {
+  const requests = load((second) => (second > 13 ? undefined : 0));
+  expect(comeback(requests, { cutShort: { at: 13_000 } })[0]!.notBack).toBeUndefined();
 });

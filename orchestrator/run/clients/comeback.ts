@@ -5,7 +5,7 @@
 
 import { listText } from '../../../basics/list_text.ts';
 import type { FaultRecord, NotBack, RunRecord, Span } from '../../model/index.ts';
-import { CALM_MS, durationLiteral, FAULTS, formatDuration } from '../../model/index.ts';
+import { CALM_MS, durationLiteral, FAULTS, formatDuration, sendingEnd } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Tallies } from './tallies.ts';
 import { type Times, type Wrong, wayBack } from './way_back.ts';
@@ -37,12 +37,12 @@ export async function unreadyOf(members: readonly ClusterNode[]): Promise<Unread
  * @param seenUntil the time up to which the tallies are complete
  */
 export function withComeback(record: RunRecord, tallies: Tallies, seenUntil: number, unready: Unready): FaultRecord[] {
-  const { faults, load, scenario } = record;
+  const { faults } = record;
   const injected = faults.filter((fault) => fault.injectedAt !== undefined && !isHarmless(fault));
   const healed = injected.filter(isHealed);
   const calm = { from: 0, to: firstInjection(injected) };
   // k6 may wait much longer than the load lasts for requests that hang.
-  const loadEnd = Math.min(seenUntil, load!.from + scenario.load.durationMs);
+  const loadEnd = Math.min(seenUntil, sendingEnd(record));
   const lastLoss = ({ healedAt }: Healed) =>
     Math.max(
       0,
