@@ -7,6 +7,8 @@ export interface Outage extends Span {
   readonly of?: string;
   /** Set if the load has not seen it end. `to` is then the last failure. */
   readonly isOpen?: true;
+  /** Set if it began after the recovery, and requests only had to wait. It does not prolong the recovery. */
+  readonly isStall?: true;
 }
 
 /** What the load saw of a fault. */

@@ -34,7 +34,7 @@ export function outagesOf({ impact, injectedAt, serviceRecoveredAt }: FaultRecor
 export function recoveryOf(fault: FaultRecord, faults: readonly FaultRecord[], now = 0): Recovery {
   const { impact, recoveredAt, nodesReadyAt = recoveredAt, clientsServedAt = 0, notBack, holds = [] } = fault;
   const outages = outagesOf(fault);
-  const last = outages.at(-1);
+  const last = outages.findLast(({ isStall }) => !isStall);
   const outageMs = impact === undefined && last === undefined ? undefined : totalMs(outages);
   const judgedOutageMs = impact?.countsFromHeal ? 0 : (outageMs ?? 0);
   const from = recoveryStart(fault);
@@ -128,7 +128,7 @@ export function slowestRecoveryText(faults: readonly FaultRecord[]): string | un
 /** Like `outageText`, with the time after the heal if the recovery waited for the clients. */
 export function clientsText(fault: FaultRecord): string | undefined {
   const { healedAt = Number.POSITIVE_INFINITY, recoveredAt = healedAt, clientsServedAt = 0, notBack } = fault;
-  const late = fault.impact?.outages.findLast(({ to }) => to > recoveredAt);
+  const late = fault.impact?.outages.findLast(({ to, isStall }) => to > recoveredAt && !isStall);
   const backAt = late?.isOpen || notBack ? 0 : Math.max(clientsServedAt, late?.to ?? 0);
   const clauses = [
     outageText(fault),

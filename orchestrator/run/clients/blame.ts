@@ -26,7 +26,10 @@ export function outagesOfFault(fault: FaultRecord, faults: readonly FaultRecord[
   const longestWaits = [...waits.values()].map(longest);
   return own
     .filter((gap) => gap.failed > 0 || longestWaits.includes(gap))
-    .map(({ failed: _, ...outage }) => ({ ...outage, from: Math.max(outage.from, injectedAt) }));
+    .map(({ failed, ...outage }) => {
+      const isStall = failed === 0 && !outage.isOpen && outage.from > (fault.recoveredAt ?? outage.from);
+      return { ...outage, from: Math.max(outage.from, injectedAt), ...(isStall && { isStall }) };
+    });
 }
 
 /** Returns the fault that struck as the gap began, or else the last one that changed. Those under way come first. */

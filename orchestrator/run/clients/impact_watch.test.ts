@@ -31,17 +31,17 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-async function watched(series: MatrixSeries[] = [], faults: object[] = []) {
+async function watched(series: MatrixSeries[] = [], faults: object[] = [], probed = PROBED, record = RECORD) {
   const loaded = { manifest: { paths: { probe: '/' } }, scenario: { faults } };
-  const context = { options: { loaded }, journal: { record: RECORD } } as unknown as RunContext;
+  const context = { options: { loaded }, journal: { record } } as unknown as RunContext;
   const feed = new LoadFeed(directory, RECORD, { samples: async () => series });
   const servedAt: number[] = [];
   const watch = new ImpactWatch(context, feed, { changed: () => {}, served: (_, at) => servedAt.push(at) });
-  watch.withImpact(PROBED);
+  watch.withImpact(probed);
   // The last look must not count again what an earlier one has seen.
   await feed.read();
   await watch.finish();
-  return { fault: watch.withImpact(PROBED), servedAt };
+  return { fault: watch.withImpact(probed), servedAt };
 }
 
 function requests(status: string, seconds: readonly number[]): MatrixSeries {
@@ -79,4 +79,26 @@ test('the outage of a fault that promises no availability counts only from the h
 
 test('without a load, the probe counts and is named', async () => {
   expect(clientsText((await watched()).fault)).toBe('a probe succeeded after 100 ms');
+});
+
+test('a load that sent nothing while the probe failed does not overrule it', async () => {
+  const probed = { ...PROBED, serviceRecoveredAt: 15_000, recoveredAt: 15_100 };
+  const seen = async (seconds: number[]) => clientsText((await watched([requests('200', seconds)], [], probed)).fault);
+  expect(await seen([3, 4, 18, 19])).toBe('a probe succeeded after 10 s');
+  expect(await seen([3, 4, 10, 18, 19])).toBe('no outage');
+});
+
+test('the teardown() of a run that is cut short is no outage', async () => {
+  const { fault } = await watched([requests('200', [4, 5, 6, 7, 8, 9])], [], PROBED, {
+    ...RECORD,
+    cutShort: { at: 9000 },
+  });
+  expect(clientsText(fault)).toBe('no outage');
+});
+
+test('a fault of an hour keeps its first outage and its count', async () => {
+  const served = Array.from({ length: 3600 }, (_, second) => second).filter((second) => second < 6 || second > 8);
+  const long = { ...PROBED, healedAt: 3_590_000, recoveredAt: 3_591_000 };
+  const { fault } = await watched([requests('200', served), requests('500', [6, 7, 8])], [], long);
+  expect(fault.impact).toEqual({ outages: [{ from: 5000, to: 8000 }], failed: 30, counted: 'requests' });
 });

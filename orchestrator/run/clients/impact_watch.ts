@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '../../../basics/message_of.ts';
 import { isProbed } from '../../inputs/index.ts';
-import { CALM_MS, type FaultRecord, type Impact, injectionName } from '../../model/index.ts';
+import { CALM_MS, type FaultRecord, type Impact, injectionName, sendingEnd } from '../../model/index.ts';
 import type { RunContext } from '../backend.ts';
 import { outagesOfFault, RELAPSE_MS } from './blame.ts';
 import type { LoadFeed, Seen } from './load_feed.ts';
@@ -14,6 +14,8 @@ const POLL_MS = 500;
 const REST_FACTOR = 20;
 /** k6's default time-out. A request tells of an outage only when it has ended. */
 const REQUEST_MS_MAX = 60_000;
+/** Under a long fault, older requests are dropped. Otherwise each look would take more time and memory than the last. */
+const KEPT_MS = 300_000;
 
 export interface ImpactListener {
   /** The impact of a fault has changed. It gets the scheduler's record, for `withImpact`. */
@@ -29,9 +31,14 @@ export class ImpactWatch {
   /** The scheduler's records of the injections that are still watched. */
   readonly #watched = new Map<string, FaultRecord>();
   readonly #impacts = new Map<string, Impact | undefined>();
+  /** For each injection, the failures that the finder has dropped. */
+  readonly #failedEarlier = new Map<string, number>();
+  /** The injections during which the load was seen to be served while the probe was not. */
+  readonly #overruled = new Set<string>();
   readonly #stopped = new AbortController();
   #following: Promise<void> | undefined;
   #hasUsual = false;
+  #settledAt = 0;
   /** The end of the last outage that the listener was told of. */
   #toldUntil = 0;
 
@@ -69,7 +76,7 @@ export class ImpactWatch {
     if (isNew) this.#impacts.set(name, { outages: [], failed: 0, counted: 'operations' });
     if (isNew || this.#watched.has(name)) this.#watched.set(name, fault);
     const impact = this.#impacts.get(name);
-    const last = impact?.outages.at(-1);
+    const last = impact?.outages.findLast(({ isStall }) => !isStall);
     if (last === undefined || !isProbed(this.#context.options.loaded.manifest)) return { ...fault, impact };
     const probedLater = (fault.serviceRecoveredAt ?? 0) >= last.to ? fault.serviceRecoveredAt : undefined;
     return { ...fault, impact, serviceRecoveredAt: last.isOpen ? probedLater : last.to };
@@ -97,6 +104,7 @@ export class ImpactWatch {
     finder.forget(Math.min(firstAt, finder.lastAt) - RELAPSE_MS);
     if (faults.length === 0) return;
     if (isLast && counted === 'requests') this.#addUnanswered(finder, faults);
+    if (finder.lastAt > Math.max(firstAt, this.#settledAt) + KEPT_MS) this.#settle(finder);
     const gaps = finder.gaps();
     const isUncounted = finder.lastAt === 0 && Date.now() > this.#context.journal.record.load!.from + CALM_MS;
     // A fault that is no longer watched keeps its outages, and lends them to those that were injected into them.
@@ -108,10 +116,9 @@ export class ImpactWatch {
       const last = outages.at(-1);
       const span = { from: fault.injectedAt!, to: Math.max(fault.recoveredAt ?? finder.lastAt, last?.to ?? 0) };
       const hasLoad = isLast ? finder.lastAt > span.from : !isUncounted;
-      this.#set(
-        fault,
-        hasLoad ? { outages, failed: finder.failedIn(span), counted, ...this.#terms(fault) } : undefined,
-      );
+      const isShown = hasLoad && (outages.length > 0 || !this.#hasMissedOutage(fault, finder));
+      const failed = (this.#failedEarlier.get(injectionName(fault)) ?? 0) + finder.failedIn(span);
+      this.#set(fault, isShown ? { outages, failed, counted, ...this.#terms(fault) } : undefined);
       for (const { to, isOpen } of outages) {
         if (isOpen || to <= this.#toldUntil || (!isLast && finder.lastAt <= to + SERVED_MS)) continue;
         this.#toldUntil = to;
@@ -121,11 +128,30 @@ export class ImpactWatch {
     }
   }
 
+  #settle(finder: OutageFinder): void {
+    const failedSince = ({ injectedAt }: FaultRecord) => finder.failedIn({ from: injectedAt!, to: finder.lastAt });
+    const counts = [...this.#watched].map(([name, fault]) => ({ name, fault, before: failedSince(fault) }));
+    this.#settledAt = finder.lastAt;
+    finder.settle(finder.lastAt - KEPT_MS);
+    for (const { name, fault, before } of counts)
+      this.#failedEarlier.set(name, (this.#failedEarlier.get(name) ?? 0) + before - failedSince(fault));
+  }
+
+  /** Whether the probe failed for long, and the load has no success to set against that. It may have sent nothing. */
+  #hasMissedOutage(fault: FaultRecord, finder: OutageFinder): boolean {
+    const { injectedAt: from = 0, serviceRecoveredAt: to = from } = fault;
+    // Requests that waited are known only some time after they have ended.
+    const isKnown = this.#stopped.signal.aborted || finder.lastAt > to + SERVED_MS;
+    if (!isKnown || to - from <= CALM_MS || this.#terms(fault).countsFromHeal) return false;
+    if (finder.hasServed({ from: from + SERVED_MS, to: to - SERVED_MS })) this.#overruled.add(injectionName(fault));
+    return !this.#overruled.has(injectionName(fault));
+  }
+
   /** k6 does not count the requests that still hang when it ends. They show as a load that fell silent under a fault. */
   #addUnanswered(finder: OutageFinder, faults: readonly FaultRecord[]): void {
-    const { load, scenario } = this.#context.journal.record;
+    const { record } = this.#context.journal;
     const from = finder.lastAt;
-    const at = Math.min(load!.to ?? Date.now(), load!.from + scenario.load.durationMs);
+    const at = Math.min(record.load!.to ?? Date.now(), sendingEnd(record));
     const isUnderFault = faults.some(({ recoveredAt = at }) => from <= recoveredAt + SERVED_MS);
     if (from > 0 && at - from > CALM_MS && isUnderFault) finder.add({ name: '', from, at, good: 0, bad: 0 });
   }

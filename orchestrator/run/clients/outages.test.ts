@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
-import type { FaultRecord } from '../../model/index.ts';
+import { type FaultRecord, recoveryOf } from '../../model/index.ts';
 import { outagesOfFault } from './blame.ts';
 import { type Ended, OutageFinder } from './outages.ts';
 
@@ -116,4 +116,37 @@ test('waits do not add up, but one after the heal counts', () => {
 
 test('a paused k6 sees no outage', () => {
   expect(outages(load(hanging(10, 20)), [{ ...FAULT, kind: 'silence', target: 'load' }])).toEqual([]);
+});
+
+test('a stall long after the recovery counts with its length, and a relapse from the heal', () => {
+  const judgedSeconds = (answer: Answer) => {
+    const finder = new OutageFinder(0);
+    for (const request of load(answer)) finder.add(request);
+    const impact = { outages: outagesOfFault(FAULT, [FAULT], finder.gaps()), failed: 0, counted: 'requests' } as const;
+    return Math.round(recoveryOf({ ...FAULT, impact }, []).judgedMs / 1000);
+  };
+  expect([judgedSeconds(hanging(45, 48)), judgedSeconds(failing(45, 48))]).toEqual([3, 28]);
+});
+
+test('a request that is always slow is no outage, even if it was not sent before the fault', () => {
+  const reports = load((at) => (at > 10 ? { seconds: 4 } : undefined), 'GET /report', 4000);
+  expect(outages([...load(() => ({})), ...reports])).toEqual([]);
+  expect(outages([...load(() => ({}), 'reads'), ...load(hanging(10, 14))])).toEqual(['10-14 writes']);
+});
+
+test.each<[string, Answer]>([
+  ['has ended', failing(2, 4)],
+  ['outlasts the requests that are kept', failing(2, 57)],
+  ['never ends', failing(2, 99)],
+  ['is a long wait', hanging(2, 57)],
+  ['is absent, while one request hangs', (at) => (at === 2 ? { seconds: 55 } : {})],
+])('settling drops old requests, and keeps an outage that %s', (_, answer) => {
+  const finder = new OutageFinder(0);
+  for (const request of [...load(answer), ...load((at) => ({ fails: at === 1 }), 'reads')]) finder.add(request);
+  const spans = () => finder.gaps().map(({ failed, ...gap }) => ({ ...gap, hasFailed: failed > 0 }));
+  const before = spans();
+  finder.settle(40_000);
+  finder.settle(50_000);
+  expect(spans()).toEqual(before);
+  expect(finder.failedIn({ from: 0, to: 1500 })).toBe(0);
 });

@@ -37,11 +37,16 @@ const TIMES_USUAL = 3;
 const IDLE_MS = 2000;
 /** A script may give each request a name of its own. */
 const KINDS_MAX = 50;
+/** A gap is judged by the requests before it too, so these are kept for so long. */
+const LOOK_BACK_MS = 30_000;
 
 export class OutageFinder {
   readonly #blurMs: number;
   readonly #all: Track;
   readonly #kinds = new Map<string, Track>();
+  /** The gaps that began before `#settledUntil`. */
+  #settled: Gap[] = [];
+  #settledUntil = 0;
   /** When the latest request ended; 0 before the first. */
   lastAt = 0;
 
@@ -68,7 +73,24 @@ export class OutageFinder {
   }
 
   forget(before: number): void {
+    this.#settled = this.#settled.filter(({ to }) => to >= before);
+    this.#dropRequests(before);
+  }
+
+  /** Keeps only the gaps of the time before `until`, and no longer its requests. */
+  settle(until: number): void {
+    this.#settled = this.gaps().filter(({ from }) => from < until);
+    this.#settledUntil = until;
+    this.#dropRequests(until - LOOK_BACK_MS);
+  }
+
+  #dropRequests(before: number): void {
     for (const track of [this.#all, ...this.#kinds.values()]) track.forget(before);
+  }
+
+  /** Whether a request succeeded within the span. */
+  hasServed({ from, to }: Span): boolean {
+    return this.#all.slots().some(({ good, at }) => good > 0 && from <= at && at <= to);
   }
 
   /** Counts the failures of requests that were under way in the span. */
@@ -78,8 +100,19 @@ export class OutageFinder {
 
   /** Returns the gaps of the whole load and of each kind of request, in order. Those that overlap are one. */
   gaps(): Gap[] {
+    const recent = this.#recentGaps().filter(({ to }) => to > this.#settledUntil);
+    const [head, tail] = [this.#settled.at(-1), recent[0]];
+    if (head === undefined || tail === undefined || tail.from >= head.to) return [...this.#settled, ...recent];
+    const whole = { ...tail, from: head.from, failed: Math.max(head.failed, tail.failed) };
+    return [...this.#settled.slice(0, -1), whole, ...recent.slice(1)];
+  }
+
+  #recentGaps(): Gap[] {
     const ofAll = this.#all.gaps();
-    const ofKinds = [...this.#kinds].flatMap(([of, track]) => track.gaps().map((gap) => ({ ...gap, of })));
+    const ofKinds = [...this.#kinds].flatMap(([of, track]) => {
+      const slowMs = TIMES_USUAL * track.medianMs();
+      return track.gaps().flatMap((gap) => (gap.failed > 0 || lengthOf(gap) > slowMs ? { ...gap, of } : []));
+    });
     const isOfAll = (span: Span) =>
       intersect([span], ofAll).some((part) => lengthOf(span) - lengthOf(part) < SERVED_MS);
     const found: Gap[] = [...ofAll, ...ofKinds.filter((gap) => !isOfAll(gap))];
@@ -128,6 +161,12 @@ class Track {
 
   slots(): Slot[] {
     return [...this.#slots.values()].sort((one, other) => one.at - other.at);
+  }
+
+  /** How long a request usually takes to succeed. */
+  medianMs(): number {
+    const served = [...this.#slots.values()].filter(({ good }) => good > 0);
+    return Float64Array.from(served, ({ from, at }) => at - from).sort()[Math.floor((served.length - 1) / 2)] ?? 0;
   }
 
   learnUsual(before: number): void {
