@@ -45,7 +45,14 @@ export {
 export { lackOfCores } from './cores.ts';
 export { isTestDrill, LINES_HOME } from './drill.ts';
 export { formatDuration, parseDuration, parsePrometheusDuration } from './duration.ts';
-export { earlyEndText, endedEarlyAt, noVerdictText, wasLoadStopped } from './early_end.ts';
+export {
+  earlyEndText,
+  endedEarlyAt,
+  noVerdictText,
+  sendingEnd,
+  wasLoadStopped,
+  wasStoppedUnrecovered,
+} from './early_end.ts';
 export { variablesHelp } from './environment.ts';
 export {
   type ErrorCode,
