@@ -7,6 +7,9 @@ import type { Span } from './verdict.ts';
 /** The name of the bridge's process. */
 export const BRIDGE = 'bridge';
 
+/** Marks the errors in the bridge's log that a probe met, and not the load. */
+export const PROBE_PREFIX = "Gameday's probe: ";
+
 /** The role of a node that takes writes. */
 export const LEADER = 'leader';
 

@@ -14,6 +14,7 @@ export {
   LEADS_HEADER,
   PROBE_LOG,
   PROBE_PREFIX,
+  PROBE_PREFIX,
   rivalsText,
   type Strain,
   TIMEOUT_HEADER,

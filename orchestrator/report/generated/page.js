@@ -43,11 +43,15 @@ function placeBars(track         , shown           , pixels        )       {
     return place === null ? [] : [{ bar, ...place }];
   });
   bars.sort((a, b) => a.x - b.x);
+  const widthOf = (text        ) => (((text.length + 1) * PIXELS_PER_LETTER) / pixels) * 100;
   let takenUpTo = 0;
   for (const [index, { bar, x, width }] of bars.entries()) {
-    const label = bar.lastElementChild ;
-    const needed = (((label.textContent.length + 1) * PIXELS_PER_LETTER) / pixels) * 100;
+    const label = bar.lastElementChild              ;
+    const { long = '', short } = label.dataset;
     const rooms = { inside: width, after: (bars[index + 1]?.x ?? 100) - x - width, before: x - takenUpTo };
+    const text = short && widthOf(long) > Math.max(...Object.values(rooms)) ? short : long;
+    const needed = widthOf(text);
+    label.textContent = text;
     const [side = 'none'] = Object.entries(rooms).find(([, room]) => room >= needed) ?? [];
     bar.dataset.label = side;
     label.setAttribute('dx', `${side === 'after' ? (width / 100) * pixels : side === 'before' ? -10 : 0}`);
@@ -88,7 +92,7 @@ const packsArrived = new Promise((resolve) => addEventListener('DOMContentLoaded
 
 async function inflate     (id        )                                 {
   await packsArrived;
-  const base64 = document.getElementById(id)?.textContent;
+  const base64 = document.querySelector                     (`#${id}`)?.content.textContent;
   if (!base64) return null;
   const binary = atob(base64);
   const bytes = new Uint8Array(binary.length);
@@ -450,7 +454,7 @@ class Timeline {
     const { times, decimals } = roundTicks(this.#shown, Math.max(2, width / PIXELS_PER_TICK));
     const labels = times.map((time) => {
       const label = textElement('span', `${formatOffset(time, decimals)}\n${formatClock(this.#data.origin + time)}`);
-      label.style.left = `${percentAt(time, this.#shown)}%`;
+      label.style.left = `min(${percentAt(time, this.#shown)}%, 100% - 1rem)`;
       return label;
     });
     part('ticks').replaceChildren(...labels);

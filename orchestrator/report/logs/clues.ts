@@ -120,7 +120,7 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes, implic
   return clues;
 }
 
-/** Apart from a script's exceptions, k6 logs what the verdict says anyway. A probe is no part of the load. */
+/** Apart from a script's exceptions, k6 logs what the verdict says anyway. */
 function isOwnNoise({ name }: NewLine['source'], text: string): boolean {
-  return name === 'k6' ? !/^\w*Error: /.test(text) : text.includes("Gameday's probe: ");
+  return name === 'k6' && !/^\w*Error: /.test(text);
 }

@@ -180,3 +180,14 @@ test('neither a served request nor an ordinary line long after the failure is a 
     ]),
   ).toEqual([]);
 });
+
+test("an error that only Gameday's probe provoked is no clue", async () => {
+  const { clues } = await collected(losingWrites(20, 30), {
+    'node_1.log': [
+      [21, 'ERROR a standby takes no writes'],
+      [22, 'promoted'],
+    ],
+    'bridge.log': [[21, "Gameday's probe: node 1: `write` failed: a standby takes no writes"]],
+  });
+  expect(clues).toMatchObject([{ text: 'promoted' }]);
+});

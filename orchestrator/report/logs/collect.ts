@@ -11,6 +11,7 @@ import { Packer } from '../timeline/packer.ts';
 import { rankClues } from './clues.ts';
 import type { FailureTimes } from './failure_times.ts';
 import { Novelty } from './novelty.ts';
+import { ProbeErrors } from './probe_errors.ts';
 
 /** The compressed logs that a page holds. That is about 150 MB of ordinary text. */
 const PACKED_BYTES_MAX = 20_000_000;
@@ -39,6 +40,7 @@ export async function collectLogs(
   const packer = new Packer(PACKED_BYTES_MAX, record, times);
   const lastMarks = [...marks.values()].map((own) => own.at(-1)![0]);
   const endsAt = stopsAt ?? Math.max(runEnd(record), ...lastMarks) + 1;
+  const probeErrors = new ProbeErrors();
   const logs = [];
   let batches = 0;
   for (const source of listLogs(directory).map((each) => withMember(each, record))) {
@@ -49,6 +51,7 @@ export async function collectLogs(
       for await (const lines of readLogLines(join(directory, source.file), marks.get(source.file) ?? [])) {
         batches += 1;
         if (batches > ALWAYS_READ) signal?.throwIfAborted();
+        if (source.name === 'driver') for (const { text } of lines) probeErrors.add(text);
         let hasNews = false;
         const rows = lines.map((line): LogRow => {
           const seen = novelty?.add(source, line.at < endsAt ? line : { ...line, at: Number.POSITIVE_INFINITY }, stops);
@@ -72,7 +75,8 @@ export async function collectLogs(
   }));
   const ending =
     marks.size > 0 && stopsAt !== undefined ? 'Gameday stops the system' : 'The run has no times for the lines below';
-  const clues = found && rankClues(found.lines, times!, implicatedMembers(record));
+  const news = found?.lines.filter(({ line }) => !probeErrors.explains(line.text));
+  const clues = news && rankClues(news, times!, implicatedMembers(record));
   const isWhole = logs.length > 0 && logs.every(({ problem }) => problem === undefined);
   return {
     data: { sources, end: { at: endsAt - origin, text: ending } },

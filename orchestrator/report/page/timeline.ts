@@ -47,7 +47,7 @@ function renderLane({ name, bars }: Lane, { record }: PageInput): Markup {
     const place = barPlace(bar, window);
     return (
       place &&
-      html`<svg class="bar" x="${place.x}%" width="${place.width}%" data-from="${bar.from - origin}" data-to="${bar.to - origin}"><title>${label(bar)}</title><rect class="${bar.kind}" width="100%" y="2" height="16" rx="3"/><text x="5" y="14">${bar.text}</text></svg>`
+      html`<svg class="bar" x="${place.x}%" width="${place.width}%" data-from="${bar.from - origin}" data-to="${bar.to - origin}"><title>${label(bar)}</title><rect class="${bar.kind}" width="100%" y="2" height="16" rx="3"/><text x="5" y="14" data-long="${bar.text}" data-short="${bar.shortText}">${bar.text}</text></svg>`
     );
   });
   const spoken = bars.map(label).join('; ') || 'nothing';
@@ -132,6 +132,6 @@ export function renderTimelineData(input: PageInput): Markup {
  */
 export function renderPacks({ logs, operations }: PageInput): Markup {
   const elements = (name: string, texts: readonly (string | null)[] = []) =>
-    texts.map((text, id) => text !== null && html`<div hidden id="${name}-${id}">${trusted(text)}</div>\n`);
+    texts.map((text, id) => text !== null && html`<template id="${name}-${id}">${trusted(text)}</template>\n`);
   return html`${elements('logs', logs?.packs)}${elements('operations', operations?.packs)}`;
 }

@@ -8,6 +8,7 @@ import { type FaultRecord, injectionName, type RunRecord, union } from '../../mo
 import { type ReportInput, reportWindow, runEnd, sortedCriteria } from '../input.ts';
 import type { FiringInterval } from '../panels.ts';
 import type { Bar, Lane } from './lane.ts';
+import { memberNames } from './member_lanes.ts';
 
 /** With more faults than this, they share lanes, so that the alerts stay on the first screen. */
 const FAULT_LANES_MAX = 3;
@@ -27,8 +28,9 @@ function faultBars(fault: FaultRecord, end: number, text: string): Bar[] {
 function faultLanes(record: RunRecord): Lane[] {
   const end = runEnd(record);
   const byName = [...groupBy(record.faults, ({ name }) => name)];
-  const textOf = (fault: FaultRecord) =>
-    fault.injection === undefined ? `${fault.kind} ${fault.target}` : injectionName(fault);
+  const names = memberNames(record);
+  const textOf = ({ kind, target, node, parameters }: FaultRecord) =>
+    `${kind === 'operate' ? parameters?.as : kind.replaceAll('_', ' ')}: ${names[node ?? -1] ?? target}`;
   if (byName.length <= FAULT_LANES_MAX)
     return byName.map(([name, injections]) => ({
       name: `fault: ${name}`,

@@ -5,6 +5,8 @@ export interface Bar extends Span {
   /** Its classes in the style sheet. */
   readonly kind: string;
   readonly text: string;
+  /** For a bar that has no room for `text`. */
+  readonly shortText?: string | undefined;
 }
 
 export interface Lane {

@@ -54,7 +54,7 @@ function describe(
   seen: MemberState | undefined,
   faults: readonly FaultRecord[],
   condition: (fault: FaultRecord) => string | undefined,
-): Pick<Bar, 'kind' | 'text'> {
+): Pick<Bar, 'kind' | 'text' | 'shortText'> {
   const isStopping = ({ kind }: FaultRecord) => FAULTS[kind].restartsNode;
   const isPausing = ({ kind }: FaultRecord) => kind === 'pause';
   const ordered = faults.some(isStopping) ? 'stopped' : faults.some(isPausing) ? 'paused' : 'running';
@@ -64,7 +64,11 @@ function describe(
   const conditions = [...new Set(others.flatMap((fault) => condition(fault) ?? []))];
   const words = [...(state === 'silent' ? ['no answer'] : role === undefined ? [] : [role]), ...conditions];
   const base = state === 'silent' ? 'silent' : role === LEADER || role === 'primary' ? 'leader' : 'up';
-  return { kind: conditions.length > 0 ? `${base} struck` : base, text: words.join(', ') || 'up' };
+  return {
+    kind: conditions.length > 0 ? `${base} struck` : base,
+    text: words.join(', ') || 'up',
+    shortText: conditions[0]?.replace(/ from .*/, ''),
+  };
 }
 
 /** More members than this are counted instead of named. */

@@ -13,11 +13,15 @@ export function placeBars(track: Element, shown: TimeRange, pixels: number): voi
     return place === null ? [] : [{ bar, ...place }];
   });
   bars.sort((a, b) => a.x - b.x);
+  const widthOf = (text: string) => (((text.length + 1) * PIXELS_PER_LETTER) / pixels) * 100;
   let takenUpTo = 0;
   for (const [index, { bar, x, width }] of bars.entries()) {
-    const label = bar.lastElementChild!;
-    const needed = (((label.textContent.length + 1) * PIXELS_PER_LETTER) / pixels) * 100;
+    const label = bar.lastElementChild as SVGElement;
+    const { long = '', short } = label.dataset;
     const rooms = { inside: width, after: (bars[index + 1]?.x ?? 100) - x - width, before: x - takenUpTo };
+    const text = short && widthOf(long) > Math.max(...Object.values(rooms)) ? short : long;
+    const needed = widthOf(text);
+    label.textContent = text;
     const [side = 'none'] = Object.entries(rooms).find(([, room]) => room >= needed) ?? [];
     bar.dataset.label = side;
     label.setAttribute('dx', `${side === 'after' ? (width / 100) * pixels : side === 'before' ? -10 : 0}`);

@@ -8,7 +8,7 @@ const packsArrived = new Promise((resolve) => addEventListener('DOMContentLoaded
 
 async function inflate<Row>(id: string): Promise<readonly Row[] | null> {
   await packsArrived;
-  const base64 = document.getElementById(id)?.textContent;
+  const base64 = document.querySelector<HTMLTemplateElement>(`#${id}`)?.content.textContent;
   if (!base64) return null;
   const binary = atob(base64);
   const bytes = new Uint8Array(binary.length);

@@ -50,7 +50,7 @@ export class Timeline {
     const { times, decimals } = roundTicks(this.#shown, Math.max(2, width / PIXELS_PER_TICK));
     const labels = times.map((time) => {
       const label = textElement('span', `${formatOffset(time, decimals)}\n${formatClock(this.#data.origin + time)}`);
-      label.style.left = `${percentAt(time, this.#shown)}%`;
+      label.style.left = `min(${percentAt(time, this.#shown)}%, 100% - 1rem)`;
       return label;
     });
     part('ticks').replaceChildren(...labels);
