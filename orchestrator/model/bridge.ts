@@ -8,7 +8,7 @@ import type { Span } from './verdict.ts';
 export const BRIDGE = 'bridge';
 
 /** Marks the errors in the bridge's log that a probe met, and not the load. */
-export const PROBE_PREFIX = "Gameday's probe: ";
+export const PROBE_CALLER = "Gameday's probe: ";
 
 /** The role of a node that takes writes. */
 export const LEADER = 'leader';

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '../../../../api/system.ts';
 import { within } from '../../../../basics/within.ts';
-import { type ConnectionMethods, LEADER, PROBE_PREFIX, PROBE_PREFIX } from '../../../model/index.ts';
+import { type ConnectionMethods, LEADER, PROBE_CALLER, PROBE_PREFIX } from '../../../model/index.ts';
 import { MethodCall, methodsOf, Unsupported } from './methods.ts';
 import { checkedEntries, checkedMessages, checkedRole, checkedState, type Entry, mistakeIn } from './mistakes.ts';
 import { type OpeningBudget, paced } from './pacing.ts';
@@ -197,7 +197,7 @@ export class DrivenNode {
     } catch (error) {
       const { outcome, message, cause } = error as CallError;
       const mistake = mistakeIn(cause, outcome === 'unsent' ? 'connect' : name);
-      const caller = pool === this.#probes ? PROBE_PREFIX : '';
+      const caller = pool === this.#probes ? PROBE_CALLER : '';
       if (mistake === undefined) this.#options.onFailure(caller + message);
       else this.#options.onMistake(mistake.message);
       throw error;
