@@ -28,6 +28,6 @@ export class HttpClient {
         ({ node, timeoutSeconds, traceparent }) => send<Body>(this.#targets[node]!, call, timeoutSeconds, traceparent),
         first,
       );
-    return this.#history === null ? run() : this.#history.run(run, observe);
+    return this.#history === null ? run() : this.#history.runAnnounced(run, observe);
   }
 }

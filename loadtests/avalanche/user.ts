@@ -112,7 +112,7 @@ export class AvalancheUser extends VirtualUser {
   /** Records what the client relies on. Without a rival that includes `accepted`: nothing could keep it from becoming final. */
   #recorded(line: number, perform: () => Result): Result {
     if (this.history === null) return perform();
-    return this.history.run(perform, ({ reply }) =>
+    return this.history.runAnnounced(perform, ({ reply }) =>
       attemptOutcome(reply) === 'ok' && reply.body !== null
         ? { operation: 'create', key: JSON.parse(inputs[line]![0]) as string, value: reply.body.id, outcome: 'ok' }
         : null,

@@ -113,10 +113,20 @@ export class History {
 
   /**
    * Runs one operation, and records what was observed of it. Both ends are truncated to milliseconds, so the end is one later.
-   * @param observe null when nothing was observed and nothing can have happened: a definite refusal is no operation. It must have
-   * no side effects, since it is also asked beforehand what to record if no answer comes.
+   * @param observe null when nothing was observed and nothing can have happened: a definite refusal is no operation
    */
   run<R extends Reply>(perform: () => OperationResult<R>, observe: (result: OperationResult<R>) => Observation | null) {
+    return this.runAll(perform, (result) => [observe(result)]);
+  }
+
+  /**
+   * Like `run`, and the history can still be checked if Ctrl-C cuts the operation off.
+   * @param observe must have no side effects, since it is also asked beforehand what to record if no answer comes
+   */
+  runAnnounced<R extends Reply>(
+    perform: () => OperationResult<R>,
+    observe: (result: OperationResult<R>) => Observation | null,
+  ) {
     return this.runAll(
       perform,
       (result) => [observe(result)],

@@ -110,6 +110,6 @@ export class RegisterStore implements StoreClient {
     perform: () => StoreResult,
     observe: (result: StoreResult) => ReturnType<typeof readObservation>,
   ): StoreResult {
-    return this.#history === null ? perform() : this.#history.run(perform, observe);
+    return this.#history === null ? perform() : this.#history.runAnnounced(perform, observe);
   }
 }

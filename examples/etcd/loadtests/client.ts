@@ -90,7 +90,7 @@ export class EtcdClient implements StoreClient {
     perform: () => OperationResult<R>,
     observe: (result: OperationResult<R>) => Observation | null,
   ): OperationResult<R> {
-    return this.#history === null ? perform() : this.#history.run(perform, observe);
+    return this.#history === null ? perform() : this.#history.runAnnounced(perform, observe);
   }
 
   #write(body: string, node?: number): OperationResult<WriteReply> {

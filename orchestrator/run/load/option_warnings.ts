@@ -2,10 +2,17 @@
 import type { LoadPlan } from '../../model/index.ts';
 import { ignoredOptions, splitCores } from '../../programs/index.ts';
 
-export function optionWarnings({ hasOwnCore }: LoadPlan, environment: NodeJS.ProcessEnv): string[] {
+const HOUR_MS = 3_600_000;
+
+export function optionWarnings(
+  { hasOwnCore, durationMs, segmentMs }: LoadPlan,
+  environment: NodeJS.ProcessEnv,
+): string[] {
   const warnings: string[] = [];
   if (hasOwnCore && splitCores() === undefined)
     warnings.push('`own_core` needs Linux and two cores: k6 shares the cores with the nodes here');
+  if (durationMs > HOUR_MS && segmentMs === undefined)
+    warnings.push('k6 keeps all samples in memory: give a load of over an hour a `segment`, such as `1h`');
   const names = ignoredOptions(environment);
   const verb = names.length === 1 ? 'is' : 'are';
   if (names.length > 0)
