@@ -57,7 +57,7 @@ export function errorsText({ errors = [], count }: FailedAttempts): string[] {
 /** Formats counts by node as in `node 1 (120), node 0 (3)`, or as `–` if the nodes are not known. */
 export function nodesText(nodes: FailedAttempts['nodes']): string {
   const named = nodes.filter(({ node }) => node !== '');
-  return named.map(({ node, count }) => `node ${node} (${count})`).join(', ') || '–';
+  return named.map(({ node, count }) => `node ${node} (${grouped(count)})`).join(', ') || '–';
 }
 
 /** The count and the time range of the failures with one outcome at one node. */

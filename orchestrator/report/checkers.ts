@@ -4,6 +4,7 @@ import { appliesTo } from '../../checkers/index.ts';
 import { CHECKERS, recordedResult } from '../inputs/index.ts';
 import type { Result, RunRecord } from '../model/index.ts';
 import { formatSeconds } from '../model/index.ts';
+import type { Figures } from './figures.ts';
 
 type Checkers = NonNullable<RunRecord['checkers']>;
 
@@ -42,4 +43,11 @@ export function checkerExamples(record: Checkers): Examples[] {
     const examples = recorded == null ? undefined : checker.examples?.(recorded);
     return examples === undefined || examples.items.length === 0 ? [] : [examples];
   });
+}
+
+/** Explains how more writes can be acknowledged than operations were served; undefined if they were not. */
+export function lateWritesNote(record: RunRecord, figures?: Figures | null): string | undefined {
+  if (figures?.counted !== 'operations' || !figures.failed) return undefined;
+  if ((record.checkers?.durability?.writes ?? 0) <= figures.total - figures.failed) return undefined;
+  return "A write that is acknowledged after the client's deadline counts as acknowledged here, but as a failed operation of the load.";
 }

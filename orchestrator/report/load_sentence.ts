@@ -2,10 +2,10 @@
 import { counted } from '../../basics/counted.ts';
 import { formatSeconds, type LoadPlan, percent } from '../model/index.ts';
 
-/** Names the script, or the workload with the nodes to which it sends: `workload set to the leader`. */
+/** Names the script, or the workload with the nodes to which it sends: `workload "set", sent to the leader`. */
 export function loadName({ script, workload, sendTo }: LoadPlan): string {
   if (workload === undefined) return script;
-  return `workload ${workload}${sendTo === undefined ? '' : ` to ${sendTo === 'any' ? 'any node' : 'the leader'}`}`;
+  return `workload "${workload}"${sendTo === undefined ? '' : `, sent to ${sendTo === 'any' ? 'any node' : 'the leader'}`}`;
 }
 
 /** Describes a load, such as `150/s for 60 s` or `500 operations, 50 at a time`. `judge: recovery` ends it early. */

@@ -163,3 +163,17 @@ test('has the command that repeats the run', () => {
   const text = renderMarkdown({ record, panels: null, load: null, runbooks: new Map() });
   expect(text).toContain('\n    gameday run smoke --seed 42\n');
 });
+
+test('repetitions that the run did not reach share a line, but one with an error has its own', () => {
+  const planned = { name: 'kills', kind: 'kill', target: 'leader' } as const;
+  const faults = [1, 2, 3, 4].map((injection) => ({
+    ...planned,
+    injection,
+    ...(injection === 1 && { error: 'no leader' }),
+  }));
+  const lines = renderMarkdown({ record: { ...syntheticRecord('fail'), faults }, ...rest }).split('\n');
+  expect(lines.filter((line) => line.startsWith('- kills'))).toEqual([
+    '- kills-1: kill leader was not injected: no leader',
+    '- kills-2 to kills-4: kill leader was not injected',
+  ]);
+});

@@ -1,6 +1,6 @@
 /** Renders `report.md`, the verdict for a comment on a pull request. */
 
-import { counted } from '../../basics/counted.ts';
+import { counted, grouped } from '../../basics/counted.ts';
 import { asCode, asCodeBlock, asWritten } from '../../basics/markdown_text.ts';
 import type { CriterionResult } from '../model/index.ts';
 import {
@@ -11,14 +11,13 @@ import {
   formatInstant,
   formatOffset,
   formatSeconds,
-  injectionName,
   recoveryText,
   repeatCommand,
 } from '../model/index.ts';
 import { describeExample } from './anomaly.ts';
 import { errorsText, nodesText } from './attempts.ts';
 import { baselineCells, compareWithPublished } from './baseline.ts';
-import { checkerExamples, checkerRows } from './checkers.ts';
+import { checkerExamples, checkerRows, lateWritesNote } from './checkers.ts';
 import { CRITERIA_COLUMNS } from './criteria_table.ts';
 import {
   alertHeadline,
@@ -35,6 +34,7 @@ import {
   spanText,
   startedFromText,
 } from './input.ts';
+import { listedFaults } from './listed_faults.ts';
 import { formatLoad } from './load_sentence.ts';
 import { CLUES_TITLE, clueLines } from './logs/clue_text.ts';
 import { tileName, tileText, topTiles } from './page/tiles.ts';
@@ -94,12 +94,13 @@ function evidence({ record }: ReportInput): string[] {
 
 function faults({ record }: ReportInput): string[] {
   const origin = loadStart(record);
-  const lines = record.faults.map((fault) => {
-    const what = describeFaultRecord(fault);
-    const name = asWritten(injectionName(fault));
+  const lines = listedFaults(record.faults).map(({ name: listedName, fault }) => {
+    const what = describeFaultRecord({ ...fault, isPermanent: undefined });
+    const name = asWritten(listedName);
     if (fault.injectedAt === undefined)
       return `- ${name}: ${asWritten(what)} was not injected${fault.error === undefined ? '' : `: ${asWritten(fault.error)}`}`;
-    return `- ${name}: ${asWritten(what)} at ${formatOffset(fault.injectedAt - origin)}; ${asWritten(recoveryText(fault, record.faults))}`;
+    const when = `${formatOffset(fault.injectedAt - origin)}${fault.isPermanent ? ', never healed' : ''}`;
+    return `- ${name}: ${asWritten(what)} at ${when}; ${asWritten(recoveryText(fault, record.faults))}`;
   });
   return lines.length === 0 ? [] : ['', '**Faults**', '', ...lines];
 }
@@ -107,7 +108,7 @@ function faults({ record }: ReportInput): string[] {
 /** The most violations that a comment has room for. */
 const VIOLATIONS_MAX = 3;
 
-function checkers({ record }: ReportInput): string[] {
+function checkers({ record, figures }: ReportInput): string[] {
   if (record.checkers === undefined) return [];
   const rows = checkerRows(record.checkers).map(
     ({ name, result, text }) => `- ${OUTCOMES[result].emoji} ${asWritten(name)}: ${asWritten(text)}`,
@@ -117,7 +118,8 @@ function checkers({ record }: ReportInput): string[] {
     const blocks = drawn.flatMap((example) => ['', ...asCodeBlock(describeExample(example))]);
     return blocks.length === 0 ? [] : ['', `${asWritten(title)}:`, ...blocks];
   });
-  return ['', '**Correctness**', '', ...rows, ...examples];
+  const note = lateWritesNote(record, figures);
+  return ['', '**Correctness**', '', ...rows, ...(note === undefined ? [] : ['', note]), ...examples];
 }
 
 function numbers({ record, panels }: ReportInput): string[] {
@@ -145,7 +147,7 @@ function logClues({ record }: ReportInput): string[] {
 function failedRequests({ record, attempts = [] }: ReportInput): string[] {
   const origin = loadStart(record);
   const failed = attempts.flatMap((each) => [
-    `- ${asWritten(each.outcome)}: ${each.count}, ${spanText(each, origin)}, ${asWritten(nodesText(each.nodes))}`,
+    `- ${asWritten(each.outcome)}: ${grouped(each.count)}, ${spanText(each, origin)}, ${asWritten(nodesText(each.nodes))}`,
     ...errorsText(each).map((text) => `  - ${asWritten(text)}`),
   ]);
   return failed.length === 0 ? [] : ['', '**Failed requests**, retries included', '', ...failed];

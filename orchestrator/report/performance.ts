@@ -33,7 +33,7 @@ export interface Performance {
   readonly periods: readonly Period[];
 }
 
-export const PERFORMANCE_COLUMNS = ['When', 'Offered', 'Served', 'Failed', 'p50', 'p95', 'p99', 'Processors'];
+export const PERFORMANCE_COLUMNS = ['When', 'Offered', 'Served', 'Failed', 'p50', 'p95', 'p99', 'Host CPU'];
 
 const PERIODS_MAX = 30;
 /** The shortest period. k6 sends its series once a second, and a rate needs a few samples. */

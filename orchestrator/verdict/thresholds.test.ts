@@ -92,3 +92,11 @@ test('a threshold on failures selects the requests that its tags name', () => {
     '{"status"="500"}',
   ]);
 });
+
+test.each([
+  ['http_req_failed', 1 / 6, '16.67 % of the requests failed'],
+  ['checks{kind:cart}', 0.99999, '0.001 % of the checks failed'],
+  ['http_reqs', 0.5, 'it was 0.5'],
+])('the rate of %s is given in words', (metric, value, text) => {
+  expect(thresholdReasons([{ metric, expression: 'rate==1', value }], [])[0]).toContain(`${metric}: ${text}`);
+});

@@ -152,10 +152,17 @@ export function thresholdReasons(
       (twinOf(metric) !== undefined && !judged.some(isItsTwin) && leftOut.some(({ alert }) => alert === OTHERS));
     if (isLeftOut || judged.filter(isItsTwin).some(decides)) return [];
     const origin = twinOf(metric) === undefined ? '' : ', which comes from the objectives';
-    const unit = IN_MILLISECONDS.test(metric) && !expression.startsWith('count') ? ' ms' : '';
-    const was =
-      value === null ? '' : `: it was ${Number.isInteger(value) ? value : Number(value.toPrecision(4))}${unit}`;
+    const was = value === null ? '' : `: ${valueText(metric, expression, value)}`;
     const excuse = because === undefined ? '' : `; but ${because}: repeat it on a quiet machine`;
     return [`k6 crossed the threshold \`${expression}\` on ${metric}${origin}${was}${excuse}`];
   });
+}
+
+function valueText(metric: string, expression: string, value: number): string {
+  const rounded = (exact: number) => (Number.isInteger(exact) ? exact : Number(exact.toPrecision(4)));
+  const [name] = metric.split('{');
+  if (name === 'http_req_failed') return `${rounded(100 * value)} % of the requests failed`;
+  if (name === 'checks') return `${rounded(100 * (1 - value))} % of the checks failed`;
+  const unit = IN_MILLISECONDS.test(metric) && !expression.startsWith('count') ? ' ms' : '';
+  return `it was ${rounded(value)}${unit}`;
 }

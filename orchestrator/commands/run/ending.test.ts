@@ -130,3 +130,22 @@ pass          smoke     104/s   3.1 ms  420 ms  86.52 %
 
 3 runs: 1 pass, 1 fail, 1 inconclusive`);
 });
+
+test('a run that fails by a threshold alone says so, and has no empty table', () => {
+  const run = ended('fail', ['k6 crossed the threshold `rate<0.01` on http_req_failed: 5 % of the requests failed']);
+  const record = { ...run.record, verdict: { ...run.record.verdict!, criteria: [] } };
+  const text = resultText(place, { ...run, record }, page(80));
+  expect(text).toContain('✘ FAIL  kill: 1 threshold crossed');
+  expect(text).not.toMatch(/^criterion/m);
+});
+
+test('a slow recovery without an outage does not hide the outage of another fault', () => {
+  const run = ended('fail', []);
+  const fault = (name: string, recoveredAt: number, outages: object[]) => {
+    const impact = { counted: 'operations', failed: 0, outages };
+    return { name, kind: 'kill', target: 'any', injectedAt: 0, healedAt: 1000, recoveredAt, impact };
+  };
+  const faults = [fault('slow', 5000, []), fault('short', 1100, [{ from: 0, to: 376 }])];
+  const record = { ...run.record, faults } as unknown as RunRecord;
+  expect(linesOf({ ...run, record }, 80)).toContain('worst outage  short: outage for 376 ms');
+});

@@ -9,17 +9,22 @@ import { printableLine } from '../../../basics/printable.ts';
 import { wrap } from '../../../basics/wrap.ts';
 import {
   blindSpotsOf,
+  clientsText,
   describeFaultRecord,
   errorText,
+  type FaultRecord,
   injectionName,
   pathFrom,
   RUN_FILES,
   type RunRecord,
   reasonsOf,
+  recoveryOf,
   repeatCommand,
   sampledText,
   shellWord,
+  slowestRecovery,
   slowestRecoveryText,
+  thresholdMetric,
   withCausesOnce,
 } from '../../model/index.ts';
 import {
@@ -147,7 +152,17 @@ function faultRows(record: RunRecord): Row[] {
   return [
     ['faults', `${when}  ${counted(injected.length, 'injection')}: ${kinds.join(', ')}`],
     ['recovery', recovery],
+    ...longestOutage(injected),
   ];
+}
+
+/** Names the longest outage, unless it is that of the slowest recovery. */
+function longestOutage(faults: readonly FaultRecord[]): Row[] {
+  const slowest = slowestRecovery(faults)?.fault;
+  if (slowest === undefined || faults.some(({ notBack }) => notBack?.result === 'fail')) return [];
+  const outageMs = (fault: FaultRecord) => (fault.impact && recoveryOf(fault, faults).outageMs) ?? 0;
+  const longest = faults.reduce((worst, fault) => (outageMs(fault) > outageMs(worst) ? fault : worst), slowest);
+  return longest === slowest ? [] : [['worst outage', `${injectionName(longest)}: ${clientsText(longest)}`]];
 }
 
 function headline(record: RunRecord, { colors }: Page): string {
@@ -157,8 +172,12 @@ function headline(record: RunRecord, { colors }: Page): string {
     .map((each) => [each, criteria.filter((criterion) => criterion.result === each).length] as const)
     .filter(([, count]) => count > 0)
     .map(([each, count]) => `${count} ${each}`);
+  const crossed = reasonsOf(record.verdict!).filter((reason) => thresholdMetric(reason) !== undefined).length;
+  if (crossed > 0 && criteria.every((criterion) => criterion.result !== 'fail'))
+    counts.push(`${counted(crossed, 'threshold')} crossed`);
+  const unjudged = criteria.length === 0 ? counted(notJudged.length, 'alert') : notJudged.length;
   if (record.scenario.judge === 'safety') counts.push('safety only');
-  else if (notJudged.length > 0) counts.push(`${notJudged.length} not judged`);
+  else if (notJudged.length > 0) counts.push(`${unjudged} not judged`);
   if (record.cutShort ?? record.interrupted) counts.push('cut short');
   const sampled = sampledText(record.scenario);
   if (sampled !== undefined) counts.push(sampled);
@@ -170,7 +189,7 @@ function headline(record: RunRecord, { colors }: Page): string {
 function reasonLines(record: RunRecord, page: Page): { gravest: string[]; further: string[] } {
   const { verdict } = record;
   const { width } = page;
-  const room = REASON_LINES_MAX - clueBlock(record, page).length;
+  const room = REASON_LINES_MAX - clueBlock(record, page).length - longestOutage(record.faults).length;
   const reasons = verdict === undefined ? [] : withCausesOnce(reasonsOf(verdict)).map(({ text }) => text);
   const heightOf = (count: number) =>
     reasons.slice(0, count).flatMap((reason) => indented(reason, Math.min(width, LOG_WIDTH)).split('\n')).length;

@@ -32,7 +32,8 @@ export function verdictTable(record: RunRecord, width: number, colors: Colors): 
   });
   const left = blindSpotsOf(verdict).map(({ alert }) => alert);
   const notJudged = left.length === 0 ? [] : [colors.dim(notJudgedLine(left, width))];
-  return [...traces(record, width, colors), table, ...notJudged, ...evidence(record, width, colors)].join('\n');
+  const judged = rows.length === 0 ? [] : [table];
+  return [...traces(record, width, colors), ...judged, ...notJudged, ...evidence(record, width, colors)].join('\n');
 }
 
 /** Names as many alerts as fit. */

@@ -1,4 +1,5 @@
 /** The table of the load's failed requests. */
+import { grouped } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
 import { errorsText, nodesText, outcomeText } from '../attempts.ts';
 import { loadStart, type ReportInput, spanText } from '../input.ts';
@@ -11,7 +12,7 @@ export function renderAttempts({ record, attempts = [] }: ReportInput): Markup |
     const notes = [outcomeText(failed.outcome, record) ?? [], errorsText(failed)].flat();
     return [
       html`${failed.outcome}${notes.map((note) => html`<p class="summary">${note}</p>`)}`,
-      failed.count,
+      grouped(failed.count),
       spanText(failed, loadStart(record)),
       nodesText(failed.nodes),
     ];

@@ -3,7 +3,7 @@ import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
 import type { Examples, Violation } from '../../../checkers/index.ts';
 import { isAnomaly } from '../anomaly.ts';
-import { checkerExamples, checkerRows } from '../checkers.ts';
+import { checkerExamples, checkerRows, lateWritesNote } from '../checkers.ts';
 import type { ReportInput } from '../input.ts';
 import { renderAnomaly } from './anomaly.ts';
 import { renderSentence } from './sentence.ts';
@@ -14,11 +14,12 @@ import { renderViolation } from './violation.ts';
 const DRAWN_OPEN = 3;
 
 /** Renders nothing if the run had no checkers. */
-export function renderCheckers({ record }: ReportInput): Markup | false {
+export function renderCheckers({ record, figures }: ReportInput): Markup | false {
   const { checkers } = record;
   if (checkers === undefined) return false;
   const rows = checkerRows(checkers).map(({ name, result, text }) => [name, renderBadge(result), renderSentence(text)]);
-  return html`<section id="checkers"><h2>Correctness</h2><p class="lead">Computed after the load from everything that the clients did and saw. Alert rules on these results decide the verdict.</p>${renderTable(['Checker', 'Result', 'What it found'], rows)}${checkerExamples(checkers).map(renderExamples)}</section>`;
+  const note = lateWritesNote(record, figures);
+  return html`<section id="checkers"><h2>Correctness</h2><p class="lead">Computed after the load from everything that the clients did and saw. Alert rules on these results decide the verdict.</p>${renderTable(['Checker', 'Result', 'What it found'], rows)}${note !== undefined && html`<p class="note">${note}</p>`}${checkerExamples(checkers).map(renderExamples)}</section>`;
 }
 
 function renderExamples({ title, items, total, more = (count) => `${count} more` }: Examples): Markup {

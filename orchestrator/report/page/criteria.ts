@@ -129,7 +129,9 @@ export function renderCriteria(input: PageInput): Markup {
   const { verdict, scenario } = input.record;
   const wanted = objectivesText(scenario);
   const objectives = wanted !== '' && html`<p class="note">Objectives: ${wanted}</p>`;
-  if ((verdict?.criteria ?? []).length === 0) {
+  if (verdict?.criteria.length === 0)
+    return html`<section id="criteria"><h2>Criteria</h2><p class="lead">No alert contributed to the verdict.</p>${notJudged(input)}${objectives}</section>`;
+  if (verdict === undefined) {
     const asked = scenario.criteria.map(
       (criterion) => html`<li>${criterion.alert}: ${expectationText(criterion)}</li>`,
     );

@@ -26,7 +26,7 @@ export function renderEnvironment({ record, program = 'gameday' }: ReportInput):
     ['Backend', backendOf(record)],
     ...(backendFactsOf(record) ?? record.nodes.map(nodeFact)),
     ...(record.release === undefined ? [] : [['Release', record.release] as const]),
-    ...(record.limits ?? []).map((limit) => ['Not judged', limit] as const),
+    ...(record.limits ?? []).map((limit) => ['Note', limit] as const),
     ...(record.remoteWrite === undefined ? [] : [['Remote write', copyText(record.remoteWrite)] as const]),
     ...(record.verdict === undefined ? [] : [['Judged', formatInstant(record.verdict.judgedAt)] as const]),
   ];

@@ -7,38 +7,39 @@ import {
   formatClock,
   formatDuration,
   formatOffset,
-  injectionName,
   outagesOf,
   readyAfterText,
 } from '../../model/index.ts';
 import { loadStart, type ReportInput, reportWindow, spanText } from '../input.ts';
+import { type ListedFault, listedFaults } from '../listed_faults.ts';
 import { renderTable } from './table.ts';
 
-const COLUMNS = ['Fault', 'What', 'Injected', 'Healed', 'Clients', 'All nodes ready', 'Ready before / after'];
+const COLUMNS = ['Fault', 'What', 'Injected', 'Healed', 'Clients', 'All nodes ready', 'Ready before → after'];
 const CAPTION = 'An outage is a time in which the load, or one kind of its requests, kept trying and was not served.';
 const ZOOM_MARGIN_MS = 5000;
 
 /** Renders nothing if the run has no faults. */
 export function renderRecoveries(input: ReportInput): Markup | false {
-  const rows = input.record.faults.map((fault) => row(fault, input));
+  const rows = listedFaults(input.record.faults).map((fault) => row(fault, input));
   if (rows.length === 0) return false;
   return html`<section id="faults"><h2>Faults and recoveries</h2>${renderTable(COLUMNS, rows, CAPTION)}</section>`;
 }
 
-function row(fault: FaultRecord, input: ReportInput): Content[] {
+function row({ name, fault }: ListedFault, input: ReportInput): Content[] {
   const { injectedAt, healedAt, lateMs, impact, healthBefore = '–', healthAfter = '–', error } = fault;
   const origin = loadStart(input.record);
   const at = (time: number | undefined) =>
     time === undefined ? '–' : html`${formatOffset(time - origin)} <span class="labels">${formatClock(time)}</span>`;
   const outages = (impact?.outages ?? []).map((outage) => spanText(outage, origin)).join(', ');
+  const health = healthBefore === '–' && healthAfter === '–' ? '–' : `${healthBefore} → ${healthAfter}`;
   return [
-    html`${injectionName(fault)}${zoomButton(fault, input)}`,
+    html`${name}${zoomButton(fault, input)}`,
     describeFaultRecord(fault),
-    html`${at(injectedAt)}${lateMs !== undefined && ` (${formatDuration(lateMs)} late)`}`,
+    html`${injectedAt === undefined ? 'never' : at(injectedAt)}${lateMs !== undefined && ` (${formatDuration(lateMs)} late)`}`,
     fault.isPermanent ? 'never' : at(healedAt),
     html`${clientsText(fault) ?? '–'}${outages !== '' && html`<p class="summary">${outages}</p>`}`,
     readyAfterText(fault, input.record.faults) ?? '–',
-    html`${healthBefore} / ${healthAfter}${error !== undefined && html`<p class="error">${error}</p>`}`,
+    html`${health}${error !== undefined && html`<p class="error">${error}</p>`}`,
   ];
 }
 

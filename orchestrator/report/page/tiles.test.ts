@@ -45,3 +45,8 @@ test.each([
 ])('%d of the error budget is shown as %s', (used, text) => {
   expect(tileText(tileOf('Error budget used', used, 'percentunit'), syntheticRecord('fail'))).toBe(text);
 });
+
+test('recovery and availability have no more digits than they need', () => {
+  const tiles = [tileOf('Recovery', 3.42, 's'), { ...tileOf('Availability', 0.8517, 'percentunit'), decimals: 3 }];
+  expect(tiles.map((tile) => tileText(tile, syntheticRecord('pass')))).toEqual(['3.4 s', '85.17 %']);
+});

@@ -1,7 +1,7 @@
 /** The value, name and objective of a tile, which is the report's form of a stat panel. */
 
 import type { Objective, RunRecord } from '../../model/index.ts';
-import { formatValue, slowestRecovery } from '../../model/index.ts';
+import { formatDuration, formatValue, slowestRecovery } from '../../model/index.ts';
 import type { Figures } from '../figures.ts';
 import { outcomeOf } from '../input.ts';
 import { hasData, type PanelData, type Panels } from '../panels.ts';
@@ -100,6 +100,8 @@ export function tileValue(panel: PanelData): TileValue {
 }
 
 function valueText({ title, unit, decimals }: PanelData, value: number): string {
+  if (title === 'Recovery' && value > 0) return formatDuration(value * 1000);
+  if (title === 'Availability') return formatValue(value, unit, decimals).replace(/(\.\d+?)0+ %$/, '$1 %');
   if (title !== 'Error budget used' || value < 2) return formatValue(value, unit, decimals);
   return Number.isFinite(value) ? `${formatValue(value, 'none')}×` : 'all';
 }
