@@ -13,4 +13,6 @@ export interface Clue {
   readonly text: string;
   /** The number of lines with the same pattern in all logs, this one included. */
   readonly count: number;
+  /** The number of logs in which the pattern is new; absent if it is one. */
+  readonly logs?: number;
 }

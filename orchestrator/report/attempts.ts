@@ -23,6 +23,8 @@ export interface FailedAttempts {
 interface DriverError {
   readonly message: string;
   count: number;
+  /** Set if some differ from `message`, in a number or an address. */
+  varies?: true;
 }
 
 const ERRORS_MAX = { counted: 1000, shown: 5 };
@@ -50,8 +52,10 @@ export function outcomeText(outcome: string, { bridge }: Pick<RunRecord, 'bridge
 export function errorsText({ errors = [], count }: FailedAttempts): string[] {
   const shown = errors.slice(0, ERRORS_MAX.shown);
   const rest = count - shown.reduce((sum, error) => sum + error.count, 0);
-  const others = shown.length > 0 && rest > 0 ? [{ message: 'other errors', count: rest }] : [];
-  return [...shown, ...others].map((error) => `${grouped(error.count)} × ${error.message}`);
+  const others: DriverError[] = shown.length > 0 && rest > 0 ? [{ message: 'other errors', count: rest }] : [];
+  return [...shown, ...others].map(
+    (error) => `${grouped(error.count)} × ${error.message}${error.varies ? ', or similar' : ''}`,
+  );
 }
 
 /** Formats counts by node as in `node 1 (120), node 0 (3)`, or as `–` if the nodes are not known. */
@@ -97,6 +101,7 @@ export class AttemptTally {
     this.#errors.set(outcome, errors);
     const pattern = errorPattern(message);
     const known = errors.get(pattern);
+    if (known !== undefined && known.message !== message) known.varies = true;
     if (known !== undefined) known.count += 1;
     else if (errors.size < ERRORS_MAX.counted) errors.set(pattern, { message, count: 1 });
   }

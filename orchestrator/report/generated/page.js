@@ -433,6 +433,8 @@ class Timeline {
     for (const clue of document.querySelectorAll             ('.clue'))
       clue.addEventListener('click', () => {
         const { at, file = '', line } = clue.dataset;
+        if (Number(at) < this.#shown.from || Number(at) > this.#shown.to)
+          onZoom(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
         this.#choose(Number(at));
         this.#logs?.showLine(Number(at), file, Number(line));
         this.#revealLogs();

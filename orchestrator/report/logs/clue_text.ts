@@ -10,8 +10,9 @@ export function inTimeOrder(clues: readonly Clue[]): Clue[] {
   return clues.toSorted((a, b) => a.at - b.at || a.line - b.line);
 }
 
-export function similarText({ count }: Clue): string {
-  return count > 1 ? ` (and ${grouped(count - 1)} like it)` : '';
+export function similarText({ count, logs }: Clue): string {
+  const where = logs === undefined ? '' : ` in ${logs} logs`;
+  return count > 1 ? ` (${grouped(count)} such lines${where})` : '';
 }
 
 /** Returns the best three in the order of time, such as `+0:07.2  node 1  became leader`. */

@@ -92,16 +92,19 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes, implic
     score *= 1 + 0.5 / (1 + distance(line.at, turns) / HALF_MS.turn);
     if (source.member === undefined) score *= FACTORS.client;
     else if (implicated.has(source.member)) score *= FACTORS.implicatedNode;
-    if (alike.some((each) => each.source.name !== source.name)) score *= FACTORS.severalLogs;
+    const logs = new Set(alike.map((each) => each.source.name)).size;
+    if (logs > 1) score *= FACTORS.severalLogs;
     if (wasHarmless) score *= FACTORS.harmlessBefore;
-    return score < SCORE_MIN && topic.weight <= 1 ? [] : [{ ...found, text, topic, score }];
+    return score < SCORE_MIN && topic.weight <= 1 ? [] : [{ ...found, text, logs, topic, score }];
   });
   const clues: Clue[] = [];
   // Clues travel further than logs: into CI's output, and its summary.
   const secrets = new Secrets();
   secrets.learnVariables(process.env);
   while (candidates.length > 0 && clues.length < CLUES_MAX) {
-    const { source, line, text, count, pattern, topic } = candidates.reduce((a, b) => (b.score > a.score ? b : a));
+    const { source, line, text, count, logs, pattern, topic } = candidates.reduce((a, b) =>
+      b.score > a.score ? b : a,
+    );
     const shown = secrets.mask(text, 'message');
     clues.push({
       at: line.at,
@@ -110,6 +113,7 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes, implic
       line: line.number,
       text: shown.length > TEXT_LENGTH_MAX ? `${shown.slice(0, TEXT_LENGTH_MAX)}…` : shown,
       count,
+      ...(logs > 1 && { logs }),
     });
     candidates = candidates.filter((each) => each.pattern !== pattern);
     for (const each of candidates) {

@@ -9,7 +9,7 @@ test('an alert that fires only on lengthened data is not drawn as firing', () =>
   const criteria = record.verdict!.criteria.map((each) => ({ ...each, ifLasted: { firesAfterMs: 1 } }));
   const supposed = { ...record, verdict: { ...record.verdict!, criteria } };
   const { text } = renderTimeline({ record: supposed, panels: null, load: null, runbooks: new Map() });
-  expect(text).toContain('<title>would fire +');
+  expect(text).toContain('<title>would fire (forbidden) +');
   expect(text).not.toContain('<title>firing');
 });
 
@@ -18,7 +18,7 @@ test('the times of an existing system are not those of a load', () => {
     const input = { record, panels: null, load: null, runbooks: new Map() };
     return renderTimeline(input).text + renderCriteria(input).text;
   };
-  const ofLoad = /since load start|>loading<|relative to the start of the load/g;
+  const ofLoad = /since load start|>under load<|relative to the start of the load/g;
   const record = syntheticRecord('fail');
   expect(textOf(record).match(ofLoad)).toHaveLength(3);
   expect(textOf({ ...record, load: null, observed: {} } as RunRecord)).not.toMatch(ofLoad);

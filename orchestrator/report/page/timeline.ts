@@ -18,6 +18,12 @@ const MEMBER_LANES_MAX = 200;
 /** From this many on, the red dots may be a sample. The verdict has their number. */
 const MARKS_COUNTED_MAX = 50_000;
 
+const OUTCOME_NAMES: Readonly<Record<string, string>> = {
+  ok: 'served',
+  unknown: 'failed, may have taken effect',
+  failed: 'failed',
+};
+
 export function renderTimeline(input: PageInput): Markup {
   const { record } = input;
   const draw = (lane: Lane) => renderLane(lane, input);
@@ -60,7 +66,7 @@ function legendEntries({ counts, findings }: OperationDots): { readonly kind: st
   return [
     ...outcomes.map(([kind, count]) => ({
       kind,
-      text: `${grouped(count)} ${kind === 'unknown' ? 'failed, may have taken effect' : kind}`,
+      text: `${grouped(count)} ${OUTCOME_NAMES[kind]}`,
     })),
     ...[...findings].map(([what, count]) => ({ kind: 'wrong', text: isSample ? what : `${what} × ${grouped(count)}` })),
   ];

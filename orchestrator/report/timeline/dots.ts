@@ -34,6 +34,8 @@ export interface OperationDots {
 export class DotCollector {
   readonly #window: Span;
   readonly #origin: number;
+  /** Load scripts begin every key and value with it. */
+  readonly #runId: string;
   readonly #packer: Packer;
   readonly #counts = { ok: 0, unknown: 0, failed: 0 };
   readonly #findings = new Map<string, number>();
@@ -46,6 +48,7 @@ export class DotCollector {
 
   constructor(record: RunRecord, times: FailureTimes | null, marked: readonly MarkedOperation[]) {
     this.#window = reportWindow(record);
+    this.#runId = record.id;
     this.#origin = loadStart(record);
     this.#packer = new Packer(PACKED_BYTES_MAX, record, times);
     for (const each of marked) {
@@ -91,7 +94,7 @@ export class DotCollector {
       this.#later += 1;
       return;
     }
-    const dot: Dot = [start - this.#origin, ms, kind, text];
+    const dot: Dot = [start - this.#origin, ms, kind, text.replaceAll(this.#runId, '…')];
     const column = Math.floor(Math.max(0, (start - from) / (to - from)) * COLUMNS);
     const row = ms === null ? -1 : Math.floor(Math.log10(Math.max(1, ms / LATENCY_MS_MIN)) * ROWS_PER_DECADE);
     this.#overviews.get(kind)!.add(dot, row * (COLUMNS + 1) + column);

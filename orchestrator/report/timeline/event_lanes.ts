@@ -15,6 +15,9 @@ const FAULT_LANES_MAX = 3;
 /** Violating operations that are closer than this share of the width are drawn as one bar. */
 const GAP_SHARE_MIN = 0.02;
 
+const FOUND = 'found by the checker';
+const PHASE_TEXTS: Readonly<Record<string, string>> = { loading: 'under load', settling: 'final checks' };
+
 function faultBars(fault: FaultRecord, end: number, text: string): Bar[] {
   if (fault.injectedAt === undefined) return [];
   const healed = fault.healedAt ?? end;
@@ -56,7 +59,12 @@ function outageLanes({ faults }: RunRecord): Lane[] {
 
 export function eventLanes({ record, panels }: ReportInput): Lane[] {
   const end = runEnd(record);
-  const phases = record.phases.map(({ name, from, to = end }) => ({ from, to, kind: 'phase', text: name }));
+  const phases = record.phases.map(({ name, from, to = end }) => ({
+    from,
+    to,
+    kind: 'phase',
+    text: PHASE_TEXTS[name] ?? name,
+  }));
   // A run on an existing system starts no load, so it has no phases to show.
   const phaseLanes = record.observed === undefined ? [{ name: 'phase', bars: phases }] : [];
   return [...phaseLanes, ...faultLanes(record), ...outageLanes(record), ...alertLanes(record, panels?.firing ?? [])];
@@ -101,10 +109,11 @@ function criterionBars(criterion: CriterionResult, axis: Span): Bar[] {
   // Hide the pending spans of a criterion that passed without firing.
   const waiting = result === 'pass' && firing.length === 0 ? [] : mergedBars(pending, 'pending', 'pending');
   const state = ifLasted ? 'would fire' : 'firing';
-  const fired = result === 'pass' ? `${state}, as it ${expect === 'firing' ? 'must' : 'may'}` : state;
-  const text = expr.includes('gameday_checker_pending') ? 'found' : fired;
+  const failed = result === 'fail' && expect === 'silent' ? `${state} (forbidden)` : state;
+  const fired = result === 'pass' ? `${state} (${expect === 'firing' ? 'expected' : 'allowed'})` : failed;
+  const text = expr.includes('gameday_checker_pending') ? FOUND : fired;
   if (provenBy === undefined) return [...waiting, ...mergedBars(firing, kind, text)];
-  return [...proofBars(provenBy, kind, expr, axis), ...mergedBars(firing, 'found', 'found')];
+  return [...proofBars(provenBy, kind, expr, axis), ...mergedBars(firing, 'found', FOUND)];
 }
 
 /** The time in which an alert had to fire, if it failed by never firing. */
@@ -138,5 +147,5 @@ function proofBars(proof: NonNullable<CriterionResult['provenBy']>, kind: string
 function mergedBars(spans: readonly Span[], kind: string, text: string): Bar[] {
   // One evaluation or one operation may be a span without a length.
   const lasting = spans.map(({ from, to }) => ({ from, to: Math.max(to, from + 1) }));
-  return union(lasting).map(({ from, to }) => ({ from, to, kind, text }));
+  return union(lasting).map(({ from, to }) => ({ from, to, kind, text, shortText: text.split(' (')[0] }));
 }

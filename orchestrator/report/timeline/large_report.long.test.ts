@@ -60,7 +60,7 @@ withBrowser('a report of a million operations and 100 MB of logs', () => {
       const openMs = Math.round(performance.now() - began);
       await page.locator('.clue').click();
       expect(await page.locator('.here').textContent()).toContain('discarding 12 entries');
-      expect(await page.locator('.operations').textContent()).toContain('1,000,000 ok');
+      expect(await page.locator('.operations').textContent()).toContain('1,000,000 served');
       process.stderr.write(`${Math.round(statSync(html).size / 1e6)} MB opened in ${openMs} ms\n`);
       expect(openMs).toBeLessThan(2000);
     } finally {
