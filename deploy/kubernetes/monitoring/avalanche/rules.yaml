@@ -16,7 +16,7 @@ spec:
             system: avalanche
           annotations:
             summary: Two different checkpoints are certified at one height, so conflicting transactions can both be final.
-            description: 'Processes hold evidence of conflicting certificates ({{ $value | printf "%.0f" }} in all). That takes more than a third of the stake, signing both. Stop taking transactions, and keep the data directories: the pairs name everybody who signed twice.'
+            description: 'Pairs of conflicting certificates: {{ $value | printf "%.0f" }}. More than a third of the stake has signed both. Stop accepting transactions and keep the data directories: the certificates show who signed twice.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheConflictingFinality.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheEquivocation
@@ -27,7 +27,7 @@ spec:
             system: avalanche
           annotations:
             summary: A node has signed two contradictory {{ $labels.type }}.
-            description: Processes hold evidence of equivocation in {{ $labels.type }} ({{ $value | printf "%.0f" }} pairs in all). Less than a third of the stake may do so without harm; with a third finality can stop, beyond it contradict itself. Look in the logs for `equivocation`, which names the culprit.
+            description: 'Pairs of contradictory {{ $labels.type }}: {{ $value | printf "%.0f" }}. This is harmless below a third of the stake. At a third finality can stall, and above it conflicting transactions can become final. Search the logs for `equivocation` to find the signer.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheEquivocation.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheAcceptedReversed
@@ -37,8 +37,8 @@ spec:
             route: page
             system: avalanche
           annotations:
-            summary: Transactions were accepted, and then a rival became final.
-            description: '{{ $value | printf "%.0f" }} accepted transactions were reversed. Clients that relied on "accepted" were told something that is no longer true. More than 15 % of the stake is hostile. Up to 30 % "confirmed" is still safe, and below a third "final": act on these only, until they are found.'
+            summary: Accepted transactions were reversed by conflicting ones.
+            description: 'Accepted transactions reversed: {{ $value | printf "%.0f" }}. More than 15 % of the stake is hostile, so clients cannot rely on "accepted". Until the hostile nodes are found, act only on "confirmed" (safe up to 30 %) or "final" (safe below a third).'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheAcceptedReversed.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheConfirmedReversed
@@ -48,8 +48,8 @@ spec:
             route: page
             system: avalanche
           annotations:
-            summary: Transactions were confirmed, and then a rival became final.
-            description: '{{ $value | printf "%.0f" }} confirmed transactions were reversed. More than 30 % of the stake is hostile, and beyond a third not even "final" is safe. Stop taking transactions until they are found.'
+            summary: Confirmed transactions were reversed by conflicting ones.
+            description: 'Confirmed transactions reversed: {{ $value | printf "%.0f" }}. More than 30 % of the stake is hostile, and above a third even "final" is unsafe. Stop accepting transactions until the hostile nodes are found.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheConfirmedReversed.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheCorruptRecord
@@ -59,8 +59,8 @@ spec:
             route: page
             system: avalanche
           annotations:
-            summary: Process {{ $labels.node }} has stored records that do not verify.
-            description: '{{ $value | printf "%.0f" }} records read from the archive of process {{ $labels.node }} ({{ $labels.instance }}) are not what was stored. It asks the others for what it needs of them. Suspect its disk: check the whole archive, and replace it.'
+            summary: Process {{ $labels.node }} has corrupt records in its archive.
+            description: 'Corrupt records on process {{ $labels.node }} ({{ $labels.instance }}): {{ $value | printf "%.0f" }}. It fetches the ones it needs from its peers. The disk may be failing: verify the whole archive, and replace the disk.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheCorruptRecord.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
     - name: avalanche_liveness
@@ -76,8 +76,8 @@ spec:
             route: page
             system: avalanche
           annotations:
-            summary: Nothing becomes final any more, although transactions wait for it.
-            description: "No process has seen a new checkpoint for 20 s. A third of the stake or more is away, silent or withholds its ballots. Nothing unsafe happens meanwhile. Count the processes that are up and connected: more than two thirds of the stake are needed."
+            summary: Finality has stalled while transactions are pending.
+            description: "No process has seen a new checkpoint for 20 s. At least a third of the stake is offline or not voting. Safety is not affected. Check which processes are up and connected: finality needs more than two thirds of the stake."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheFinalityStalled.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheFinalitySlow
@@ -90,8 +90,8 @@ spec:
             route: ci
             system: avalanche
           annotations:
-            summary: Transactions become final later than the objective allows.
-            description: "One transaction in twenty takes {{ $value | humanizeDuration }} or more from its submission to its finality. Leaders that are away cost up to a view each: look at the view and at the peers. Otherwise a processor is the limit."
+            summary: Time to finality is above the objective.
+            description: The p95 time from submission to finality is {{ $value | humanizeDuration }}. Each offline leader costs up to one view, so check the view and the peers, then CPU usage.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheFinalitySlow.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheAcceptanceSlow
@@ -104,8 +104,8 @@ spec:
             route: ci
             system: avalanche
           annotations:
-            summary: Transactions are accepted later than the objective allows.
-            description: "One transaction in twenty takes {{ $value | humanizeDuration }} or more from its submission to its acceptance. Nodes that reject or do not answer cost polls: look at the polls that timed out, and at who is away."
+            summary: Time to acceptance is above the objective.
+            description: The p95 time from submission to acceptance is {{ $value | humanizeDuration }}. Nodes that reject or ignore polls cause extra rounds. Check for poll timeouts and offline nodes.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheAcceptanceSlow.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
     - name: avalanche_processes
@@ -119,8 +119,8 @@ spec:
             route: ticket
             system: avalanche
           annotations:
-            summary: Process {{ $labels.node }} is not connected to all others.
-            description: Process {{ $labels.node }} ({{ $labels.instance }}) lacks {{ $value | printf "%.0f" }} of its peers. Every node that they host is missing in polls and checkpoints; with a third of the stake away finality stops. /peers says which.
+            summary: Process {{ $labels.node }} is not connected to all of its peers.
+            description: Process {{ $labels.node }} ({{ $labels.instance }}) cannot reach {{ $value | printf "%.0f" }} of its peers. Their nodes are missing from polls and checkpoints, and finality stalls once a third of the stake is offline. See /peers.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalanchePeersAway.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheMessageRefused
@@ -130,8 +130,8 @@ spec:
             route: page
             system: avalanche
           annotations:
-            summary: Process {{ $labels.node }} receives and refuses invalid messages.
-            description: 'Messages of peers that process {{ $labels.node }} ({{ $labels.instance }}) left out, by what was wrong ({{ $labels.reason }}): {{ $value | printf "%.0f" }}. A process has another version, or its keys are in other hands. Look for `refused` in the log: it names the peer.'
+            summary: Process {{ $labels.node }} is rejecting invalid messages.
+            description: 'Peer messages rejected by process {{ $labels.node }} ({{ $labels.instance }}): {{ $value | printf "%.0f" }} ({{ $labels.reason }}). A peer runs a different version, or its keys are compromised. Search the log for `refused` to find it.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheMessageRefused.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheLagging
@@ -144,8 +144,8 @@ spec:
             route: ticket
             system: avalanche
           annotations:
-            summary: Process {{ $labels.node }} does not keep up with the others.
-            description: Process {{ $labels.node }} ({{ $labels.instance }}) is {{ $value | printf "%.0f" }} checkpoints behind, so that its nodes are as good as away. Its processor or its disk is too slow for what it hosts, or it does not catch up after a start.
+            summary: Process {{ $labels.node }} is falling behind.
+            description: Process {{ $labels.node }} ({{ $labels.instance }}) is {{ $value | printf "%.0f" }} checkpoints behind, so its nodes are effectively offline. Its CPU or disk is too slow, or it is not catching up after a restart.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheLagging.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
         - alert: AvalancheMetricsMissing
@@ -156,8 +156,8 @@ spec:
             route: page
             system: avalanche
           annotations:
-            summary: No process of QR-Avalanche exports anything.
-            description: avalanche_hosted_nodes has been missing on all processes for at least 10 s, so no other rule on them can fire. All are down, or Prometheus reaches none. Look at `up{job="avalanche"}`.
+            summary: No QR-Avalanche process is exporting metrics.
+            description: avalanche_hosted_nodes has been missing on all processes for at least 10 s, so no other QR-Avalanche alert can fire. All processes are down or unreachable. Check `up{job="avalanche"}`.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheMetricsMissing.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
     - name: avalanche_capacity
@@ -171,8 +171,8 @@ spec:
             route: ticket
             system: avalanche
           annotations:
-            summary: Transactions are refused because processes have too much to do.
-            description: '{{ $value | printf "%.1f" }} requests a second are refused as overload. They have no effect, and clients may send them again. Lower the rate, or add processors.'
+            summary: Processes are overloaded and reject transactions.
+            description: '{{ $value | printf "%.1f" }} requests per second are rejected because of overload. They are safe to retry. Lower the rate, or add CPUs.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/AvalancheOverloaded.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-avalanche"
     - name: avalanche_indicators
@@ -203,7 +203,7 @@ spec:
             cause: unreachable
           annotations:
             summary: A node of {{ $labels.job }} does not answer at {{ $labels.instance }}.
-            description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, and the cluster has one node less to spare. Look at whether its process runs, and at the end of its log.
+            description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, so the cluster has less redundancy. Check whether its process is running, and read the end of its log.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster?var-job=avalanche"
         - alert: ClusterNodeDown
@@ -218,6 +218,6 @@ spec:
             cause: vanished
           annotations:
             summary: A node of {{ $labels.job }} has vanished from service discovery.
-            description: 'Nodes that are no longer targets of Prometheus: {{ $value | printf "%.0f" }}. A pod was deleted or cannot be scheduled, or a target was removed. Look at which series of `up` have ended.'
+            description: "Nodes missing from Prometheus' targets: {{ $value | printf \"%.0f\" }}. A pod was deleted or cannot be scheduled, or a target was removed. Check which `up` series have ended."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster?var-job=avalanche"

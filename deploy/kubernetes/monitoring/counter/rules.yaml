@@ -16,8 +16,8 @@ spec:
             route: page
             system: counter
           annotations:
-            summary: No node of the counters has its stream, so nothing can be counted.
-            description: NATS is away for every node, has no JetStream, or the stream is gone. Reads are still answered. Look at `reason` in /ready of any node, and at the log of the NATS servers.
+            summary: No counter node can reach the stream, so counters cannot be updated.
+            description: NATS is unreachable, JetStream is disabled, or the stream is gone. Reads still work. Check `reason` in /ready on any node, and the NATS server logs.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterNatsAway.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
         - alert: CounterOperationsWaiting
@@ -28,8 +28,8 @@ spec:
             route: page
             system: counter
           annotations:
-            summary: Operations at node {{ $labels.node }} have been waiting for the stream for seconds.
-            description: Node {{ $labels.node }} ({{ $labels.instance }}) has published for {{ $value | humanizeDuration }} without an answer. Its clients wait, or its journal fills. Look at counter_buffered_operations, and at the way between the node and NATS.
+            summary: Operations on node {{ $labels.node }} are stuck waiting for the stream.
+            description: Node {{ $labels.node }} ({{ $labels.instance }}) has had no publish acknowledged for {{ $value | humanizeDuration }}. Its clients are waiting, or its journal is filling up. Check counter_buffered_operations and the node's connection to NATS.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterOperationsWaiting.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
         - alert: CounterPublishSlow
@@ -42,8 +42,8 @@ spec:
             route: ci
             system: counter
           annotations:
-            summary: JetStream takes longer to acknowledge than the objective allows.
-            description: One acknowledgement in twenty takes {{ $value | humanizeDuration }} or more. It holds a sync of the server's disk, and with several servers the way to a majority of them.
+            summary: JetStream publish latency is above the objective.
+            description: The p95 publish latency is {{ $value | humanizeDuration }}. It includes an fsync on the server and, in a cluster, replication to a majority.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterPublishSlow.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
         - alert: CounterConvergenceSlow
@@ -56,8 +56,8 @@ spec:
             route: ci
             system: counter
           annotations:
-            summary: What is counted at one node is seen at the others later than the objective allows.
-            description: "One delta in a hundred takes {{ $value | humanizeDuration }} or more from the stream to the other nodes. Look at which node is slow: its event loop, its processor, its way to NATS."
+            summary: Counter updates reach the other nodes later than the objective allows.
+            description: The p99 delay from the stream to the other nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event loop lag, CPU usage and connection to NATS.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterConvergenceSlow.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
         - alert: CounterLagging
@@ -71,7 +71,7 @@ spec:
             system: counter
           annotations:
             summary: Node {{ $labels.node }} is more than five seconds behind the stream.
-            description: Node {{ $labels.node }} ({{ $labels.instance }}) lacks {{ $value | printf "%.0f" }} messages, and answers reads with old values. Look at whether it reaches NATS (counter_nats_connected), and at its processor.
+            description: Node {{ $labels.node }} ({{ $labels.instance }}) is {{ $value | printf "%.0f" }} messages behind and serves stale values. Check its connection to NATS (counter_nats_connected) and its CPU usage.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterLagging.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
     - name: counter_state
@@ -88,7 +88,7 @@ spec:
             system: counter
           annotations:
             summary: Nodes hold different counters, although they have applied the same messages.
-            description: The hashes of the states at one message differ. Look at state_hash and applied_sequence in /status of every node to find the one that stands alone; start it anew, and it takes the others' state.
+            description: "State hashes differ at the same sequence number. Compare state_hash and applied_sequence in /status on every node. Restart the one that differs: it then copies the state of the others."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterDiverged.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
         - alert: CounterMessageRefused
@@ -98,8 +98,8 @@ spec:
             route: page
             system: counter
           annotations:
-            summary: Node {{ $labels.node }} cannot read messages of the stream, and skips them.
-            description: "Messages that node {{ $labels.node }} ({{ $labels.instance }}) left out because they were {{ $labels.reason }}: {{ $value | printf \"%.0f\" }}. Their authors' next deltas make up for them, except for idempotency keys. Look for `left out` in the log of the node."
+            summary: Node {{ $labels.node }} is skipping stream messages that it cannot read.
+            description: "Messages skipped by node {{ $labels.node }} ({{ $labels.instance }}): {{ $value | printf \"%.0f\" }} ({{ $labels.reason }}). The senders' next deltas restore the counts, but not the idempotency keys. Search the node's log for `left out`."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterMessageRefused.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
         - alert: CounterCoreSlow
@@ -112,8 +112,8 @@ spec:
             route: ci
             system: counter
           annotations:
-            summary: A node counts more slowly in memory than the objective asks for.
-            description: "100,000 increments at the start of the node ran at {{ $value | humanize }} a second. Nothing but the processor has a part in it: look at what else runs on that machine."
+            summary: A node's in-memory increment rate is below the objective.
+            description: The startup benchmark of 100,000 increments ran at {{ $value | humanize }} per second. It depends only on the CPU, so check what else is running on that machine.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterCoreSlow.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
         - alert: CounterMetricsMissing
@@ -124,8 +124,8 @@ spec:
             route: page
             system: counter
           annotations:
-            summary: No node of the counters exports anything.
-            description: counter_applied_sequence has been missing on all nodes for at least 10 s, so no other rule on the counters can fire. All nodes are down, or Prometheus reaches none. Look at `up{job="counter"}`.
+            summary: No counter node is exporting metrics.
+            description: counter_applied_sequence has been missing on all nodes for at least 10 s, so no other counter alert can fire. All nodes are down or unreachable. Check `up{job="counter"}`.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/CounterMetricsMissing.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-counter"
     - name: counter_indicators
@@ -158,7 +158,7 @@ spec:
             cause: unreachable
           annotations:
             summary: A node of {{ $labels.job }} does not answer at {{ $labels.instance }}.
-            description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, and the cluster has one node less to spare. Look at whether its process runs, and at the end of its log.
+            description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, so the cluster has less redundancy. Check whether its process is running, and read the end of its log.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster?var-job=counter"
         - alert: ClusterNodeDown
@@ -173,6 +173,6 @@ spec:
             cause: vanished
           annotations:
             summary: A node of {{ $labels.job }} has vanished from service discovery.
-            description: 'Nodes that are no longer targets of Prometheus: {{ $value | printf "%.0f" }}. A pod was deleted or cannot be scheduled, or a target was removed. Look at which series of `up` have ended.'
+            description: "Nodes missing from Prometheus' targets: {{ $value | printf \"%.0f\" }}. A pod was deleted or cannot be scheduled, or a target was removed. Check which `up` series have ended."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster?var-job=counter"

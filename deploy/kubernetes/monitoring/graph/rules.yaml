@@ -16,8 +16,8 @@ spec:
             route: page
             system: graph
           annotations:
-            summary: No node of the graph has a relay, so none hears of the others.
-            description: Every node serves what it has and takes changes; the others will hear of them when there is a relay again. Look at /health of the relays, and at `reason` in /ready of any node.
+            summary: No graph node can reach a relay, so replication has stopped.
+            description: Nodes still serve reads and accept writes, and will sync once a relay is back. Check /health on the relays, and `reason` in /ready on any node.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphRelayAway.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
         - alert: GraphNodeIsolated
@@ -28,8 +28,8 @@ spec:
             route: page
             system: graph
           annotations:
-            summary: Node {{ $labels.node }} has no relay, and others have.
-            description: "Node {{ $labels.node }} ({{ $labels.instance }}) shows what it knew when it was cut off, and what its own clients write. Look at `reason` in its /ready: the way to the relay, or the token."
+            summary: Node {{ $labels.node }} cannot reach a relay, although other nodes can.
+            description: Node {{ $labels.node }} ({{ $labels.instance }}) no longer receives changes from other nodes. `reason` in its /ready says whether the connection or the token is at fault.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphNodeIsolated.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
         - alert: GraphSyncMedianSlow
@@ -43,7 +43,7 @@ spec:
             system: graph
           annotations:
             summary: Changes reach the other nodes later than the p50 objective allows.
-            description: "Half of the changes take {{ $value | humanizeDuration }} or more from one node to another. Look at which node is slow: its event loop, its processor, its way to the relay."
+            description: The median sync delay between nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event loop lag, CPU usage and connection to the relay.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphSyncMedianSlow.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
         - alert: GraphSyncSlow
@@ -57,7 +57,7 @@ spec:
             system: graph
           annotations:
             summary: Changes reach the other nodes later than the p95 objective allows.
-            description: "One in twenty of the changes takes {{ $value | humanizeDuration }} or more from one node to another. Look at which node is slow: its event loop, its processor, its way to the relay."
+            description: The p95 sync delay between nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event loop lag, CPU usage and connection to the relay.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphSyncSlow.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
         - alert: GraphSyncTailSlow
@@ -71,7 +71,7 @@ spec:
             system: graph
           annotations:
             summary: Changes reach the other nodes later than the p99 objective allows.
-            description: "One in a hundred of the changes takes {{ $value | humanizeDuration }} or more from one node to another. Look at which node is slow: its event loop, its processor, its way to the relay."
+            description: The p99 sync delay between nodes is {{ $value | humanizeDuration }}. Find the slow node, and check its event loop lag, CPU usage and connection to the relay.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphSyncTailSlow.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
         - alert: GraphOperationsMissing
@@ -83,7 +83,7 @@ spec:
             system: graph
           annotations:
             summary: Node {{ $labels.node }} is missing changes that other nodes have.
-            description: Another node has changes that node {{ $labels.node }} ({{ $labels.instance }}) has been asking for since {{ $value | humanizeDuration }}. Clients of the two see different graphs. Look at graph_missing_operations, and at the logs of both.
+            description: Node {{ $labels.node }} ({{ $labels.instance }}) has been waiting {{ $value | humanizeDuration }} for changes that another node has, so their clients see different graphs. Check graph_missing_operations and the logs of both nodes.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphOperationsMissing.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
         - alert: GraphMessageRefused
@@ -93,8 +93,8 @@ spec:
             route: page
             system: graph
           annotations:
-            summary: Node {{ $labels.node }} receives messages that it cannot read, and skips them.
-            description: 'Messages that node {{ $labels.node }} ({{ $labels.instance }}) left out, by what was wrong with them ({{ $labels.reason }}): {{ $value | printf "%.0f" }}. A node has another version, or somebody else speaks through the relay. Look for `left out` in its log.'
+            summary: Node {{ $labels.node }} is skipping messages that it cannot read.
+            description: "Messages skipped by node {{ $labels.node }} ({{ $labels.instance }}): {{ $value | printf \"%.0f\" }} ({{ $labels.reason }}). A node runs a different version, or an unknown client is using the relay. Search the node's log for `left out`."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphMessageRefused.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
         - alert: GraphClockAhead
@@ -105,8 +105,8 @@ spec:
             route: ticket
             system: graph
           annotations:
-            summary: The clock of some node is ahead, and its changes win over later ones.
-            description: "The last change was written by a clock that is {{ $value | humanizeDuration }} ahead of all others. Where two nodes change one thing without knowing of each other, that one wins. /history says `by` whom: set its clock."
+            summary: A node's clock is ahead, so its changes override later ones.
+            description: The last change came from a clock that is {{ $value | humanizeDuration }} ahead of all others, so that node wins concurrent updates. Find it under `by` in /history, and fix its clock.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphClockAhead.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
         - alert: GraphMetricsMissing
@@ -117,8 +117,8 @@ spec:
             route: page
             system: graph
           annotations:
-            summary: No node of the graph exports anything.
-            description: graph_operations has been missing on all nodes for at least 10 s, so no other rule on the graph can fire. All nodes are down, or Prometheus reaches none. Look at `up{job="graph"}`.
+            summary: No graph node is exporting metrics.
+            description: graph_operations has been missing on all nodes for at least 10 s, so no other graph alert can fire. All nodes are down or unreachable. Check `up{job="graph"}`.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/GraphMetricsMissing.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-graph"
     - name: cluster_nodes
@@ -140,7 +140,7 @@ spec:
             cause: unreachable
           annotations:
             summary: A node of {{ $labels.job }} does not answer at {{ $labels.instance }}.
-            description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, and the cluster has one node less to spare. Look at whether its process runs, and at the end of its log.
+            description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, so the cluster has less redundancy. Check whether its process is running, and read the end of its log.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster?var-job=graph"
         - alert: ClusterNodeDown
@@ -155,6 +155,6 @@ spec:
             cause: vanished
           annotations:
             summary: A node of {{ $labels.job }} has vanished from service discovery.
-            description: 'Nodes that are no longer targets of Prometheus: {{ $value | printf "%.0f" }}. A pod was deleted or cannot be scheduled, or a target was removed. Look at which series of `up` have ended.'
+            description: "Nodes missing from Prometheus' targets: {{ $value | printf \"%.0f\" }}. A pod was deleted or cannot be scheduled, or a target was removed. Check which `up` series have ended."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster?var-job=graph"

@@ -16,8 +16,8 @@ spec:
             route: page
             system: kv
           annotations:
-            summary: No majority of the nodes knows a leader, so nothing can be written or read.
-            description: 'Nodes that know a leader: {{ $value | printf "%.0f" }}. An election takes about a second; this has lasted longer. Look at how many nodes run, whether they reach each other on the peer ports, and at raft_elections_started_total.'
+            summary: The cluster has no leader with a majority, so reads and writes fail.
+            description: 'Nodes that know a leader: {{ $value | printf "%.0f" }}. An election normally takes about a second. Check how many nodes are up, whether they reach each other on the peer ports, and raft_elections_started_total.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvNoLeader.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvLeaderFlapping
@@ -28,8 +28,8 @@ spec:
             route: page
             system: kv
           annotations:
-            summary: The leader changes again and again.
-            description: About {{ $value | printf "%.0f" }} changes of leader in 20 s; each stops writes for about a second. Look at raft_step_downs_total by reason, at pauses of the leader's event loop, and at fsync durations.
+            summary: The leader keeps changing.
+            description: The leader changed about {{ $value | printf "%.0f" }} times in 20 s, and each change blocks writes for about a second. Check raft_step_downs_total by reason, the leader's event loop lag, and fsync latency.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvLeaderFlapping.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvFollowerLagging
@@ -42,8 +42,8 @@ spec:
             route: ticket
             system: kv
           annotations:
-            summary: The follower {{ $labels.peer }} is more than five seconds of writes behind.
-            description: '{{ $value | printf "%.0f" }} entries behind the leader. With one more node lost the cluster may have no majority. Look at /_raft/sync-status: healthy, lagging, desynced or snapshotting, and the time since the last contact.'
+            summary: Follower {{ $labels.peer }} is more than five seconds behind the leader.
+            description: It is {{ $value | printf "%.0f" }} entries behind. If another node fails, the cluster may lose its majority. /_raft/sync-status shows the follower's state and the time since the last contact.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFollowerLagging.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvDiverged
@@ -54,7 +54,7 @@ spec:
             system: kv
           annotations:
             summary: Two nodes hold different data at the same log index.
-            description: "Node {{ $labels.node }} ({{ $labels.instance }}) counts the checkpoints at which its state was not the same as a peer's: {{ $value | printf \"%.0f\" }}. Look at state_hash and checkpoint in /status of every node to find the one that stands alone."
+            description: 'Checkpoints at which node {{ $labels.node }} ({{ $labels.instance }}) differed from a peer: {{ $value | printf "%.0f" }}. Compare state_hash and checkpoint in /status on every node to find the one that differs.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvDiverged.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvDivergenceUnchecked
@@ -67,8 +67,8 @@ spec:
             route: ticket
             system: kv
           annotations:
-            summary: Data is written, but no node compares its state with another one's.
-            description: '{{ $value | printf "%.1f" }} writes a second and no checkpoint compared: a divergence would go unseen. Look at kv_state_checkpoint_index of each node, and whether peers reach each other.'
+            summary: Nodes accept writes, but have stopped comparing their states.
+            description: The cluster takes {{ $value | printf "%.1f" }} writes per second and compares no checkpoints, so divergence would go unnoticed. Check kv_state_checkpoint_index on each node, and whether peers reach each other.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvDivergenceUnchecked.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
     - name: kv_storage
@@ -84,8 +84,8 @@ spec:
             route: ticket
             system: kv
           annotations:
-            summary: The disk of node {{ $labels.node }} takes too long to confirm writes.
-            description: The slowest hundredth of the fsyncs takes {{ $value | humanizeDuration }} or more, and a write waits for up to two of them. Look at what else writes to that disk.
+            summary: The disk of node {{ $labels.node }} is slow to sync.
+            description: The p99 fsync latency is {{ $value | humanizeDuration }}, and a write waits for up to two fsyncs. Check what else is writing to that disk.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncSlow.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvFsyncMissing
@@ -99,8 +99,8 @@ spec:
             route: page
             system: kv
           annotations:
-            summary: Writes are acknowledged that no majority has synced to disk.
-            description: '{{ $value | printf "%.1f" }} writes a second are acknowledged, while fsync returns on no majority of the nodes: a power failure loses them. Look at kv_wal_fsync_duration_seconds_count and kv_wal_bytes_written_total of each node.'
+            summary: Writes are acknowledged without being synced on a majority of the nodes.
+            description: '{{ $value | printf "%.1f" }} writes per second are acknowledged, but fewer than a majority of the nodes complete any fsync. A power failure would lose them. Check kv_wal_fsync_duration_seconds_count and kv_wal_bytes_written_total on each node.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncMissing.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvFsyncSkipped
@@ -110,8 +110,8 @@ spec:
             route: page
             system: kv
           annotations:
-            summary: A node reports writes as durable that it has not synced.
-            description: 'Writes to the log that node {{ $labels.node }} ({{ $labels.instance }}) reported durable without an fdatasync of their own: {{ $value | printf "%.0f" }}. A power failure loses them, and a majority counts on them. Look at kv_wal_records_per_fsync_count and kv_wal_fsync_duration_seconds_count of the node.'
+            summary: A node reports writes as durable without syncing them.
+            description: "Log writes that node {{ $labels.node }} ({{ $labels.instance }}) reported as durable without an fdatasync: {{ $value | printf \"%.0f\" }}. They count towards a majority, but a power failure would lose them. Compare the node's kv_wal_records_per_fsync_count with its kv_wal_fsync_duration_seconds_count."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncSkipped.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvFsyncImplausible
@@ -125,8 +125,8 @@ spec:
             route: page
             system: kv
           annotations:
-            summary: The fsyncs of a node are faster than any call can be.
-            description: "An fsync of node {{ $labels.node }} ({{ $labels.instance }}) takes {{ $value | humanizeDuration }} on average, less than a system call: it is counted and not made. A power failure loses what was acknowledged. See the node with strace."
+            summary: A node's fsyncs are too fast to be real.
+            description: An fsync on node {{ $labels.node }} ({{ $labels.instance }}) takes {{ $value | humanizeDuration }} on average. That is faster than a system call, so the node is not syncing, and a power failure would lose acknowledged writes. Confirm it with strace.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvFsyncImplausible.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvAcknowledgedBeforeSync
@@ -137,7 +137,7 @@ spec:
             system: kv
           annotations:
             summary: A write was acknowledged before it was on disk.
-            description: 'Writes that node {{ $labels.node }} ({{ $labels.instance }}) acknowledged while their log entry was beyond what the disk had confirmed: {{ $value | printf "%.0f" }}. This is a defect of the program, not of the disk. Keep the logs and the data directory.'
+            description: 'Writes that node {{ $labels.node }} ({{ $labels.instance }}) acknowledged before their log entry was synced: {{ $value | printf "%.0f" }}. This is a bug in the node, not a disk problem. Keep the logs and the data directory.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvAcknowledgedBeforeSync.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvAcknowledgedUnaudited
@@ -151,7 +151,7 @@ spec:
             system: kv
           annotations:
             summary: Writes were acknowledged without a check that they are durable.
-            description: 'Writes that node {{ $labels.node }} ({{ $labels.instance }}) answered with success without counting them as committed: {{ $value | printf "%.0f" }}. The silence of KvAcknowledgedBeforeSync says nothing about them. Look for a way to an answer that does not wait for the entry to be applied.'
+            description: 'Writes that node {{ $labels.node }} ({{ $labels.instance }}) acknowledged without counting them as committed: {{ $value | printf "%.0f" }}. KvAcknowledgedBeforeSync does not cover them. Look for a code path that responds before the entry is applied.'
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvAcknowledgedUnaudited.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvDiskFull
@@ -163,7 +163,7 @@ spec:
             system: kv
           annotations:
             summary: The disk of node {{ $labels.node }} is full; it refuses writes.
-            description: Node {{ $labels.node }} ({{ $labels.instance }}) has no room left for its write-ahead log, and answers writes with 507 STORAGE_FULL. Look at kv_disk_free_bytes and at what fills the disk. The node resumes by itself when there is space.
+            description: Node {{ $labels.node }} ({{ $labels.instance }}) has no space left for its write-ahead log, and rejects writes with 507 STORAGE_FULL. Check kv_disk_free_bytes, and find what is filling the disk. The node recovers once there is space.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvDiskFull.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
         - alert: KvMetricsMissing
@@ -174,8 +174,8 @@ spec:
             route: page
             system: kv
           annotations:
-            summary: No node of the key-value store exports anything.
-            description: raft_term has been missing on all nodes for at least 10 s, so no other rule on the store can fire. All nodes are down, or Prometheus reaches none. Look at `up{job="kv"}`.
+            summary: No kv node is exporting metrics.
+            description: raft_term has been missing on all nodes for at least 10 s, so no other kv alert can fire. All nodes are down or unreachable. Check `up{job="kv"}`.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/KvMetricsMissing.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-kv"
     - name: slo_burn_rate
@@ -223,8 +223,8 @@ spec:
             severity: critical
             route: page
           annotations:
-            summary: "{{ $labels.slo }} spends its error budget 14.4 times as fast as it may."
-            description: "{{ $value | humanizePercentage }} of the requests of the last 1h failed, and of the last 5m too many as well. When this has lasted 1h, 2 % of the budget of 30 days is gone. Look at when it began, and at what changed then."
+            summary: "{{ $labels.slo }} is burning its error budget 14.4 times too fast."
+            description: "{{ $value | humanizePercentage }} of the requests failed in the last 1h, and the error rate of the last 5m is still too high. At this rate, 1h uses at least 2 % of the 30-day budget. Check when it began and what changed then."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn1h.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
         - alert: ErrorBudgetBurn6h
@@ -234,8 +234,8 @@ spec:
             severity: critical
             route: page
           annotations:
-            summary: "{{ $labels.slo }} spends its error budget 6 times as fast as it may."
-            description: "{{ $value | humanizePercentage }} of the requests of the last 6h failed, and of the last 30m too many as well. When this has lasted 6h, 5 % of the budget of 30 days is gone. Look at when it began, and at what changed then."
+            summary: "{{ $labels.slo }} is burning its error budget 6 times too fast."
+            description: "{{ $value | humanizePercentage }} of the requests failed in the last 6h, and the error rate of the last 30m is still too high. At this rate, 6h uses at least 5 % of the 30-day budget. Check when it began and what changed then."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn6h.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
         - alert: ErrorBudgetBurn1d
@@ -245,8 +245,8 @@ spec:
             severity: warning
             route: ticket
           annotations:
-            summary: "{{ $labels.slo }} spends its error budget 3 times as fast as it may."
-            description: "{{ $value | humanizePercentage }} of the requests of the last 1d failed, and of the last 2h too many as well. When this has lasted 1d, 10 % of the budget of 30 days is gone. Look at when it began, and at what changed then."
+            summary: "{{ $labels.slo }} is burning its error budget 3 times too fast."
+            description: "{{ $value | humanizePercentage }} of the requests failed in the last 1d, and the error rate of the last 2h is still too high. At this rate, 1d uses at least 10 % of the 30-day budget. Check when it began and what changed then."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn1d.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
         - alert: ErrorBudgetBurn3d
@@ -256,8 +256,8 @@ spec:
             severity: warning
             route: ticket
           annotations:
-            summary: "{{ $labels.slo }} spends its error budget faster than it may."
-            description: "{{ $value | humanizePercentage }} of the requests of the last 3d failed, and of the last 6h too many as well. When this has lasted 3d, 10 % of the budget of 30 days is gone. Look at when it began, and at what changed then."
+            summary: "{{ $labels.slo }} is burning its error budget too fast."
+            description: "{{ $value | humanizePercentage }} of the requests failed in the last 3d, and the error rate of the last 6h is still too high. At this rate, 3d uses at least 10 % of the 30-day budget. Check when it began and what changed then."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ErrorBudgetBurn3d.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster"
     - name: kv_indicators
@@ -289,7 +289,7 @@ spec:
             cause: unreachable
           annotations:
             summary: A node of {{ $labels.job }} does not answer at {{ $labels.instance }}.
-            description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, and the cluster has one node less to spare. Look at whether its process runs, and at the end of its log.
+            description: Prometheus has had no metrics from it for 5 s. It is dead, paused or cut off, so the cluster has less redundancy. Check whether its process is running, and read the end of its log.
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster?var-job=kv"
         - alert: ClusterNodeDown
@@ -304,6 +304,6 @@ spec:
             cause: vanished
           annotations:
             summary: A node of {{ $labels.job }} has vanished from service discovery.
-            description: 'Nodes that are no longer targets of Prometheus: {{ $value | printf "%.0f" }}. A pod was deleted or cannot be scheduled, or a target was removed. Look at which series of `up` have ended.'
+            description: "Nodes missing from Prometheus' targets: {{ $value | printf \"%.0f\" }}. A pod was deleted or cannot be scheduled, or a target was removed. Check which `up` series have ended."
             runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/ClusterNodeDown.md"
             dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-cluster?var-job=kv"
