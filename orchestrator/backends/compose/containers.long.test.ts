@@ -10,6 +10,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import { describeWith } from '../../../basics/testing/needs.ts';
+import { readLogMarks } from '../../files/index.ts';
 import { type Files, writeRepository } from '../../init/testing/repository.ts';
 import { freePort } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';
@@ -133,7 +134,7 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
       );
       expect(stdout).toContain('✔ PASS');
       expect(code).toBe(0);
-      const { faults, exits } = playground.record();
+      const { faults, exits, members } = playground.record();
       expect(faults.map(({ effect }) => effect)).toEqual([
         'its container stayed stopped',
         'its container ended after SIGTERM',
@@ -143,6 +144,13 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
       // Docker has left the cache dead in spite of `restart: always`.
       expect(starts('cache')).toHaveLength(2);
       expect(starts('cache')[1]).toBeGreaterThan(healedAt!);
+      const marks = readLogMarks(join(playground.runDirectory, 'logs')).get('container-cache.log')!;
+      expect(marks[0]![0]).toBeLessThan(injectedAt!);
+      expect(marks.at(-1)![0]).toBeGreaterThan(healedAt!);
+      expect(members!.find(({ name }) => name === 'cache')).toMatchObject({
+        log: 'logs/container-cache.log',
+        states: [{ state: 'running' }, { state: 'stopped' }, { state: 'running' }],
+      });
       expect(starts('all')).toHaveLength(2);
       expect(starts('api')).toHaveLength(1);
       expect(clientsServedAt).toBeGreaterThan(injectedAt! + 4000);
