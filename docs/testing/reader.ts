@@ -84,6 +84,7 @@ export class Reader {
       ...process.env,
       HOME: this.home,
       XDG_CACHE_HOME: cache,
+      DOCKER_CONFIG: process.env.DOCKER_CONFIG ?? join(homedir(), '.docker'),
       npm_command: undefined,
       GAMEDAY_DIRECTORY: undefined,
       npm_config_userconfig: process.env.npm_config_userconfig ?? join(homedir(), '.npmrc'),
