@@ -14,8 +14,15 @@ const REQUEST = /\b(?:GET|HEAD|POST|PUT|PATCH|DELETE) +"?\/\S*.*\b[1-5]\d\d\b/;
 /** An ordinary line falls below this when it is a few seconds away from the failure. */
 const SCORE_MIN = 0.25;
 
+interface Topic {
+  readonly words: { test(text: string): boolean };
+  readonly weight: number;
+  /** The distance from the failure at which the weight is halved, if that is not the usual one. */
+  readonly halfMs?: number;
+}
+
 /** What a line is about, and how much that usually explains. The first match counts. */
-const TOPICS: readonly { readonly words: { test(text: string): boolean }; readonly weight: number }[] = [
+const TOPICS: readonly Topic[] = [
   // The exception of a stack trace.
   { words: /^(?:Caused by: |[\w.$]+(?:Error|Exception): )/, weight: 6 },
   // Failed requests are in the report anyway, and served ones explain nothing.
@@ -31,11 +38,12 @@ const TOPICS: readonly { readonly words: { test(text: string): boolean }; readon
     words: /\b(?:panic|assert|segfault|segmentation|out of memory|no space|ENOSPC|uncaught|unhandled)/i,
     weight: 6,
   },
-  // Data are thrown away, or are not what they were.
+  // Data are thrown away, or are not what they were. That can be long after they were written.
   {
     words:
       /\b(?:drop|discard|flush|truncat|wip|purg|evict|los[est]|delet|remov|reset|restor|recover)\w*\W+(?:[\w,]+\W+){0,2}(?:data|entr|messages|records|writes|keys|log\b|wal\b)|\b(?:corrupt|diverg|roll(?:ed|ing)? ?back|rewind|mismatch|last (?:completed|committed|applied|valid))/i,
     weight: 6,
+    halfMs: 30_000,
   },
   // The leader changes.
   {
@@ -88,7 +96,7 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes, implic
     const text = readableLine(line.text);
     if (CONTINUATION.test(text) || isOwnNoise(source, text) || isWrapper(found)) return [];
     const topic = TOPICS.find(({ words }) => words.test(text.slice(0, TEXT_LENGTH_MAX)))!;
-    let score = topic.weight / (1 + away(found) / HALF_MS.outside);
+    let score = topic.weight / (1 + away(found) / (topic.halfMs ?? HALF_MS.outside));
     score *= 1 + 0.5 / (1 + distance(line.at, turns) / HALF_MS.turn);
     if (source.member === undefined) score *= FACTORS.client;
     else if (implicated.has(source.member)) score *= FACTORS.implicatedNode;

@@ -66,6 +66,28 @@ test('what a follower logs at its start is news from the former leader', async (
   expect((await collected(losingWrites(20, 30), logs)).clues).toMatchObject([{ source: 'node 0' }]);
 });
 
+test("a follower's start may last into the load, but what it repeats there is routine", async () => {
+  const sourcesWith = async (...seconds: number[]) => {
+    const follower = seconds.map((second): Logged => [second, 'full sync']);
+    const { clues } = await collected(losingWrites(20, 30), {
+      'node_0.log': [[30, 'full sync']],
+      'node_1.log': follower,
+    });
+    return clues!.map(({ source }) => source);
+  };
+  expect(await sourcesWith(2)).toEqual(['node 0']);
+  expect(await sourcesWith(2, 4)).toEqual([]);
+  expect(await sourcesWith(12)).toEqual([]);
+});
+
+test('data that are dropped some time after the last lost write still rank above symptoms', async () => {
+  const lines: Logged[] = [
+    [20, 'connection lost'],
+    [40, 'discarding 12 entries'],
+  ];
+  expect(await clueTexts(losingWrites(20, 30), lines)).toEqual(['discarding 12 entries', 'connection lost']);
+});
+
 test('a loss of all earlier writes is dated by the last one', async () => {
   const lines = eachSecond((n) => `WARN slow client ${n}`);
   expect(await clueTexts(losingWrites(0, 30), [...lines, [30, 'starting afresh']])).toEqual(['starting afresh']);

@@ -32,6 +32,8 @@ type Period = 'start-up' | 'well' | 'harmless fault' | 'failure' | 'later' | 'sh
 const ROUTINE_LINES = 5;
 /** An error that occurred before is still new if the failure has it this many times as often. */
 const SURGE = 5;
+/** A node that is ready may still be starting this long into the load, as a follower that syncs for the first time. */
+const LATE_START_MS = 10_000;
 
 export class Novelty {
   readonly #times: FailureTimes;
@@ -54,7 +56,7 @@ export class Novelty {
     const isFirst = !own.has(id);
     if (isFirst) own.set(id, { id, source, periods: {}, count: 0 });
     const sighting = own.get(id)!;
-    const period = this.#period(line.at);
+    const period = this.#period(line.at, isFirst);
     sighting.periods[period] = (sighting.periods[period] ?? 0) + 1;
     if (period === 'start-up' || period === 'shutdown') return { id, isFirst };
     sighting.count += 1;
@@ -109,12 +111,13 @@ export class Novelty {
     return isFrequent && sightings.some(({ nearest }) => alarms(nearest?.line));
   }
 
-  #period(at: number): Period {
+  #period(at: number, isFirst: boolean): Period {
     const { start, failing, well } = this.#times;
     if (!Number.isFinite(at)) return 'shutdown';
     if (at >= failing[0]!.from) return distance(at, failing) === 0 ? 'failure' : 'later';
     if (at < start) return 'start-up';
-    return distance(at, well) === 0 ? 'well' : 'harmless fault';
+    if (distance(at, well) > 0) return 'harmless fault';
+    return isFirst && at < start + LATE_START_MS ? 'start-up' : 'well';
   }
 }
 
