@@ -4,11 +4,12 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { PROJECT_ROOT } from '../../basics/installation.ts';
 import { isSecretFile, secretCells } from '../../basics/secrets/secret_patterns.ts';
 import { orUndefined } from '../files/index.ts';
 import { isBelow } from '../inputs/index.ts';
+import { secretFilesOfCompose, secretFilesOfSettings } from './declared_secrets.ts';
 import { listFolder, nearestWith, projectTop, SKIPPED_FOLDERS } from './project_folders.ts';
 
 const FILE_BYTES_MAX = 5 * 2 ** 20;
@@ -17,12 +18,13 @@ const FOLDER_FILES_MAX = 2000;
 /** A larger file is data, and is not searched for the names of others. */
 const FOLLOWED_BYTES_MAX = 200_000;
 const OUTSIDE = 'it is outside the project';
+const SECRET = 'it may hold secrets';
 /** Programs read these without naming them. */
 const ENVIRONMENT_FILES = ['.env', '.env.local', '.env.test', '.env.development', '.env.production'];
 const MODULE_ENDINGS = ['.js', '.ts', '.mjs', '.cjs', '.json', '/index.js', '/index.ts'];
 const WITHOUT_EFFECT = /^\s*(#|\/\/|\/?\*|(import|export) type ).*|\s(#|\/\/) .*/gm;
 /** A build context, or the source of a bind mount. */
-const COMPOSE_FOLDER = /(?:\b(?:build|context|source):[ \t]*["']?|[\s"'[](?=\.[./:]))([\w./@-]+)/g;
+const COMPOSE_FOLDER = /(?:\b(?:build|context|source)"?:[ \t]*["']?|[\s"'[](?=\.[./:]))([\w./@-]+)/g;
 const BESIDE_COMPOSE = [
   '.env',
   ...['compose', 'docker-compose'].flatMap((name) => [`${name}.override.yml`, `${name}.override.yaml`]),
@@ -66,7 +68,7 @@ export class NeededFiles {
     for (const word of wordsOf(code))
       for (const name of spellings(word, file))
         for (const folder of new Set([dirname(file), this.#home])) this.#followName(folder, name);
-    if (!/\.ya?ml$/.test(file) || !/^services:/m.test(code)) return;
+    if (!/\.ya?ml$/.test(file) || !/^services:|"services":/m.test(code)) return;
     for (const name of BESIDE_COMPOSE) this.follow(join(dirname(file), name));
     for (const [, name] of code.matchAll(COMPOSE_FOLDER))
       if (!isAbsolute(name!)) this.addFolder(resolve(dirname(file), name!));
@@ -110,7 +112,7 @@ export class NeededFiles {
     const hasSecretName = !isScenario && (isSecretFile(file) || isSecretFile(real));
     if (hasSecretName || secretCells(file, text).length > 0 || /^-----BEGIN[A-Z ]* PRIVATE KEY/.test(text)) {
       this.secretFiles.set(file, text);
-      return leaveOut('it may hold secrets');
+      return leaveOut(SECRET);
     }
     if (bytes.includes(0) || !isUtf8(bytes)) return leaveOut('it is binary, so it cannot be searched for secrets');
     if (!isScenario && !isBelow(this.#top, real)) {
@@ -121,6 +123,23 @@ export class NeededFiles {
     this.#bytes += bytes.length;
     this.files.set(file, { text, isExecutable: (status.mode & 0o100) !== 0 });
     return text;
+  }
+
+  /** Takes out the files that another file or a command uses as secrets. Call it when all files are added. */
+  withholdDeclaredSecrets(commands: string): void {
+    const names = new Set(secretFilesOfSettings(commands));
+    for (const [file, { text }] of this.files) {
+      if (text.length > FOLLOWED_BYTES_MAX || file.endsWith('.md')) continue;
+      for (const name of secretFilesOfSettings(text)) names.add(name);
+      if (/\.ya?ml$/.test(file)) for (const name of secretFilesOfCompose(text)) names.add(name);
+    }
+    for (const [file, text] of this.outside) if (names.has(basename(file))) this.secretFiles.set(file, text);
+    for (const [file, { text }] of this.files) {
+      if (!names.has(basename(file))) continue;
+      this.files.delete(file);
+      this.secretFiles.set(file, text);
+      this.leftOut.set(file, SECRET);
+    }
   }
 
   /** Adds what a program needs without naming it. */

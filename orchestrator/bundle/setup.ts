@@ -102,6 +102,7 @@ export class SetupRecorder {
     const { manifestFile } = this.#record;
     const { files, leftOut, secretFiles, packages } = this.#needed;
     if (manifestFile !== undefined) this.#followCommands(runDirectory, started);
+    this.#needed.withholdDeclaredSecrets(JSON.stringify(started));
     const variables = readVariables([...files.values()]);
     const secrets = this.#learnSecrets(started, variables);
     const root = commonFolder(
@@ -161,8 +162,8 @@ export class SetupRecorder {
     const secrets = secretsOf(this.#record, commands);
     secrets.learnVariables(Object.fromEntries(variables.map((name) => [name, process.env[name]])), true);
     for (const [file, text] of this.#needed.secretFiles) {
-      if (isEnvironmentFile(file)) secrets.learnVariables(parseEnv(text) as Record<string, string>, true);
-      else for (const value of secretValues(file, text)) secrets.add(basename(file), value);
+      secrets.learnVariables(parseEnv(text) as Record<string, string>, true);
+      if (!isEnvironmentFile(file)) for (const value of secretValues(file, text)) secrets.add(basename(file), value);
       secrets.learnText(text);
     }
     for (const [file, text] of this.#needed.outside) secrets.learnText(text, kindOf(file));

@@ -113,6 +113,29 @@ test.each([
   expect(filesIn(path).filter((file) => read(file).includes(secret))).toEqual([]);
 });
 
+test.each([
+  'secrets:\n  db: { file: ./conf/watcher.txt }',
+  '    env_file: conf/watcher.txt',
+  '    env_file: !override [{ path: conf/watcher.txt, required: false }]',
+  '    environment: [DB_PASSWORD_FILE=/etc/app/watcher.txt]',
+  '    environment:\n      bearerTokenFile: "/etc/app/watcher.txt"',
+  '    command: ["api", "--password-file", "/etc/app/watcher.txt"]',
+])('a file with an ordinary name is a secret if it is used as one: %s', async (use) => {
+  const compose = `services:\n  api:\n    volumes: ["./conf:/etc/app"]\n${use}`;
+  const secret = use.includes('env_file') ? 'STRIPE=a1b2c3d4e5f6g7' : 'a1b2c3d4e5f6g7';
+  write({ ...FILES, 'system.ts': "'c.yaml'", 'c.yaml': compose, 'conf/watcher.txt': secret, 'conf/a': '' });
+  write({ [LOG]: 'refused a1b2c3d4e5f6g7\n' });
+  expect((await bundle()).projectFiles).toEqual(['c.yaml', 'conf/a', 'crash.yaml', 'system.ts']);
+  expect(filesIn(path).filter((file) => read(file).includes('a1b2c3d4e5f6g7'))).toEqual([]);
+  expect(read('issue.md')).toContain('`conf/watcher.txt`');
+});
+
+test('a Compose file in JSON brings its mounts, too', async () => {
+  const compose = JSON.stringify({ services: { api: { build: 'api', volumes: ['./conf:/etc/app'] } } });
+  write({ ...FILES, 'system.ts': "'c.yaml'", 'c.yaml': compose, 'api/Dockerfile': '', 'conf/a': '' });
+  expect((await bundle()).projectFiles).toEqual(['api/Dockerfile', 'c.yaml', 'conf/a', 'crash.yaml', 'system.ts']);
+});
+
 test('a scenario about tokens is no secret', async () => {
   write({ ...FILES, 'refresh-token.yaml': 'id: refresh-token' });
   await bundle({ record: { ...record, scenarioPath: 'refresh-token.yaml' } });
