@@ -8,7 +8,8 @@ import { isSecretName } from '../../basics/secrets/secret_patterns.ts';
 import { orUndefined } from '../files/index.ts';
 
 /** A setting, flag or variable that names a file: `password_file: a.txt`, `--token-file a.txt`. */
-const FILE_SETTING = /(?<![\w.-])([\w.-]{1,80}?)[_.-]?(?:file|path)["'=:, \t]{1,9}([\p{L}\w./@${}-]+)/giu;
+const FILE_SETTING =
+  /(?<![\w.-])([\w.-]{1,80}?)[_.-]?(?:file|path)(?:\\"|["'=:, \t]){1,9}((?:\$\{\w+\}|[\p{L}\w./@$-])+)/giu;
 
 type EnvironmentFile = string | { readonly path: string };
 
