@@ -7,6 +7,7 @@ import type { OwnChecker, SystemCheckers } from './checkers.ts';
 import type { ByParameters, Claims, SearchSpace } from './claims.ts';
 import type { CommandModule } from './commands.ts';
 import type { Connection } from './connection.ts';
+import type { NodeGroup } from './groups.ts';
 import type { WatchPoll } from './watch.ts';
 
 export type {
@@ -20,12 +21,18 @@ export type {
 export type { ByParameters, Claims, IsolationLevel, SearchSpace } from './claims.ts';
 export type { CommandHost, CommandModule } from './commands.ts';
 export type { Connection, LogMessages, StoredEntries, TransactionAnswers, TransactionStep } from './connection.ts';
+export type { NodeGroup } from './groups.ts';
+export type { Command, Group, GroupPlace, Plan, System } from './short_form.ts';
 export type { WatchColumn, WatchPoll, WatchRow, WatchText, WatchView } from './watch.ts';
 
 /** The address, ports and data directory of one node of a running cluster. */
 export interface NodePlace {
-  /** Position in the cluster, 0-based; also the node's id unless the system says otherwise. */
+  /** Counts the nodes from 0; with `groups`, those of its group. */
   readonly index: number;
+  /** With `groups`: the name of its group. */
+  readonly group?: string;
+  /** With `groups`: its position in the cluster, which no node of any group shares. */
+  readonly id?: number;
   readonly host: string;
   /** Listening ports by the names in `SystemManifest.ports`. */
   readonly ports: Readonly<Record<string, number>>;
@@ -55,7 +62,7 @@ export interface ClusterPlan {
   readonly nodes: readonly NodePlace[];
   /** How many nodes each process hosts, when the manifest has `hosting`: then `nodes` are the places of the processes. */
   readonly hostNodes?: number;
-  /** The places of the servers in `SystemManifest.backing`; absent when there are none. */
+  /** The servers that take no load: those of `SystemManifest.backing`, or of its `groups`. Absent when there are none. */
   readonly backing?: readonly NodePlace[];
   /** Directory shared by all nodes of the cluster (certificates and the like). */
   readonly sharedDirectory: string;
@@ -310,7 +317,11 @@ export interface SystemManifest {
   start?(node: NodePlace, plan: ClusterPlan): NodeCommand;
   /** Commands that prepare a node's empty data directory, such as `initdb`. The nodes before it are already running. */
   setUp?(node: NodePlace, plan: ClusterPlan): readonly NodeCommand[];
-  /** How long each command of `setUp` may take; 120 when absent. */
+  /** Runs once, when all nodes of a new cluster listen. Returns commands, such as `--cluster create`, or does the work itself. */
+  setUpCluster?(plan: ClusterPlan): unknown;
+  /** Nodes of several kinds, by name, in the order in which they start. Those of a `start` beside it start last. */
+  readonly groups?: Readonly<Record<string, NodeGroup>>;
+  /** How long each command of `setUp` or `setUpCluster` may take; 120 when absent. */
   readonly setUpWithinSeconds?: number;
   /** Further programs of each node, by name, such as a sentinel or an exporter. They start with the node, and its faults strike them, too. */
   readonly sidecars?: Readonly<Record<string, (node: NodePlace, plan: ClusterPlan) => NodeCommand>>;
@@ -421,52 +432,3 @@ export interface SystemManifest {
     readonly readme?: string;
   };
 }
-
-/** `undefined` is allowed so that `node.ports.client` needs no `!`. A word that really is undefined is an error. */
-type Word = string | number | undefined;
-
-interface CommandWithSettings {
-  /** The program, or a list of the program and its arguments. */
-  readonly command: Word | readonly Word[];
-  readonly arguments?: readonly Word[];
-  /** An undefined value removes the variable. */
-  readonly environment?: Readonly<Record<string, Word>>;
-  /** See `NodeCommand.files`. An argument that is exactly the name of such a file becomes its path. */
-  readonly files?: Readonly<Record<string, string>>;
-  /** See `NodeCommand.user`. */
-  readonly user?: string;
-}
-
-/** A program with its arguments, as a list of words or with further settings. */
-export type Command = readonly Word[] | CommandWithSettings;
-
-type Plan = Omit<ClusterPlan, 'nodes'> & {
-  /** There is always a first node, so `nodes: [first]` needs no `!`. */
-  readonly nodes: readonly [NodePlace, ...NodePlace[]];
-  readonly parameters: ParameterValues;
-};
-
-/** The fields that a user may write in a shorter form, or leave out. */
-interface ShortFields {
-  /** The name when absent. */
-  readonly title?: string;
-  /** A number is the default count. When absent: 3, or as many as `compose` or `elsewhere` names. */
-  readonly nodes?: number | SystemManifest['nodes'];
-  /** Names are enough. Required with `start`. */
-  readonly ports?: readonly (string | PortPlan)[];
-  start?(node: NodePlace, plan: Plan): Command;
-  setUp?(node: NodePlace, plan: Plan): readonly Command[];
-  readonly sidecars?: Readonly<Record<string, (node: NodePlace, plan: Plan) => Command>>;
-  connect?(node: NodePlace, plan: Plan): Connection | Promise<Connection>;
-  rejoin?(node: NodePlace, plan: Plan, id: number): Command;
-  readonly backing?: Omit<BackingService, 'start'> & { start(server: NodePlace, plan: Plan): Command };
-  readonly programs?: readonly string[] | ((parameters: ParameterValues) => readonly string[]);
-  /** The `user` of every command that names none. */
-  readonly user?: string;
-  /** When absent: `smoke` if there is such a scenario, otherwise the first one. */
-  readonly defaultScenario?: string;
-  readonly files?: Partial<SystemManifest['files']>;
-}
-
-/** The manifest as a user writes it. Every `SystemManifest` is one. */
-export type System = Omit<SystemManifest, keyof ShortFields> & ShortFields;

@@ -53,6 +53,8 @@ export interface BridgeState {
    * connection has a `role`.
    */
   readonly roles: readonly (string | null)[];
+  /** The same for the servers that have a `connect`, by position. */
+  readonly serverRoles?: Readonly<Record<number, string | null>> | undefined;
   /** The first mistake that was found in the manifest's `connect`. */
   readonly mistake?: string | undefined;
 }

@@ -1,7 +1,7 @@
 /** Processes and containers that end although no fault has ended them. */
 
 import { containersNamed, type WithContainers } from './containers.ts';
-import { processesOf } from './hosting.ts';
+import { membersOf, NODE_GROUP, sizeOfScenario } from './groups.ts';
 import type { Scenario } from './scenario.ts';
 import type { EpochMs } from './verdict.ts';
 
@@ -32,14 +32,15 @@ export interface Exiting {
 
 /** Returns the words that name a member in `may_exit`, the most fitting one first. */
 export function exitTargets({ index, name }: Exiting, scenario: Scenario, manifest: WithContainers): string[] {
-  const nodes = processesOf(scenario);
-  const sidecar = Object.keys(manifest.sidecars ?? {}).filter((each) => name.startsWith(`${each} of `));
+  const member = membersOf(manifest, sizeOfScenario(scenario))[index];
   const service = manifest.containers?.members[index]?.service;
-  const backing = manifest.backing?.name;
   const ofService = service === undefined ? [] : [service];
-  if (index < nodes) return [...sidecar, ...ofService, `node:${index}`];
-  const isServer = backing !== undefined && name === `${backing} ${index - nodes}`;
-  return isServer ? [backing, `${backing}:${index - nodes}`] : ofService;
+  // The position of a server that the Compose file lacks may be that of another container.
+  if (member === undefined || !(member.group.takesLoad || name.endsWith(member.name))) return ofService;
+  const { name: group, takesLoad, sidecars = {} } = member.group;
+  const sidecar = Object.keys(sidecars).filter((each) => name.startsWith(`${each} of `));
+  const inGroup = group === NODE_GROUP ? [] : [group, `${group}:${member.index}`];
+  return [...sidecar, ...(takesLoad ? [...ofService, `node:${index}`] : []), ...inGroup];
 }
 
 /** Whether the scenario lets a member end without a fault. */

@@ -92,6 +92,24 @@ export {
 export { objectiveSpans, objectivesAt } from './fault_objectives.ts';
 export { commaSeparated, duration, integerFrom, share } from './flag_values.ts';
 export { formatClock, formatInstant, formatOffset, formatSeconds, formatValue } from './format.ts';
+export {
+  type ClusterSize,
+  defaultNodes,
+  fileNameOf,
+  groupCounts,
+  groupNames,
+  groupsOf,
+  type Member,
+  manifestOfGroup,
+  manifestOfServers,
+  membersOf,
+  type NamedGroup,
+  NODE_GROUP,
+  positionsNamed,
+  sizeOfScenario,
+  urlOfPlace,
+} from './groups.ts';
+export type { HookAnswer, HookOrder } from './hook.ts';
 export { describeNodes, hostingMistake, processesOf } from './hosting.ts';
 export type { Hold, Impact, Outage } from './impact.ts';
 export { INTERRUPTIONS, type InterruptionSignal, interruptedBy, interruption } from './interruption.ts';
@@ -138,6 +156,7 @@ export {
   RUN_FILES,
   type RunRecord,
   sampledText,
+  struckMembers,
 } from './record.ts';
 export {
   clientsText,
@@ -212,10 +231,13 @@ export { intersect, lengthOf, longest, spansOfSamples, subtract, union } from '.
 export { mean } from './statistics.ts';
 export { REMAINS_GRACE_MS, stopTimeoutMs } from './stop_timeout.ts';
 export {
+  GROUP_PICKS,
   meansSame,
   namesServices,
   ownTargets,
+  parseGroupTarget,
   QUORUM_TARGETS,
+  type QuorumTarget,
   quorumOf,
   quorumSize,
   type Targeted,

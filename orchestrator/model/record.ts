@@ -303,6 +303,8 @@ export interface FaultRecord {
   readonly node?: number;
   /** The indices of the targeted nodes, if there were several. */
   readonly nodes?: readonly number[];
+  /** The targeted servers, which take no load, with their positions in the cluster. With `groups`, all servers. */
+  readonly servers?: readonly { readonly position: number; readonly name: string }[];
   /** The node indices in each group, if the target was groups. */
   readonly groups?: readonly (readonly number[])[];
   /** For the targets `minority` and `majority` of a system with leaders: whether a leader was among the nodes. */
@@ -354,15 +356,29 @@ export function injectionName({ name, injection }: Pick<FaultRecord, 'name' | 'i
 /** More nodes than this are counted instead of listed. */
 const LISTED_MAX = 16;
 
+/** Returns the positions of the members that a fault struck. */
+export function struckMembers({ node, nodes, servers = [], groups }: FaultRecord): readonly number[] {
+  return (
+    groups?.flat() ?? [...(nodes ?? (node === undefined ? [] : [node])), ...servers.map(({ position }) => position)]
+  );
+}
+
+/** Returns `node 1`, `nodes 0 | 1, 2` or `controller 2`. Servers are left out where the target names them anyway. */
+function describeStruck({ target, node, nodes, servers = [], groups }: FaultRecord): string | undefined {
+  const lists = groups ?? (nodes === undefined ? [] : [nodes]);
+  if (lists.some(({ length }) => length > LISTED_MAX)) return lists.map(({ length }) => `${length} nodes`).join(' | ');
+  const nameAt = (at: number) => servers.find(({ position }) => position === at)?.name ?? `node ${at}`;
+  if (groups !== undefined && servers.length > 0) return groups.map((side) => side.map(nameAt).join(', ')).join(' | ');
+  if (node !== undefined) return `node ${node}`;
+  if (lists.length > 0) return `nodes ${lists.map((list) => list.join(', ')).join(' | ')}`;
+  return servers.length > 0 && /:[a-z]+$/.test(target) ? servers.map(({ name }) => name).join(', ') : undefined;
+}
+
 /** Describes an injection and its nodes: `partition leader, in only (node 1)`. */
 export function describeFaultRecord(fault: FaultRecord): string {
-  const { kind, target, parameters, node, nodes, groups, hasLeader, isPermanent } = fault;
+  const { kind, target, parameters, hasLeader, isPermanent } = fault;
   const how = parameters === undefined ? '' : describeParameters(parameters);
-  const lists = groups ?? (nodes === undefined ? [] : [nodes]);
-  const several = lists.some(({ length }) => length > LISTED_MAX)
-    ? lists.map(({ length }) => `${length} nodes`).join(' | ')
-    : `nodes ${lists.map((list) => list.join(', ')).join(' | ')}`;
-  const targets = node !== undefined ? `node ${node}` : lists.length > 0 ? several : undefined;
+  const targets = describeStruck(fault);
   const leader = hasLeader === undefined ? '' : `, ${hasLeader ? 'with' : 'without'} the leader`;
   const where = targets === undefined ? '' : ` (${targets}${leader})`;
   return `${kind} ${target}${how && `, ${how}`}${where}${isPermanent ? ', never healed' : ''}`;

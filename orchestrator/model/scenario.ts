@@ -20,6 +20,8 @@ export interface Scenario {
   readonly cores?: number;
   /** The number of servers of the manifest's backing service. If absent, the manifest's default applies. */
   readonly backing?: number;
+  /** The numbers of nodes in the manifest's groups. One that is absent has its default. */
+  readonly groups?: Readonly<Record<string, number>>;
   /** The values of the manifest's parameters; absent if it has none. */
   readonly parameters?: ParameterValues;
   /** Set if the nodes start from the previous release. The fault `upgrade` moves them to the version under test. */

@@ -1,4 +1,4 @@
-/** The targets that mean the same for every system, unless its manifest has a role or a backing service of that name. */
+/** The targets that mean the same for every system, unless its manifest has a role or a `backing` of that name. */
 import type { SystemManifest } from '../../api/system.ts';
 import type { FaultPlan } from './scenario.ts';
 
@@ -33,4 +33,13 @@ export function quorumOf({ target, isOwnTarget }: Targeted): QuorumTarget | unde
 /** The size of the smallest majority, or of the largest minority: 3 and 2 of five nodes, 3 and 1 of four. */
 export function quorumSize(target: QuorumTarget, nodes: number): number {
   return target === 'majority' ? Math.floor(nodes / 2) + 1 : Math.floor((nodes - 1) / 2);
+}
+
+/** What may follow a group's name and a colon, besides a number. */
+export const GROUP_PICKS = ['any', 'leader', 'follower', 'followers', ...QUORUM_TARGETS] as const;
+
+/** Reads `broker`, `broker:1` or `broker:leader`. The group need not exist. */
+export function parseGroupTarget(target: string): { readonly group: string; readonly pick: string | undefined } {
+  const [group, ...rest] = target.split(':');
+  return { group: group!, pick: rest.length === 0 ? undefined : rest.join(':') };
 }

@@ -11,6 +11,7 @@ export {
 } from './backend.ts';
 export { Bridge } from './bridge/bridge.ts';
 export { untilWritable } from './bridge/first_write.ts';
+export { callHook } from './bridge/hook.ts';
 export { exportHistory } from './checkers/export_history.ts';
 export { expectedCheckers, runCheckers } from './checkers/stage.ts';
 export { recheckHistory, withCompletedCheckers, withStoredHistory } from './checkers/stored_history.ts';
@@ -22,6 +23,7 @@ export {
   exitText,
   failedStart,
   LOG_LINES,
+  notReady,
   readyTimeoutMs,
   staysInForeground,
   waitUntilReady,
@@ -81,7 +83,7 @@ export { commandRules, type Firing, firingRules } from './prometheus/command_rul
 export { judgeByCurrentRules } from './prometheus/current_rules.ts';
 export { currentState, livePrometheus } from './prometheus/current_state.ts';
 export { type TargetGroup, writePrometheusFiles, writeTargets } from './prometheus/files.ts';
-export { delayRules, nodeTarget } from './prometheus/scrape.ts';
+export { delayRules, memberTarget } from './prometheus/scrape.ts';
 export type { KilledRun } from './resume/killed_run.ts';
 export { whyNotResumable } from './resume/pause.ts';
 export { type ResumeState, readResumeState } from './resume/state.ts';

@@ -1,8 +1,11 @@
 /** Keeps `run.json` up to date: every change is on disk before the run goes on. */
+
 import { availableParallelism, cpus, totalmem } from 'node:os';
+import type { SystemManifest } from '../../api/system.ts';
 import type { LoadedScenario } from '../inputs/index.ts';
 import {
   type FaultRecord,
+  groupsOf,
   injectionName,
   type PhaseName,
   plannedInjections,
@@ -83,7 +86,7 @@ export function newRecord({
     arguments: words,
     repeat,
     ...(loaded.manifest.metrics && { scrapeIntervalMs: scrapeTimes(loaded.manifest.metrics).intervalMs }),
-    ...(loaded.manifest.metrics?.job && { jobs: [loaded.manifest.metrics.job] }),
+    ...jobsOf(loaded.manifest),
     seed,
     gamedayVersion,
     tools: {},
@@ -101,4 +104,14 @@ export function newRecord({
     load: null,
     inconclusive: [],
   };
+}
+
+/** The jobs that scrape the system, if they are not just its name. That of the nodes comes first. */
+function jobsOf(manifest: SystemManifest): Pick<RunRecord, 'jobs'> {
+  const { name, metrics } = manifest;
+  const ofGroups = groupsOf(manifest).flatMap((group) =>
+    group.metrics === undefined ? [] : (group.metrics.job ?? (group.takesLoad ? [] : `${name}-${group.name}`)),
+  );
+  const jobs = [...new Set([metrics?.job ?? name, ...ofGroups])];
+  return metrics?.job === undefined && jobs.length === 1 ? {} : { jobs };
 }

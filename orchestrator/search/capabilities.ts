@@ -12,6 +12,7 @@ import {
   type FaultKind,
   familyOf,
   GamedayError,
+  groupsOf,
   LEADER,
   parameterValues,
   TRIAL_FAULTS,
@@ -188,14 +189,14 @@ export class Capabilities {
   }
 
   #choices(parameters: ParameterValues): Choices {
-    const { roles = {}, backing } = this.#manifest;
+    const { roles = {} } = this.#manifest;
     return {
       workloads: this.#workloads(parameters),
       scripts: this.#scripts,
       faults: this.#wantedFaults(parameters).flatMap((kind) => this.#fault(kind, parameters) ?? []),
       hasLeader: this.#hasLeader,
       roles: Object.keys(roles).filter((role) => role !== LEADER),
-      backing: backing?.name,
+      servers: groupsOf(this.#manifest).flatMap(({ name, takesLoad }) => (takesLoad ? [] : [name])),
     };
   }
 

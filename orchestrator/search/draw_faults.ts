@@ -101,11 +101,11 @@ export function drawFaults(context: DrawContext, isRacy: boolean): RecurringFaul
 export function fits(
   { kind, target }: Pick<Fault, 'kind' | 'target'>,
   processes: number,
-  { backing }: Choices,
+  { servers = [] }: Choices,
 ): boolean {
   const { family, singleNodeBecause } = FAULTS[kind];
   const isOfLinks = family === 'link' || family === 'network' || kind.startsWith('message_');
-  if (isOfLinks && processes === 1 && backing === undefined) return false;
+  if (isOfLinks && processes === 1 && servers.length === 0) return false;
   if (singleNodeBecause !== undefined && (processes < 3 || /^(all|m..ority)$/.test(target))) return false;
   if (target === 'minority' || target === 'majority') return processes >= 3;
   return target !== 'follower' || processes >= 2;
@@ -125,11 +125,11 @@ function drawKind(question: string, faults: readonly FaultChoice[], sampler: Sam
 }
 
 function possibleTargets({ kind, takesServers }: FaultChoice, { choices, processes }: DrawContext): Weights<string> {
-  const { hasLeader, roles, backing } = choices;
+  const { hasLeader, roles, servers = [] } = choices;
   const isKnown = (target: string) => hasLeader || (target !== 'leader' && target !== 'follower');
   const ofNodes: Weights<string> =
     processes === 1 ? [['any', 4]] : Object.entries(TARGETS[effectOf(kind)]).filter(([target]) => isKnown(target));
-  const others = [...roles, ...(takesServers && backing !== undefined ? [backing] : [])];
+  const others = [...roles, ...(takesServers ? servers : [])];
   return [...ofNodes, ...others.map((name) => [name, 2] as const)].filter(([target]) =>
     fits({ kind, target }, processes, choices),
   );

@@ -27,8 +27,8 @@ export interface Choices {
   readonly hasLeader: boolean;
   /** The manifest's roles other than `leader`. */
   readonly roles: readonly string[];
-  /** The name of the backing service. */
-  readonly backing?: string;
+  /** The names of the groups that take no load. */
+  readonly servers?: readonly string[];
 }
 
 export interface WorkloadChoice {

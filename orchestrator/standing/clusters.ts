@@ -6,7 +6,7 @@ import type { ClusterPlan, LinkPlan, SystemManifest } from '../../api/system.ts'
 import { ProcessCluster } from '../backends/index.ts';
 import { jsonOrUndefined, makeFolder, replaceFile } from '../files/index.ts';
 import type { DialledLink } from '../model/index.ts';
-import { BRIDGE, GamedayError, REMAINS_GRACE_MS, setWords, shellWord } from '../model/index.ts';
+import { BRIDGE, GamedayError, membersOf, REMAINS_GRACE_MS, setWords, shellWord, urlOfPlace } from '../model/index.ts';
 import {
   Child,
   type ChildOptions,
@@ -33,7 +33,7 @@ export interface StandingCluster extends Pick<ClusterPlan, 'parameters' | 'progr
   }[];
   /** See `ClusterPlan.hostNodes`. */
   readonly hostNodes?: number;
-  /** Servers of the manifest's backing service. */
+  /** The members of the groups that take no load, by position. Their `index` counts within the group. */
   readonly backing?: StandingCluster['nodes'];
   /** The proxies between the nodes, if the cluster has any. */
   readonly links?: StandingLinks;
@@ -174,9 +174,12 @@ export class StandingClusters {
       await Promise.all(children.map((child) => child.stop(0)));
       throw error;
     };
-    const nodes = ports
+    const nodes = membersOf(manifest, { count })
       .slice(0, count)
-      .map((own, index) => ({ index, url: `http://127.0.0.1:${own[manifest.ports[0]!.name]}`, ports: own }));
+      .map(({ position: index, group }) => {
+        const own = ports[index]!;
+        return { index, url: urlOfPlace(manifest, { host: '127.0.0.1', ports: own, group: group.name }), ports: own };
+      });
     // After a failed start on other ports, Prometheus would take the nodes of that start for dead ones.
     if (this.read(manifest.name) === undefined)
       rmSync(join(this.observersFolder(manifest.name), 'tsdb'), { recursive: true, force: true });

@@ -1,22 +1,19 @@
 /** The ports of a standing cluster. Unlike those of a run they are fixed, so another process may hold them. */
 
-import type { PortPlan, SystemManifest } from '../../api/system.ts';
+import type { SystemManifest } from '../../api/system.ts';
 import { portOwner } from '../../basics/port_owner.ts';
-import { GamedayError } from '../model/index.ts';
+import { GamedayError, membersOf } from '../model/index.ts';
 import { isPortFree } from '../programs/index.ts';
 
 /** The ports of one node, by name. */
 export type NodePorts = Readonly<Record<string, number>>;
 
-/** Returns the ports of the nodes and then of the backing servers: the documented ones, or all shifted so that the first is `firstPort`. */
+/** Returns the ports of each member, by position: the documented ones, or all shifted so that the first is `firstPort`. */
 export function assignPorts(manifest: SystemManifest, count: number, firstPort?: number): NodePorts[] {
   const offset = firstPort === undefined ? 0 : firstPort - manifest.ports[0]!.first;
-  const named = (plans: readonly PortPlan[], times: number) =>
-    Array.from({ length: times }, (_, place) =>
-      Object.fromEntries(plans.map(({ name, first }) => [name, first + offset + place])),
-    );
-  const { backing } = manifest;
-  const ports = [...named(manifest.ports, count), ...named(backing?.ports ?? [], backing?.count.default ?? 0)];
+  const ports = membersOf(manifest, { count }).map(({ group, index }) =>
+    Object.fromEntries(group.ports.map(({ name, first }) => [name, first + offset + index])),
+  );
   const outside = ports.flatMap((own) => Object.values(own)).find((port) => port < 1 || port > 65_535);
   if (outside !== undefined)
     throw new GamedayError('USAGE', `--port ${firstPort}: a node would get port ${outside}, but ports are 1 to 65535`);
@@ -50,10 +47,7 @@ export async function refuseTakenPorts(
   commandWith: (port: string) => string,
   isStarting: (position: number) => boolean = () => true,
 ): Promise<void> {
-  const servers = ports.map((own, position) => ({
-    name: position < count ? `node ${position}` : `${manifest.backing?.name} ${position - count}`,
-    ports: own,
-  }));
+  const servers = membersOf(manifest, { count }).map(({ name, position }) => ({ name, ports: ports[position]! }));
   const taken = await describeTakenPorts(servers.filter((_, position) => isStarting(position)));
   if (taken.length === 0) return;
   const free = await firstFreePort(manifest, count, ports[0]![manifest.ports[0]!.name]!);

@@ -1,8 +1,7 @@
 /** Asks the processes of a standing cluster how they are. */
 
 import type { SystemManifest } from '../../api/system.ts';
-import { manifestOfServers } from '../backends/index.ts';
-import { BRIDGE, bridgeUrlOf, sidecarName } from '../model/index.ts';
+import { BRIDGE, bridgeUrlOf, type Member, manifestOfGroup, membersOf, sidecarName } from '../model/index.ts';
 import type { RegisteredProcess } from '../programs/index.ts';
 import { isReady } from '../programs/index.ts';
 import { NodeClient } from '../run/index.ts';
@@ -46,11 +45,19 @@ export async function readStatus(clusters: StandingClusters, manifest: SystemMan
   const standing = clusters.read(system);
   const running = clusters.running(system);
   const { bridgeUrl } = standing ?? {};
+  const members = membersOf(manifest, { count: standing?.nodes.length ?? 0 });
+  const clientOf = ({ group, position }: Member, url: string) =>
+    new NodeClient(
+      manifestOfGroup(manifest, group),
+      url,
+      group.connect && bridgeUrl && bridgeUrlOf(bridgeUrl, position),
+    );
   const nodes = (standing?.nodes ?? []).map(async ({ index, url }): Promise<NodeStatus> => {
+    const member = members[index]!;
     const pid = pidOf(`node ${index}`, running);
     const sidecars =
-      manifest.sidecars &&
-      Object.keys(manifest.sidecars).map((name) => ({
+      member.group.sidecars &&
+      Object.keys(member.group.sidecars).map((name) => ({
         name,
         pid: pidOf(sidecarName(name, `node ${index}`), running),
       }));
@@ -58,19 +65,22 @@ export async function readStatus(clusters: StandingClusters, manifest: SystemMan
       const cause = running.length === 0 ? undefined : clusters.exitCause(system, index);
       return { node: index, url, pid, ready: false, roles: [], cause, sidecars };
     }
-    const client = new NodeClient(manifest, url, bridgeUrl && bridgeUrlOf(bridgeUrl, index));
+    const client = clientOf(member, url);
     const ready = (sidecars ?? []).every((sidecar) => sidecar.pid !== null) && (await client.isReady());
     const roles = await Promise.all(
       Object.keys(manifest.roles ?? {}).map(async (role) => ((await client.hasRole(role)) ? [role] : [])),
     );
     return { node: index, url, pid, ready, roles: roles.flat(), sidecars };
   });
-  const backing = (standing?.backing ?? []).map(async ({ index, url }): Promise<ServerStatus> => {
-    const name = `${manifest.backing!.name} ${index}`;
-    const pid = pidOf(name, running);
-    const client = new NodeClient(manifestOfServers(manifest, manifest.backing!), url);
-    return { name, url, pid, ready: pid !== null && (await client.isReady()) };
-  });
+  const servers = members.filter(({ group }) => !group.takesLoad);
+  // The manifest may have lost a group since the cluster was started.
+  const backing = (standing?.backing ?? [])
+    .slice(0, servers.length)
+    .map(async ({ url }, place): Promise<ServerStatus> => {
+      const server = servers[place]!;
+      const pid = pidOf(server.name, running);
+      return { name: server.name, url, pid, ready: pid !== null && (await clientOf(server, url).isReady()) };
+    });
   const observers = standing?.observers?.map(async (observer): Promise<ServerStatus> => {
     const { name, url, link } = observer;
     const pid = pidOf(name, running);

@@ -2,12 +2,11 @@
 
 import type { ElsewhereTarget } from '../../../api/system.ts';
 import { containersOf, isJob, isMeantToLast, type Layout, labelledTargets } from '../../inputs/index.ts';
-import { baseUrl, type ContainerName, mayExit, urlOf } from '../../model/index.ts';
+import { baseUrl, type ContainerName, manifestOfServers, mayExit, urlOf } from '../../model/index.ts';
 import type { Cluster, ClusterOptions, RunContext } from '../../run/index.ts';
 import { NodeClient, untilWritable, waitUntilReady } from '../../run/index.ts';
 import { placeOf } from '../elsewhere/cluster.ts';
 import { startBridge } from '../elsewhere/source.ts';
-import { manifestOfServers } from '../processes/node.ts';
 import { ContainerExits } from './container_exits.ts';
 import { type Access, ContainerNode } from './container_node.ts';
 import { serviceOfReplica } from './own_copy.ts';
@@ -53,7 +52,7 @@ export async function containerCluster(ready: ReadyCopy, given: ClusterOptions, 
     return { url, bridgeUrl, place: places[index]!, client, roles: Object.keys(manifest.roles ?? {}), nodeUrls };
   };
   const servers = backing.map((target, index): Access => {
-    const ofServers = manifestOfServers(manifest, manifest.backing!);
+    const ofServers = manifestOfServers(manifest);
     const url = baseUrl(urlOf(target));
     return {
       url,

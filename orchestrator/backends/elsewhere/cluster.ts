@@ -3,11 +3,10 @@
 import type { ClusterPlan, ElsewhereTarget, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
 import { within } from '../../../basics/within.ts';
 import type { Hook } from '../../model/index.ts';
-import { baseUrl, stopTimeoutMs, urlOf } from '../../model/index.ts';
+import { baseUrl, manifestOfServers, stopTimeoutMs, urlOf } from '../../model/index.ts';
 import type { Ending } from '../../programs/index.ts';
 import type { Bridge, Cluster, ClusterNode, ClusterOptions, NodeState } from '../../run/index.ts';
 import { NodeClient, untilOutOfService, untilWritable, waitUntilReady } from '../../run/index.ts';
-import { manifestOfServers } from '../processes/node.ts';
 
 /** The timeout of a hook, which may have to reach its node by ssh or through an API. */
 const HOOK_MS = 30_000;
@@ -30,7 +29,7 @@ export async function connectElsewhere(
     const service = manifest.backing;
     const index = nodes.length + place;
     return new ElsewhereNode({
-      manifest: manifestOfServers(manifest, service!),
+      manifest: manifestOfServers(manifest),
       index,
       target,
       signal,

@@ -2,14 +2,23 @@
 
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ClusterPlan, LinkPlan, NodePlace, PortPlan } from '../../../api/system.ts';
-import { assertFitsLoopback, dialledLinks, GamedayError, hasCode } from '../../model/index.ts';
+import type { ClusterPlan, LinkPlan, NodePlace } from '../../../api/system.ts';
+import {
+  assertFitsLoopback,
+  dialledLinks,
+  fileNameOf,
+  GamedayError,
+  groupsOf,
+  hasCode,
+  membersOf,
+} from '../../model/index.ts';
 import { forAll, forEachDisk, type PortReservation, reservePorts } from '../../programs/index.ts';
 import type { Cluster, ClusterOptions } from '../../run/index.ts';
 import { Bridge, staysInForeground, untilWritable, waitUntilReady } from '../../run/index.ts';
 import { ensureSecret, storedSecret } from '../stored_secret.ts';
+import { ClusterSetUp } from './cluster_set_up.ts';
 import { ProcessNode } from './node.ts';
-import { startInOrder } from './start_order.ts';
+import { startGroups } from './start_groups.ts';
 
 /** The options that new and adopted clusters share. */
 type NodesOptions = Omit<ClusterOptions, 'readyTimeoutMs' | 'signal' | 'onReady' | 'onMissing' | 'ports' | 'openLinks'>;
@@ -21,8 +30,10 @@ const OTHER_PORT_HINT =
 
 export class ProcessCluster implements Cluster {
   readonly nodes: readonly ProcessNode[];
-  /** Servers of the backing service. */
+  /** The members of the groups that take no load. */
   readonly backing: readonly ProcessNode[];
+  /** The members of each group, in the order in which the groups start. */
+  readonly groups: ReadonlyMap<string, readonly ProcessNode[]>;
   readonly all: readonly ProcessNode[];
   readonly plan: ClusterPlan;
   readonly bridge: Bridge | undefined;
@@ -34,6 +45,13 @@ export class ProcessCluster implements Cluster {
     this.all = all;
     this.nodes = all.filter(({ service }) => service === undefined);
     this.backing = all.filter(({ service }) => service !== undefined);
+    const members = membersOf(options.manifest, options);
+    const named = (name: string) => all.filter(({ index }) => members[index]!.group.name === name);
+    this.groups = new Map(groupsOf(options.manifest).map(({ name }) => [name, named(name)]));
+  }
+
+  get inStartOrder(): ProcessNode[] {
+    return [...this.groups.values()].flat();
   }
 
   /** Resolves when every node is ready. Nothing is left running when it rejects. */
@@ -100,7 +118,7 @@ export class ProcessCluster implements Cluster {
 
 async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
   mkdirSync(options.logDirectory, { recursive: true });
-  const names = portNames(options);
+  const names = membersOf(options.manifest, options).map(({ group }) => group.ports.map(({ name }) => name));
   const reservation = options.ports ? undefined : await reservePorts(names.flat().length);
   let up = false;
   // `waitUntilReady` reports a node that exits during the start, so the callback does not.
@@ -119,20 +137,20 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
   const cluster = new ProcessCluster({ ...options, onUnexpectedExit }, plan, bridge);
   try {
     await forEachDisk(cluster.all, (disk) => disk.prepare());
-    const { onMissing: _, ...strict } = options;
+    const { onMissing: _, ...strict } = guarded;
     const silent = { ...strict, onReady: () => undefined };
-    await Promise.all(cluster.backing.map((server) => server.start()));
-    await waitUntilReady(cluster.backing, silent);
-    await startInOrder(cluster.nodes, guarded);
+    const setUp = new ClusterSetUp(cluster.all, plan, guarded);
+    await startGroups(cluster.groups, setUp, silent);
     await waitUntilReady(cluster.nodes, guarded);
     await untilWritable(bridge, cluster.nodes, options);
-    // The backing servers are now replicating what the nodes created on them.
+    // The servers may now be replicating what the nodes created on them.
     await waitUntilReady(cluster.backing, silent);
     // After this sync, a power failure loses only what was written under load, however long the kernel keeps unsynced data.
     await forEachDisk(cluster.all, (disk) => disk.sync());
     // A sidecar may fail just after its node has become ready.
-    if (options.manifest.sidecars !== undefined) await staysInForeground(cluster.nodes);
+    if (groupsOf(options.manifest).some(({ sidecars }) => sidecars)) await staysInForeground(cluster.all);
     for (const node of cluster.nodes) if (node.state === 'stopped') node.discardSetUp();
+    setUp.finish();
     up = true;
     return cluster;
   } catch (error) {
@@ -142,30 +160,9 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
   }
 }
 
-/** The port names of each node, then of each backing server. */
-function portNames({ manifest, count, backing = manifest.backing?.count.default ?? 0 }: ClusterOptions): string[][] {
-  const named = (ports: readonly PortPlan[], times: number) =>
-    Array.from({ length: times }, () => ports.map(({ name }) => name));
-  return [...named(manifest.ports, count), ...named(manifest.backing?.ports ?? [], backing)];
-}
-
 function portsByNode({ ports }: PortReservation, names: readonly (readonly string[])[]): Record<string, number>[] {
   let taken = 0;
   return names.map((own) => Object.fromEntries(own.map((name) => [name, ports[taken++]!])));
-}
-
-function placesOf(
-  dataDirectory: string,
-  kind: string,
-  ports: readonly Readonly<Record<string, number>>[],
-  hostOf: (index: number) => string,
-): NodePlace[] {
-  return ports.map((own, index) => ({
-    index,
-    host: hostOf(index),
-    ports: own,
-    dataDirectory: join(dataDirectory, `${kind}_${index}`),
-  }));
 }
 
 function planOf(
@@ -174,14 +171,21 @@ function planOf(
   links: readonly LinkPlan[] | undefined,
 ): ClusterPlan {
   const { dataDirectory, faultToken, tools = {}, manifest, count, hostNodes, otlpEndpoint, traceRatio } = options;
-  const { backing } = manifest;
-  const hostsFrom = (first: number) => (index: number) => options.network?.host(first + index) ?? HOST;
+  const places = membersOf(manifest, options).map(
+    (member): NodePlace => ({
+      index: member.index,
+      ...(manifest.groups && { group: member.group.name, id: member.position }),
+      host: options.network?.host(member.position) ?? HOST,
+      ports: ports[member.position]!,
+      dataDirectory: join(dataDirectory, fileNameOf(member)),
+    }),
+  );
   return {
     parameters: options.parameters,
     programFolders: options.programFolders,
-    nodes: placesOf(dataDirectory, 'node', ports.slice(0, count), hostsFrom(0)),
+    nodes: places.slice(0, count),
     hostNodes,
-    backing: backing ? placesOf(dataDirectory, backing.name, ports.slice(count), hostsFrom(count)) : undefined,
+    backing: places.length > count ? places.slice(count) : undefined,
     sharedDirectory: dataDirectory,
     secret: storedSecret(dataDirectory),
     tools,
@@ -195,20 +199,16 @@ function planOf(
 function makeNodes(options: NodesOptions, plan: ClusterPlan, bridge: Bridge | undefined): ProcessNode[] {
   const { manifest, earlier, registry, onUnexpectedExit, logDirectory, network, diskBytes } = options;
   const common = { manifest, plan, registry, network, diskBytes, onUnexpectedExit, workingDirectory: options.home };
-  const nodes = plan.nodes.map(
-    (place) =>
-      new ProcessNode({
-        ...common,
-        place,
-        earlier,
-        bridgeUrl: bridge?.urlOf(place.index),
-        logFile: join(logDirectory, `node_${place.index}.log`),
-      }),
-  );
-  const servers = (plan.backing ?? []).map((place) => {
-    const backing = { service: manifest.backing!, position: nodes.length + place.index };
-    const logFile = join(logDirectory, `${backing.service.name}_${place.index}.log`);
-    return new ProcessNode({ ...common, place, backing, logFile });
+  const places = [...plan.nodes, ...(plan.backing ?? [])];
+  return membersOf(manifest, options).map((member) => {
+    const { group, position } = member;
+    return new ProcessNode({
+      ...common,
+      member,
+      place: places[position]!,
+      earlier: group.takesLoad ? earlier : undefined,
+      bridgeUrl: group.connect && bridge?.urlOf(position),
+      logFile: join(logDirectory, `${fileNameOf(member)}.log`),
+    });
   });
-  return [...nodes, ...servers];
 }

@@ -9,6 +9,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { System } from '../../../api/system.ts';
 import { describeOnLinux } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
+import { membersOf } from '../../model/index.ts';
 import { listeningPorts } from './listening.ts';
 import { ProcessNode } from './node.ts';
 import { ShortClusters, server } from './testing/short_cluster.ts';
@@ -54,6 +55,7 @@ describeOnLinux('a node that listens on another port', () => {
     const place = { index: 0, host: '127.0.0.1', ports: { http: given() }, dataDirectory: clusters.path('node_0') };
     const node = new ProcessNode({
       manifest,
+      member: membersOf(manifest, { count: 1 })[0]!,
       place,
       plan: { nodes: [place], sharedDirectory: directory, tools: {} },
       registry,

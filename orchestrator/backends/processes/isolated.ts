@@ -1,6 +1,5 @@
 /** The nodes of a run in network namespaces: when they get them, and how they start there. */
-import type { PortPlan } from '../../../api/system.ts';
-import { GamedayError, isolationOf } from '../../model/index.ts';
+import { GamedayError, isolationOf, membersOf } from '../../model/index.ts';
 import {
   type Entrance,
   GATEWAY,
@@ -43,7 +42,7 @@ export async function inNamespaces(
   let spans: Entrance | undefined;
   const warn = (message: string) => run.options.emit({ type: 'warning', message });
   const start = async (options: ClusterOptions): Promise<Cluster> => {
-    const members = membersOf(options);
+    const members = withPorts(options);
     network = await NodeNetwork.create(members.length);
     if (options.otlpEndpoint !== undefined) {
       const port = Number(new URL(options.otlpEndpoint).port);
@@ -68,14 +67,11 @@ export async function inNamespaces(
   }
 }
 
-/** Returns the name and ports of each node, and then of each backing server. */
-function membersOf({ manifest, count, backing = manifest.backing?.count.default ?? 0 }: ClusterOptions) {
+/** Returns the name and ports of each member, by position. */
+function withPorts(options: ClusterOptions) {
   let next = FIRST_PORT;
-  const some = (kind: string, plans: readonly PortPlan[], length: number) =>
-    Array.from({ length }, (_, index) => ({
-      name: `${kind} ${index}`,
-      ports: Object.fromEntries(plans.map(({ name }) => [name, next++])),
-    }));
-  const servers = manifest.backing;
-  return [...some('node', manifest.ports, count), ...(servers ? some(servers.name, servers.ports, backing) : [])];
+  return membersOf(options.manifest, options).map(({ name, group }) => ({
+    name,
+    ports: Object.fromEntries(group.ports.map((port) => [port.name, next++])),
+  }));
 }

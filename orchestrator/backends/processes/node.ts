@@ -1,17 +1,10 @@
 /** A node that runs as processes of this machine. */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import type {
-  BackingService,
-  ClusterPlan,
-  NodeCommand,
-  NodeFaultSet,
-  NodePlace,
-  SystemManifest,
-} from '../../../api/system.ts';
+import type { ClusterPlan, NodeCommand, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
 import { portOwner } from '../../../basics/port_owner.ts';
-import type { GamedayError } from '../../model/index.ts';
-import { hasSecret, REMAINS_GRACE_MS } from '../../model/index.ts';
+import type { GamedayError, Member } from '../../model/index.ts';
+import { hasSecret, manifestOfGroup, REMAINS_GRACE_MS, urlOfPlace } from '../../model/index.ts';
 import type { Child, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
 import { AdoptedProcess, causeIn, Disk, Incarnation, isRunning, type NodeProcess } from '../../programs/index.ts';
 import type { ClusterNode, ClusterOptions, NodeNetwork, NodeState } from '../../run/index.ts';
@@ -28,8 +21,7 @@ import { Sidecars } from './sidecars.ts';
 
 export interface NodeOptions {
   readonly manifest: SystemManifest;
-  /** Set for a server of the manifest's backing service. Its `position` in the cluster comes after all nodes. */
-  readonly backing?: { readonly service: BackingService; readonly position: number };
+  readonly member: Member;
   /** The manifest of an earlier version, which starts the node until `upgrade` is called. */
   readonly earlier?: SystemManifest;
   readonly place: NodePlace;
@@ -89,17 +81,16 @@ export class ProcessNode implements ClusterNode {
   #rejoinedAs: number | undefined;
 
   constructor(options: NodeOptions) {
-    const { backing, place } = options;
-    const manifest = backing === undefined ? options.manifest : manifestOfServers(options.manifest, backing.service);
+    const { member, place } = options;
+    const manifest = manifestOfGroup(options.manifest, member.group);
     this.#options = { ...options, manifest };
     this.place = place;
-    this.index = backing?.position ?? place.index;
-    this.service = backing?.service.name;
-    this.name = `${this.service ?? 'node'} ${place.index}`;
+    this.index = member.position;
+    this.service = member.group.takesLoad ? undefined : member.group.name;
+    this.name = member.name;
     this.logFile = options.logFile;
     this.disk = options.diskBytes === undefined ? undefined : new Disk(place.dataDirectory, options.diskBytes);
-    const firstPort = place.ports[manifest.ports[0]!.name]!;
-    this.url = `http://${place.host}:${firstPort}`;
+    this.url = urlOfPlace(manifest, place);
     this.bridgeUrl = options.bridgeUrl;
     this.#client = new NodeClient(manifest, this.url, this.bridgeUrl);
     const { network, registry, logFile, onUnexpectedExit } = options;
@@ -163,6 +154,17 @@ export class ProcessNode implements ClusterNode {
     return this.#options.manifest.setUp !== undefined && this.#data.isBlank && this.#commands().setUp.length > 0;
   }
 
+  /** Whether the next start begins without data. */
+  get isBlank(): boolean {
+    return this.#data.isBlank;
+  }
+
+  /** Whether it is known to serve when it is ready. Otherwise only its port is open. */
+  get showsService(): boolean {
+    const { connect, paths } = this.#options.manifest;
+    return (connect ?? paths?.ready) !== undefined;
+  }
+
   /** Prepares a blank data directory ahead of `start`, which otherwise does so itself. */
   async setUp(signal: AbortSignal): Promise<void> {
     await this.#prepare(this.#commands(), signal);
@@ -171,7 +173,12 @@ export class ProcessNode implements ClusterNode {
 
   /** Call after a failed first start. The next start then repeats the set-up, since the user may have corrected the manifest. */
   discardSetUp(): void {
-    if (this.#hasPreparedData) this.#data.markUnfinished();
+    if (this.#hasPreparedData) this.discardData();
+  }
+
+  /** Makes the next start begin with an empty data directory. */
+  discardData(): void {
+    this.#data.markUnfinished();
   }
 
   /** Starts the command and the sidecars once all their earlier processes are gone. Does not wait for readiness. */
@@ -285,10 +292,9 @@ export class ProcessNode implements ClusterNode {
 
   async operate(name: string): Promise<void> {
     const { manifest, plan } = this.#options;
-    const port = manifest.ports[0]!.name;
     await this.#client.operate(
       name,
-      plan.nodes.map(({ host, ports }) => `http://${host}:${ports[port]}`),
+      plan.nodes.map((place) => urlOfPlace(manifest, place)),
     );
   }
 
@@ -380,6 +386,11 @@ export class ProcessNode implements ClusterNode {
     return this.state === 'running' && this.#obstacle() === undefined && (await this.#client.isReady());
   }
 
+  /** Whether its first port is open, which may be long before it is ready. */
+  async listens(): Promise<boolean> {
+    return (await this.#client.listens()) || this.isReady();
+  }
+
   /** True if the node is ready, otherwise the reason why it is not. */
   async readiness(): Promise<true | string> {
     if (this.state !== 'running') return this.#client.readiness();
@@ -447,10 +458,4 @@ export class ProcessNode implements ClusterNode {
       throw new Error(`${this.name} is stopped and cannot ${what}`);
     return this.#incarnation;
   }
-}
-
-/** A manifest for the servers of a backing service: their ports, start and paths, without the features that only nodes have. */
-export function manifestOfServers(manifest: SystemManifest, { ports, start, paths }: BackingService): SystemManifest {
-  const { rejoin, nodeFaults, operations, roles, setUp, sidecars, connect, ...rest } = manifest;
-  return { ...rest, ports, start, paths: paths ?? {} };
 }

@@ -116,7 +116,7 @@ export class Orphan implements KilledRun {
     const ports = [...nodes, ...backing].map((place) => place.ports);
     const cluster = ProcessCluster.of({ ...options, links, faultToken, otlpEndpoint }, ports);
     await this.toxiproxy()?.api.reset();
-    for (const node of [...cluster.backing, ...cluster.nodes]) {
+    for (const node of cluster.inStartOrder) {
       const child = this.#process(node.name);
       if (child !== undefined) node.adopt(child);
       // Resume even if the command is not paused: the orchestrator may have died after pausing only some of the processes.
@@ -138,12 +138,13 @@ export class Orphan implements KilledRun {
     return cluster;
   }
 
-  /** Whether an unhealed fault ended this node. A fault names backing servers only in its target: `nats`, `nats:0`. */
+  /** Whether an unhealed fault ended this node. Older records name servers only in the target: `nats`, `nats:0`. */
   #wasEnded({ index, service, place }: ClusterNode): boolean {
-    const isTarget = ({ target, node, nodes = [] }: FaultRecord) =>
+    const isTarget = ({ target, node, nodes = [], servers }: FaultRecord) =>
       service === undefined
         ? node === index || nodes.includes(index)
-        : [service, `${service}:${place.index}`].includes(target);
+        : (servers?.some(({ position }) => position === index) ??
+          [service, `${service}:${place.index}`].includes(target));
     return this.record.faults.some(
       (fault) =>
         FAULTS[fault.kind].restartsNode &&

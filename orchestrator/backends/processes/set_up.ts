@@ -1,4 +1,4 @@
-/** Runs the commands of the manifest's `setUp` for one node. */
+/** Runs the commands of a set-up: the manifest's `setUp` for one node, or its `setUpCluster`. */
 
 import { appendFileSync } from 'node:fs';
 import type { NodeCommand } from '../../../api/system.ts';
@@ -11,11 +11,13 @@ import type { NodeData } from './node_data.ts';
 
 /** The `reason` of the error for a command that ended with a failure. */
 export const STEP_FAILED = 'set-up failed';
-const WITHIN_SECONDS = 120;
+export const WITHIN_SECONDS = 120;
 
 export interface SetUpOptions {
-  /** The node's name. */
+  /** What is set up, such as `node 0`. */
   readonly name: string;
+  /** The manifest's field that has the commands; `setUp` when absent. */
+  readonly field?: string;
   readonly data: NodeData;
   readonly launch: Launch;
   readonly registry: ProcessRegistry;
@@ -53,11 +55,20 @@ function stepError(
   { command }: NodeCommand,
   child: Child,
   status: ExitStatus | undefined,
-  { name, logFile, withinSeconds = WITHIN_SECONDS }: SetUpOptions,
+  options: SetUpOptions,
 ): GamedayError {
+  const { withinSeconds = WITHIN_SECONDS } = options;
   const how = status === undefined ? `did not end within ${withinSeconds} s` : exitText(status);
   const cause = causeIn(child.logTail(LOG_LINES));
-  const message = `the set-up of ${name} failed: ${command} ${how}${cause ? `: ${cause}` : ''}\n  log: ${logFile}`;
-  const hint = 'a command of `setUp` must end by itself; if it needs more time, raise `setUpWithinSeconds`';
-  return new GamedayError('CLUSTER_START', message, status === undefined ? { hint } : { reason: STEP_FAILED });
+  return setUpError(options, `${command} ${how}${cause ? `: ${cause}` : ''}`, status === undefined);
+}
+
+export function setUpError(
+  { name, field = 'setUp', logFile }: Pick<SetUpOptions, 'name' | 'field' | 'logFile'>,
+  why: string,
+  isLate = false,
+): GamedayError {
+  const message = `the set-up of ${name} failed: ${why}\n  log: ${logFile}`;
+  const hint = `a command of \`${field}\` must end by itself; if it needs more time, raise \`setUpWithinSeconds\``;
+  return new GamedayError('CLUSTER_START', message, isLate ? { hint } : { reason: STEP_FAILED });
 }

@@ -11,20 +11,25 @@ import { assertRunning } from '../../run/index.ts';
 import type { ProcessNode } from './node.ts';
 import { STEP_FAILED } from './set_up.ts';
 
-type Options = Pick<ClusterOptions, 'manifest' | 'readyTimeoutMs' | 'signal'>;
+type Options = Pick<ClusterOptions, 'readyTimeoutMs' | 'signal'>;
 
 /** The pauses between the tries of a set-up. */
-const PAUSES_MS = [250, 500, 1000, 2000, 4000];
+export const PAUSES_MS = [250, 500, 1000, 2000, 4000];
 /** Each try waits for the earlier nodes for this share of the readiness timeout. */
-const WAIT_SHARE = 0.1;
+export const WAIT_SHARE = 0.1;
 const POLL_MS = 50;
 
-/** Resolves when all nodes have started, which is before they are ready. */
-export async function startInOrder(nodes: readonly ProcessNode[], options: Options): Promise<void> {
+/** Resolves when all nodes have started, which is before they are ready. @param started the nodes of earlier groups */
+export async function startInOrder(
+  nodes: readonly ProcessNode[],
+  options: Options,
+  started: readonly ProcessNode[] = [],
+): Promise<void> {
   let needsQuorum = false;
   for (const [position, node] of nodes.entries()) {
     options.signal.throwIfAborted();
-    if (node.needsSetUp) needsQuorum = !(await setUpAfter(nodes.slice(0, position), node, needsQuorum, options));
+    if (node.needsSetUp)
+      needsQuorum = !(await setUpAfter([...started, ...nodes.slice(0, position)], node, needsQuorum, options));
     await node.start();
   }
 }
@@ -39,8 +44,8 @@ async function setUpAfter(
   needsQuorum: boolean,
   options: Options,
 ): Promise<boolean> {
-  const { manifest, readyTimeoutMs, signal } = options;
-  const showsService = (manifest.connect ?? manifest.paths?.ready) !== undefined;
+  const { readyTimeoutMs, signal } = options;
+  const showsService = earlier.every((each) => each.showsService);
   for (let tries = 0; ; tries += 1) {
     const waitMs = needsQuorum && tries === 0 ? 0 : readyTimeoutMs * WAIT_SHARE;
     const wereReady = await areReadyWithin(earlier, waitMs, signal);
@@ -57,7 +62,11 @@ async function setUpAfter(
 }
 
 /** @throws CLUSTER_START if a node has ended */
-async function areReadyWithin(nodes: readonly ProcessNode[], waitMs: number, signal: AbortSignal): Promise<boolean> {
+export async function areReadyWithin(
+  nodes: readonly ProcessNode[],
+  waitMs: number,
+  signal: AbortSignal,
+): Promise<boolean> {
   const deadline = performance.now() + waitMs;
   for (;;) {
     signal.throwIfAborted();

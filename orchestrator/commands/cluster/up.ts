@@ -2,7 +2,15 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { systemTools, toolPaths } from '../../inputs/index.ts';
-import { EXIT, type ExitCode, GamedayError, hostingMistake, parameterValues, processesOf } from '../../model/index.ts';
+import {
+  EXIT,
+  type ExitCode,
+  GamedayError,
+  hostingMistake,
+  membersOf,
+  parameterValues,
+  processesOf,
+} from '../../model/index.ts';
 import { describeObserver, startObservers } from '../../standing/index.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
 import { type Context, commandFor, note, print, programName } from '../cli/context.ts';
@@ -79,7 +87,8 @@ export async function upCommand(command: Context, word: string | undefined, flag
     commandFor: (name, rest) => commandFor(context, name, system, rest),
   });
   for (const { index, url } of standing.nodes) print(context, `node ${index}  ${url}`);
-  for (const { index, url } of standing.backing ?? []) print(context, `${manifest.backing!.name} ${index}  ${url}`);
+  const servers = membersOf(manifest, { count: standing.nodes.length }).slice(standing.nodes.length);
+  for (const [place, { url }] of (standing.backing ?? []).entries()) print(context, `${servers[place]!.name}  ${url}`);
   if (standing.bridgeUrl !== undefined) print(context, `bridge  ${standing.bridgeUrl}`);
   for (const observer of standing.observers ?? [])
     print(context, `${observer.name.padEnd(12)}  ${await describeObserver(observer)}`);

@@ -99,8 +99,7 @@ export async function faultHealCommand(context: Context, flags: FaultFlags): Pro
   const attached = await attach(context, flags);
   const { context: attachedTo, manifest, cluster, standing, faultToken } = attached;
   if (standing.links) await new ToxiproxyApi(standing.links.api).reset();
-  // Start the backing servers first, since the nodes need them.
-  for (const node of [...cluster.backing, ...cluster.nodes]) {
+  for (const node of cluster.inStartOrder) {
     // Resume every running node: a child process may be paused although the main process is not.
     if (node.state === 'stopped') await node.start();
     else node.resume();

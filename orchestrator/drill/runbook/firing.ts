@@ -1,8 +1,17 @@
 /** Follows a drill's run, and runs the commands of each runbook as soon as its alert fires. */
+
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Criterion } from '../../model/index.ts';
-import { type KnownCluster, QUERY_OFFSET_MS, RUN_FILES, type RunRecord, runbookVariables } from '../../model/index.ts';
+import {
+  type KnownCluster,
+  manifestOfServers,
+  QUERY_OFFSET_MS,
+  RUN_FILES,
+  type RunRecord,
+  runbookVariables,
+  urlOfPlace,
+} from '../../model/index.ts';
 import { type ActiveAlert, PromApi } from '../../programs/index.ts';
 import type { RunContext, RunEvent } from '../../run/index.ts';
 import { readResumeState } from '../../run/index.ts';
@@ -118,9 +127,7 @@ export class FiringWatch {
       pid: registry.processes.findLast(({ name }) => name === `node ${node.index}`)?.pid ?? node.pid,
       data: plan?.nodes[node.index]?.dataDirectory,
     }));
-    const servers = plan?.backing?.map(
-      ({ host, ports }) => `http://${host}:${ports[manifest.backing!.ports[0]!.name]}`,
-    );
+    const servers = plan?.backing?.map((place) => urlOfPlace(manifestOfServers(manifest), place));
     return { home, nodes, servers, run: path };
   }
 }

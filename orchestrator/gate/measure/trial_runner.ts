@@ -182,6 +182,7 @@ export class TrialRunner {
       count: processesOf(scenario),
       hostNodes: scenario.hostNodes,
       backing: scenario.backing,
+      groups: scenario.groups,
       tools: toolPaths(this.#loaded.manifest, tools),
       parameters,
       programFolders: await this.#context.programFolders(manifest, parameters),

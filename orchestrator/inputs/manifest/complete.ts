@@ -1,76 +1,42 @@
 /** Completes a user's manifest with its defaults. All other code sees only the complete `SystemManifest`. */
 
-import type { ClusterPlan, Command, NodePlace, PortPlan, System, SystemManifest } from '../../../api/system.ts';
+import type { System, SystemManifest } from '../../../api/system.ts';
 import { isDrill, ScenarioCatalogue } from '../scenario/catalogue.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { scenarioFolder } from '../scenario/folders.ts';
-import { completeCommand, completeCommands } from './command.ts';
+import { wrapCommand, wrapNodeFunctions } from './functions.ts';
+import { withGroups } from './groups.ts';
+import { completePorts, completeRange } from './sizes.ts';
 
-/** The most processes that a manifest may ask for. */
-export const COUNT_MAX = 99;
 const COUNT_DEFAULT = 3;
-/** With `nodes: N`, a scenario may have up to 3 × N nodes, or this many if that is more. */
-const RANGE_END_MIN = 9;
-/** The documented ports of `up` are 18100, 18200 …, where no common server listens by default. */
-const FIRST_PORT = 18_100;
-const PORT_STEP = COUNT_MAX + 1;
 const USUAL_FAULTS = ['kill', 'pause', 'restart'] as const;
 
 /** @param system a manifest that `schema.ts` has accepted @param home an absolute path */
 export function completeManifest(system: System, home: string): SystemManifest {
-  const { user, start, setUp, sidecars, connect, rejoin, backing, programs, ...rest } = system;
-  return {
+  const { user, start, setUp, setUpCluster, sidecars, groups, connect, rejoin, backing, programs, ...rest } = system;
+  const manifest: SystemManifest = {
     ...rest,
-    ...wrapFunctions(system),
+    ...wrapNodeFunctions(system),
+    ...(setUpCluster && { setUpCluster: setUpCluster as SystemManifest['setUpCluster'] }),
+    ...(rejoin && { rejoin: wrapCommand(system, 'rejoin', rejoin.bind(system)) }),
+    ...(backing && {
+      backing: { ...backing, start: wrapCommand(system, 'backing.start', backing.start.bind(backing)) },
+    }),
+    ...(programs && { programs: typeof programs === 'function' ? programs : () => programs }),
     title: system.title ?? system.name,
     nodes: completeCount(system),
-    ports: (system.ports ?? ['http']).map(completePort),
+    ports: completePorts(system.ports ?? ['http']),
     ...(system.faults === undefined && !isLongForm(system) && { faults: usualFaults(system) }),
     defaultScenario: system.defaultScenario ?? defaultScenarioIn(home, scenarioFolder(system.files)),
     files: { ...system.files, rules: system.files?.rules ?? [] },
   };
-}
-
-/** Wraps the manifest's functions, so that they get a plan with parameters and return complete commands. */
-function wrapFunctions(system: System): Partial<SystemManifest> {
-  const { user, start, setUp, sidecars, connect, rejoin, backing, programs } = system;
-  const planOf = (plan: ClusterPlan) => ({
-    ...plan,
-    nodes: plan.nodes as readonly [NodePlace, ...NodePlace[]],
-    parameters: { ...system.parameters, ...plan.parameters },
-  });
-  const originOf = (field: string, { dataDirectory }: NodePlace) => ({ field, dataDirectory, user });
-  const commandOf =
-    <Rest extends unknown[]>(
-      field: string,
-      make: (node: NodePlace, plan: ReturnType<typeof planOf>, ...rest: Rest) => Command,
-    ) =>
-    (node: NodePlace, plan: ClusterPlan, ...rest: Rest) =>
-      completeCommand(make(node, planOf(plan), ...rest), originOf(field, node));
-  const named = Object.entries(sidecars ?? {}).map(([name, make]) => [name, commandOf(`sidecars.${name}`, make)]);
-  return {
-    ...(start && { start: commandOf('start', start.bind(system)) }),
-    ...(setUp && {
-      setUp: (node, plan) => completeCommands(setUp.call(system, node, planOf(plan)), originOf('setUp', node)),
-    }),
-    ...(sidecars && { sidecars: Object.fromEntries(named) }),
-    ...(connect && { connect: (node, plan) => connect.call(system, node, planOf(plan)) }),
-    ...(rejoin && { rejoin: commandOf('rejoin', rejoin.bind(system)) }),
-    ...(backing && { backing: { ...backing, start: commandOf('backing.start', backing.start.bind(backing)) } }),
-    ...(programs && { programs: typeof programs === 'function' ? programs : () => programs }),
-  };
+  return groups === undefined ? manifest : withGroups(manifest, system);
 }
 
 function completeCount({ nodes, compose, elsewhere }: System): SystemManifest['nodes'] {
   if (typeof nodes === 'object') return nodes;
   const count = nodes ?? compose?.services.length ?? elsewhere?.targets.length ?? COUNT_DEFAULT;
-  if (compose !== undefined) return { default: count, min: count, max: count };
-  const rangeEnd = Math.min(COUNT_MAX, Math.max(RANGE_END_MIN, 3 * count));
-  return { default: count, min: 1, max: Math.max(count, rangeEnd) };
-}
-
-function completePort(port: string | PortPlan, place: number): PortPlan {
-  return typeof port === 'string' ? { name: port, first: FIRST_PORT + place * PORT_STEP } : port;
+  return compose === undefined ? completeRange(count) : { default: count, min: count, max: count };
 }
 
 /** Whether the manifest relies on no default. It then takes only the faults that it lists. */
@@ -80,8 +46,8 @@ function isLongForm({ title, nodes, ports, defaultScenario, files }: System): bo
 }
 
 /** Returns those of `USUAL_FAULTS` that Gameday can inject into the system's nodes. */
-function usualFaults({ start, compose, elsewhere, paths, connect }: System): SystemManifest['faults'] {
-  if (start !== undefined || compose !== undefined) return USUAL_FAULTS;
+function usualFaults({ start, groups, compose, elsewhere, paths, connect }: System): SystemManifest['faults'] {
+  if ((start ?? groups ?? compose) !== undefined) return USUAL_FAULTS;
   const showsPause = (paths?.ready ?? paths?.health ?? connect) !== undefined;
   return USUAL_FAULTS.filter((kind) => missingHooks(kind, elsewhere)?.length === 0 && (kind !== 'pause' || showsPause));
 }

@@ -7,6 +7,7 @@ import type { System, SystemManifest } from '../../../api/system.ts';
 import { GamedayError, pathFrom } from '../../model/index.ts';
 import { completeManifest } from './complete.ts';
 import { withConnection } from './connected.ts';
+import { withHookFile } from './hooks.ts';
 import { withOwnCheckers } from './own_checkers.ts';
 import { importUserModule } from './user_module.ts';
 
@@ -44,7 +45,7 @@ export async function loadManifestFile(
   const problems = manifestProblems(module.default, dirname(file));
   if (problems.length > 0) throw manifestError(word, [...problems.slice(0, -1), `${problems.at(-1)}; ${reference}`]);
   const complete = completeManifest(module.default as System, dirname(file));
-  return { file, manifest: withConnection(withOwnCheckers(complete, file), file) };
+  return { file, manifest: withConnection(withOwnCheckers(withHookFile(complete, file), file), file) };
 }
 
 async function importFile(file: string, word: string): Promise<{ readonly default?: unknown }> {

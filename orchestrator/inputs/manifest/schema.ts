@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import validRange from 'semver/ranges/valid.js';
-import { literal, optional, union, type ZodType } from 'zod';
+import { boolean, literal, optional, union, type ZodType } from 'zod';
 import { ENTRY_MODELS } from '../../../api/checkers.ts';
 import {
   MANIFEST_VERSION,
@@ -21,8 +21,10 @@ import { catalogue } from '../../../tools/catalogue.ts';
 import { withoutPassword } from '../../model/index.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
-import { COUNT_MAX, completeManifest } from './complete.ts';
+import { completeManifest } from './complete.ts';
 import { CLAIMS, promiseMistakes, SEARCH } from './schema_claims.ts';
+import { GROUP_NAME, groupMistakes, groupShapeMistakes, rangeMistake } from './schema_groups.ts';
+import { COUNT_MAX } from './sizes.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from './targets.ts';
 
 const PORT = whole(1, 65_535);
@@ -41,6 +43,15 @@ const SCRAPE_SECONDS_MAX = 60;
 const HOSTED_MAX = 100_000;
 const PORT_PLAN = object({ name: text(), first: PORT });
 const COMMAND = '=> [program, ...arguments]';
+// The top of a manifest and its groups have these fields in common.
+const PORTS = list(union([text('a name such as "client"', /^\D/), PORT_PLAN]), 1);
+const START = callable(`(node, plan) ${COMMAND}`);
+const SET_UP = optional(callable('(node, plan) => commands'));
+const SET_UP_CLUSTER = optional(callable('(plan) => commands, or a promise'));
+const SIDECARS = optional(record(START, 'a name of lower-case letters, digits and dashes', NAME));
+const USER = optional(text('the name of an account'));
+const CONNECT = optional(callable('(node, plan) => { write, read, readAll, role }'));
+const PATHS = optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH), probe: optional(URL_PATH) }));
 
 /** A schema for each field. The compiler checks that none is missing, and that each has the type in `System`. */
 const FIELDS = {
@@ -49,15 +60,33 @@ const FIELDS = {
   title: optional(text()),
   nodes: optional(union([whole(1, HOSTED_MAX), count(HOSTED_MAX)])),
   hosting: optional(object({ default: whole(1, HOSTED_MAX), max: whole(1, HOSTED_MAX) })),
-  ports: optional(list(union([text('a name such as "client"', /^\D/), PORT_PLAN]), 1)),
-  start: optional(callable(`(node, plan) ${COMMAND}`)),
-  setUp: optional(callable('(node, plan) => commands')),
+  ports: optional(PORTS),
+  start: optional(START),
+  setUp: SET_UP,
+  setUpCluster: SET_UP_CLUSTER,
   setUpWithinSeconds: optional(whole(1, 3600)),
-  sidecars: optional(
-    record(callable(`(node, plan) ${COMMAND}`), 'a name of lower-case letters, digits and dashes', NAME),
+  sidecars: SIDECARS,
+  groups: optional(
+    record(
+      object({
+        nodes: union([whole(1, COUNT_MAX), count(COUNT_MAX)]),
+        ports: PORTS,
+        start: START,
+        setUp: SET_UP,
+        setUpCluster: SET_UP_CLUSTER,
+        sidecars: SIDECARS,
+        connect: CONNECT,
+        takesLoad: optional(boolean('true or false')),
+        paths: PATHS,
+        metrics: optional(object({ path: URL_PATH, port: optional(text()), job: optional(text()) })),
+        user: USER,
+      }),
+      'a name of lower-case letters, digits and dashes that is no other target, such as "broker"',
+      GROUP_NAME,
+    ),
   ),
-  user: optional(text('the name of an account')),
-  connect: optional(callable('(node, plan) => { write, read, readAll, role }')),
+  user: USER,
+  connect: CONNECT,
   connectFor: optional(oneOf(['everything', 'workloads'])),
   network: optional(oneOf(['isolated'])),
   compose: optional(
@@ -100,7 +129,7 @@ const FIELDS = {
   ),
   readyWithinSeconds: optional(whole(1, 3600)),
   stopWithinSeconds: optional(whole(1, 3600)),
-  paths: optional(object({ health: optional(URL_PATH), ready: optional(URL_PATH), probe: optional(URL_PATH) })),
+  paths: PATHS,
   metrics: optional(
     object({
       path: URL_PATH,
@@ -187,9 +216,12 @@ export function manifestProblems(exported: unknown, home: string): string[] {
     return [`\`version\` is ${version}: this Gameday reads manifests of version ${MANIFEST_VERSION}`];
   const shape = schemaMistakes(MANIFEST_SHAPE, exported).map(withoutPassword);
   if (shape.length > 0) return shape;
+  const ofGroups = [...groupShapeMistakes(exported as System)];
+  if (ofGroups.length > 0) return ofGroups;
   const manifest = completeManifest(exported as System, home);
   return [
-    ...dependencyMistakes(exported as System),
+    ...dependencyMistakes(exported as System, manifest),
+    ...groupMistakes(manifest),
     ...inconsistencies(manifest),
     ...promiseMistakes(manifest, manifest.parameters ?? {}),
     ...lostFiles(manifest, home),
@@ -197,31 +229,24 @@ export function manifestProblems(exported: unknown, home: string): string[] {
 }
 
 /** The rules for fields that depend on others. */
-function* dependencyMistakes(system: System): Iterable<string> {
+function* dependencyMistakes(system: System, { start, connect }: SystemManifest): Iterable<string> {
   if (system.start !== undefined && system.ports === undefined)
     yield "it has `start` but no `ports`: name the ports that a node listens on, such as `ports: ['client']`";
-  if (system.connectFor !== undefined && system.connect === undefined)
-    yield 'it has `connectFor`, which needs `connect`';
-  if (system.ownCheckers !== undefined && (system.checkers ?? system.connect) === undefined)
+  if (system.connectFor !== undefined && connect === undefined) yield 'it has `connectFor`, which needs `connect`';
+  if (system.ownCheckers !== undefined && (system.checkers ?? connect) === undefined)
     yield 'it has `ownCheckers`, which need `connect` or `checkers` to read the entries';
-  if (system.model !== undefined && (system.checkers ?? system.connect) === undefined)
+  if (system.model !== undefined && (system.checkers ?? connect) === undefined)
     yield 'it has `model`, which needs `checkers` or `connect`: a simulated run checks the acknowledged writes';
   if (system.ownCheckers !== undefined && Object.keys(system.ownCheckers).length === 0)
     yield '`ownCheckers` is empty: add a checker, or leave the field out';
-  for (const field of ['setUp', 'sidecars', 'user'] as const)
-    if (system[field] !== undefined && system.start === undefined) yield `it has \`${field}\`, which needs \`start\``;
+  for (const field of ['setUp', 'setUpCluster', 'sidecars', 'user'] as const)
+    if (system[field] !== undefined && start === undefined) yield `it has \`${field}\`, which needs \`start\``;
 }
 
 function* inconsistencies(manifest: SystemManifest): Iterable<string> {
   const { nodes, hosting, ports, metrics, links, start, elsewhere, backing } = manifest;
-  for (const [path, count] of [
-    ['nodes', nodes],
-    ...(backing === undefined ? [] : [['backing.count', backing.count] as const]),
-  ] as const) {
-    const { min, max } = count;
-    if (!(min <= count.default && count.default <= max))
-      yield `\`${path}\` is min ${min}, default ${count.default}, max ${max}: requires min ≤ default ≤ max`;
-  }
+  if (manifest.groups === undefined) yield* rangeMistake('nodes', nodes);
+  if (backing !== undefined) yield* rangeMistake('backing.count', backing.count);
   if (hosting === undefined && nodes.max > COUNT_MAX)
     yield `\`nodes.max\` is ${nodes.max}: more than ${COUNT_MAX} need \`hosting\`, so that a process hosts many`;
   if (hosting !== undefined && hosting.default > hosting.max)

@@ -18,6 +18,7 @@ import {
 } from '../../model/index.ts';
 import { CRITERION_CHECKS } from './check_criteria.ts';
 import { FAULT_CHECKS } from './check_faults.ts';
+import { groupSizes } from './check_groups.ts';
 import type { Check, CheckInput } from './check_input.ts';
 import { PARAMETER_CHECKS } from './check_parameters.ts';
 import { allowedExits } from './check_services.ts';
@@ -35,7 +36,7 @@ export function checkScenario(input: CheckInput): Problem[] {
     addresses,
     nodeCount,
     hosting,
-    backingCount,
+    groupSizes,
     ...PARAMETER_CHECKS,
     sampleSize,
     loadScript,
@@ -66,7 +67,7 @@ function* addresses({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
 
 function* nodeCount({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   // The simulator has limits of its own.
-  if (manifest.elsewhere !== undefined || scenario.simulator !== undefined) return;
+  if (manifest.elsewhere !== undefined || scenario.simulator !== undefined || manifest.groups !== undefined) return;
   const { min, max } = manifest.nodes;
   if (scenario.nodes < min || scenario.nodes > max) {
     const path = scenario.overlay === 'ci' ? ['ci', 'nodes'] : ['nodes'];
@@ -77,18 +78,6 @@ function* nodeCount({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
 function* hosting({ scenario, manifest, processesMax, at }: CheckInput): Iterable<Problem> {
   const mistake = hostingMistake(scenario, manifest, processesMax);
   if (mistake !== undefined) yield at.problem(['host_nodes'], mistake);
-}
-
-function* backingCount({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  if (scenario.backing === undefined) return;
-  const { backing } = manifest;
-  if (backing === undefined)
-    yield at.problem(['backing'], `${manifest.name} has no backing service: leave \`backing\` out`);
-  else if (scenario.backing < backing.count.min || scenario.backing > backing.count.max)
-    yield at.problem(
-      ['backing'],
-      `${scenario.backing} servers of ${backing.name}: ${manifest.name} can have ${backing.count.min} to ${backing.count.max}`,
-    );
 }
 
 function* sampleSize({ scenario, at }: CheckInput): Iterable<Problem> {

@@ -9,19 +9,25 @@ import {
   durationLiteral,
   FAULTS,
   familyOf,
+  groupNames,
   injectionName,
+  type Member,
   meansSame,
+  membersOf,
   PARAMETER_NAMES,
   type Problem,
   plannedInjections,
+  positionsNamed,
   processesIn,
   processesOf,
   QUORUM_TARGETS,
   quorumOf,
   roundingOf,
   shareOf,
+  sizeOfScenario,
   withOthers,
 } from '../../model/index.ts';
+import { groupNamed, groupTargetMistake, isOneOfGroup } from './check_groups.ts';
 import type { Check, CheckInput } from './check_input.ts';
 import { serviceLinks } from './check_links.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
@@ -95,7 +101,6 @@ function* kinds({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
 /** Lists the targets that a manifest allows, other than `node:N`. */
 export function targetNames(manifest: SystemManifest): string[] {
   const roles = Object.keys(manifest.roles ?? {});
-  const service = manifest.backing === undefined ? [] : [manifest.backing.name];
   return [
     ...new Set([
       ...roles,
@@ -103,7 +108,7 @@ export function targetNames(manifest: SystemManifest): string[] {
       'any',
       'all',
       ...QUORUM_TARGETS,
-      ...service,
+      ...groupNames(manifest),
       ...serviceTargets(manifest),
     ]),
   ];
@@ -124,7 +129,8 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
     }
     const node = /^node:(\d+)$/.exec(target);
     const isShare = shareOf(target) !== undefined;
-    const mistake = serviceMistake(target, manifest);
+    const group = groupNamed(target, manifest);
+    const mistake = group ? groupTargetMistake(target, group, scenario, manifest) : serviceMistake(target, manifest);
     const shadowed = shadowedService(fault, manifest);
     if (shadowed !== undefined) yield at.problem(path, shadowed, 'warning');
     if (mistake !== undefined) {
@@ -137,18 +143,18 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
         );
     } else if (node && Number(node[1]) >= processesOf(scenario)) {
       yield at.problem(path, noSuchNode(target, processesOf(scenario)));
-    } else if (isServer(target, scenario, manifest)) {
+    } else if (group?.takesLoad === false) {
       if (!FAULTS[kind].takesServers || familyOf(kind, manifest) === 'node')
         yield at.problem(
           path,
-          `${kind} works on nodes only: ${manifest.backing!.name} can be killed, paused, restarted or partitioned`,
+          `${kind} works on nodes only: ${group.name} can be killed, paused, restarted or partitioned`,
         );
-    } else if (!node && !isShare && !meansSame(fault) && !targetNames(manifest).includes(target)) {
+    } else if (!node && !group && !isShare && !meansSame(fault) && !targetNames(manifest).includes(target)) {
       const all = [...targetNames(manifest), 'node:N'];
       yield at.problem(path, `unknown target "${target}": expected ${all.join(', ')}${suggestion(target, all)}`);
     } else if (
       FAULTS[kind].singleNodeBecause &&
-      (target === 'all' || target === 'followers' || isShare || quorumOf(fault))
+      (target === 'all' || target === 'followers' || isShare || quorumOf(fault) || (group && !isOneOfGroup(target)))
     ) {
       yield at.problem(path, `${kind} needs a single node as its target: ${FAULTS[kind].singleNodeBecause}`);
     }
@@ -173,24 +179,17 @@ function* shares({ scenario, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-function isServer(target: string, scenario: Scenario, { backing }: SystemManifest): boolean {
-  const [name, number] = target.split(':');
-  if (backing === undefined || name !== backing.name) return false;
-  return number === undefined || Number(number) < backingCount(scenario, backing);
-}
-
-function backingCount({ backing }: Scenario, service: SystemManifest['backing']): number {
-  return backing ?? service?.count.default ?? 0;
-}
-
 function noSuchNode(name: string, nodes: number): string {
   return `${name} does not exist: ${nodes} nodes are node:0 to node:${nodes - 1}`;
 }
 
-function* groups({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+function* groups({ scenario, source, manifest, at }: CheckInput): Iterable<Problem> {
+  const members = membersOf(manifest, sizeOfScenario(scenario));
   for (const [index, { kind, groups: parts, parameters: given }] of scenario.faults.entries()) {
     if (parts === undefined) continue;
-    const message = impossibleGroups(parts, processesOf(scenario), backingCount(scenario, manifest.backing));
+    const words = [source.faults![index]![kind]!].flat().filter(Array.isArray).flat();
+    const unknown = words.map((word) => unknownMember(word, members, scenario, manifest)).find(Boolean);
+    const message = unknown ?? impossibleGroups(parts, members);
     if (message !== undefined) yield at.problem(['faults', index, kind], message);
     if (given.direction !== undefined)
       yield at.problem(
@@ -200,13 +199,26 @@ function* groups({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-function impossibleGroups(parts: readonly FaultGroup[], count: number, servers: number): string | undefined {
-  const nodes = count + servers;
+function unknownMember(word: string, members: readonly Member[], scenario: Scenario, manifest: SystemManifest) {
+  const positions = positionsNamed(word, members);
+  const group = groupNamed(word, manifest);
+  if (group !== undefined) return groupTargetMistake(word, group, scenario, manifest);
+  const known = ['node:N', ...groupNames(manifest)];
+  if (positions.length === 0) return `unknown member "${word}": expected ${known.join(', ')}${suggestion(word, known)}`;
+  return positions.some((position) => position >= processesOf(scenario))
+    ? noSuchNode(word, processesOf(scenario))
+    : undefined;
+}
+
+function impossibleGroups(parts: readonly FaultGroup[], members: readonly Member[]): string | undefined {
+  const nodes = members.length;
+  const server = members.find(({ group }) => !group.takesLoad)?.group.name;
+  const word = (position: number) => members[position]!.name.replace(' ', ':');
   const ratios = parts.flatMap((part) => ('share' in part ? [part.share] : []));
   const lists = parts.flatMap((part) => ('nodes' in part ? [part.nodes] : []));
   if (ratios.length > 0 && lists.length > 0) return 'groups are either all percentages or all lists of nodes';
-  if (ratios.length > 0 && servers > 0)
-    return 'with a backing service, groups must be lists, such as [[node:0, nats:0], [node:1, nats:1]]';
+  if (ratios.length > 0 && server !== undefined)
+    return `with servers that take no load, groups must be lists, such as [[node:0, ${server}:0], [node:1, ${server}:1]]`;
   if (ratios.length > 0) {
     const sum = Number((ratios.reduce((total, share) => total + share, 0) * 100).toPrecision(12));
     if (sum !== 100) return `the groups add up to ${sum}%: expected 100%`;
@@ -217,15 +229,10 @@ function impossibleGroups(parts: readonly FaultGroup[], count: number, servers: 
       : `of ${nodes} nodes, the groups get ${listText(sizes.map(String))}: each needs at least one`;
   }
   const all = lists.flat();
-  const unknown = all.find((node) => node >= nodes);
-  if (unknown !== undefined) return noSuchNode(`node:${unknown}`, nodes);
   const twice = lists.flatMap((list) => list.filter((node, place) => list.indexOf(node) !== place))[0];
-  if (twice !== undefined) return `node:${twice} is twice in one group`;
+  if (twice !== undefined) return `${word(twice)} is twice in one group`;
   const missing = Array.from({ length: nodes }, (_, node) => node).filter((node) => !all.includes(node));
-  const lacksServer = missing.some((node) => node >= count);
-  if (lacksServer) return 'a backing server is missing: each must be in a group';
-  if (missing.length > 0)
-    return `${missing.map((node) => `node:${node}`).join(', ')} missing: each node must be in a group`;
+  if (missing.length > 0) return `${missing.map(word).join(', ')} missing: each node must be in a group`;
   const isApart = (one: number, other: number) => !lists.some((list) => list.includes(one) && list.includes(other));
   return all.some((one) => all.some((other) => isApart(one, other)))
     ? undefined

@@ -7,11 +7,14 @@ import {
   type FaultKind,
   losesNodes,
   meansSame,
+  membersOf,
   type Problem,
+  positionsNamed,
   processesIn,
   processesOf,
   quorumOf,
   quorumSize,
+  sizeOfScenario,
   whyNotDuring,
 } from '../../model/index.ts';
 import type { Check, CheckInput } from './check_input.ts';
@@ -104,7 +107,10 @@ function* quorums({ scenario, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-function* permanence({ scenario, at }: CheckInput): Iterable<Problem> {
+function* permanence({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  const members = membersOf(manifest, sizeOfScenario(scenario));
+  const namesAll = ({ target }: FaultPlan) =>
+    positionsNamed(target, members).filter((position) => position < processes).length === processes;
   const processes = processesOf(scenario);
   for (const [index, fault] of scenario.faults.entries()) {
     if (!fault.isPermanent) continue;
@@ -118,7 +124,10 @@ function* permanence({ scenario, at }: CheckInput): Iterable<Problem> {
       );
     else if (fault.repeat !== undefined)
       yield at.problem(path, 'a fault that is never healed cannot repeat: leave out `every` and `count`');
-    else if (losesNodes(fault.kind) && targetsAll(fault, processes))
+    else if (
+      losesNodes(fault.kind) &&
+      (targetsAll(fault, processes) || (manifest.groups !== undefined && namesAll(fault)))
+    )
       yield at.problem(path, 'no node would be left to judge: give the fault a duration, or fewer nodes');
     else if (losesNodes(fault.kind) && hasOverlap(fault))
       yield at.problem(path, 'the groups overlap, so it is unknown which nodes are lost: give the fault a duration');

@@ -4,11 +4,14 @@ import { suggestion } from '../../../basics/suggestion.ts';
 import type { FaultPlan, Problem, WithContainers } from '../../model/index.ts';
 import {
   containersNamed,
+  groupNames,
+  groupsOf,
   isReservedTarget,
+  membersOf,
   parseServiceTarget,
-  processesOf,
   SERVICE_PREFIX,
   serviceTarget,
+  sizeOfScenario,
 } from '../../model/index.ts';
 import type { CheckInput } from './check_input.ts';
 
@@ -45,12 +48,15 @@ export function shadowedService({ target }: FaultPlan, manifest: WithContainers)
 
 /** Checks that each word of `may_exit` names something that the run starts. */
 export function* allowedExits({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  const { containers, backing, sidecars = {} }: WithContainers = manifest;
-  const numbered = (name: string, count: number) => Array.from({ length: count }, (_, index) => `${name}:${index}`);
+  const { containers }: WithContainers = manifest;
   const services = containers?.members.map(({ service }) => service) ?? [];
-  const names = [...new Set([...services, ...(backing ? [backing.name] : []), ...Object.keys(sidecars)])];
-  const servers = backing ? numbered(backing.name, scenario.backing ?? backing.count.default) : [];
-  const known = [...names, ...numbered('node', processesOf(scenario)), ...servers];
+  const sidecars = groupsOf(manifest).flatMap((group) => Object.keys(group.sidecars ?? {}));
+  const names = [...new Set([...services, ...groupNames(manifest), ...sidecars])];
+  const members = membersOf(manifest, sizeOfScenario(scenario));
+  const known = [
+    ...names,
+    ...members.flatMap(({ name, group, index }) => [name.replace(' ', ':'), `${group.name}:${index}`]),
+  ];
   for (const [index, word] of (scenario.mayExit ?? []).entries()) {
     if (known.includes(word) || containersNamed(word, manifest) !== undefined) continue;
     const expected = [...names, 'node:N'].join(', ');

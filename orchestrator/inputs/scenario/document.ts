@@ -26,6 +26,7 @@ export interface ScenarioSource {
   readonly host_nodes?: number;
   readonly cores?: number;
   readonly backing?: number;
+  readonly groups?: Readonly<Record<string, number>>;
   readonly parameters?: ParameterValues;
   readonly start_from?: 'previous';
   readonly simulator?: {
@@ -105,7 +106,7 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
 }
 
 type GroupedKind = 'partition' | 'latency';
-/** Shares, lists of nodes and backing servers, or a pair of services. */
+/** Shares, lists of members and of the manifest's groups, or a pair of services. */
 export type GroupsSource = readonly (string | readonly string[])[];
 
 /** A criterion has either `expect` or `not_judged`. */

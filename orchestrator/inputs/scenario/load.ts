@@ -6,8 +6,10 @@ import { nearest, suggestion } from '../../../basics/suggestion.ts';
 import type { LoadPlan, Scenario } from '../../model/index.ts';
 import {
   containersNamed,
+  defaultNodes,
   formatProblem,
   hasCode,
+  membersOf,
   NODE_ALERT,
   ownTargets,
   type Problem,
@@ -114,10 +116,11 @@ export class ScenarioLoader {
     const hostNodes = manifest.hosting?.default;
     const addresses = manifest.elsewhere?.targets.length;
     const resolved = resolveScenario(source, options, {
-      nodes: addresses === undefined ? manifest.nodes.default : addresses * (hostNodes ?? 1),
+      nodes: addresses === undefined ? defaultNodes(manifest, source.groups) : addresses * (hostNodes ?? 1),
       hostNodes,
       parameters: parameterValues(manifest, options.set, source.parameters),
       ownTargets: ownTargets(manifest),
+      membersOf: (size) => membersOf(manifest, size),
       containersNamed: (target) => containersNamed(target, manifest),
     });
     await checkPromises(manifest, resolved.parameters);

@@ -2,7 +2,16 @@
 
 import type { ParameterValues } from '../../../api/system.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
-import type { FaultGroup, FaultKind, FaultParameters, FaultPlan, Objective, Scenario } from '../../model/index.ts';
+import type {
+  ClusterSize,
+  FaultGroup,
+  FaultKind,
+  FaultParameters,
+  FaultPlan,
+  Member,
+  Objective,
+  Scenario,
+} from '../../model/index.ts';
 import {
   FAULT_KINDS,
   parseDataRate,
@@ -10,7 +19,9 @@ import {
   parseObjective,
   parseOffset,
   parsePercent,
+  positionsNamed,
   processesOf,
+  sizeOfScenario,
 } from '../../model/index.ts';
 import { readCriteria } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
@@ -56,6 +67,8 @@ export function resolveScenario(
   options: ScenarioOptions,
   defaults: Pick<Scenario, 'nodes' | 'hostNodes' | 'parameters'> & {
     readonly ownTargets?: readonly string[];
+    /** Lists the members of a cluster of this size. */
+    readonly membersOf?: (size: ClusterSize) => readonly Member[];
     /** Returns the positions of the containers that a target names. */
     readonly containersNamed?: (target: string) => number[] | undefined;
   },
@@ -64,13 +77,15 @@ export function resolveScenario(
   const nodes = options.nodes ?? overlay.nodes ?? source.nodes ?? defaults.nodes;
   const hostNodes = options.hostNodes ?? source.host_nodes ?? defaults.hostNodes;
   const size = { nodes, hostNodes };
+  const members =
+    defaults.membersOf?.(sizeOfScenario({ ...size, groups: source.groups, backing: source.backing })) ?? [];
   const scaled = (text: string) => Math.round(duration(text) * options.timeScale);
   const { durationMs, rate = overlay.load?.rate } = options;
   if (options.rate !== undefined) assertTakesRate(source);
   const writtenMs = loadPlan(source.load, overlay.load, options.timeScale).durationMs;
   const load = loadPlan(source.load, { ...overlay.load, rate }, options.timeScale, durationMs);
   const faults = (source.faults ?? []).map((fault): FaultPlan => {
-    const plan = faultPlan(fault, overlay, scaled, processesOf(size));
+    const plan = faultPlan(fault, overlay, scaled, processesOf(size), members);
     const sides = pairOf(fault[plan.kind]!)?.map((side) => defaults.containersNamed?.(side));
     // The checks report a side that names no service.
     if (sides !== undefined) return { ...plan, containers: sides[0], peers: sides[1] ?? [] };
@@ -88,6 +103,7 @@ export function resolveScenario(
     hostNodes,
     cores: overlay.cores ?? source.cores,
     backing: source.backing,
+    ...(source.groups && { groups: source.groups }),
     parameters: defaults.parameters,
     startFrom: source.start_from,
     load,
@@ -129,6 +145,7 @@ function faultPlan(
   overlay: OverlaySource,
   scaled: (text: string) => number,
   nodes: number,
+  members: readonly Member[],
 ): FaultPlan {
   const changes = overlay.faults?.find((candidate) => candidate.name === fault.name);
   const kind = faultKind(fault);
@@ -140,7 +157,7 @@ function faultPlan(
     name: fault.name,
     kind,
     target: typeof target === 'string' ? target : groupsText(target),
-    groups: typeof target === 'string' || pairOf(target) ? undefined : faultGroups(target, nodes),
+    groups: typeof target === 'string' || pairOf(target) ? undefined : faultGroups(target, nodes, members),
     parameters: faultParameters(fault, kind),
     ...(fault.objectives && { objectives: faultObjectives(fault.objectives) }),
     // `onLoadClock` fills in the start of a fault with `after`, and the length of a permanent one.
@@ -164,20 +181,14 @@ function groupsText(groups: GroupsSource): string {
   return groups.map((group) => (typeof group === 'string' ? group : group.join(', '))).join(' | ');
 }
 
-function faultGroups(groups: GroupsSource, nodes: number): FaultGroup[] {
+function faultGroups(groups: GroupsSource, nodes: number, members: readonly Member[]): FaultGroup[] {
   const shares = groups.map((group) => (typeof group === 'string' ? parsed(group, parsePercent) : 0));
   const sizes = groupSizes(shares, nodes);
   return groups.map((group, place) =>
     typeof group === 'string'
       ? { share: shares[place]!, size: sizes[place]! }
-      : { nodes: group.map((name) => processPosition(name, nodes)) },
+      : { nodes: group.flatMap((name) => positionsNamed(name, members)) },
   );
-}
-
-/** Returns the position of a node or a backing server. The servers come after the nodes. */
-function processPosition(name: string, nodes: number): number {
-  const [kind, number] = name.split(':');
-  return Number(number) + (kind === 'node' ? 0 : nodes);
 }
 
 /** Divides the nodes among the shares by the method of the largest remainder. */

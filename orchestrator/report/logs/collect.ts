@@ -1,12 +1,20 @@
 /** Reads all logs of a run once: for the page, and for the clues. */
+
 import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
 import { readLogMarks } from '../../files/index.ts';
 import { type LogSource, listLogs, readLogLines } from '../../inputs/index.ts';
-import { type Clue, type CriterionResult, RUN_FILES, type RunRecord, type Span } from '../../model/index.ts';
+import {
+  type Clue,
+  type CriterionResult,
+  RUN_FILES,
+  type RunRecord,
+  type Span,
+  struckMembers,
+} from '../../model/index.ts';
 import { loadStart, runEnd } from '../input.ts';
 import type { LogData, LogRow } from '../timeline/data.ts';
-import { memberNames, struckMembers } from '../timeline/member_lanes.ts';
+import { memberNames } from '../timeline/member_lanes.ts';
 import { Packer } from '../timeline/packer.ts';
 import { rankClues } from './clues.ts';
 import type { FailureTimes } from './failure_times.ts';

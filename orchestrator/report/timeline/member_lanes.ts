@@ -1,16 +1,18 @@
 /** A lane for each member of the cluster: up, down, paused or cut off, and its role. */
-import { FAULTS, type FaultRecord, LEADER, type MemberState, type RunRecord } from '../../model/index.ts';
+import {
+  FAULTS,
+  type FaultRecord,
+  LEADER,
+  type MemberState,
+  type RunRecord,
+  struckMembers,
+} from '../../model/index.ts';
 import { reportWindow } from '../input.ts';
 import type { Bar, Lane } from './lane.ts';
 
 /** The names of the members, by their position. */
 export function memberNames({ members, nodes }: RunRecord): string[] {
   return members?.map(({ name }) => name) ?? nodes.map(({ index }) => `node ${index}`);
-}
-
-/** The positions of the members that a fault struck. */
-export function struckMembers({ node, nodes, groups }: FaultRecord): readonly number[] {
-  return groups?.flat() ?? nodes ?? (node === undefined ? [] : [node]);
 }
 
 export function memberLanes(record: RunRecord): Lane[] {

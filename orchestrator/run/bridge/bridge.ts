@@ -55,6 +55,7 @@ export class Bridge {
   #isWatched = true;
   #statePath = '/state';
   #roles: BridgeState['roles'] = [];
+  #serverRoles: BridgeState['serverRoles'];
 
   private constructor(url: string, process: NodeProcess, logFile: string) {
     this.url = url;
@@ -131,6 +132,11 @@ export class Bridge {
     return this.#roles;
   }
 
+  /** The role that the member at a position stated last, be it a node or a server. */
+  roleAt(position: number): string | null | undefined {
+    return position < this.#roles.length ? this.#roles[position] : this.#serverRoles?.[position];
+  }
+
   /** Returns the options with a signal that also aborts when the bridge fails. */
   guard<Options extends { readonly signal: AbortSignal }>(options: Options): Options {
     return { ...options, signal: AbortSignal.any([options.signal, this.#failure.signal]) };
@@ -182,6 +188,7 @@ export class Bridge {
       if (performance.eventLoopUtilization(before).utilization < OWN_BUSY_SHARE) {
         misses += 1;
         this.#roles = [];
+        this.#serverRoles = undefined;
       }
       await delay(WATCH_MS);
       const { status } = this.#process;
@@ -194,7 +201,8 @@ export class Bridge {
     }
   }
 
-  #note({ roles, mistake }: BridgeState): void {
+  #note({ roles, serverRoles, mistake }: BridgeState): void {
+    this.#serverRoles = serverRoles;
     this.#roles = roles;
     if (mistake !== undefined) this.#failure.abort(new GamedayError('MANIFEST_ANSWER', `in the manifest, ${mistake}`));
   }

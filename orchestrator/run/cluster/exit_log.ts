@@ -1,7 +1,7 @@
 /** Records the members of a cluster that end although no fault has ended them. The verdict reads them from `run.json`. */
 
 import type { Exiting, FaultKind, FaultRecord } from '../../model/index.ts';
-import { exitTargets, mayExit, processesOf } from '../../model/index.ts';
+import { exitTargets, mayExit, processesOf, struckMembers } from '../../model/index.ts';
 import type { ExitStatus } from '../../programs/index.ts';
 import type { RunContext } from '../backend.ts';
 import { exitText } from './readiness.ts';
@@ -49,9 +49,10 @@ function unexpectedText({ code, signal }: ExitStatus): string {
   return signal ? `was unexpectedly ended by ${signal}` : `exited unexpectedly with code ${code}`;
 }
 
-/** Whether the fault is in force on the member, and may end it. The record of a fault lists no backing servers. */
+/** Whether the fault is in force on the member, and may end it. The record of a fault lists no other containers. */
 function isEnding(fault: FaultRecord, position: number, nodeCount: number): boolean {
-  const { kind, node, nodes = node === undefined ? [] : [node], healthBefore, healedAt, error } = fault;
+  const { kind, healthBefore, healedAt, error } = fault;
+  const nodes = struckMembers(fault);
   const isInForce = healthBefore !== undefined && (healedAt ?? error) === undefined;
   const isTarget = nodes.length === 0 ? position >= nodeCount : nodes.includes(position);
   return ENDING_FAULTS.includes(kind) && isInForce && isTarget;

@@ -61,7 +61,7 @@ export class MemberWatch {
   #see({ index, state }: ClusterNode): MemberState {
     const at = Date.now();
     if (state !== 'running') return { at, state };
-    const role = this.#answers.get(index)?.role ?? this.#cluster.bridge?.roles[index];
+    const role = this.#answers.get(index)?.role ?? this.#cluster.bridge?.roleAt(index);
     return role === null ? { at, state: 'silent' } : { at, state, role: role?.slice(0, ROLE_LENGTH_MAX) };
   }
 

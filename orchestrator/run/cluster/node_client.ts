@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { within } from '../../../basics/within.ts';
-import { withCredentials } from '../../model/index.ts';
+import { LEADER, withCredentials } from '../../model/index.ts';
 import { askBridge, httpAnswer, isLeaderAtBridge, isSuccess, tlsMistake } from '../../programs/index.ts';
 
 const READY_TIMEOUT_MS = 1000;
@@ -44,6 +44,11 @@ export class NodeClient {
     return byPath ?? ((await accepts(new URL(this.#url))) || `no connection to ${this.#url}`);
   }
 
+  /** Whether the node's first port is open. */
+  listens(): Promise<boolean> {
+    return accepts(new URL(this.#url));
+  }
+
   async #answersAt(path: string): Promise<true | string> {
     const answer = await httpAnswer(this.#urlWithCredentials + path, READY_TIMEOUT_MS);
     if (isSuccess(answer)) return true;
@@ -64,7 +69,9 @@ export class NodeClient {
   }
 
   async hasRole(role: string): Promise<boolean> {
-    const test = this.#manifest.roles?.[role];
+    // A server has none of the manifest's roles, but its connection may say that it leads.
+    const isAtBridge = role === LEADER && this.#bridgeUrl !== undefined;
+    const test = this.#manifest.roles?.[role] ?? (isAtBridge ? isLeaderAtBridge : undefined);
     if (test === undefined) throw new Error(`${this.#manifest.name} has no role "${role}"`);
     const url = test === isLeaderAtBridge ? this.#bridgeUrl : this.#url;
     if (url === undefined) return false;

@@ -97,7 +97,8 @@ export function failedStart(node: Pick<ClusterNode, 'name' | 'exitStatus' | 'log
   return new GamedayError('CLUSTER_START', message, { reason: isPortTaken ? 'EADDRINUSE' : undefined });
 }
 
-async function notReady(nodes: readonly ClusterNode[], timeoutMs: number, advice: string): Promise<GamedayError> {
+/** Returns the error that says why each node is not ready. */
+export async function notReady(nodes: readonly ClusterNode[], timeoutMs: number, advice = ''): Promise<GamedayError> {
   const answers = await Promise.all(nodes.map((node) => node.readiness()));
   const lacking = nodes.flatMap((node, index) => {
     const answer = answers[index]!;

@@ -1,7 +1,7 @@
 /** The interfaces of a cluster and its nodes, which each backend with real nodes implements. */
 
 import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
-import type { DialledLink, ExitRecord, GamedayError } from '../../model/index.ts';
+import type { ClusterSize, DialledLink, ExitRecord, GamedayError } from '../../model/index.ts';
 import type { Disk, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
 import type { Bridge } from '../bridge/bridge.ts';
 import type { Front } from '../load/front.ts';
@@ -10,11 +10,11 @@ import type { ScrapedContainers } from '../prometheus/team_scrapes.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
 
-/** A node, a server of the backing service, or another container. A method is absent if the backend refuses all faults that need it. */
+/** A node, a server of a group that takes no load, or another container. A method is absent if the backend refuses all faults that need it. */
 export interface ClusterNode {
-  /** Position in the cluster: nodes first, then backing servers, then other containers. */
+  /** Position in the cluster: nodes first, then servers, then other containers. */
   readonly index: number;
-  /** The name of the backing service or the Compose service that it belongs to; undefined for a node. */
+  /** The name of the group or the Compose service that it belongs to; undefined for a node. */
   readonly service?: string | undefined;
   /** The name of its container as a scenario writes it, such as `db` or `api:1`. */
   readonly containerName?: string;
@@ -130,6 +130,7 @@ export interface NodeNetwork {
 
 export interface ClusterOptions
   extends ReadyOptions,
+    ClusterSize,
     Pick<ClusterPlan, 'otlpEndpoint' | 'traceRatio' | 'parameters' | 'programFolders'> {
   readonly manifest: SystemManifest;
   /** The manifest of the previous release, if the nodes start from that release. */
@@ -152,11 +153,7 @@ export interface ClusterOptions
     status: ExitStatus,
     details?: ExitDetails,
   ) => void;
-  /** The number of processes. */
-  readonly count: number;
-  /** Number of servers of the manifest's backing service; its default when absent. */
-  readonly backing?: number;
-  /** Ports by name, of the nodes and then of the backing servers; free ones are chosen when absent. */
+  /** Each member's ports by name, in the order of the positions; free ones are chosen when absent. */
   readonly ports?: readonly Readonly<Record<string, number>>[];
   /** Puts proxies on the connections between nodes. Called once all addresses are known, before anything starts. */
   readonly openLinks?: (dialled: readonly DialledLink[]) => Promise<readonly LinkPlan[]>;

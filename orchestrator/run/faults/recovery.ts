@@ -90,7 +90,7 @@ export class RecoveryWatch {
     const nodes = remaining.filter(({ service }) => service === undefined).map(({ index }) => index);
     const unready = remaining.filter((_, place) => !ready[place]).map(({ index }) => index);
     if (unready.length > 0 || nodes.length === 0) return { at, nodes, unready };
-    const { isSettled, rivals } = await leadershipOf(this.#remaining());
+    const { isSettled, rivals } = await leadershipOf(this.#remaining().filter(({ service }) => service === undefined));
     if (isSettled && poll > (this.#lastGood?.poll ?? 0))
       this.#lastGood = { poll, change: { recoveredAt: this.#clock.now(), healthAfter: fraction(ready) } };
     return { at, nodes, unready, rivals };

@@ -25,6 +25,7 @@ import {
   quorumOf,
   remainingNodes,
   roundingOf,
+  struckMembers,
   whyUnstrikable,
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
@@ -128,12 +129,12 @@ export class FaultScheduler {
       );
     }
     for (const { name, inForce } of [...this.#injections.values()].flat()) {
-      const { node, nodes = [node], injectedAt, error } = this.#outcomes.get(name)!;
+      const { injectedAt, error, groups, ...record } = this.#outcomes.get(name)!;
       if (injectedAt === undefined || error !== undefined) continue;
       inForce.resolve(injectedAt);
       this.#targets.set(
         name,
-        options.nodes.filter(({ index }) => nodes.includes(index)),
+        options.nodes.filter(({ index }) => struckMembers(record).includes(index)),
       );
     }
   }
@@ -434,11 +435,15 @@ export class FaultScheduler {
 /** Returns the fields of a record that name the targeted nodes. */
 function targetFields({ nodes, groups, silenced }: Aim): Partial<FaultRecord> {
   if (silenced !== undefined) return {};
-  if (groups !== undefined) return { groups };
-  // For backing servers, the target already names them.
+  // The target already names the services of a Compose project.
+  const servers = nodes.flatMap(({ service, isOtherContainer, index, name }) =>
+    service === undefined || isOtherContainer ? [] : [{ position: index, name }],
+  );
+  const ofServers = servers.length === 0 ? {} : { servers };
+  if (groups !== undefined) return { groups, ...ofServers };
   const indices = nodes.filter(({ service }) => service === undefined).map(({ index }) => index);
-  if (indices.length === 0) return {};
-  return indices.length === 1 ? { node: indices[0] } : { nodes: indices };
+  if (indices.length === 0) return ofServers;
+  return { ...(indices.length === 1 ? { node: indices[0] } : { nodes: indices }), ...ofServers };
 }
 
 function lossFields({ kind, peers }: FaultPlan, { nodes, groups }: TargetedStrike): Pick<FaultRecord, 'lost'> {

@@ -2,14 +2,25 @@
 
 import type { Prng } from '../../../basics/prng.ts';
 import type { FaultGroup, FaultPlan } from '../../model/index.ts';
-import { FAULTS, processesIn, quorumOf, quorumSize, type Targeted } from '../../model/index.ts';
+import {
+  FAULTS,
+  NODE_GROUP,
+  parseGroupTarget,
+  processesIn,
+  type QuorumTarget,
+  quorumOf,
+  quorumSize,
+  type Targeted,
+} from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 
-export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'isOtherContainer' | 'state' | 'hasRole'>;
+export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'isOtherContainer' | 'state' | 'hasRole'> & {
+  readonly place?: Pick<ClusterNode['place'], 'group'>;
+};
 
 /**
  * Resolves a target: `leader` (or another role of the manifest), `follower`, `followers`, `any`, `all`,
- * `node:N`, `30%`, or the name of a backing service, such as `nats` or `nats:N`. The result is empty if no
+ * `node:N`, `30%`, or a group, such as `broker`, `broker:N` or `broker:leader`. The result is empty if no
  * running node matches. Targets of several members need each of them to be running, unless it is lost. Random choices
  * come from the run's generator, so a seed repeats them.
  * @param lost the positions that permanent faults took out; a target picks them only if nothing else can be meant
@@ -22,13 +33,34 @@ export async function chooseTargets<N extends TargetNode>(
   lost: ReadonlySet<number> = new Set(),
   isFit: (node: N) => boolean = isRunning,
 ): Promise<readonly N[]> {
-  const nodes = members.filter(({ service }) => service === undefined);
-  const whole = (wanted: readonly N[]) => allFit(wanted, lost, isFit);
-  const [service, number] = target.split(':');
+  const { group, pick: which = 'all' } = parseGroupTarget(target);
   // A container is named through `FaultPlan.containers`, so that a service called `all` does not change what `all` means.
-  const servers = members.filter((server) => server.service === service && !server.isOtherContainer);
-  if (servers.length > 0)
-    return whole(number === undefined ? servers : servers.slice(Number(number), Number(number) + 1));
+  const named = members.filter(
+    (member) => (member.service ?? member.place?.group) === group && !member.isOtherContainer,
+  );
+  if (named.length === 0 || group === NODE_GROUP)
+    return chooseAmong(
+      members.filter(({ service }) => service === undefined),
+      target,
+      random,
+      lost,
+      isFit,
+    );
+  if (/^\d+$/.test(which)) return allFit(named.slice(Number(which), Number(which) + 1), lost, isFit);
+  const quorum = quorumOf({ target: which });
+  return quorum === undefined
+    ? chooseAmong(named, which, random, lost, isFit)
+    : drawQuorum(named, quorum, random, lost, isFit);
+}
+
+async function chooseAmong<N extends TargetNode>(
+  nodes: readonly N[],
+  target: string,
+  random: Prng,
+  lost: ReadonlySet<number>,
+  isFit: (node: N) => boolean,
+): Promise<readonly N[]> {
+  const whole = (wanted: readonly N[]) => allFit(wanted, lost, isFit);
   const share = processesIn(target, nodes.length)?.map((index) => nodes[index]!);
   if (share !== undefined) return whole(share);
   const numbered = /^node:(\d+)$/.exec(target);
@@ -46,7 +78,7 @@ export async function chooseTargets<N extends TargetNode>(
   return target === 'follower' ? pick(followers.filter(isRunning), random) : whole(followers);
 }
 
-/** As `chooseTargets`, for a fault: it may mean a `minority` or a `majority`, and its kind may widen `all` to the backing servers. */
+/** As `chooseTargets`, for a fault: it may mean a `minority` or a `majority`, and its kind may widen `all` to the servers. */
 export async function targetsOf<N extends TargetNode>(
   fault: Targeted & Pick<FaultPlan, 'kind' | 'containers'>,
   members: readonly N[],
@@ -60,6 +92,16 @@ export async function targetsOf<N extends TargetNode>(
   const quorum = quorumOf(fault);
   if (quorum === undefined) return chooseTargets(fault.target, members, random, lost, isFit);
   const nodes = members.filter(({ service }) => service === undefined);
+  return drawQuorum(nodes, quorum, random, lost, isFit);
+}
+
+function drawQuorum<N extends TargetNode>(
+  nodes: readonly N[],
+  quorum: QuorumTarget,
+  random: Prng,
+  lost: ReadonlySet<number>,
+  isFit: (node: N) => boolean,
+): N[] {
   const remaining = nodes.filter(({ index }) => !lost.has(index));
   // The lost nodes count towards a minority, so that a majority is left.
   const size = quorumSize(quorum, nodes.length) - (quorum === 'minority' ? nodes.length - remaining.length : 0);
@@ -68,7 +110,7 @@ export async function targetsOf<N extends TargetNode>(
 
 /**
  * Returns the two groups that a partition or a latency of `minority` or `majority` separates: the targets still reach each other.
- * Backing servers stay with the majority. Undefined for any other fault.
+ * The members of other groups stay with the majority. Undefined for any other fault.
  */
 export function sidesOf(
   fault: Targeted & Pick<FaultPlan, 'kind' | 'parameters'>,
@@ -76,11 +118,15 @@ export function sidesOf(
   members: readonly TargetNode[],
 ): number[][] | undefined {
   const { kind, parameters } = fault;
-  const quorum = quorumOf(fault);
+  const ofNodes = quorumOf(fault);
+  const quorum = ofNodes ?? quorumOf({ target: parseGroupTarget(fault.target).pick ?? '' });
   if (quorum === undefined || !FAULTS[kind].takesGroups || (parameters.direction ?? 'both') !== 'both')
     return undefined;
+  const groupOf = ({ service, place }: TargetNode) => service ?? (ofNodes ? undefined : place?.group);
   const isInside = (member: TargetNode) =>
-    member.service === undefined ? targets.includes(member) : quorum === 'majority';
+    groupOf(member) === (ofNodes ? undefined : parseGroupTarget(fault.target).group)
+      ? targets.includes(member)
+      : quorum === 'majority';
   return [members.filter(isInside), members.filter((member) => !isInside(member))].map((side) =>
     side.map(({ index }) => index),
   );

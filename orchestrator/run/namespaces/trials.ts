@@ -5,7 +5,7 @@
 import type { LoadedScenario } from '../../inputs/index.ts';
 import { supportedFaults } from '../../inputs/index.ts';
 import type { ExitCode } from '../../model/index.ts';
-import { FAULTS, type FaultKind, hasLinks, processesOf, TRIAL_FAULTS } from '../../model/index.ts';
+import { FAULTS, type FaultKind, hasLinks, membersOf, sizeOfScenario, TRIAL_FAULTS } from '../../model/index.ts';
 import type { Backend } from '../backend.ts';
 import type { PlannedRun } from '../conductor.ts';
 import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
@@ -60,7 +60,7 @@ function whyUnavailable(kind: FaultKind, backend: Backend, loaded: LoadedScenari
   if (!backend.faults.includes(kind))
     return backend.faultAdvice?.[kind] ?? `the backend ${backend.name} does not inject it`;
   const { family } = FAULTS[kind];
-  const isAlone = processesOf(scenario) === 1 && manifest.backing === undefined;
+  const isAlone = membersOf(manifest, sizeOfScenario(scenario)).length === 1;
   if (isAlone && (family === 'link' || family === 'network')) return 'a single node has no network to others';
   const loss = family === 'network' && hasLinks(manifest) ? loopbackLossAvailable() : true;
   if (loss !== true) return loss;

@@ -54,12 +54,33 @@ export function delayRules(configuration: Document, metrics: SystemMetrics | und
  */
 export function targetsOfRun(
   ownPort: number,
-  { nodes, scrapeTargets, scrapedContainers }: Cluster,
-  { metrics, name }: SystemManifest,
+  { all, scrapeTargets, scrapedContainers }: Cluster,
+  manifest: SystemManifest,
 ): TargetGroup[] {
   const own = { targets: [`127.0.0.1:${ownPort}`], labels: { job: 'gameday' } };
-  if (metrics === undefined || scrapedContainers !== undefined) return [own];
-  return [own, ...(scrapeTargets ?? nodes.map((node) => nodeTarget(node, metrics, name)))];
+  if (manifest.metrics === undefined || scrapedContainers !== undefined) return [own];
+  return [own, ...(scrapeTargets ?? all.flatMap((member) => memberTarget(member, manifest) ?? []))];
+}
+
+/**
+ * Returns the `file_sd` entry for a member, or undefined if it is not scraped. A server has no label `node`, since the shared
+ * rules count the targets that have one.
+ */
+export function memberTarget(
+  member: Parameters<typeof nodeTarget>[0] & {
+    readonly service?: string | undefined;
+    readonly place: Pick<NodePlace, 'group'>;
+  },
+  { groups, metrics, name }: SystemManifest,
+): TargetGroup | undefined {
+  const { service, place } = member;
+  const own = groups?.[place.group!]?.metrics;
+  if (own === undefined)
+    return service === undefined && metrics !== undefined ? nodeTarget(member, metrics, name) : undefined;
+  const job = service === undefined ? metrics?.job : `${name}-${service}`;
+  const { targets, labels } = nodeTarget(member, { ...metrics, port: undefined, job, ...own }, name);
+  const { node, ...others } = labels;
+  return { targets, labels: service === undefined ? labels : others };
 }
 
 /**

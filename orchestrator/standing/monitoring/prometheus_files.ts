@@ -1,4 +1,5 @@
 /** The configuration of a Prometheus that watches a standing cluster. */
+
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { readText } from '../../files/index.ts';
@@ -12,7 +13,8 @@ import {
   seriesRules,
   withLinkBases,
 } from '../../inputs/index.ts';
-import { delayRules, nodeTarget, type TargetGroup, writePrometheusFiles, writeTargets } from '../../run/index.ts';
+import { membersOf } from '../../model/index.ts';
+import { delayRules, memberTarget, type TargetGroup, writePrometheusFiles, writeTargets } from '../../run/index.ts';
 import type { StandingCluster } from '../clusters.ts';
 
 export interface WatchedCluster {
@@ -49,8 +51,11 @@ export function writeStandingFiles(
     if (others?.alertmanager)
       document.set('alerting', { alertmanagers: [{ static_configs: [{ targets: [others.alertmanager] }] }] });
   });
+  const members = membersOf(manifest, { count: nodes.length });
   const targets: TargetGroup[] = metrics
-    ? nodes.map((node) => nodeTarget({ ...node, place: node }, metrics, name))
+    ? nodes.flatMap(
+        (node) => memberTarget({ ...node, place: { ...node, group: members[node.index]!.group.name } }, manifest) ?? [],
+      )
     : [];
   if (others?.spanMetrics) targets.push({ targets: [others.spanMetrics], labels: { job: 'collector' } });
   writeTargets(directory, targets);

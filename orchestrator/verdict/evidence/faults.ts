@@ -57,9 +57,17 @@ function servedText({ healedAt, clientsServedAt }: FaultRecord): string {
 }
 
 /** Says what a fault that is never healed leaves out of the verdict. */
-function permanenceText({ isPermanent, target, lost = [] }: FaultRecord, nodes: number, isService: boolean): string {
+function permanenceText(
+  { isPermanent, target, lost = [], servers }: FaultRecord,
+  nodes: number,
+  isService: boolean,
+): string {
   if (!isPermanent) return '';
-  const names = lost.map((position) => (position < nodes ? `node ${position}` : `backing server ${position - nodes}`));
+  const names = lost.map((position) =>
+    position < nodes
+      ? `node ${position}`
+      : (servers?.find((server) => server.position === position)?.name ?? `backing server ${position - nodes}`),
+  );
   const listed = names.length > NAMED_MAX ? `${names.length} nodes` : listText(names);
   const subject = isService && listed !== '' ? target : listed;
   return `, and it was never healed${subject && `: recovery and checkers were judged without ${subject}`}`;

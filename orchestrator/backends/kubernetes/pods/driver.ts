@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../../basics/message_of.ts';
+import { manifestOfServers } from '../../../model/index.ts';
 import type { Cluster, ClusterDriver, ClusterOptions, RunEvent } from '../../../run/index.ts';
 import { waitUntilReady } from '../../../run/index.ts';
-import { manifestOfServers } from '../../processes/node.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { podsOf } from '../layout.ts';
 import { type KubernetesObject, type Pod, ROLE_LABEL, RUN_LABEL } from '../types.ts';
@@ -53,7 +53,7 @@ async function connect(
       faultToken,
       nodeUrls,
       service: service?.name,
-      manifest: service === undefined ? manifest : manifestOfServers(manifest, service),
+      manifest: service === undefined ? manifest : manifestOfServers(manifest),
       logFile: join(logDirectory, `${service?.name ?? 'node'}_${place.index}.log`),
     });
   });

@@ -9,12 +9,12 @@ import type { Address } from './sockets.ts';
 
 const LOOPBACK = /^(localhost|127\.0\.0\.1|::1)$/;
 
-/** Returns the error for dialling this address, or undefined if it belongs to a node or a backing server. */
-export function strayDial(address: Address, plan: ClusterPlan): Mistake | undefined {
+/** Returns the error for dialling this address, or undefined if it belongs to a member of the cluster. */
+export function strayDial(address: Address, plan: ClusterPlan, field = 'connect'): Mistake | undefined {
   if (isOfCluster(address, plan)) return undefined;
   const shown = 'path' in address ? address.path : `${address.host}:${address.port}`;
   return new Mistake(
-    `\`connect\` dials ${shown}, which is not a node of this cluster, and Gameday has stopped it: give the driver \`node.host\` and a port of \`node.ports\``,
+    `\`${field}\` dials ${shown}, which is not a node of this cluster, and Gameday has stopped it: give the driver \`node.host\` and a port of \`node.ports\``,
   );
 }
 

@@ -3,15 +3,15 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
-import type { SystemManifest } from '../../../../api/system.ts';
+import type { NodePlace, System } from '../../../../api/system.ts';
 import { replaceFile } from '../../../files/index.ts';
-import { importUserModule } from '../../../inputs/index.ts';
+import { connectTo, importUserModule } from '../../../inputs/index.ts';
 import type { BridgeOrder } from '../../../model/index.ts';
 import { withoutSecrets } from '../../../model/index.ts';
 import { strayDial } from './confinement.ts';
 import { DrivenNode } from './driven_node.ts';
 import { ErrorLog } from './error_log.ts';
-import { reasonOf } from './mistakes.ts';
+import { checkedRoleConnection, reasonOf } from './mistakes.ts';
 import { OpeningBudget } from './pacing.ts';
 import { bridgeRoutes } from './routes.ts';
 import { openSession } from './session.ts';
@@ -22,7 +22,7 @@ import { StrainWatch } from './strain_watch.ts';
 const BACKLOG = 4096;
 
 const { manifestFile, plan, addressFile, connections, isConfined } = (await json(process.stdin)) as BridgeOrder;
-const manifest = (await importUserModule(manifestFile)).default as SystemManifest;
+const manifest = (await importUserModule(manifestFile)).default as System;
 
 const log = new ErrorLog(console.error);
 
@@ -36,23 +36,28 @@ const watch = watchSockets((address) => {
 });
 const strainWatch = new StrainWatch(connections);
 const budget = new OpeningBudget();
-const nodes = plan.nodes.map(
-  (place) =>
-    new DrivenNode({
-      open: () => openSession(() => manifest.connect!(place, { ...plan, parameters: plan.parameters ?? {} }), watch),
-      connections,
-      budget,
-      onCrowded: () => strainWatch.noteCrowded(),
-      onFailure: (message) => log.add(`node ${place.index}`, message),
-      onMistake: (message) => {
-        mistake ??= message;
-        log.add(`node ${place.index}`, message);
-      },
-    }),
+const drive = (place: NodePlace, name: string, check?: typeof checkedRoleConnection) =>
+  new DrivenNode({
+    open: () => openSession(() => connectTo(manifest, place, plan), watch, check),
+    connections,
+    budget,
+    onCrowded: () => strainWatch.noteCrowded(),
+    onFailure: (message) => log.add(name, message),
+    onMistake: (message) => {
+      mistake ??= message;
+      log.add(name, message);
+    },
+  });
+const nodes = plan.nodes.map((place, position) => drive(place, `node ${position}`));
+const servers = new Map(
+  (plan.backing ?? [])
+    .filter(({ group }) => manifest.groups?.[group!]?.connect !== undefined)
+    .map((place) => [place.id!, drive(place, `${place.group} ${place.index}`, checkedRoleConnection)]),
 );
 
 const routes = bridgeRoutes({
   nodes,
+  servers,
   mistake: () => mistake && withoutSecrets(mistake),
   strainWatch,
 });

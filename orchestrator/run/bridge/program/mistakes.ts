@@ -80,6 +80,12 @@ export function checkedConnection(answer: unknown): Connection {
   return answer as Connection;
 }
 
+/** Checks the connection to a server that takes no load. */
+export function checkedRoleConnection(answer: unknown): Connection {
+  if (typeof (answer as Connection | null | undefined)?.role === 'function') return answer as Connection;
+  throw wrong('`connect` of a group that takes no load', answer, 'an object with `role`');
+}
+
 function groupMembers(group: string, members: unknown = {}): (readonly [string, unknown])[] {
   if (typeof members !== 'object' || Array.isArray(members))
     throw new Mistake(`\`${group}\` of the connection is not an object of functions by name`);

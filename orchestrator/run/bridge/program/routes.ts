@@ -24,6 +24,8 @@ const LOOPBACK_HOST = /^(127\.0\.0\.1|localhost):\d+$/;
 
 export interface Served {
   readonly nodes: readonly DrivenNode[];
+  /** The members of the groups that take no load and have a `connect`, by position. */
+  readonly servers?: ReadonlyMap<number, DrivenNode>;
   mistake(): string | undefined;
   readonly strainWatch: StrainWatch;
 }
@@ -66,7 +68,7 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
   if (path === '/state') return answer(response, currentState(served, query === 'watch'));
   if (path === '/strain') return answer(response, served.strainWatch.strain);
   const [, index, resource, name] = NODE_PATH.exec(path) ?? [];
-  const node = served.nodes[Number(index)];
+  const node = served.nodes[Number(index)] ?? served.servers?.get(Number(index));
   const timeoutMs = readTimeout(request);
   switch (node && `${method} ${resource}${name === undefined ? '' : '/NAME'}`) {
     case 'POST calls/NAME': {
@@ -115,11 +117,14 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
   }
 }
 
-function currentState({ nodes, strainWatch, mistake }: Served, isWatched: boolean): BridgeState {
+function currentState({ nodes, servers, strainWatch, mistake }: Served, isWatched: boolean): BridgeState {
   if (!isWatched) return { roles: [], mistake: mistake() };
   strainWatch.start();
   const roles = nodes.map((node) => node.lastRole());
-  return { roles: nodes.some(({ hasRole }) => hasRole) ? roles : [], mistake: mistake() };
+  const serverRoles = servers?.size
+    ? Object.fromEntries([...servers].map(([at, each]) => [at, each.lastRole()]))
+    : undefined;
+  return { roles: nodes.some(({ hasRole }) => hasRole) ? roles : [], serverRoles, mistake: mistake() };
 }
 
 function answer(

@@ -20,7 +20,11 @@ export interface Session {
 }
 
 /** Rejects if `connect` throws, takes too long, or returns no connection. Nothing stays open then. */
-export async function openSession(connect: () => unknown, watch: WatchSockets): Promise<Session> {
+export async function openSession(
+  connect: () => unknown,
+  watch: WatchSockets,
+  check = checkedConnection,
+): Promise<Session> {
   const sockets = new Set<Socket>();
   let state: 'opening' | 'open' | 'broken' | 'closed' = 'opening';
   const destroy = () => {
@@ -42,7 +46,7 @@ export async function openSession(connect: () => unknown, watch: WatchSockets): 
   };
   const opened = watch(onSocket, async () => connect());
   try {
-    const connection = checkedConnection(await within(CONNECT_MS, '`connect`', () => opened));
+    const connection = check(await within(CONNECT_MS, '`connect`', () => opened));
     state = 'open';
     const isAlive = () => state === 'open';
     return {

@@ -1,0 +1,71 @@
+/** The rules between a manifest's `groups` and its other fields. */
+
+import type { System, SystemManifest } from '../../../api/system.ts';
+import { listText } from '../../../basics/list_text.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
+import { groupsOf, type NamedGroup, NODE_GROUP } from '../../model/index.ts';
+import { loadedGroups } from './groups.ts';
+import { COUNT_MAX } from './sizes.ts';
+
+/** A group's name is a target of faults, and begins the names of its logs. */
+export const GROUP_NAME =
+  /^(?!(?:node|any|all|same|leader|followers?|minority|majority|service)$|container-|runbook-)[a-z][a-z0-9-]*$/;
+
+const EXCLUDED = {
+  backing: 'write the backing service as a group',
+  links: 'remove `links`, and faults of the network use namespaces',
+  hosting: 'each node of a group is a process of its own',
+  compose: 'faults can name the services of a Compose file',
+  elsewhere: 'Gameday starts the nodes of a group itself',
+} as const;
+
+/** Mistakes that keep the manifest from being completed. */
+export function* groupShapeMistakes(system: System): Iterable<string> {
+  const { groups, start, roles = {} } = system;
+  if (groups === undefined) return;
+  const names = Object.keys(groups);
+  if (names.length === 0) yield '`groups` is empty: add a group, or leave the field out';
+  else if (start === undefined && loadedGroups(system).length === 0)
+    yield 'no group takes load: remove `takesLoad: false` from the one that clients talk to';
+  for (const [field, advice] of Object.entries(EXCLUDED))
+    if (system[field as keyof typeof EXCLUDED] !== undefined)
+      yield `it has both \`groups\` and \`${field}\`: ${advice}`;
+  for (const field of ['nodes', 'ports', 'setUp', 'sidecars'] as const)
+    if (start === undefined && system[field] !== undefined)
+      yield `it has \`${field}\` beside \`groups\`: move it into the group that it describes`;
+  for (const name of names.filter((each) => Object.hasOwn(roles, each)))
+    yield `"${name}" is both a group and a role, so a fault could mean either: rename one`;
+}
+
+/** Mistakes in the counts and ports of each group, and differences between those that take load. */
+export function* groupMistakes(manifest: SystemManifest): Iterable<string> {
+  if (manifest.groups === undefined) return;
+  const all = groupsOf(manifest);
+  for (const group of all) if (group.name !== NODE_GROUP) yield* mistakesOf(group);
+  const total = all.reduce((sum, { nodes }) => sum + nodes.default, 0);
+  if (total > COUNT_MAX) yield `\`groups\` has ${total} nodes in all: expected at most ${COUNT_MAX}`;
+  for (const field of ['connect', 'metrics'] as const) {
+    const lacking = all.filter((group) => group.takesLoad && group[field] === undefined).map(({ name }) => name);
+    const other = all.find((group) => group[field] !== undefined);
+    if (other !== undefined && lacking.length > 0)
+      yield `${other.name} has \`${field}\`, so every group that takes load needs it: add it to ${listText(lacking)}`;
+  }
+}
+
+function* mistakesOf({ name, nodes, ports, metrics }: NamedGroup): Iterable<string> {
+  const path = `groups.${name}`;
+  yield* rangeMistake(`${path}.nodes`, nodes);
+  const names = ports.map((port) => port.name);
+  for (const port of names.filter((each, place) => names.indexOf(each) < place))
+    yield `\`${path}.ports\` has "${port}" twice`;
+  if (metrics?.port !== undefined && !names.includes(metrics.port))
+    yield `the metrics of ${name} are on the port "${metrics.port}": \`${path}.ports\` has ${names.join(', ')}${suggestion(metrics.port, names)}`;
+  if (metrics?.job === 'gameday')
+    yield `the \`job\` of ${name} is "gameday", which is that of the run itself: choose another`;
+}
+
+export function* rangeMistake(path: string, count: SystemManifest['nodes']): Iterable<string> {
+  const { min, max } = count;
+  if (!(min <= count.default && count.default <= max))
+    yield `\`${path}\` is min ${min}, default ${count.default}, max ${max}: requires min ≤ default ≤ max`;
+}

@@ -1,0 +1,131 @@
+/**
+ * The groups of a cluster, and the positions of their members. Those that take load are the nodes, and come first. The others
+ * are servers, and are named after their group.
+ */
+import type { NodeGroup, NodePlace, SystemManifest } from '../../api/system.ts';
+import { processesOf } from './hosting.ts';
+import type { Scenario } from './scenario.ts';
+import { parseGroupTarget } from './targets.ts';
+
+/** The group of the manifest's own `start`. */
+export const NODE_GROUP = 'node';
+
+export interface NamedGroup extends NodeGroup {
+  readonly name: string;
+}
+
+/** How many members a cluster has. A group that it does not name has its default. */
+export interface ClusterSize {
+  /** The processes of all groups that take load. The last of these groups has as many as the others leave. */
+  readonly count: number;
+  readonly groups?: Readonly<Record<string, number>> | undefined;
+  /** The servers of the manifest's `backing`. */
+  readonly backing?: number | undefined;
+}
+
+export interface Member {
+  readonly group: NamedGroup;
+  /** Counts the members of its group. */
+  readonly index: number;
+  readonly position: number;
+  /** Such as `node 3` or `controller 0`. */
+  readonly name: string;
+}
+
+/** Lists the groups in the order in which they start. `backing` and the fields at the top of a manifest are groups, too. */
+export function groupsOf(manifest: SystemManifest): NamedGroup[] {
+  if (manifest.groups !== undefined) return Object.entries(manifest.groups).map(([name, own]) => ({ ...own, name }));
+  const { backing, nodes, ports, start, setUp, sidecars, connect, paths, metrics } = manifest;
+  const own = { name: NODE_GROUP, takesLoad: true, nodes, ports, start, setUp, sidecars, connect, paths, metrics };
+  if (backing === undefined) return [own];
+  return [
+    {
+      name: backing.name,
+      takesLoad: false,
+      nodes: backing.count,
+      ports: backing.ports,
+      start: backing.start,
+      paths: backing.paths,
+    },
+    own,
+  ];
+}
+
+/** The names by which a scenario can target groups. */
+export function groupNames(manifest: SystemManifest): string[] {
+  return groupsOf(manifest)
+    .map(({ name }) => name)
+    .filter((name) => name !== NODE_GROUP);
+}
+
+export function sizeOfScenario(scenario: Pick<Scenario, 'nodes' | 'hostNodes' | 'groups' | 'backing'>): ClusterSize {
+  return { count: processesOf(scenario), groups: scenario.groups, backing: scenario.backing };
+}
+
+/** Returns the number of nodes of a scenario that gives only the sizes of `groups`, or none. */
+export function defaultNodes(manifest: SystemManifest, groups: ClusterSize['groups']): number {
+  return groupsOf(manifest)
+    .filter(({ takesLoad }) => takesLoad)
+    .reduce((sum, { name, nodes }) => sum + (groups?.[name] ?? nodes.default), 0);
+}
+
+/** Returns the number of members of each group. The last group of nodes may get less than one. */
+export function groupCounts(manifest: SystemManifest, { count, groups, backing }: ClusterSize): Map<string, number> {
+  const all = groupsOf(manifest);
+  const given = (name: string) => (name === manifest.backing?.name ? backing : undefined) ?? groups?.[name];
+  const counts = new Map(all.map(({ name, nodes }) => [name, given(name) ?? nodes.default]));
+  const [last, ...others] = all.filter(({ takesLoad }) => takesLoad).reverse();
+  return counts.set(last!.name, count - others.reduce((sum, { name }) => sum + counts.get(name)!, 0));
+}
+
+/** Lists the members by position. */
+export function membersOf(manifest: SystemManifest, size: ClusterSize): Member[] {
+  const counts = groupCounts(manifest, size);
+  return groupsOf(manifest)
+    .sort((a, b) => Number(b.takesLoad) - Number(a.takesLoad))
+    .flatMap((group) => Array.from({ length: counts.get(group.name)! }, (_, index) => ({ group, index })))
+    .map(({ group, index }, position) => {
+      const name = group.takesLoad ? `node ${position}` : `${group.name} ${index}`;
+      return { group, index, position, name };
+    });
+}
+
+/** The name of a member's data directory and log, such as `node_3`. */
+export function fileNameOf({ name }: Pick<Member, 'name'>): string {
+  return name.replace(' ', '_');
+}
+
+/** Returns the manifest as the members of one group see it. Servers have none of the features that only nodes have. */
+export function manifestOfGroup(manifest: SystemManifest, group: NamedGroup): SystemManifest {
+  const { ports, start, setUp, sidecars, connect, paths } = group;
+  const { rejoin, nodeFaults, operations, roles, ...common } = manifest;
+  const own = { ports, start, setUp, sidecars, paths: paths ?? {} };
+  // With `connectFor: 'workloads'`, no group is connected to until a workload asks for it.
+  return group.takesLoad ? { ...manifest, ...own } : { ...common, ...own, connect: manifest.connect && connect };
+}
+
+/** Returns the manifest as the servers of its `backing` see it. */
+export function manifestOfServers(manifest: SystemManifest): SystemManifest {
+  return manifestOfGroup(manifest, groupsOf(manifest).find(({ takesLoad }) => !takesLoad)!);
+}
+
+/** Returns the base URL of a member's first port. A server of `backing` needs the manifest of its group. */
+export function urlOfPlace(
+  manifest: SystemManifest,
+  { host, ports, group }: Pick<NodePlace, 'host' | 'ports' | 'group'>,
+): string {
+  const [first] = (manifest.groups?.[group!] ?? manifest).ports;
+  return `http://${host}:${ports[first!.name]}`;
+}
+
+/** Returns the positions that `node:N`, `GROUP` or `GROUP:N` names. A node's is returned even if it does not exist. */
+export function positionsNamed(word: string, members: readonly Member[]): number[] {
+  const { group, pick } = parseGroupTarget(word);
+  if (group === NODE_GROUP)
+    return pick === undefined
+      ? members.filter(({ group }) => group.takesLoad).map(({ position }) => position)
+      : [Number(pick)];
+  return members
+    .filter((member) => member.group.name === group && (pick === undefined || Number(pick) === member.index))
+    .map(({ position }) => position);
+}

@@ -1,0 +1,20 @@
+/** The protocol between the orchestrator and the process that calls a hook of the manifest, such as `setUpCluster`. */
+import type { ClusterPlan, NodeCommand, NodePlace } from '../../api/system.ts';
+
+export interface HookOrder {
+  readonly manifestFile: string;
+  /** The group that has the hook, if it is not at the top of the manifest. */
+  readonly group?: string | undefined;
+  readonly name: string;
+  /** The hook's first argument, if it is about one node. */
+  readonly node?: NodePlace;
+  readonly plan: ClusterPlan;
+  /** The folder for the `files` of the commands that it returns. */
+  readonly dataDirectory: string;
+  readonly answerFile: string;
+}
+
+/** A hook that does its work itself has no commands. After a mistake in the manifest, another try cannot help. */
+export type HookAnswer =
+  | { readonly commands: readonly NodeCommand[] }
+  | { readonly failure: string; readonly isMistake: boolean };
