@@ -39,6 +39,8 @@ export interface HistoryInput {
   readonly finalProblem?: NoResult;
   /** The number of operations that the clients began. If it is given, a share of their writes must be acknowledged. */
   readonly attempted?: number | undefined;
+  /** Tells the clients that only read beside the load. What they saw is judged, but does not make up for a thin load. */
+  readonly isReader?: ((process: number) => boolean) | undefined;
   /** Is called for every operation of a client that is behind a finding. A result describes only the first few. */
   readonly mark?: Mark | undefined;
   readonly signal?: AbortSignal | undefined;

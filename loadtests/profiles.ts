@@ -173,10 +173,12 @@ export function loadScenario(input: LoadShape): OpenModelScenario | ClosedModelS
 const SEGMENTS_APART = 100;
 
 /** The number of a virtual user in the history. It differs between segments, since one begins while the last one's users still wait. */
-export function processNumber(input: LoadShape, user: number): number {
+export function processNumber(input: LoadShape & Pick<LoadInput, 'targets' | 'workload'>, user: number): number {
   if (user === 0 || !input.segment) return user;
   const scenario = loadScenario(input);
-  return user + (input.segment % SEGMENTS_APART) * ('maxVUs' in scenario ? scenario.maxVUs : scenario.vus);
+  // A workload may have a further user for each node, which only reads.
+  const readers = input.workload === undefined ? 0 : input.targets.length;
+  return user + (input.segment % SEGMENTS_APART) * (readers + ('maxVUs' in scenario ? scenario.maxVUs : scenario.vus));
 }
 
 function gracefulStop({ deadlineSeconds }: LoadShape): string {

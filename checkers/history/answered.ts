@@ -9,18 +9,19 @@ const WORKLOAD_WRITES_MIN = 20;
 const WORKLOAD_SHARE_MIN = 0.05;
 
 /** Returns how many writes must be acknowledged if the clients began this many operations. */
-function requiredWrites(clients: History, operations: number): number {
+function requiredWrites(clients: History, operations: number, isReader: HistoryInput['isReader']): number {
   // A refused write does not count against the system: under contention, most writes are refused.
   let others = 0;
-  for (let row = 0; row < clients.length; row++)
-    if (clients.processes[row] !== FINAL_READER && (!does(clients, row, 'writes') || clients.outcomes[row] === REFUSED))
-      others++;
+  for (let row = 0; row < clients.length; row++) {
+    if (clients.processes[row] === FINAL_READER || isReader?.(clients.processes[row]!)) continue;
+    if (!does(clients, row, 'writes') || clients.outcomes[row] === REFUSED) others++;
+  }
   return Math.max(WORKLOAD_WRITES_MIN, Math.ceil(WORKLOAD_SHARE_MIN * (operations - others)));
 }
 
 /** Returns the problem of a history in which too few writes were acknowledged, or undefined if there are enough. */
-export function withoutWrites({ history, attempted }: HistoryInput): NoResult | undefined {
-  const writesMin = attempted === undefined ? 1 : requiredWrites(history, attempted);
+export function withoutWrites({ history, attempted, isReader }: HistoryInput): NoResult | undefined {
+  const writesMin = attempted === undefined ? 1 : requiredWrites(history, attempted, isReader);
   const outcomes = clientOutcomes(history, 'writes');
   const acknowledged = outcomes.get(OK) ?? 0;
   if (acknowledged >= writesMin) return undefined;

@@ -92,8 +92,8 @@ function withoutFinalReads({ history, finalProblem }: HistoryInput): NoResult | 
   return finalProblem ?? { problem: 'the lists were not read after the load, so a lost append would not show' };
 }
 
-function withoutContention({ history }: HistoryInput): NoResult | undefined {
-  const contended = countContended(toTransactions(history));
+function withoutContention({ history, isReader }: HistoryInput): NoResult | undefined {
+  const contended = countContended(toTransactions(history).filter(({ process }) => !isReader?.(process)));
   if (contended >= CONTENDED_MIN) return undefined;
   return {
     problem: `${counted(contended, 'transaction')} overlapped with another on the same list, and a pass needs ${CONTENDED_MIN}`,

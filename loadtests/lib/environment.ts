@@ -34,6 +34,8 @@ export interface LoadInput {
   readonly workload?: string;
   /** To which nodes the clients of a workload send. When absent, to the leader if there is one at the start. */
   readonly sendTo?: 'leader' | 'any';
+  /** The reads a second of each node's reader; 0 for no readers. A workload has a default. */
+  readonly readersPerSecond?: number;
   /** The number of keys that the clients of a workload share. */
   readonly keys?: number;
   /** The size to which the bridge pads the values of a workload. */
@@ -182,6 +184,7 @@ export function readLoadInput(
     traceShare: document.traceShare === undefined ? undefined : share(document, 'traceShare', 0),
     workload: document.workload === undefined ? undefined : text(document, 'workload'),
     sendTo: document.sendTo === 'any' || document.sendTo === 'leader' ? document.sendTo : undefined,
+    readersPerSecond: document.readersPerSecond === undefined ? undefined : number(document, 'readersPerSecond', 0),
     keys: document.keys === undefined ? undefined : whole(document, 'keys'),
     valueBytes: document.valueBytes === undefined ? undefined : whole(document, 'valueBytes'),
     mix: document.mix === undefined ? undefined : weights(document.mix as Record<string, unknown>),

@@ -9,6 +9,7 @@
  * {"process":12,"operation":"update","key":"<id>","value":"…","start":ms,"end":ms,"outcome":"ok","node":1}
  * {"timed":"write","start":ms,"ms":11.482,"outcome":"ok","process":12,"node":1}
  * {"timed":"attempt","end":ms,"node":0,"outcome":"refused"}
+ * {"timed":"call","process":12,"node":0,"kind":"read","start":ms,"end":ms,"failure":"unanswered"}
  * {"clockStep":{"process":12,"at":ms,"milliseconds":-812}}
  * ```
  *
@@ -39,6 +40,9 @@ export type RecordedStep = readonly ['append', string, string] | readonly ['read
  * nobody knows whether it happened; open for ever.
  */
 export type RegisterOutcome = 'ok' | 'absent' | 'refused' | 'unknown';
+
+/** `failed`: the driver threw. `unanswered`: it has not finished in time. `unsent`: it never got the call. */
+export type CallFailure = 'failed' | 'unanswered' | 'unsent';
 
 /** One operation, without its start and end times. */
 export interface Observation {
@@ -179,6 +183,13 @@ export class History {
   /** The `timed` line of a request that has just failed. */
   failedAttempt(node: number, outcome: AttemptOutcome, error?: string): string {
     return JSON.stringify({ timed: 'attempt', end: this.#options.clocks.wall(), node, outcome, error });
+  }
+
+  /** The `timed` line of a workload's call that has just failed, for the evidence of what each node was asked. */
+  failedCall(node: number, kind: 'write' | 'read', failure: CallFailure, seconds: number): string {
+    const end = this.#options.clocks.wall();
+    const start = Math.round(end - seconds * 1000);
+    return JSON.stringify({ timed: 'call', process: this.#options.process, node, kind, start, end, failure });
   }
 
   /** Writes the `begun` lines, and returns which operations have one. setup() is never cut off. */

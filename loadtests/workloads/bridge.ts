@@ -1,11 +1,14 @@
 /** Requests to the bridge, which serves a manifest's `connect` by HTTP. `url` is the base URL of one node. */
 import http, { type RefinedResponse } from 'k6/http';
-import type { Reply } from '../lib/operation.ts';
+import type { CallFailure } from '../lib/history.ts';
+import { isUncertain, type Reply } from '../lib/operation.ts';
 import type { Roles } from './leader_route.ts';
 import type { Call } from './workload.ts';
 
 /** The bridge has not passed the request on to the node. */
 export const NOT_SENT = 503;
+/** The driver has not finished the call in time. */
+export const LATE = 504;
 /** The bridge says when the driver's time is over. k6 waits this much longer, to hear it. */
 const ANSWER_MS = 250;
 const ROLES_TIMEOUT = '1s';
@@ -24,6 +27,8 @@ export interface CallLimits {
   readonly timeoutSeconds: number;
   /** The size to which the bridge pads values. */
   readonly valueBytes: number | undefined;
+  /** Whether the call goes over the connections of the node's reader. */
+  readonly isReader?: boolean;
 }
 
 /** Sends the calls at once, and returns a reply for each. */
@@ -31,12 +36,14 @@ export function askCalls(url: string, calls: readonly Call<never>[], limits: Cal
   const timeoutMs = Math.max(1, Math.round(limits.timeoutSeconds * 1000));
   const headers: Record<string, string> = { 'gameday-timeout-ms': String(timeoutMs) };
   if (limits.valueBytes !== undefined) headers['gameday-value-size'] = String(limits.valueBytes);
+  if (limits.isReader) headers['gameday-reader'] = 'true';
   const timeout = `${timeoutMs + ANSWER_MS}ms`;
+  const route = limits.isReader ? 'readers' : 'calls';
   const requests = calls.map(({ method, arguments: given }) => ({
     method: 'POST',
     url: `${url}/calls/${encodeURIComponent(method)}`,
     body: JSON.stringify(given),
-    params: { headers, timeout, tags: { name: `/calls/${method}` }, responseType: 'text' as const },
+    params: { headers, timeout, tags: { name: `/${route}/${method}` }, responseType: 'text' as const },
   }));
   if (requests.length > 1) return http.batch(requests).map((response) => replyOf(response as TextResponse));
   return requests.map((each) => replyOf(http.post(each.url, each.body, each.params)));
@@ -56,6 +63,12 @@ function replyOf({ status, timings, error_code: errorCode, body, headers }: Text
     answer: status === 200 && !isCutOff ? JSON.parse(body!) : null,
     error: status >= 400 ? errorIn(body) : undefined,
   };
+}
+
+/** What became of a call that was not answered. */
+export function failureOf(reply: Reply): CallFailure {
+  if (!isUncertain(reply)) return 'unsent';
+  return reply.status === LATE || reply.status === 0 ? 'unanswered' : 'failed';
 }
 
 function errorIn(body: string | null): string | undefined {

@@ -7,6 +7,7 @@ import { set } from './kinds/set.ts';
 import type { Workload } from './workload.ts';
 
 export { choicesOf, isOffered, kindNamed, kindsOffered, type Mix, ownMix, WAYS } from './mix.ts';
+export { isReaderProcess, readerRate } from './reader_plan.ts';
 export type { Workload };
 
 export const WORKLOADS: readonly Workload[] = [register, set, log, queue, listAppend];

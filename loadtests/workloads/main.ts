@@ -1,10 +1,13 @@
 /** The k6 script of every ready-made workload. `GAMEDAY_LOAD` names the workload. */
+import exec from 'k6/execution';
 import { LOAD_DEFAULTS, readLoadInput } from '../lib/environment.ts';
 import { loadOptions } from '../lib/options.ts';
 import { askMethods, askRoles } from './bridge.ts';
 import { leadersOf } from './leader_route.ts';
 import { workloadNamed } from './list.ts';
 import { type Choice, choicesOf, choose, ownMix, ownReadShare } from './mix.ts';
+import { Reader } from './reader.ts';
+import { readerChoices, readerRate, readerScenario } from './reader_plan.ts';
 import { AT_ONCE, WorkloadUser } from './user.ts';
 
 /** The set-up of a system that makes fewer keys a second is given up. */
@@ -16,8 +19,12 @@ if (workload === undefined) throw new Error(`GAMEDAY_LOAD: workload = ${name}: t
 const given = readLoadInput(__ENV, { ...LOAD_DEFAULTS, readShare: ownReadShare(workload) });
 const input = { ...given, keys: given.keys ?? workload.keys ?? 0 };
 
+const readsPerSecond = readerRate(workload, input, input.targets.length);
+const ofLoad = loadOptions(input);
+
 export const options = {
-  ...loadOptions(input),
+  ...ofLoad,
+  scenarios: { ...ofLoad.scenarios, ...(readsPerSecond > 0 && { readers: readerScenario(input) }) },
   // A workload's set-up gives up by itself, after a number of deadlines.
   setupTimeout: `${Math.ceil(60 + 20 * input.deadlineSeconds + input.keys / KEYS_PER_SECOND_MIN)}s`,
   batchPerHost: AT_ONCE,
@@ -47,4 +54,12 @@ export default function operation({ leaders, choices, shared }: Start): void {
   user ??= new WorkloadUser(input, __VU, leaders);
   const store = user;
   store.iterate(() => workload.operate(store, shared, choose(choices, store.random.float())));
+}
+
+/** The whole life of one node's reader. It lasts even without reads, because a counted load counts finished iterations. */
+export function reader({ leaders, choices, shared }: Start): void {
+  const store = new Reader(input, exec.scenario.iterationInTest, leaders);
+  const reads = readerChoices(workload, choices);
+  const read = () => workload.operate(store, shared, choose(reads, store.random.float()));
+  store.readUntilEnd(readsPerSecond, reads.length > 0 ? read : undefined);
 }

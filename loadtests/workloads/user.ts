@@ -4,9 +4,12 @@ import type { LoadInput } from '../lib/environment.ts';
 import type { Observation } from '../lib/history.ts';
 import { type Attempt, isUncertain, type OperationResult, type Operations } from '../lib/operation.ts';
 import { VirtualUser } from '../lib/virtual_user.ts';
-import { askCalls, askRoles, type CallReply, NOT_SENT } from './bridge.ts';
+import { askCalls, askRoles, type CallReply, failureOf, NOT_SENT } from './bridge.ts';
 import { LeaderRoute } from './leader_route.ts';
 import type { Answered, Call, Store } from './workload.ts';
+
+/** k6's: goes to the history's file. */
+declare const console: { log(line: string): void };
 
 /** The reply while no node leads: the client has nobody to send to. */
 const NO_LEADER: CallReply = {
@@ -23,6 +26,8 @@ export const AT_ONCE = 16;
 export class WorkloadUser extends VirtualUser implements Store {
   readonly keys: number;
   readonly client: number;
+  /** Whether it is one of the clients that only read. */
+  protected readonly isReader: boolean = false;
   readonly #operations: Operations;
   /** Null with `send_to: any`. */
   readonly #route: LeaderRoute | null;
@@ -54,7 +59,7 @@ export class WorkloadUser extends VirtualUser implements Store {
     const { ok, reply, seconds, uncertain } = this.#run((attempt) => {
       if (isSent) call = next();
       isSent = true;
-      return this.#send(attempt, [call])[0]!;
+      return this.send(attempt, [call])[0]!;
     });
     const answer = reply.answer as never;
     if (uncertain && call.unanswered !== null) this.history?.noteUnknown();
@@ -75,7 +80,7 @@ export class WorkloadUser extends VirtualUser implements Store {
       const before = answered.length;
       this.#run((attempt) => {
         const calls = Array.from({ length: Math.min(size, count - answered.length) }, next);
-        const replies = this.#send(attempt, calls);
+        const replies = this.send(attempt, calls);
         for (const [place, { status, answer }] of replies.entries())
           if (status === 200) answered.push({ call: calls[place]!, answer: answer as never });
         if (answered.length === before) size = 1;
@@ -100,16 +105,23 @@ export class WorkloadUser extends VirtualUser implements Store {
   }
 
   /** Makes one attempt at each call, and records each as an operation of its own. */
-  #send({ node, timeoutSeconds }: Attempt, calls: readonly Call<never>[]): CallReply[] {
+  protected send({ node, timeoutSeconds }: Attempt, calls: readonly Call<never>[]): CallReply[] {
     const { targets, valueBytes } = this.input;
-    const perform = () => ({ node, replies: askCalls(targets[node]!, calls, { timeoutSeconds, valueBytes }) });
+    const limits = { timeoutSeconds, valueBytes, isReader: this.isReader };
+    const perform = () => ({ node, replies: askCalls(targets[node]!, calls, limits) });
     if (this.history === null) return perform().replies;
     const unanswered = () => ({ node, observations: calls.map((call) => call.unanswered) });
-    return this.history.runAll(
+    const sent = this.history.runAll(
       perform,
       ({ replies }) => calls.map((call, at) => observed(call, replies[at]!)),
       unanswered,
-    ).replies;
+    );
+    for (const [at, reply] of sent.replies.entries()) {
+      if (reply.status === 200) continue;
+      const kind = calls[at]!.isRead ? 'read' : 'write';
+      console.log(this.history.failedCall(sent.node, kind, failureOf(reply), reply.seconds));
+    }
+    return sent.replies;
   }
 }
 

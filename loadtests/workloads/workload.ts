@@ -16,6 +16,8 @@ export interface Workload<Shared = unknown> {
   readonly claims?: readonly 'isolation'[];
   /** The kinds of operation that a scenario's `mix` may name. */
   readonly kinds: Readonly<Record<string, Kind>>;
+  /** The kind of operation of the clients that only read. It changes nothing, and a checker judges its answers. */
+  readonly readerKind?: string;
   /** The number of keys unless the scenario has `keys`. Absent if that cannot be chosen. */
   readonly keys?: number;
   /** Whether the scenario may have `value_size`. */

@@ -46,6 +46,7 @@ export {
 export { testedOf } from './compose/tested.ts';
 export { type Fields, isFields, mappings } from './compose/yaml_file.ts';
 export { type ExportRequest, exportSystemRules } from './export/export_system.ts';
+export { type NodeCall, readNodeCalls } from './history/calls.ts';
 export { readRunHistory } from './history/files.ts';
 export {
   type Coverage,

@@ -28,6 +28,9 @@ export const VALUE_SIZE_HEADER = 'gameday-value-size';
 /** The answer to a call has this header if the node said at the last poll that it leads. */
 export const LEADS_HEADER = 'gameday-leads';
 
+/** A call with this request header goes over the connections of the node's reader. */
+export const READER_HEADER = 'gameday-reader';
+
 /** The request header that limits a call, in milliseconds. */
 export const TIMEOUT_HEADER = 'gameday-timeout-ms';
 

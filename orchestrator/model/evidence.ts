@@ -15,6 +15,8 @@ export interface Finding {
   readonly result: 'pass' | 'fail' | 'inconclusive';
   /** A description of the evidence or, if it is missing, the reason and the next step. */
   readonly text: string;
+  /** Set if the finding is too plain for the terminal, such as that a dead node answered nothing. */
+  readonly isDetail?: true;
 }
 
 export interface Evidence {

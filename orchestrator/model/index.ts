@@ -1,4 +1,5 @@
 /** The types, names and units that all rooms share. */
+export { type Answers, type AskedNode, askedClauses } from './asked.ts';
 export type { Bench, BenchContext, BenchRegistry, BenchResult, BenchSettings, Metric } from './benchmark.ts';
 export {
   BRIDGE,
@@ -15,6 +16,7 @@ export {
   PROBE_CALLER,
   PROBE_LOG,
   PROBE_PREFIX,
+  READER_HEADER,
   rivalsText,
   type Strain,
   TIMEOUT_HEADER,

@@ -2,6 +2,7 @@
 
 import type { SystemManifest } from '../../api/system.ts';
 import type { Program } from '../../tools/programs/types.ts';
+import type { AskedNode } from './asked.ts';
 import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ClientsRecord, NotBack } from './clients.ts';
@@ -322,6 +323,8 @@ export interface FaultRecord {
   readonly healedAt?: EpochMs;
   /** What the load saw of the fault. Absent if there was no load at the time, and in older records. */
   readonly impact?: Impact;
+  /** What each struck node was asked meanwhile. Absent if the load does not record its nodes, and in older records. */
+  readonly asked?: readonly AskedNode[];
   /** Only for a system with a probe: the end of the last outage, or else when a probe first succeeded. */
   readonly serviceRecoveredAt?: EpochMs;
   /** With the manifest's `compose` or `judge: recovery`: from when on after the heal the clients were served as before. */

@@ -88,6 +88,10 @@ export interface LoadPlan {
   readonly workload?: string;
   /** The nodes to which a workload's clients send. If absent, a run chooses before its load, and records the choice. */
   readonly sendTo?: 'leader' | 'any';
+  /** The reads a second of the client that only reads at each node; 0 for none. If absent, the workload's default applies. */
+  readonly readersPerSecond?: number;
+  /** The names in `mix` that are further ways of the connection to read. A run records them before its load. */
+  readonly readingWays?: readonly string[];
   /** The number of keys that a workload's clients share. If absent, the workload's default applies. */
   readonly keys?: number;
   /** The size to which the bridge pads a workload's values. */

@@ -27,6 +27,7 @@ import {
   startPrometheus,
   trustForGo,
 } from '../programs/index.ts';
+import { noteAsked } from './asked/note_asked.ts';
 import type { ClusterDriver, RunContext, Source } from './backend.ts';
 import { noteStrain, watchBridge } from './bridge/in_run.ts';
 import { expectedCheckers } from './checkers/stage.ts';
@@ -87,6 +88,7 @@ export async function runLive(context: RunContext, driver: ClusterDriver): Promi
       await run.stop(signal.aborted ? GRACE_MS.interrupted : GRACE_MS.normal);
     }
   }
+  await noteAsked(context.journal);
 }
 
 class LiveRun {

@@ -35,6 +35,7 @@ export const listAppend: Workload<Shared> = {
     read_only: { method: 'transaction', weight: 1, isRead: true },
     append_only: { method: 'transaction', weight: 1 },
   },
+  readerKind: 'read_only',
   keys: 8,
   hasValueSize: false,
   setUp: (store) => ({ prefix: digestOf(store.newName()), appends: 0 }),

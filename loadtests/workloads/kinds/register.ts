@@ -25,6 +25,7 @@ export const register: Workload<Registers> = {
     write: { method: 'write', weight: 1 },
     compare_and_set: { method: 'compareAndSet', weight: 0 },
   },
+  readerKind: 'read',
   keys: 8,
   hasValueSize: true,
   setUp: (store) => ({ keys: createKeys(store), seen: {} }),

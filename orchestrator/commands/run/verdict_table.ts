@@ -55,7 +55,7 @@ function evidence(record: RunRecord, width: number, colors: Colors): string[] {
   const paints = resultPaints(colors);
   const indent = ' '.repeat(EVIDENCE_INDENT);
   const lines = tested.flatMap(({ kind, result, findings }) => {
-    const isShown = (finding: Finding) => finding.result === 'pass';
+    const isShown = (finding: Finding) => finding.result === 'pass' && !finding.isDetail;
     const texts = [...findings.filter(isShown).map(({ text }) => text), ...(result === 'pass' ? [] : ['see below'])];
     const body = texts.map((text) => wrap(printableLine(text), width - EVIDENCE_INDENT, 2)).join('\n');
     const head = `${SYMBOL[result]} ${kind}`.padEnd(EVIDENCE_INDENT);

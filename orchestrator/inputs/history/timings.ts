@@ -82,7 +82,7 @@ export function readTimedOperations(runDirectory: string, take: (timing: Timing)
   });
 }
 
-async function readLoadLines(
+export async function readLoadLines(
   runDirectory: string,
   take: (line: string, coverage: Coverage | null) => void,
 ): Promise<Coverage | null> {
@@ -113,7 +113,7 @@ export function parseTimedLine(line: string): Timing | undefined {
   return { kind: timed === 'read' ? 'read' : 'write', start, ms: ms!, outcome, process, node };
 }
 
-function parseAttemptLine(line: string): FailedAttempt | undefined {
+export function parseAttemptLine(line: string): FailedAttempt | undefined {
   if (!line.startsWith('{"timed":"attempt"')) return undefined;
   const { end, node, outcome, error } = parsed<FailedAttempt>(line);
   if (typeof end !== 'number' || typeof node !== 'number' || !outcome) return undefined;
@@ -133,7 +133,7 @@ function parseOperationLine(line: string): Timing | undefined {
   return { ...known, ms: Math.max(0, end - start - 1), outcome: 'ok' };
 }
 
-function parsed<T>(line: string): Partial<T> {
+export function parsed<T>(line: string): Partial<T> {
   try {
     return (JSON.parse(line) ?? {}) as Partial<T>;
   } catch {

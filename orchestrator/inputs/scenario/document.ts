@@ -56,6 +56,8 @@ export interface LoadSource {
   readonly script?: string;
   readonly workload?: string;
   readonly send_to?: 'leader' | 'any';
+  /** The rate of each node's reader. */
+  readonly readers?: string;
   readonly keys?: number;
   /** A number of bytes, or a size such as `4KB`. */
   readonly value_size?: number | string;

@@ -29,6 +29,7 @@ export function loadPlan(
   const shared = {
     script,
     ...(workload !== undefined && { workload, sendTo: source.send_to, ...workloadOptions(source) }),
+    ...(source.readers !== undefined && { readersPerSecond: parsed(source.readers, parseRate) }),
     profile,
     durationMs,
     deadlineMs: parsed(source.deadline, parseDuration),

@@ -59,6 +59,7 @@ export function* workloadProblems(input: CheckInput): Iterable<Problem> {
   yield* sizeProblems(workload, input);
   yield* mixProblems(workload, input);
   yield* figureProblems(workload, input);
+  yield* readerProblems(workload, input);
   if (scenario.load.clients !== undefined && scenario.objectives.availability !== undefined)
     yield at.problem(
       ['objectives', 'availability'],
@@ -104,6 +105,19 @@ function* mixProblems(workload: Workload, { scenario, at }: CheckInput): Iterabl
       ['load', 'mix', name],
       `the workload ${workload.name} has no "${name}": expected ${names.join(' or ')}${suggestion(name, names)}`,
     );
+}
+
+/** Refuses `readers` if the load would have none. */
+function* readerProblems({ name, readerKind, kinds }: Workload, { scenario, at }: CheckInput): Iterable<Problem> {
+  const { readersPerSecond, history, mix, readShare } = scenario.load;
+  if (!readersPerSecond) return;
+  const refusal = (why: string) => at.problemOfName(['load', 'readers'], `${why}: leave \`readers\` out`);
+  const mayRead = ([kind, weight]: [string, number]) =>
+    weight > 0 && (kind === readerKind || !Object.hasOwn(kinds, kind));
+  if (readerKind === undefined) yield refusal(`the workload ${name} has no clients that only read`);
+  else if (!history) yield refusal('with `history: false` nothing judges what readers see');
+  else if (mix === undefined ? readShare === 0 : !Object.entries(mix).some(mayRead))
+    yield refusal(`readers use \`${readerKind}\`, which this load omits`);
 }
 
 /** Refuses `read_share` and read objectives if the load makes no reads. */

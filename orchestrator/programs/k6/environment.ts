@@ -30,6 +30,7 @@ export interface LoadInput {
   readonly keys?: number;
   readonly valueBytes?: number;
   readonly mix?: LoadPlan['mix'];
+  readonly readersPerSecond?: number;
   readonly clients?: number;
   /** Whether every operation is recorded. */
   readonly history: boolean;
@@ -79,6 +80,7 @@ export function loadInput(options: LoadEnvironmentOptions): LoadInput {
     keys,
     valueBytes,
     mix,
+    readersPerSecond: scenario.load.readersPerSecond,
     clients,
     traceShare: options.traceShare,
     history: scenario.load.history,

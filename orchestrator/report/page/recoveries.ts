@@ -1,6 +1,7 @@
 /** The table of faults, with the outage and the recovery of each. */
 import { type Content, html, type Markup } from '../../../basics/markup.ts';
 import {
+  askedClauses,
   clientsText,
   describeFaultRecord,
   type FaultRecord,
@@ -34,7 +35,7 @@ function row({ name, fault }: ListedFault, input: ReportInput): Content[] {
   const health = healthBefore === '–' && healthAfter === '–' ? '–' : `${healthBefore} → ${healthAfter}`;
   return [
     html`${name}${zoomButton(fault, input)}`,
-    describeFaultRecord(fault),
+    html`${describeFaultRecord(fault)}${askedClauses(fault.asked ?? []).map((text) => html`<p class="summary">${text}</p>`)}`,
     html`${injectedAt === undefined ? 'never' : at(injectedAt)}${lateMs !== undefined && ` (${formatDuration(lateMs)} late)`}`,
     fault.isPermanent ? 'never' : at(healedAt),
     html`${clientsText(fault) ?? '–'}${outages !== '' && html`<p class="summary">${outages}</p>`}`,

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import type { Claims, SystemCheckers, SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { appliesTo, type History, HistoryReader, type NoResult } from '../../../checkers/index.ts';
+import { isReaderProcess } from '../../../loadtests/workloads/list.ts';
 import type { OwnInput } from '../../inputs/index.ts';
 import {
   CHECKERS,
@@ -233,7 +234,8 @@ class CheckersStage {
     const { checkers, claims = {}, own, runDirectory, runId, signal } = this.#options;
     const clients = await this.#orProblem(() => this.#readClientHistory());
     if ('problem' in clients) return clients;
-    const common = { model: checkers.model, claims, own, attempted: this.#attempted(), signal };
+    const isReader = this.#options.workload === undefined ? undefined : isReaderProcess;
+    const common = { model: checkers.model, claims, own, attempted: this.#attempted(), isReader, signal };
     const { unreadable: problem } = this.#options;
     const final = problem === undefined ? await this.#orProblem(() => this.#readFinal(clients)) : { problem };
     if ('problem' in final) {

@@ -18,7 +18,7 @@ import { nextStartMs } from './head_start.ts';
 import { measurePeak } from './peak_search.ts';
 import { Segments } from './segments.ts';
 import { SpeedMeter } from './speed_meter.ts';
-import { noteEarlierEntries, routeWorkload } from './workload_start.ts';
+import { noteEarlierEntries, openConnections, routeWorkload } from './workload_start.ts';
 
 /** For this long after the start of the load, k6's sockets are searched for a connection to a node. */
 const CONNECTED_MS = 10_000;
@@ -70,6 +70,7 @@ export class LoadChain {
     const { warnings } = addressing(scriptFile(loaded.home, load), loaded.manifest, load, this.#context);
     for (const message of warnings) emit({ type: 'warning', message });
     await routeWorkload(this.#context);
+    await openConnections(this.#context);
     await this.#measurePeak();
     await noteEarlierEntries(this.#context);
   }

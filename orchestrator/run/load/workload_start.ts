@@ -1,8 +1,9 @@
 /** Asks the nodes for their roles and their entries before a ready-made workload begins. */
 import { setTimeout as delay } from 'node:timers/promises';
+import { kindNamed, readerRate, workloadNamed } from '../../../loadtests/workloads/list.ts';
 import type { LoadPlan } from '../../model/index.ts';
 import { GamedayError, LEADER } from '../../model/index.ts';
-import { methodsAtBridge } from '../../programs/index.ts';
+import { askBridge, methodsAtBridge } from '../../programs/index.ts';
 import { noteEarlierKeys } from '../checkers/earlier_keys.ts';
 import { rolesAtBridge } from '../checkers/leader_reads.ts';
 import type { LoadContext } from './context.ts';
@@ -13,16 +14,38 @@ import type { LoadContext } from './context.ts';
  */
 const ELECTION_MS = 3000;
 const POLL_MS = 100;
+const OPEN_MS = 30_000;
 
 /**
- * Records to which nodes the clients of a workload send.
+ * Records to which nodes the clients of a workload send, and which further ways of its mix read.
  * @throws LOAD_FAILED
  */
 export async function routeWorkload({ options, journal, targets }: LoadContext): Promise<void> {
   const { scenario } = journal.record;
   if (scenario.load.workload === undefined) return;
   const sendTo = await chooseSendTo(scenario.load, targets[0]!, options.signal);
-  journal.update({ scenario: { ...scenario, load: { ...scenario.load, sendTo } } });
+  const { calls } = await methodsAtBridge(targets[0]!, options.signal);
+  const workload = workloadNamed(scenario.load.workload)!;
+  const isReadingWay = (name: string) => kindNamed(workload, name, calls)?.method.startsWith('reads.');
+  const ways = Object.keys(scenario.load.mix ?? {}).filter(isReadingWay);
+  const load = { ...scenario.load, sendTo, ...(ways.length > 0 && { readingWays: ways }) };
+  journal.update({ scenario: { ...scenario, load } });
+}
+
+/**
+ * Lets the bridge open its first connections before the load, and so before any fault. A node that takes none is left to
+ * the load, and to the evidence of what it was asked.
+ */
+export async function openConnections({ options, journal, targets }: LoadContext): Promise<void> {
+  const { scenario } = journal.record;
+  const workload = workloadNamed(scenario.load.workload);
+  if (options.loaded.manifest.connect === undefined) return;
+  const hasReaders = workload !== undefined && readerRate(workload, scenario.load, targets.length) > 0;
+  const request = { method: 'POST', timeoutMs: OPEN_MS, signal: options.signal } as const;
+  await Promise.allSettled(
+    targets.map((url) => askBridge(`${url}/connections${hasReaders ? '?readers' : ''}`, request)),
+  );
+  options.signal.throwIfAborted();
 }
 
 /** Chooses between the leader and any node. `url` is that of any node at the bridge. Throws LOAD_FAILED. */

@@ -5,6 +5,7 @@
 import { listText } from '../../../basics/list_text.ts';
 import type { FaultPlan, Finding } from '../../model/index.ts';
 import { durationLiteral, type FaultRecord, injectionName, PLACEHOLDERS, processesOf } from '../../model/index.ts';
+import { askedFindings } from './asked.ts';
 import { comebackFindings } from './clients.ts';
 import { exitFindings } from './exits.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
@@ -19,7 +20,8 @@ export function faultFindings(input: EvidenceInput): Finding[] {
   const exits = exitFindings(record);
   const findings = (plan: FaultPlan) =>
     record.scenario.judge === 'safety' ? safetyFaultFindings(plan, record) : effectFindings(plan, input);
-  if (plans.length > 0) return [...exits, ...plans.flatMap(findings)];
+  if (plans.length > 0)
+    return [...exits, ...plans.flatMap((plan) => [...findings(plan), ...askedFindings(plan, record)])];
   return [...exits, shown(record.observed ? PLACEHOLDERS.noInjection : PLACEHOLDERS.noFaults)];
 }
 

@@ -116,12 +116,14 @@ function difference({ summary }: Load, record: RunRecord): string[] {
   const isOwn = record.scenario.load.own !== undefined;
   // A closed loop has no planned number of operations, since its clients wait for answers.
   const isLoop = record.scenario.load.clients !== undefined;
-  const planned = isOwn || isLoop ? totalOf(summary, 'iterations') + dropped : record.load!.planned;
+  // k6's own count includes a workload's readers.
+  const iterations = totalOf(summary, record.scenario.load.workload === undefined ? 'iterations' : 'iterations_ended');
+  const planned = isOwn || isLoop ? iterations + dropped : record.load!.planned;
   if (planned === undefined) return [];
   const planner = isOwn ? 'the script' : 'the scenario';
   const isJudged = isDrill(record) || summary.thresholds.some(({ metric }) => metric.startsWith('dropped_iterations'));
   const explained = isJudged ? dropped : planned * disturbedTime(record);
-  const begun = totalOf(summary, 'iterations') + Math.round(Math.min(dropped, explained));
+  const begun = iterations + Math.round(Math.min(dropped, explained));
   const wantedMs = shortestMs(record.scenario.load);
   const texts: string[] = [];
   if (Math.abs(begun - planned) > planned * DIFFERENCE_MAX + 1)

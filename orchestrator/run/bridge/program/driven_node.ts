@@ -9,6 +9,7 @@ import { checkedEntries, checkedMessages, checkedRole, checkedState, type Entry,
 import { type OpeningBudget, paced } from './pacing.ts';
 import { unpadded } from './padding.ts';
 import { CallError, Pool } from './pool.ts';
+import { ReaderPool } from './reader_pool.ts';
 import type { Session } from './session.ts';
 
 const ROLE_EVERY_MS = 100;
@@ -17,10 +18,14 @@ const ROLE_MS = 1000;
 const ASKED_MS = 5000;
 /** One connection is enough for roles: waiting for the poll in progress is quicker than opening a second one. */
 const ROLE_CONNECTIONS = 1;
+/** The connections that are opened before the load. */
+const PREPARED_CONNECTIONS = 1;
 const PROBE_CONNECTIONS = 4;
 const OPERATOR_CONNECTIONS = 4;
 /** This limit is only a fallback. The caller of `readAll` sets its own, and then closes its request. */
 const READ_ALL_MS = 3_600_000;
+
+type Calling = Pick<Pool, 'call'>;
 
 export interface DrivenNodeOptions {
   readonly open: () => Promise<Session>;
@@ -37,6 +42,7 @@ export class DrivenNode {
   readonly #options: DrivenNodeOptions;
   // Writes that block may take all connections of their pool, so each purpose has its own.
   readonly #load: Pool;
+  readonly #reader: ReaderPool;
   readonly #roles: Pool;
   readonly #probes: Pool;
   readonly #operator: Pool;
@@ -56,14 +62,21 @@ export class DrivenNode {
     });
     this.#options = options;
     this.#load = new Pool({ open, size: connections, refusesStale: true, budget, onCrowded });
+    this.#reader = new ReaderPool(open);
     this.#roles = new Pool({ open, size: ROLE_CONNECTIONS });
     this.#probes = new Pool({ open, size: PROBE_CONNECTIONS });
     this.#operator = new Pool({ open, size: OPERATOR_CONNECTIONS });
   }
 
-  /** Makes a call for the load. Throws Unsupported or CallError. */
-  call(call: MethodCall, timeoutMs: number): Promise<unknown> {
-    return this.#perform(this.#load, call, timeoutMs);
+  /** Opens the first connections of the load, and those of the reader, as far as the node takes them. */
+  async prepare(hasReader: boolean): Promise<void> {
+    if (hasReader) await this.#reader.prepare();
+    await this.#load.prepare(PREPARED_CONNECTIONS);
+  }
+
+  /** Makes a call for the load, or for the node's reader. Throws Unsupported or CallError. */
+  call(call: MethodCall, timeoutMs: number, isReader = false): Promise<unknown> {
+    return this.#perform(isReader ? this.#reader : this.#load, call, timeoutMs);
   }
 
   /** Passes on every entry except those of probes. A connection without `readAll` has written none. */
@@ -179,7 +192,7 @@ export class DrivenNode {
     );
   }
 
-  async #perform(pool: Pool, call: MethodCall, timeoutMs: number): Promise<unknown> {
+  async #perform(pool: Calling, call: MethodCall, timeoutMs: number): Promise<unknown> {
     const answer = await this.#call(pool, call.name, timeoutMs, (connection) => call.on(connection));
     if (answer === undefined) throw unsupported(call.name);
     return answer;
@@ -191,7 +204,7 @@ export class DrivenNode {
     );
   }
 
-  async #call<T>(pool: Pool, name: string, timeoutMs: number, work: (connection: Connection) => T | PromiseLike<T>) {
+  async #call<T>(pool: Calling, name: string, timeoutMs: number, work: (connection: Connection) => T | PromiseLike<T>) {
     try {
       return await pool.call(name, timeoutMs, work);
     } catch (error) {

@@ -75,6 +75,13 @@ export class Pool {
     this.#options = options;
   }
 
+  /** Opens connections until there are so many, or the node refuses one. */
+  async prepare(count: number): Promise<void> {
+    const missing = Math.min(count, this.#options.size) - this.#idle.length - this.#busy;
+    for (let left = missing; left > 0 && !this.#isOpening && performance.now() >= this.#refusedUntil; left--)
+      await this.#open();
+  }
+
   /**
    * Runs `work` on a connection that nothing else uses.
    * @param timeoutMs includes the wait for a connection

@@ -5,6 +5,7 @@ import { messageOf } from '../../../../basics/message_of.ts';
 import {
   type BridgeState,
   LEADS_HEADER,
+  READER_HEADER,
   TIMEOUT_HEADER,
   VALUE_SIZE_HEADER,
   withoutSecrets,
@@ -73,7 +74,7 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
   switch (node && `${method} ${resource}${name === undefined ? '' : '/NAME'}`) {
     case 'POST calls/NAME': {
       const call = new MethodCall(decoded(name!), parseJson(await readBody(request)), readValueSize(request));
-      const result = await node!.call(call, timeoutMs);
+      const result = await node!.call(call, timeoutMs, headers[READER_HEADER] !== undefined);
       if (node!.leads) response.setHeader(LEADS_HEADER, 'true');
       return answer(response, JSON.stringify(result), 200, JSON_TYPE);
     }
@@ -100,6 +101,9 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
       return answer(response, (await node!.askRole(timeoutMs)) ?? '');
     case 'GET methods':
       return answer(response, await node!.methods(timeoutMs));
+    case 'POST connections':
+      await node!.prepare(query === 'readers');
+      return answer(response, '');
     case 'POST probe':
       await node!.probe(timeoutMs);
       return answer(response, '');

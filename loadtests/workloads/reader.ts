@@ -1,0 +1,74 @@
+/**
+ * A client that only reads, always at the same node, on connections that the bridge has opened before the load. So
+ * reads reach a node whose writes and new sessions hang. They are in the history, and in no figure of the load.
+ */
+import { sleep } from 'k6';
+import exec from 'k6/execution';
+import type { LoadInput } from '../lib/environment.ts';
+import { askRoles, LATE } from './bridge.ts';
+import { readerNumber, readerSeconds } from './reader_plan.ts';
+import { WorkloadUser } from './user.ts';
+import type { Answered, Call } from './workload.ts';
+
+/** A reader sleeps in steps of at most this, so that it ends soon after a counted load. */
+const STEP_SECONDS = 0.2;
+/** With less time than this left, a read could only time out. */
+const READ_SECONDS_MIN = 0.1;
+
+const now = () => Date.now() / 1000;
+
+export class Reader extends WorkloadUser {
+  protected override readonly isReader = true;
+  readonly #node: number;
+  readonly #needsLeader: boolean;
+  readonly #endsAt: number;
+  #wasLate = false;
+
+  /** @param leaders null with `send_to: any`; otherwise the reader reads only while its node says that it leads */
+  constructor(input: LoadInput, node: number, leaders: readonly number[] | null) {
+    super(input, readerNumber(node), leaders);
+    this.#node = node;
+    this.#needsLeader = leaders !== null;
+    this.#endsAt = exec.scenario.startTime / 1000 + readerSeconds(input);
+  }
+
+  /** How far the other clients have come. */
+  override get operationNumber(): number {
+    return exec.instance.iterationsCompleted;
+  }
+
+  /** Calls `read` at this rate until the load ends. Time that a read has lost is not made up for. */
+  readUntilEnd(perSecond: number, read: (() => void) | undefined): void {
+    let dueAt = now() + this.random.float() / perSecond;
+    while (!this.#isOver()) {
+      const waitSeconds = Math.min(dueAt, this.#endsAt) - now();
+      if (waitSeconds > 0) {
+        sleep(Math.min(waitSeconds, STEP_SECONDS));
+        continue;
+      }
+      dueAt = now() + 1 / perSecond;
+      if (read !== undefined && this.#mayRead()) read();
+    }
+  }
+
+  /** Makes one attempt. After one without an answer the next waits longer, since a node may give a stale answer late. */
+  override perform<C extends Call<never>>(next: () => C): Answered<C> | null {
+    const { attemptTimeoutSeconds, deadlineSeconds } = this.input;
+    const limit = this.#wasLate ? deadlineSeconds : attemptTimeoutSeconds;
+    const timeoutSeconds = Math.max(READ_SECONDS_MIN, Math.min(limit, this.#endsAt - now()));
+    const call = next();
+    const reply = this.send({ node: this.#node, timeoutSeconds }, [call])[0]!;
+    this.#wasLate = reply.status === LATE;
+    return reply.status === 200 ? { call, answer: reply.answer as never } : null;
+  }
+
+  #isOver(): boolean {
+    const { closed } = this.input;
+    const isCounted = closed !== undefined && exec.instance.iterationsCompleted >= closed.count;
+    return isCounted || now() > this.#endsAt - READ_SECONDS_MIN;
+  }
+
+  #mayRead(): boolean {
+    return !this.#needsLeader || askRoles(this.input.targets[0]!)[this.#node] === 'leader';
+  }
+}

@@ -1,0 +1,39 @@
+/** Finds the times in which only reads at a struck node can show whether the system keeps its claim. Pure. */
+import { ownMix, type Workload, workloadNamed } from '../../../loadtests/workloads/list.ts';
+import type { FaultRecord, LoadPlan, MemberState, RunRecord, Span } from '../../model/index.ts';
+import { FAULTS, intersect, LEADER, union } from '../../model/index.ts';
+
+type Recorded = Pick<RunRecord, 'scenario' | 'checkers' | 'members'>;
+
+/** Of the faults that nodes inject themselves, these let a running node fall behind, or misjudge a lease. */
+const LAGGING_KINDS: readonly string[] = ['message_loss', 'clock_skew'];
+/** The levels of isolation under which a transaction sees all that have ended before it. */
+const REAL_TIME_LEVEL = /^(strict|strong)-(?!session)/;
+
+/** @param span the time in which both the fault and the load lasted */
+export function neededReads(record: Recorded, { kind }: FaultRecord, node: number, span: Span): Span[] {
+  const mayLag = ['link', 'network'].includes(FAULTS[kind].family) || LAGGING_KINDS.includes(kind);
+  if (!mayLag || !claimsFreshReads(record)) return [];
+  const toLeader = record.scenario.load.sendTo === 'leader';
+  const states = record.members?.[node]?.states;
+  if (states === undefined) return toLeader ? [] : [span];
+  const isRead = ({ state, role }: MemberState) =>
+    toLeader ? state === 'running' && role === LEADER : state === 'running' || state === 'silent';
+  const times = states.flatMap((state, place) =>
+    isRead(state) ? [{ from: state.at, to: states[place + 1]?.at ?? span.to }] : [],
+  );
+  return intersect([span], union(times.filter(({ from, to }) => from < to)));
+}
+
+/** Whether the load makes reads, and a stale one would fail the run. */
+function claimsFreshReads({ scenario: { load }, checkers }: Recorded): boolean {
+  const workload = workloadNamed(load.workload);
+  if (workload === undefined || !mixesReads(workload, load)) return false;
+  if (workload.model === 'list-append') return REAL_TIME_LEVEL.test(checkers?.claims?.isolation ?? '');
+  return workload.model === 'register';
+}
+
+function mixesReads(workload: Workload, { mix, readShare, readingWays }: LoadPlan): boolean {
+  const isRead = (name: string) => name === workload.readerKind || readingWays?.includes(name);
+  return Object.entries(mix ?? ownMix(workload, readShare)).some(([name, weight]) => weight > 0 && isRead(name));
+}
