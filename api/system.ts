@@ -1,6 +1,6 @@
 /**
  * The manifest: all that the orchestrator knows of a system under test. The default export of `services/<name>/system.ts`, or of
- * the file that `--system` names: a user's own system is one more file of this shape. `docs/guides/manifest.md` explains each field.
+ * the file that `--system` names: a user's own system is one more file of this shape. `docs/reference/manifest.md` explains each field.
  */
 
 import type { OwnChecker, SystemCheckers } from './checkers.ts';

@@ -4,6 +4,7 @@
  */
 import type { NodeGroup, NodePlace, SystemManifest } from '../../api/system.ts';
 import { processesOf } from './hosting.ts';
+import { groupOfBacking } from './older_forms.ts';
 import type { Scenario } from './scenario.ts';
 import { parseGroupTarget } from './targets.ts';
 
@@ -37,18 +38,7 @@ export function groupsOf(manifest: SystemManifest): NamedGroup[] {
   if (manifest.groups !== undefined) return Object.entries(manifest.groups).map(([name, own]) => ({ ...own, name }));
   const { backing, nodes, ports, start, setUp, sidecars, connect, paths, metrics } = manifest;
   const own = { name: NODE_GROUP, takesLoad: true, nodes, ports, start, setUp, sidecars, connect, paths, metrics };
-  if (backing === undefined) return [own];
-  return [
-    {
-      name: backing.name,
-      takesLoad: false,
-      nodes: backing.count,
-      ports: backing.ports,
-      start: backing.start,
-      paths: backing.paths,
-    },
-    own,
-  ];
+  return backing === undefined ? [own] : [{ ...groupOfBacking(backing), name: backing.name }, own];
 }
 
 /** The names by which a scenario can target groups. */

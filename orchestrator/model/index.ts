@@ -133,6 +133,7 @@ export type { MemberRecord, MemberState } from './members.ts';
 export { baseUrl, instanceOf, urlOf, withCredentials, withoutPassword } from './node_address.ts';
 export { nodeFinder } from './node_finder.ts';
 export { cadenceMs, SCRAPES, slowestCadenceMs } from './observed.ts';
+export { readyPath, roleTests, takesUnlistedFaults } from './older_forms.ts';
 export { type Asked, isAutomatic, isOwnRule, NODE_ALERT, OTHERS, withOthers } from './other_alerts.ts';
 export { changesNode, type DiskFault, whyNotDuring, whyUnstrikable } from './overlap.ts';
 export type { Notification, PagingRecord, RoutedAlert, Routing } from './paging.ts';

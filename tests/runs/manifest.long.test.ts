@@ -180,7 +180,7 @@ describe('a system that is not ours', () => {
       ],
       [homes.file('throws', "\nthrow new Error('no moon');\n"), ['failed while it was loaded at system.ts:2: no moon']],
       [homes.with('format', 'version: 2'), ['`version` is 2: this Gameday reads manifests of version 1']],
-      [homes.with('misspelt', 'helath: 1'), ['unknown field "helath"', 'docs/guides/manifest.md']],
+      [homes.with('misspelt', 'helath: 1'), ['unknown field "helath"', 'docs/reference/manifest.md']],
     ];
     const messages = await refusals(cases.map(([file]) => file));
     for (const [index, [file, sentences]] of cases.entries())

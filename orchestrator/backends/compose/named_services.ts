@@ -17,6 +17,7 @@ import {
   replicaPorts,
 } from '../../inputs/index.ts';
 import type { WithContainers } from '../../model/index.ts';
+import { readyPath } from '../../model/index.ts';
 import { reservePorts } from '../../programs/index.ts';
 import type { Cluster, ClusterDriver, ClusterOptions, RunContext } from '../../run/index.ts';
 import { hookDriver } from '../elsewhere/source.ts';
@@ -155,7 +156,7 @@ async function readyCluster(
     ports: addresses.otherPorts(node),
   }));
   const { manifest } = options;
-  const path = manifest.paths?.ready ?? manifest.paths?.health;
+  const path = readyPath(manifest);
   // With `connect`, the bridge says when a node is ready.
   const probed = manifest.connect === undefined ? layout.nodes : [];
   const ofNodes = probed.map((node) => neededAt(node, layout, addresses, path));

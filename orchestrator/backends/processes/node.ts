@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { ClusterPlan, NodeCommand, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
 import { portOwner } from '../../../basics/port_owner.ts';
 import type { GamedayError, Member } from '../../model/index.ts';
-import { hasSecret, manifestOfGroup, REMAINS_GRACE_MS, urlOfPlace } from '../../model/index.ts';
+import { hasSecret, manifestOfGroup, REMAINS_GRACE_MS, readyPath, urlOfPlace } from '../../model/index.ts';
 import type { Child, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
 import { AdoptedProcess, causeIn, Disk, Incarnation, isRunning, type NodeProcess } from '../../programs/index.ts';
 import type { ClusterNode, ClusterOptions, NodeNetwork, NodeState } from '../../run/index.ts';
@@ -434,7 +434,7 @@ export class ProcessNode implements ClusterNode {
     const port = this.place.ports[ports[0]!.name]!;
     // `portOwner` does not see into a node's network namespace.
     if (listeningPorts(this.processIds())?.includes(port)) return true;
-    if (paths?.ready !== undefined || paths?.health !== undefined) return false;
+    if (readyPath({ paths }) !== undefined) return false;
     const owner = portOwner(port);
     return owner !== undefined && this.processIds().includes(owner.pid);
   }

@@ -1,6 +1,7 @@
 /** Completes a user's manifest with its defaults. All other code sees only the complete `SystemManifest`. */
 
 import type { System, SystemManifest } from '../../../api/system.ts';
+import { readyPath, takesUnlistedFaults } from '../../model/index.ts';
 import { isDrill, ScenarioCatalogue } from '../scenario/catalogue.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { scenarioFolder } from '../scenario/folders.ts';
@@ -26,7 +27,7 @@ export function completeManifest(system: System, home: string): SystemManifest {
     title: system.title ?? system.name,
     nodes: completeCount(system),
     ports: completePorts(system.ports ?? ['http']),
-    ...(system.faults === undefined && !isLongForm(system) && { faults: usualFaults(system) }),
+    ...(system.faults === undefined && takesUnlistedFaults(system) && { faults: usualFaults(system) }),
     defaultScenario: system.defaultScenario ?? defaultScenarioIn(home, scenarioFolder(system.files)),
     files: { ...system.files, rules: system.files?.rules ?? [] },
   };
@@ -39,16 +40,10 @@ function completeCount({ nodes, compose, elsewhere }: System): SystemManifest['n
   return compose === undefined ? completeRange(count) : { default: count, min: count, max: count };
 }
 
-/** Whether the manifest relies on no default. It then takes only the faults that it lists. */
-function isLongForm({ title, nodes, ports, defaultScenario, files }: System): boolean {
-  const hasNumbers = typeof nodes === 'object' && ports?.every((port) => typeof port === 'object') === true;
-  return hasNumbers && title !== undefined && defaultScenario !== undefined && files?.rules !== undefined;
-}
-
 /** Returns those of `USUAL_FAULTS` that Gameday can inject into the system's nodes. */
 function usualFaults({ start, groups, compose, elsewhere, paths, connect }: System): SystemManifest['faults'] {
   if ((start ?? groups ?? compose) !== undefined) return USUAL_FAULTS;
-  const showsPause = (paths?.ready ?? paths?.health ?? connect) !== undefined;
+  const showsPause = (readyPath({ paths }) ?? connect) !== undefined;
   return USUAL_FAULTS.filter((kind) => missingHooks(kind, elsewhere)?.length === 0 && (kind !== 'pause' || showsPause));
 }
 

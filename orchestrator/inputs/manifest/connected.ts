@@ -1,5 +1,7 @@
 /** What a manifest gets from its `connect`: the role `leader`, checkers and a probe. */
+
 import type { SystemManifest } from '../../../api/system.ts';
+import { roleTests } from '../../model/index.ts';
 import { entriesAtBridge, isLeaderAtBridge } from '../../programs/index.ts';
 
 /** `connect` with the file from which the bridge, a process of its own, imports it again. */
@@ -26,7 +28,7 @@ function connected(manifest: SystemManifest, connect: ConnectInFile): SystemMani
   return {
     ...manifest,
     connect,
-    roles: { leader: isLeaderAtBridge, ...manifest.roles },
+    roles: roleTests(manifest, isLeaderAtBridge),
     checkers: manifest.checkers ?? { model: 'register', readAll: entriesAtBridge },
   };
 }

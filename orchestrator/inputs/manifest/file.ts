@@ -16,7 +16,7 @@ export function manifestError(file: string, problems: readonly string[]): Gameda
   return new GamedayError('MANIFEST_INVALID', problems.map((problem) => `${file}: ${problem}`).join('\n'));
 }
 
-const REFERENCE = join(import.meta.dirname, '../../../docs/guides/manifest.md');
+const REFERENCE = join(import.meta.dirname, '../../../docs/reference/manifest.md');
 
 /** @param word as on the command line, relative to the working directory. @throws MANIFEST_INVALID */
 export async function loadManifestFile(

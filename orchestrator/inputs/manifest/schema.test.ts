@@ -127,7 +127,7 @@ describe('a mistake names the field, what is expected, and the nearest name', ()
     expect(at({ targets, ...hooks }, ['pause'])).toEqual([]);
     expect(manifestProblems({ ...rest, paths: {}, elsewhere: { targets, ...hooks }, faults: ['pause'] }, HOME)).toEqual(
       [
-        '`faults` has "pause", which needs `paths.health` for nodes that Gameday does not start: a paused node still accepts connections',
+        '`faults` has "pause", which needs `paths.ready` for nodes that Gameday does not start: a paused node still accepts connections',
       ],
     );
     expect(at({ targets }, ['upgrade'])).toEqual(['`faults` has "upgrade", which needs `start`']);
@@ -149,7 +149,7 @@ function fieldPaths({ def }: Shape, path = ''): string[] {
 }
 
 test('the reference has every field, no other, and says which are required', () => {
-  const text = readFileSync(join(root, 'docs/guides/manifest.md'), 'utf8');
+  const text = readFileSync(join(root, 'docs/reference/manifest.md'), 'utf8');
   const rows = [...text.matchAll(/^\| `([\w.[\]]+)` \| [^|]+ \| ([^|]+) \|/gm)];
   expect(rows.map(([, name]) => name)).toEqual(fieldPaths(MANIFEST_SHAPE as never));
   const requiredHere = rows.filter(([, name, given]) => !name!.includes('.') && given!.trim() === 'required');

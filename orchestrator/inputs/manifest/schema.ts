@@ -18,7 +18,7 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from '../../../basics/zod_messages.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
-import { withoutPassword } from '../../model/index.ts';
+import { readyPath, withoutPassword } from '../../model/index.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { completeManifest } from './complete.ts';
@@ -284,8 +284,8 @@ function* hookMistakes(kind: ProcessFaultKind, manifest: SystemManifest): Iterab
   if (missing === null) yield `\`faults\` has "${kind}", which needs \`start\``;
   else if (missing.length > 0)
     yield `\`faults\` has "${kind}", which needs ${listText(missing.map((name) => `\`elsewhere.${name}\``))}`;
-  else if (kind === 'pause' && (manifest.paths?.health ?? manifest.paths?.ready ?? manifest.connect) === undefined)
-    yield '`faults` has "pause", which needs `paths.health` for nodes that Gameday does not start: a paused node still accepts connections';
+  else if (kind === 'pause' && (readyPath(manifest) ?? manifest.connect) === undefined)
+    yield '`faults` has "pause", which needs `paths.ready` for nodes that Gameday does not start: a paused node still accepts connections';
 }
 
 function* seriesMistake(name: string, expression: string): Iterable<string> {

@@ -46,7 +46,7 @@ describe('what a manifest leaves out', () => {
   test('start, paths, roles, faults', () => {
     expect(limitsOf(without('start', 'paths', 'roles', 'faults'), [])).toEqual([
       'no `start` and no `elsewhere`: a run needs running nodes, given with `--targets URL,…`',
-      'no `paths.ready` and no `paths.health`: a node counts as ready when it accepts a TCP connection',
+      'no `paths.ready`: a node counts as ready when it accepts a TCP connection',
       'no `roles`: faults can only target `any`, `all` and `node:N`',
       'no `faults`: nodes cannot be killed, paused or restarted',
     ]);

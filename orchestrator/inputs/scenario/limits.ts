@@ -2,9 +2,10 @@
  * Describes the checks and faults that a manifest rules out by omitting fields. They are shown before a run, since an
  * alert that cannot fire proves nothing.
  */
+
 import type { SystemManifest } from '../../../api/system.ts';
 import { appliesTo } from '../../../checkers/index.ts';
-import { baseUrl, LEADER_METRIC, urlOf } from '../../model/index.ts';
+import { baseUrl, LEADER_METRIC, readyPath, urlOf } from '../../model/index.ts';
 import { CHECKERS, type Checker, missingHook } from '../checkers/list.ts';
 
 /** An alerting rule and the metrics without which it cannot be decided. */
@@ -78,8 +79,8 @@ export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>)
       `no \`metrics\`: alerts on metrics of the nodes cannot be judged${alertsNeeding(isNodeMetric)}`,
     ],
     [
-      hasOnlyHttp && manifest.compose === undefined && paths?.ready === undefined && paths?.health === undefined,
-      'no `paths.ready` and no `paths.health`: a node counts as ready when it accepts a TCP connection',
+      hasOnlyHttp && manifest.compose === undefined && readyPath(manifest) === undefined,
+      'no `paths.ready`: a node counts as ready when it accepts a TCP connection',
     ],
     [
       checkers === undefined,

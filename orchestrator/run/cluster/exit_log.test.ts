@@ -17,7 +17,11 @@ function setUp(more: object = {}, faults: readonly object[] = []) {
     update: (change: object) => Object.assign(journal.record, change),
   };
   const scenario = { nodes: 2, ...more };
-  const manifest = { sidecars: { exporter: {} }, backing: { name: 'nats' } };
+  const manifest = {
+    nodes: { default: 2 },
+    sidecars: { exporter: {} },
+    backing: { name: 'nats', count: { default: 2 } },
+  };
   const options = { loaded: { scenario, manifest }, emit() {}, signal: new AbortController().signal };
   const verdict = () => concludeRun(inputOf({ scenario, record: { exits: journal.record.exits } }));
   return { log: new ExitLog({ options, journal } as unknown as RunContext), verdict };

@@ -5,7 +5,7 @@ import { MemberWatch } from './member_watch.ts';
 beforeEach(() => void jest.useFakeTimers());
 afterEach(() => void jest.useRealTimers());
 
-function watched(roles: object, bridge?: { roles: (string | null)[] }) {
+function watched(roles: object, bridge?: { roleAt(position: number): unknown }) {
   const node = { index: 0, name: 'node 0', state: 'running', hasRole: jest.fn(async () => true) };
   const record = { faults: [] } as unknown as RunRecord;
   const journal = { record, directory: { path: '/' }, update: (change: object) => Object.assign(record, change) };
@@ -14,7 +14,10 @@ function watched(roles: object, bridge?: { roles: (string | null)[] }) {
 }
 
 test('records each change of the state and of the role that the bridge sees', async () => {
-  const bridge = { roles: ['leader'] as (string | null)[] };
+  const bridge = {
+    roles: ['leader'] as (string | null)[],
+    roleAt: (position: number): unknown => bridge.roles[position],
+  };
   const { node, seen } = watched({}, bridge);
   for (const [state, role] of [
     ['running', 'leader'],

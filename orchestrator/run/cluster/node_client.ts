@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { within } from '../../../basics/within.ts';
-import { LEADER, withCredentials } from '../../model/index.ts';
+import { LEADER, readyPath, withCredentials } from '../../model/index.ts';
 import { askBridge, httpAnswer, isLeaderAtBridge, isSuccess, tlsMistake } from '../../programs/index.ts';
 
 const READY_TIMEOUT_MS = 1000;
@@ -35,8 +35,7 @@ export class NodeClient {
 
   /** Returns true, or the reason why the node is not ready. */
   async readiness(): Promise<true | string> {
-    const { ready, health } = this.#manifest.paths ?? {};
-    const path = ready ?? health;
+    const path = readyPath(this.#manifest);
     const byPath = path === undefined ? undefined : await this.#answersAt(path);
     if (typeof byPath === 'string') return byPath;
     if (this.#bridgeUrl !== undefined)

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { struckLinks } from './struck_links.ts';
-import { divide, type TargetNode, targetsOf } from './target.ts';
+import { divide, sidesOf, type TargetNode, targetsOf } from './target.ts';
 import type { Strike } from './types.ts';
 
 const node = (index: number, leads = false, state: TargetNode['state'] = 'running'): TargetNode => ({
@@ -55,6 +55,20 @@ describe('a target', () => {
     expect(await chosen('nats:2', all)).toEqual([]);
     expect(await chosen('all', all)).toEqual([0, 1, 2]);
     expect(await chosen('nats', [...THREE, server(3, 'stopped')])).toEqual([]);
+  });
+
+  test('a group, one of it, or those of a role in it', async () => {
+    const brokers = THREE.map((each) => ({ ...each, place: { group: each.index === 0 ? 'seed' : 'broker' } }));
+    const controllers = [3, 4, 5].map((index) => ({ ...node(index, index === 5), service: 'controller' }));
+    const all = [...brokers, ...controllers];
+    expect(await chosen('broker', all)).toEqual([1, 2]);
+    expect(await chosen('broker:1', all)).toEqual([2]);
+    expect(await chosen('leader', all)).toEqual([1]);
+    expect(await chosen('controller:leader', all)).toEqual([5]);
+    expect(await chosen('controller:followers', all)).toEqual([3, 4]);
+    expect(await chosen('controller:majority', all)).toHaveLength(2);
+    const minority = { kind: 'partition', target: 'controller:minority', parameters: {} } as const;
+    expect(sidesOf(minority, [all[4]!], all)).toEqual([[4], [0, 1, 2, 3, 5]]);
   });
 
   test('only nodes that run are struck, and `all` means all of them', async () => {

@@ -15,7 +15,7 @@ test("a user's standing cluster has an alert for its own dead nodes, and links w
   const own =
     'groups: [{ name: g, rules: [{ alert: Full, expr: full, annotations: { runbook_url: runbooks/Full.md } }] }]';
   writeFileSync(join(home, 'shop.yml'), own);
-  const manifest = { name: 'shop', files: { rules: ['shop.yml'] } } as unknown as SystemManifest;
+  const manifest = { name: 'shop', nodes: { default: 1 }, files: { rules: ['shop.yml'] } } as unknown as SystemManifest;
   const links = { runbookBase: 'http://127.0.0.1:1/docs/', dashboardBase: 'http://127.0.0.1:2/' };
   const file = writeStandingFiles({ root, home, manifest, nodes: [] }, home, undefined, links);
 

@@ -1,0 +1,58 @@
+import { describe, expect, test } from '@jest/globals';
+import type { System } from '../../../api/system.ts';
+import { membersOf } from '../../model/index.ts';
+import { completeManifest } from './complete.ts';
+import { manifestProblems } from './schema.ts';
+
+const HOME = import.meta.dirname;
+const group = (more: object = {}) => ({ nodes: 2, ports: ['http'], start: () => ['server'], ...more });
+const connect = () => ({});
+const system = (groups: object, top: object = {}) => ({ version: 1, name: 'x', groups, ...top }) as System;
+
+function names(groups: object, top?: object): string[] {
+  expect(manifestProblems(system(groups, top), HOME)).toEqual([]);
+  const manifest = completeManifest(system(groups, top), HOME);
+  return membersOf(manifest, { count: manifest.nodes.default }).map(({ name, group }) => `${name} (${group.name})`);
+}
+
+describe('the nodes are', () => {
+  test('the groups with `connect`, wherever they stand', () => {
+    expect(names({ a: group({ connect }), b: group({ nodes: 1 }), c: group({ connect, nodes: 1 }) })).toEqual([
+      'node 0 (a)',
+      'node 1 (a)',
+      'node 2 (c)',
+      'b 0 (b)',
+    ]);
+  });
+
+  test('the last group if none has it, or those of the `start` at the top', () => {
+    const one = group({ nodes: 1 });
+    expect(names({ a: one, b: one })).toEqual(['node 0 (b)', 'a 0 (a)']);
+    expect(names({ a: one }, one)).toEqual(['node 0 (node)', 'a 0 (a)']);
+  });
+});
+
+test('a group gets its own user and ports, and all places by group', () => {
+  const start: NonNullable<System['groups']>[string]['start'] = (node, { groups }) => ['b', node.id, groups.a![0].host];
+  const { groups } = completeManifest(system({ a: group(), b: group({ start, user: 'own' }) }, { user: 'all' }), HOME);
+  const place = (group: string, id: number) => ({ index: 0, id, group, host: group, ports: {}, dataDirectory: '' });
+  const plan = { nodes: [place('b', 0)], backing: [place('a', 1)], sharedDirectory: '', tools: {} };
+  expect(groups!.b!.start!(plan.nodes[0]!, plan)).toMatchObject({ arguments: ['0', 'a'], user: 'own' });
+  expect(groups!.a!.start!(plan.backing[0]!, plan).user).toBe('all');
+  expect(groups!.a!.ports[0]!.first).not.toBe(groups!.b!.ports[0]!.first);
+});
+
+test.each<[object, object, string]>([
+  [{}, {}, '`groups` is empty'],
+  [{ a: group({ nodes: 0 }) }, {}, '`groups.a.nodes` is 0: expected a whole number from 1 to 99'],
+  [{ a: group({ nodes: undefined }) }, {}, '`groups.a` has no field "nodes"'],
+  [{ a: group({ nodes: { default: 1, min: 2, max: 3 } }) }, {}, '`groups.a.nodes` is min 2, default 1, max 3'],
+  [{ leader: group() }, {}, 'that is no other target'],
+  [{ a: group({ takesLoad: false }) }, {}, 'no group takes load'],
+  [{ a: group() }, { nodes: 3 }, 'it has `nodes` beside `groups`: move it into the group'],
+  [{ a: group() }, { links: { port: 'http' } }, 'it has both `groups` and `links`'],
+  [{ a: group({ connect }), b: group({ takesLoad: true }) }, {}, 'every group that takes load needs it: add it to b'],
+  [{ a: group({ metrics: { path: '/m', port: 'htp' } }) }, {}, 'did you mean "http"?'],
+])('a mistake in groups is named: %j %j', (groups, top, message) => {
+  expect(manifestProblems(system(groups, top), HOME).join('\n')).toContain(message);
+});
