@@ -323,7 +323,7 @@ groups:
           summary: An acknowledged message is lost.
           description: >-
             Acknowledged messages lost: {{ $value | printf "%.0f" }}. They are in no node's log, or the queue never delivered them.
-            lost-messages.ndjson in the run's directory lists them.
+            lost-messages.ndjson in the run's directory lists all that are missing, which in a queue may be more.
           measures: lost messages
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/MessageLost.md"
           dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"

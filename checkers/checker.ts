@@ -96,6 +96,8 @@ export interface Dated {
   readonly occurrences: Occurrences;
   /** What the operations are, if they are not the cases themselves: `node 2 lacks 36 writes`. */
   readonly subject?: string;
+  /** The beginning of the finding's text, if the times belong only to that, and the number of cases that it names. */
+  readonly lead?: Pick<Finding, 'text' | 'count'>;
   /** What happened at those times, as a participle: `acknowledged`. */
   readonly verb: string;
   /** The clause with a time in it: `at least 13 writes acknowledged in the 2 s before kill are lost`. */

@@ -17,7 +17,7 @@ tests:
           - exp_labels: { severity: critical, route: ci, system: gameday, job: gameday, instance: g }
             exp_annotations:
               summary: An acknowledged message is lost.
-              description: "Acknowledged messages lost: 1. They are in no node's log, or the queue never delivered them. lost-messages.ndjson in the run's directory lists them."
+              description: "Acknowledged messages lost: 1. They are in no node's log, or the queue never delivered them. lost-messages.ndjson in the run's directory lists all that are missing, which in a queue may be more."
               measures: lost messages
               runbook_url: docs/runbooks/MessageLost.md
               dashboard_url: d/gameday-overview

@@ -6,7 +6,7 @@ import { withoutWrites } from '../history/answered.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { READ, UNKNOWN } from '../history/history.ts';
 import { inspectRecorded } from '../messages/recorded.ts';
-import { excusedText, mistakeText } from '../messages/words.ts';
+import { certainText, excusedText, mistakeText } from '../messages/words.ts';
 import type { MessageMistake, MessagesRecord } from '../types/messages.ts';
 
 /** Takes with an unknown outcome hide a loss. A pass needs them to explain at most this share of the messages. */
@@ -40,7 +40,13 @@ function messageChecker({ mistakes, noun, cleanText, wrongText, whyVacuous, ...m
       return inspection.record(mistakes);
     },
     whyVacuous: (input) => withoutWrites(input) ?? whyVacuous?.(input),
-    tally: (result) => ({ noun, found: found(result), checked: result.operations, undecided: result.reason }),
+    tally: (result) => ({
+      noun,
+      found: found(result),
+      ...(isLossOpen(result) && { isLowerBound: true }),
+      checked: result.operations,
+      undecided: result.reason,
+    }),
     summary(result) {
       const isClean = found(result) === 0;
       const line = isClean ? cleanText(result) : text(result);
@@ -51,17 +57,23 @@ function messageChecker({ mistakes, noun, cleanText, wrongText, whyVacuous, ...m
       const dated = mistakes.map((each) => datesOf(each, result)).find(Boolean);
       return count === 0 ? null : { text: text(result), count, dated };
     },
-    examples: (result) => ({
-      title: `${noun[0]!.toUpperCase()}${noun.slice(1)}`,
-      items: mistakes.flatMap((each) => result[each]?.examples ?? []),
-      total: found(result),
-    }),
+    examples(result) {
+      const { missing } = result;
+      if (missing !== undefined) return { title: 'Missing messages', items: missing.examples, total: missing.count };
+      return {
+        title: `${noun[0]!.toUpperCase()}${noun.slice(1)}`,
+        items: mistakes.flatMap((each) => result[each]?.examples ?? []),
+        total: found(result),
+      };
+    },
   };
 }
 
 function datesOf(mistake: MessageMistake, result: MessagesRecord): Dated | undefined {
   const occurrences = result[mistake]?.occurrences;
   if (occurrences === undefined) return undefined;
+  if (mistake === 'lost' && isLossOpen(result))
+    return { occurrences: result.missing?.occurrences ?? occurrences, verb: 'acknowledged', lead: missingLead(result) };
   if (mistake === 'lost') return { occurrences, verb: 'acknowledged' };
   if (mistake === 'neverSent') return { occurrences, verb: 'seen' };
   if (mistake !== 'disagreeing') return { occurrences, verb: 'sent' };
@@ -70,10 +82,24 @@ function datesOf(mistake: MessageMistake, result: MessagesRecord): Dated | undef
 }
 
 /** Returns a clause such as `150 of 900 acknowledged messages are lost`. */
-function lossText({ lost, acknowledged, excused }: MessagesRecord): string {
-  const { count } = lost!;
-  const atLeast = count > 0 && excused > 0 ? 'at least ' : '';
-  return `${atLeast}${grouped(count)} of ${counted(acknowledged, 'acknowledged message')} ${count === 1 ? 'is' : 'are'} lost`;
+function lossText(result: MessagesRecord): string {
+  const { count } = result.lost!;
+  if (isLossOpen(result)) return `${missingLead(result).text}; ${certainText(count, result.excused)}`;
+  return `${shareText(count, result)} lost`;
+}
+
+/** Whether more messages are missing than are certainly lost. */
+function isLossOpen({ lost, excused }: MessagesRecord): boolean {
+  return lost !== undefined && lost.count > 0 && excused > 0;
+}
+
+function missingLead(result: MessagesRecord): NonNullable<Dated['lead']> {
+  const count = result.lost!.count + result.excused;
+  return { text: `${shareText(count, result)} missing`, count };
+}
+
+function shareText(count: number, { acknowledged }: MessagesRecord): string {
+  return `${grouped(count)} of ${counted(acknowledged, 'acknowledged message')} ${count === 1 ? 'is' : 'are'}`;
 }
 
 function whyLossIsHidden(input: HistoryInput): NoResult | undefined {

@@ -29,6 +29,12 @@ interface Case {
   describe(): string;
 }
 
+/** An acknowledged message that never left its queue. */
+export interface Missing extends Case {
+  /** False if its queue had a take with an unknown outcome, which may have removed this very message. */
+  readonly isCertain: boolean;
+}
+
 export class Inspection {
   readonly isOrdered: boolean;
   readonly allowsRepeats: boolean;
@@ -41,6 +47,8 @@ export class Inspection {
     reordered: [],
     disagreeing: [],
   };
+  /** The messages that drained queues never gave, whether lost or excused. */
+  readonly missing: Missing[] = [];
   /** Why finding nothing does not show that nothing is wrong. */
   doubt: string | null = null;
   readonly #begin = performance.now();
@@ -59,9 +67,17 @@ export class Inspection {
 
   /** Marks the operations of all cases of these mistakes. */
   mark(mistakes: readonly MessageMistake[], mark: Mark): void {
-    for (const mistake of mistakes)
-      for (const each of this.cases[mistake])
-        for (const operation of ofClients(each)) mark(MARKS[mistake], operation, each.describe);
+    for (const mistake of mistakes) {
+      if (mistake === 'lost') this.#markLoss(mark);
+      else
+        for (const each of this.cases[mistake])
+          for (const operation of ofClients(each)) mark(MARKS[mistake], operation, each.describe);
+    }
+  }
+
+  /** Whether messages are lost, but fewer than are missing, so that nothing shows which. */
+  get isLossOpen(): boolean {
+    return this.cases.lost.length > 0 && this.counts.excused > 0;
   }
 
   result(): MessagesResult {
@@ -75,7 +91,8 @@ export class Inspection {
       reason: this.has(mistakes) ? null : this.doubt,
       ...this.counts,
       isOrdered: this.isOrdered,
-      ...Object.fromEntries(mistakes.map((mistake) => [mistake, this.#findings(mistake)])),
+      ...Object.fromEntries(mistakes.map((mistake) => [mistake, findingsOf(this.cases[mistake])])),
+      ...(mistakes.includes('lost') && this.isLossOpen && { missing: findingsOf(this.missing) }),
       seconds: (performance.now() - this.#begin) / 1000,
     };
   }
@@ -84,12 +101,21 @@ export class Inspection {
     return mistakes.some((mistake) => this.cases[mistake].length > 0);
   }
 
-  #findings(mistake: MessageMistake): MessageFindings {
-    const cases = this.cases[mistake];
-    const examples = cases.slice(0, DESCRIBED_MAX).map((each) => each.describe());
-    const occurrences = occurrencesOf(cases.flatMap(ofClients));
-    return { count: cases.length, examples, ...(occurrences && { occurrences }) };
+  /** Marks every missing message if any is lost. Each append says in `isCertain` whether it is known to be one. */
+  #markLoss(mark: Mark): void {
+    const cases: readonly (Case & Partial<Missing>)[] = this.isLossOpen ? this.missing : this.cases.lost;
+    for (const each of cases) {
+      const { isCertain = true, describe } = each;
+      const appends = ofClients(each).map((append) => ({ ...append, isCertain }));
+      for (const append of appends) mark(isCertain ? MARKS.lost : 'missing message', append, describe);
+    }
   }
+}
+
+function findingsOf(cases: readonly Case[]): MessageFindings {
+  const examples = cases.slice(0, DESCRIBED_MAX).map((each) => each.describe());
+  const occurrences = occurrencesOf(cases.flatMap(ofClients));
+  return { count: cases.length, examples, ...(occurrences && { occurrences }) };
 }
 
 function ofClients({ operations }: Case): Operation[] {

@@ -25,7 +25,10 @@ test.each([
   [[take('a', 2), take('b', 5)], 'neverSent: the queue "q" gave "b" before it was sent'],
   [[take('b', 20), take('a', 30)], B_FIRST],
   [[take('b', 20), take('a', 20)], B_FIRST],
-  [[take('b', 20), take(null, 30)], B_FIRST],
+  [
+    [take('b', 20), take(null, 30)],
+    `${B_FIRST}; "a" is missing, so it is lost, or went late to a take with an unknown outcome`,
+  ],
 ])('finds mistake %#', (takes, sentence) => expect(mistakes(takes)).toEqual([sentence]));
 
 test('concurrent takes have no order', () => {

@@ -56,6 +56,7 @@ export function inspectQueues(operations: readonly Operation[], options: QueueOp
     const overtaken = inspection.isOrdered ? overtakenMessages(queue.sent, queue.taken, answered) : [];
     inspectMissing(inspection, queue, overtaken, options.isDrained);
   }
+  inspection.missing.sort((one, other) => one.operations[0]!.start - other.operations[0]!.start);
   return inspection;
 }
 
@@ -103,12 +104,17 @@ function inspectMissing(inspection: Inspection, queue: Queue, overtaken: readonl
     ...atAnyTime.slice(unknownStarts.length),
   ];
   const lost = isDrained ? candidates.slice(candidates.length - beyond) : [];
-  for (const { append, message } of lost)
-    cases.lost.push({ operations: [append], describe: () => lostText(queue, message, missing.length) });
+  const caseOf = ({ append, message }: Sent) => ({
+    operations: [append],
+    describe: () => missingText(queue, message, missing.length),
+    isCertain: unknownStarts.length === 0,
+  });
+  for (const each of lost) cases.lost.push(caseOf(each));
+  if (isDrained) for (const each of missing) inspection.missing.push(caseOf(each));
 
   const isLost = new Set(lost);
   for (const pair of unexplained.filter(({ late }) => !isLost.has(late))) {
-    const describe = () => `${sentBeforeText(pair)}, but ${queue.text} gave ${quoted(pair.early.message)} first`;
+    const describe = () => overtakenText(queue, pair, isDrained && isMissing(pair));
     cases.reordered.push({ operations: [pair.late.append], describe });
   }
 }
@@ -131,8 +137,15 @@ function findUnexplained(
   return unexplained;
 }
 
-function lostText({ text, unknownStarts: { length: unknown } }: Queue, message: string, missing: number): string {
+function overtakenText({ text }: Queue, pair: Overtaken, isMissing: boolean): string {
+  const overtaken = `${sentBeforeText(pair)}, but ${text} gave ${quoted(pair.early.message)} first`;
+  if (!isMissing) return overtaken;
+  return `${overtaken}; ${quoted(pair.late.message)} is missing, so it is lost, or went late to a take with an unknown outcome`;
+}
+
+function missingText({ text, unknownStarts: { length: unknown } }: Queue, message: string, missing: number): string {
   const never = `${quoted(message)} was acknowledged, but ${text} never delivered it`;
   if (unknown === 0) return never;
+  if (unknown >= missing) return `${never}; a take with an unknown outcome may have removed it`;
   return `${never}; of its ${grouped(missing)} missing messages, takes with an unknown outcome explain only ${grouped(unknown)}`;
 }

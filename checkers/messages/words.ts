@@ -35,6 +35,12 @@ export function mistakeText(mistake: MessageMistake, count: number): string {
   }[mistake];
 }
 
+/** Returns a clause such as `at least 5 of them are lost, and takes with an unknown outcome may have removed 26`. */
+export function certainText(lost: number, excused: number): string {
+  const removed = `takes with an unknown outcome may have removed ${grouped(excused)}`;
+  return `at least ${grouped(lost)} of them ${lost === 1 ? 'is' : 'are'} lost, and ${removed}`;
+}
+
 /**
  * Returns a clause about the messages that takes of unknown outcome may have removed. It is empty if there are none.
  */

@@ -24,6 +24,11 @@ export interface MessageCounts {
   readonly excused: number;
   /** Whether the order was judged. */
   readonly isOrdered: boolean;
+  /**
+   * Every acknowledged message that nobody got. It is set if some are lost and others are `excused`. `lost` then says
+   * how many are certainly lost, but not which. Absent in the records of older versions.
+   */
+  readonly missing?: MessageFindings;
   readonly seconds: number;
 }
 

@@ -64,6 +64,19 @@ const kills = (...names: string[]) => ({
   }),
 });
 
+test("a queue's loss is dated by all missing messages, and an older record says how many it dates", () => {
+  const backlog = every(200, 3900, 9900);
+  const lost = { count: 5, occurrences: occurrencesOf(backlog.slice(-5)) };
+  const reasonOf = (missing?: object) =>
+    withCheckerReasons(run({ message_delivery: { acknowledged: 90, excused: 26, lost, missing } }), [
+      raisedBy('message_delivery', 'fail', 'fired for 3 s'),
+    ])[0]!.reason;
+  expect(reasonOf({ count: 31, occurrences: occurrencesOf(backlog) })).toBe(
+    '31 of 90 acknowledged messages are missing, acknowledged in the 6.1 s before the fault "kill"; at least 5 of them are lost, and takes with an unknown outcome may have removed 26',
+  );
+  expect(reasonOf()).toContain('are missing, 5 of them acknowledged in the 900 ms before');
+});
+
 describe('lost writes', () => {
   test('are dated by all of them, not by those that are described', () => {
     expect(lostCriterion(every(10, 7900, 9990))).toMatchObject({

@@ -27,7 +27,9 @@ export function findingText(finding: Finding, faults: readonly FaultWindow[], lo
   if (dated === undefined) return text;
   const { moments } = dated.occurrences;
   const all = sum(moments);
-  const { subject, ...ofOperations } = dated;
+  const { subject, lead, ...ofOperations } = dated;
+  if (lead !== undefined)
+    return findingText({ ...lead, dated: ofOperations }, faults, loading) + text.slice(lead.text.length);
   if (subject !== undefined)
     return `${text}; ${findingText({ text: subject, count: all, dated: ofOperations }, faults, loading)}`;
   const beforeFaults = casesBeforeFaults(moments, faults);
