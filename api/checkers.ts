@@ -80,6 +80,8 @@ export interface RecordedOperation {
     | readonly [kind: 'append', key: string, value: string]
     | readonly [kind: 'read', key: string, list: readonly string[] | null]
   )[];
+  /** Of a `transaction` that was answered: the number of its connection, and its turn there. */
+  readonly session?: readonly [session: number, turn: number];
   readonly start: number;
   /** This is null if the outcome is unknown. */
   readonly end: number | null;

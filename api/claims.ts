@@ -3,6 +3,9 @@
 /**
  * Adya's levels (1999), from the weakest to the strongest. `repeatable-read` differs from `serializable` only
  * for reads by predicate. What PostgreSQL calls REPEATABLE READ is `snapshot-isolation`.
+ *
+ * The others have Elle's names. `strong-session-` adds that the transactions of a session take effect in their order,
+ * and `strong-` that all do in the order of real time. `strong-serializable` is `strict-serializable`.
  */
 export const ISOLATION_LEVELS = [
   'read-uncommitted',
@@ -11,6 +14,14 @@ export const ISOLATION_LEVELS = [
   'repeatable-read',
   'serializable',
   'strict-serializable',
+  'strong-session-read-uncommitted',
+  'strong-session-read-committed',
+  'strong-session-snapshot-isolation',
+  'strong-session-serializable',
+  'strong-read-uncommitted',
+  'strong-read-committed',
+  'strong-snapshot-isolation',
+  'strong-serializable',
 ] as const;
 export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
 

@@ -1,5 +1,6 @@
 /** A history in memory: columns of numbers, which workers share without a copy. A million operations take about 50 MB. */
 import { type ClockStep, OPERATION_KINDS, OPERATION_OUTCOMES, type Operation } from '../types/findings.ts';
+import type { Turn } from '../types/transactions.ts';
 import { whyInvalid } from './problem.ts';
 import { type Steps, StepsBuilder, stepsAt } from './steps.ts';
 import { NONE, ValueNumbers } from './value_numbers.ts';
@@ -48,6 +49,8 @@ export interface History extends Columns {
   readonly keyNames: readonly string[];
   readonly valueNames: readonly string[];
   readonly steps: Steps;
+  /** By row, for the transactions that name their session. */
+  readonly sessions: ReadonlyMap<number, Turn>;
   readonly files: number;
   readonly truncatedLines: number;
   readonly clockSteps: readonly ClockStep[];
@@ -78,6 +81,7 @@ export function operationAt(history: History, row: number): Operation {
     value: nameOf(history.values[row]!),
     ...(kind === COMPARE_AND_SET && { expected: nameOf(history.expected[row]!) }),
     ...(kind === TRANSACTION && { steps: stepsAt(history, row) }),
+    ...(history.sessions.has(row) && { session: history.sessions.get(row)! }),
     start: history.starts[row]!,
     end: end === Number.POSITIVE_INFINITY ? null : end,
     outcome: OPERATION_OUTCOMES[history.outcomes[row]!]!,
@@ -121,6 +125,7 @@ export class HistoryBuilder {
   readonly #keyNames: string[] = [];
   readonly #valueNumbers = new ValueNumbers();
   readonly #steps = new StepsBuilder((key) => this.#keyNumber(key), this.#valueNumbers);
+  readonly #sessions = new Map<number, Turn>();
   /** Rows of creates without a key. */
   readonly #keyless: number[] = [];
 
@@ -138,6 +143,7 @@ export class HistoryBuilder {
     this.#ends[row] = operation.end ?? Number.POSITIVE_INFINITY;
     this.#expected[row] = NONE;
     this.#steps.add(steps);
+    if (operation.session !== undefined) this.#sessions.set(row, operation.session);
     if (key === null) {
       this.#keys[row] = NONE;
       this.#values[row] = value === null ? NONE : this.#valueNumbers.add(value);
@@ -171,6 +177,7 @@ export class HistoryBuilder {
       keyNames: this.#keyNames.slice(),
       valueNames: this.#valueNumbers.names.slice(),
       steps: this.#steps.finish(),
+      sessions: new Map(this.#sessions),
       ...origin,
     };
     this.#placeKeyless(history);

@@ -21,7 +21,8 @@ export function whyInvalid(operation: Operation): string | undefined {
     whyInvalidKey(operation) ??
     whyInvalidValue(operation) ??
     whyInvalidExpected(operation) ??
-    whyInvalidSteps(operation)
+    whyInvalidSteps(operation) ??
+    whyInvalidSession(operation)
   );
 }
 
@@ -66,6 +67,12 @@ function whyInvalidSteps({ operation: kind, steps }: Operation): string | undefi
   if (bad < 0) return undefined;
   const quoted = String(JSON.stringify(steps[bad])).slice(0, QUOTED_MAX);
   return `step ${bad + 1}, ${quoted}: requires ["append", key, value] or ["read", key, list or null]`;
+}
+
+function whyInvalidSession({ session }: Operation): string | undefined {
+  if (session === undefined || (Array.isArray(session) && session.length === 2 && session.every(Number.isInteger)))
+    return undefined;
+  return `session ${JSON.stringify(session)}: requires two integers, the session and the turn in it`;
 }
 
 function isStep(step: unknown): boolean {

@@ -90,11 +90,15 @@ async function judgeRecording(
   return { ...concluded({ ...answer, notes }, cut, recording), model, operations: calls.length };
 }
 
-function concluded({ findings, doubt, notes, claim }: Answer, cut: string | undefined, recording: Recording) {
+function concluded(
+  { findings, doubt, notes, claim, needsNoTimes }: Answer,
+  cut: string | undefined,
+  recording: Recording,
+) {
   const common = { claim: claim ?? null, findings };
   if (findings.length > 0)
     return { valid: false, reason: null, ...common, notes: cut === undefined ? notes : [cut, ...notes] };
-  const needsTimes = recording.invocations === 0 && (claim === undefined || claim.startsWith('strict'));
+  const needsTimes = recording.invocations === 0 && !(needsNoTimes ?? claim !== undefined);
   const reasons = [
     cut && `${cut}; nothing before that is certainly wrong`,
     doubt,

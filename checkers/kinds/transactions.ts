@@ -23,7 +23,7 @@ export const transactions: HistoryChecker<TransactionsResult> = {
   check({ history, claims: { isolation }, mark }) {
     if (isolation === undefined) throw new Error('no isolation level is claimed: add `claims.isolation`');
     // The id of a recorded transaction is its row, counted from 1.
-    return checkListAppend(toTransactions(history), isolation, (type, { id }, describe) =>
+    return checkListAppend(toTransactions(history, isolation), isolation, (type, { id }, describe) =>
       mark?.(`anomaly ${type}`, operationAt(history, id! - 1), () => describe().sentences.join(' ')),
     );
   },

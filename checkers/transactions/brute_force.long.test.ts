@@ -11,6 +11,20 @@ const HISTORIES = Number(process.env.HISTORIES ?? 3000);
 const ENGINES = ['serial', 'snapshot', 'committed', 'none', 'stale'] as const;
 
 function randomHistory(seed: number): Transaction[] {
+  return inSessions(withoutSessions(seed));
+}
+
+/** Each client is a session, until it does not learn an outcome. */
+function inSessions(history: readonly Transaction[]): Transaction[] {
+  return history.map((one, turn) => {
+    const broken = history
+      .slice(0, turn)
+      .filter(({ process, outcome }) => process === one.process && outcome === 'unknown');
+    return { ...one, session: [100 * broken.length + one.process, turn] };
+  });
+}
+
+function withoutSessions(seed: number): Transaction[] {
   const random = new Prng(seed);
   if (seed % 3 === 0) return arbitrary(random);
   const history = simulate(random, {
@@ -58,9 +72,13 @@ function arbitrary(random: Prng): Transaction[] {
     const list = lists[step[1] as number]!;
     return step[0] === 'append' ? step : ['read', step[1], list.slice(0, random.integer(0, list.length + 1))];
   };
-  return plans.map((steps, process) => {
-    const start = random.integer(0, 6);
-    return { process, outcome: 'ok', start, end: start + random.integer(0, 8), steps: steps.map(answered) };
+  // A client may begin at the very time at which it has ended, so that only its session shows the order.
+  const ends: number[] = [];
+  return plans.map((steps) => {
+    const process = random.integer(0, 4);
+    const start = (ends[process] ?? 0) + random.integer(0, ends[process] === undefined ? 6 : 2);
+    ends[process] = start + random.integer(0, 8);
+    return { process, outcome: 'ok', start, end: ends[process], steps: steps.map(answered) };
   });
 }
 
@@ -70,8 +88,8 @@ function isComplete(
   level: IsolationLevel,
   { anomalies }: TransactionsResult,
 ): boolean {
-  if (level === 'read-uncommitted') return anomalies.every(({ type }) => type !== 'incompatible-order');
-  if (level !== 'snapshot-isolation') return true;
+  if (level.endsWith('read-uncommitted')) return anomalies.every(({ type }) => type !== 'incompatible-order');
+  if (!level.endsWith('snapshot-isolation')) return true;
   // The order of two appends to one list that nobody read is open, and both may be impossible.
   const reads = history.flatMap(({ outcome, steps }) => (outcome === 'ok' ? steps : []));
   const isRead = (key: ListItem, element: ListItem) =>
@@ -95,7 +113,7 @@ test.each(ISOLATION_LEVELS)('at %s the checker agrees with a search through all 
     const possible = isPossible(history, level);
     // The search ignores elements that are no acknowledged transaction's at this level.
     const isBeyondSearch =
-      level === 'read-uncommitted' && result.anomalies.some(({ type }) => /unwritten|duplicate/.test(type));
+      level.endsWith('read-uncommitted') && result.anomalies.some(({ type }) => /unwritten|duplicate/.test(type));
     if (isBeyondSearch) continue;
     answers[possible ? 'possible' : 'impossible']++;
     if (possible && result.valid === false) wrong.push(`seed ${seed}: a false finding`);
@@ -108,7 +126,8 @@ test.each(ISOLATION_LEVELS)('at %s the checker agrees with a search through all 
 test('the random histories hold nearly every type of anomaly', () => {
   const seen = new Set<string>();
   for (let seed = 0; seed < HISTORIES; seed++)
-    for (const { type } of checkListAppend(randomHistory(seed), 'serializable').anomalies) seen.add(type);
+    for (const level of ['serializable', 'strong-session-serializable'] as const)
+      for (const { type } of checkListAppend(randomHistory(seed), level).anomalies) seen.add(type);
   const absent = Object.keys(ANOMALIES).filter((type) => !seen.has(type));
-  expect(absent.filter((type) => type !== 'G-nonadjacent-realtime')).toEqual(['lost-append']);
+  expect(absent.filter((type) => !type.startsWith('G-nonadjacent-'))).toEqual(['lost-append']);
 });

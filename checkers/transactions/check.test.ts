@@ -12,6 +12,15 @@ const typesOf = (history: Transaction[], level: IsolationLevel = 'strict-seriali
   checkListAppend(history, level).anomalies.map(({ type }) => type);
 const at = (start: number) => ({ start, end: start + 1 });
 const FINAL = { process: FINAL_READER, ...at(100) };
+const turn = (number: number) => ({ session: [7, number] }) as const;
+const isViolated = (history: Transaction[], level: IsolationLevel) => checkListAppend(history, level).valid === false;
+
+/** Compares two levels by their names. */
+function implies(level: IsolationLevel, other: IsolationLevel): boolean {
+  const order = (name: string) => (name.startsWith('strong-session') ? 1 : /^(strong|strict)/.test(name) ? 2 : 0);
+  const base = (name: string) => ISOLATION_LEVELS.findIndex((plain) => name.endsWith(plain));
+  return order(level) >= order(other) && base(level) >= base(other);
+}
 
 test.each<[AnomalyType[], IsolationLevel, Transaction[]]>([
   [['lost-append'], 'read-uncommitted', [t('x+1'), t('x+2'), t('x=1', FINAL)]],
@@ -30,18 +39,51 @@ test.each<[AnomalyType[], IsolationLevel, Transaction[]]>([
   [['lost-update', 'G2-item'], 'snapshot-isolation', [t('x= x+1'), t('x= x+2')]],
   [['G-nonadjacent'], 'snapshot-isolation', [t('x+1'), t('y+1'), t('x=1 y='), t('x= y=1')]],
   [['G2-item'], 'repeatable-read', [t('x= y+1'), t('y= x+1')]],
-  [['G0-realtime'], 'strict-serializable', [t('x+1', at(0)), t('x+2', at(2)), t('x=2,1')]],
-  [['G1c-realtime'], 'strict-serializable', [t('x=1', at(0)), t('x+1', at(2))]],
-  [['G-single-realtime'], 'strict-serializable', [t('x+1', at(0)), t('x=', at(2))]],
+  [['G0-realtime'], 'strong-read-uncommitted', [t('x+1', at(0)), t('x+2', at(2)), t('x=2,1')]],
+  [['G1c-realtime'], 'strong-read-committed', [t('x=1', at(0)), t('x+1', at(2))]],
+  [['G-single-realtime'], 'strong-snapshot-isolation', [t('x+1', at(0)), t('x=', at(2))]],
   [['G2-item-realtime'], 'strict-serializable', [t('x+1', at(0)), t('y=', at(2)), t('x= y+1')]],
-  [['G-nonadjacent-realtime'], 'strict-serializable', [t('x+1', at(0)), t('y=', at(2)), t('y+1'), t('x= y=1')]],
+  [['G-nonadjacent-realtime'], 'strong-snapshot-isolation', [t('x+1', at(0)), t('y=', at(2)), t('y+1'), t('x= y=1')]],
 ])('%j is found at every level, and forbidden from %s', (types, from, history) => {
-  for (const [strength, level] of ISOLATION_LEVELS.entries())
-    expect([level, typesOf(history, level), checkListAppend(history, level).valid]).toEqual([
-      level,
-      types,
-      strength < ISOLATION_LEVELS.indexOf(from),
-    ]);
+  for (const level of ISOLATION_LEVELS)
+    expect([level, typesOf(history, level), isViolated(history, level)]).toEqual([level, types, implies(level, from)]);
+});
+
+test.each<[AnomalyType, IsolationLevel, Transaction[]]>([
+  ['G0-process', 'strong-session-read-uncommitted', [t('x+1', turn(1)), t('x+2', turn(2)), t('x=2,1')]],
+  ['G1c-process', 'strong-session-read-committed', [t('x=1', turn(1)), t('x+1', turn(2))]],
+  ['G-single-process', 'strong-session-snapshot-isolation', [t('x=', turn(2)), t('x+1', turn(1))]],
+  ['G-single-process', 'strong-session-snapshot-isolation', [t('x+1'), t('x=1', turn(1)), t('x=', turn(2))]],
+  [
+    'G-nonadjacent-process',
+    'strong-session-snapshot-isolation',
+    [t('x+1', turn(1)), t('y=', turn(2)), t('y+1'), t('x= y=1')],
+  ],
+  ['G2-item-process', 'strong-session-serializable', [t('x+1', turn(1)), t('y=', turn(2)), t('x= y+1')]],
+])('%s is forbidden from %s, also where the times overlap', (type, from, history) => {
+  expect(typesOf(history, from)).toEqual([type]);
+  for (const level of ISOLATION_LEVELS)
+    expect([level, isViolated(history, level)]).toEqual([level, implies(level, from)]);
+});
+
+test('a session goes on after an abort, and ends with an unknown outcome', () => {
+  const around = (outcome: Transaction['outcome']) => [
+    t('x+1', turn(1)),
+    t('y+1', { ...turn(2), outcome }),
+    t('x=', turn(3)),
+  ];
+  expect(isViolated(around('refused'), 'strong-session-serializable')).toBe(true);
+  expect(isViolated(around('unknown'), 'strong-session-serializable')).toBe(false);
+});
+
+test('a level of sessions is unknown if no session has two transactions', () => {
+  expect(checkListAppend([t('x+1', turn(1)), t('x=1')], 'strong-session-serializable').valid).toBe('unknown');
+});
+
+test('write skew, which snapshots allow, does not hide a stale read of the same transactions', () => {
+  const history = [t('x= y+1', at(0)), t('y= x+1', at(2))];
+  expect(typesOf(history, 'snapshot-isolation')).toEqual(['G2-item']);
+  expect(typesOf(history, 'strong-snapshot-isolation')).toEqual(['G-single-realtime']);
 });
 
 test('transactions that touch at one moment are concurrent', () => {

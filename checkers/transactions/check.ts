@@ -9,10 +9,13 @@ import type { Anomaly, AnomalyExample, AnomalyType, Transaction, TransactionsRes
 import { Cases } from './cases.ts';
 import { classifyCycle, findCycles } from './cycles.ts';
 import { buildGraph } from './dependencies.ts';
-import { ANOMALIES, forbids } from './levels.ts';
+import { ANOMALIES, forbids, LEVELS } from './levels.ts';
+import { successionsAt } from './sessions.ts';
 import { NONE, Steps } from './steps.ts';
 import { Versions } from './versions.ts';
 import { Words } from './words.ts';
+
+const NO_SESSIONS = 'no session has two committed transactions, so nothing shows whether it keeps their order';
 
 /**
  * Checks the transactions against an isolation level. It takes time and memory in proportion to the steps and the
@@ -31,8 +34,9 @@ export function checkListAppend(
   const words = new Words(steps);
   const cases = new Cases();
   const versions = new Versions(steps, cases, words, !forbids(isolation, 'G1a'));
-  const graph = buildGraph({ steps, versions, cases, words });
-  findCycles(graph, transactions, (cycle) => {
+  const successions = successionsAt(isolation, transactions, versions.isCommitted);
+  const graph = buildGraph({ steps, versions, cases, words }, successions);
+  findCycles(graph, transactions, isolation, (cycle) => {
     const ofClient = cycle.find(({ source }) => transactions[source]!.process !== FINAL_READER)!;
     cases.add(classifyCycle(cycle), ofClient.source, () => words.cycle(cycle), cycle.length);
   });
@@ -47,7 +51,11 @@ export function checkListAppend(
       witnesses.push(transaction);
       onCase?.(type, transaction, describe);
     }
-  const doubt = versions.ambiguous === NONE ? whyEmpty(steps, versions) : words.ambiguous(versions.ambiguous);
+  const lacksSessions = LEVELS[isolation].order === 'process' && successions.length === 0;
+  const doubt =
+    versions.ambiguous === NONE
+      ? (whyEmpty(steps, versions) ?? (lacksSessions ? NO_SESSIONS : null))
+      : words.ambiguous(versions.ambiguous);
   const reason = forbidden.length > 0 ? null : doubt;
   const outcomes = { ok: 0, refused: 0, unknown: 0 };
   for (const { process, outcome } of transactions) if (process !== FINAL_READER) outcomes[outcome]++;
@@ -67,12 +75,13 @@ export function checkListAppend(
 }
 
 function listAnomalies({ byType }: Cases, isolation: IsolationLevel): Anomaly[] {
-  // `ANOMALIES` has the gravest first, so the forbidden ones come first at every level.
-  return (Object.keys(ANOMALIES) as AnomalyType[]).flatMap((type) => {
+  const anomalies = (Object.keys(ANOMALIES) as AnomalyType[]).flatMap((type) => {
     const cases = byType.get(type);
     if (cases === undefined) return [];
     return [{ type, isForbidden: forbids(isolation, type), count: cases.witnesses.length, example: cases.describe() }];
   });
+  // `ANOMALIES` has the gravest first, and the sort keeps that order.
+  return anomalies.sort((a, b) => Number(b.isForbidden) - Number(a.isForbidden));
 }
 
 /** Says why a history can show nothing; null if it can. */

@@ -2,7 +2,7 @@
  * Finds strongly connected components by Tarjan's algorithm, without recursion, along the edges that one kind of cycle
  * may use.
  */
-import { type EdgeKind, type Graph, RW } from './graph.ts';
+import { type EdgeKind, type Graph, PROCESS, RW } from './graph.ts';
 import { NONE } from './steps.ts';
 
 /**
@@ -14,12 +14,13 @@ export interface Walk {
   /** The last kind of edge that it may take. */
   readonly upTo: EdgeKind;
   readonly avoidsAdjacentRw?: true;
+  readonly followsSessions?: true;
 }
 
 /** Returns the place to which an edge leads from a place of its source, or `NONE` if the walk may not take it. */
 export function placeAfter(graph: Graph, walk: Walk, place: number, edge: number): number {
   const kind = graph.kinds[edge]!;
-  if (kind > walk.upTo) return NONE;
+  if (kind > walk.upTo || (kind === PROCESS && walk.followsSessions === undefined)) return NONE;
   const target = 2 * graph.targets[edge]!;
   if (kind !== RW || walk.avoidsAdjacentRw === undefined) return target;
   const isHub = place >> 1 >= graph.transactions;

@@ -4,6 +4,7 @@
  */
 import type { Cases } from './cases.ts';
 import { type Graph, GraphBuilder, RW, WR, WW } from './graph.ts';
+import type { Succession } from './sessions.ts';
 import { NONE, type Steps } from './steps.ts';
 import type { Versions } from './versions.ts';
 import type { Words } from './words.ts';
@@ -16,9 +17,10 @@ interface Known {
 }
 
 /** Builds the graph of dependencies, and adds the lost updates to `cases`. */
-export function buildGraph(known: Known): Graph {
+export function buildGraph(known: Known, successions: readonly Succession[]): Graph {
   const { steps, versions } = known;
   const graph = new GraphBuilder(steps.owners, steps.transactions.length);
+  for (const [earlier, later] of successions) graph.addSuccession(earlier, later);
   for (const [key, order] of versions.orders.entries()) {
     const ofKey = steps.ofKey(key);
     const reads = ofKey.filter((step) => versions.lengthSeen[step] !== NONE);

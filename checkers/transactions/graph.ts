@@ -2,11 +2,12 @@
 import { groupByKey } from '../algorithms/order.ts';
 import { NONE } from './steps.ts';
 
-/** The kinds of edge, beginning with the one that the fewest levels allow in a cycle. */
-export const WW = 0;
-export const WR = 1;
-export const RW = 2;
-export type EdgeKind = typeof WW | typeof WR | typeof RW;
+/** The kinds of edge, in the order of how many levels allow them in a cycle. `PROCESS` is the order of a session. */
+export const PROCESS = 0;
+export const WW = 1;
+export const WR = 2;
+export const RW = 3;
+export type EdgeKind = typeof PROCESS | typeof WW | typeof WR | typeof RW;
 
 /**
  * The nodes below `transactions` are transactions. Each other node is a hub: it stands for `rw` edges from all its
@@ -19,7 +20,7 @@ export interface Graph {
   readonly offsets: Int32Array;
   readonly targets: Int32Array;
   readonly kinds: Uint8Array;
-  /** The steps that an edge connects; `NONE` at a hub. */
+  /** The steps that an edge connects; `NONE` at a hub, and for `PROCESS`. */
   readonly sourceSteps: Int32Array;
   readonly targetSteps: Int32Array;
 }
@@ -37,8 +38,8 @@ export class GraphBuilder {
   readonly #owners: Int32Array;
   readonly #transactions: number;
   #hubs = 0;
-  /** For each kind, two numbers for each edge: its ends, as steps or hubs. */
-  readonly #ends: [number[], number[], number[]] = [[], [], []];
+  /** For each kind, two numbers for each edge: its ends, as steps, hubs, or the complements of transactions. */
+  readonly #ends: [number[], number[], number[], number[]] = [[], [], [], []];
 
   constructor(owners: Int32Array, transactions: number) {
     this.#owners = owners;
@@ -55,26 +56,34 @@ export class GraphBuilder {
     if (this.#nodeOf(source) !== this.#nodeOf(target)) this.#ends[kind].push(source, target);
   }
 
+  /** Adds an edge between two transactions of a session. */
+  addSuccession(earlier: number, later: number): void {
+    this.#ends[PROCESS].push(~earlier, ~later);
+  }
+
   build(): Graph {
-    const ends = this.#ends[WW].concat(this.#ends[WR], this.#ends[RW]);
-    const firstWr = this.#ends[WW].length / 2;
+    const ends = this.#ends[PROCESS].concat(this.#ends[WW], this.#ends[WR], this.#ends[RW]);
+    const firstWw = this.#ends[PROCESS].length / 2;
+    const firstWr = firstWw + this.#ends[WW].length / 2;
     const firstRw = firstWr + this.#ends[WR].length / 2;
     const nodes = this.#transactions + this.#hubs;
     const sources = new Int32Array(ends.length / 2).map((_, edge) => this.#nodeOf(ends[2 * edge]!));
     const { offsets, rows } = groupByKey(sources, nodes);
-    const stepAt = (end: number) => (end < this.#owners.length ? end : NONE);
+    const stepAt = (end: number) => (end >= 0 && end < this.#owners.length ? end : NONE);
+    const kindOf = (edge: number) => (edge < firstWw ? PROCESS : edge < firstWr ? WW : edge < firstRw ? WR : RW);
     return {
       transactions: this.#transactions,
       nodes,
       offsets,
       targets: rows.map((edge) => this.#nodeOf(ends[2 * edge + 1]!)),
-      kinds: new Uint8Array(rows.map((edge) => (edge < firstWr ? WW : edge < firstRw ? WR : RW))),
+      kinds: new Uint8Array(rows.map(kindOf)),
       sourceSteps: rows.map((edge) => stepAt(ends[2 * edge]!)),
       targetSteps: rows.map((edge) => stepAt(ends[2 * edge + 1]!)),
     };
   }
 
   #nodeOf(end: number): number {
+    if (end < 0) return ~end;
     return end < this.#owners.length ? this.#owners[end]! : this.#transactions + end - this.#owners.length;
   }
 }

@@ -2,13 +2,13 @@
 import { counted } from '../../basics/counted.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import type { AnomalyExample, CycleLink, ListItem } from '../types/transactions.ts';
-import { type Hop, RW, WR, WW } from './graph.ts';
+import { type Hop, PROCESS, RW, WR, WW } from './graph.ts';
 import { NONE, type Steps } from './steps.ts';
 
 const ELEMENTS_SHOWN = 4;
 const STEPS_SHOWN = 6;
 const LINKS_SHOWN = 12;
-const DEPENDENCY_KINDS = { [WW]: 'ww', [WR]: 'wr', [RW]: 'rw', realtime: 'realtime' } as const;
+const DEPENDENCY_KINDS = { [WW]: 'ww', [WR]: 'wr', [RW]: 'rw', [PROCESS]: 'process', realtime: 'realtime' } as const;
 
 export class Words {
   readonly #steps: Steps;
@@ -100,6 +100,7 @@ export class Words {
     const [earlier, later] = [this.#name(source), this.#name(target)];
     const claim = `${earlier} comes before ${later}`;
     if (kind === 'realtime') return `${claim}: it ended before ${later} began.`;
+    if (kind === PROCESS) return `${claim}: one session ran them in this order.`;
     if (kind === WR) return `${claim}: ${this.#append(sourceStep)}, and ${later} read that.`;
     const element = this.#steps.element(targetStep);
     if (kind === WW) return `${claim}: ${this.#append(sourceStep)}, and ${later} appended ${element} after that.`;

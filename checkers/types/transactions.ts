@@ -10,6 +10,9 @@ export type ListStep =
   | readonly ['append', key: ListItem, element: ListItem]
   | readonly ['read', key: ListItem, list: readonly ListItem[] | null];
 
+/** The number of a session, and a number that grows with each transaction in it. */
+export type Turn = readonly [session: number, turn: number];
+
 export interface Transaction {
   /** The transaction is named `T` and this number. Default: its position in the history. */
   readonly id?: number;
@@ -21,6 +24,8 @@ export interface Transaction {
   /** A transaction precedes those whose start is greater than its end. */
   readonly end: number | null;
   readonly node?: number;
+  /** Absent if it belongs to no session that is known. */
+  readonly session?: Turn | undefined;
   readonly steps: readonly ListStep[];
 }
 
@@ -29,6 +34,7 @@ export type CycleType = 'G0' | 'G1c' | 'G-single' | 'G-nonadjacent' | 'G2-item';
 
 export type AnomalyType =
   | CycleType
+  | `${CycleType}-process`
   | `${CycleType}-realtime`
   | 'G1a'
   | 'G1b'
@@ -42,9 +48,10 @@ export type AnomalyType =
 
 /**
  * Why one transaction comes before another. `ww`: the other appended after it. `wr`: the other read its append.
- * `rw`: it did not see the other's append. `realtime`: it ended before the other began.
+ * `rw`: it did not see the other's append. `process`: it came first in their session. `realtime`: it ended before the
+ * other began.
  */
-export type DependencyKind = 'ww' | 'wr' | 'rw' | 'realtime';
+export type DependencyKind = 'ww' | 'wr' | 'rw' | 'process' | 'realtime';
 
 /** A transaction of a cycle, and why it comes before the next one. */
 export interface CycleLink {
@@ -53,7 +60,7 @@ export interface CycleLink {
   /** Its steps in words. Long lists and long transactions are shortened. */
   readonly steps: readonly string[];
   readonly dependency: DependencyKind;
-  /** The index in `steps` of the step that the dependency leaves from; null for `realtime`. */
+  /** The index in `steps` of the step that the dependency leaves from; null for `process` and `realtime`. */
   readonly from: number | null;
   /** The index in `steps` of the step at which the dependency on the previous transaction arrives. */
   readonly to: number | null;

@@ -1,8 +1,10 @@
 /** Elle's `list-append`: transactions of `[:append key element]` and `[:r key list]`. */
+import type { IsolationLevel } from '../../../api/claims.ts';
 import { grouped } from '../../../basics/counted.ts';
+import { FINAL_READER } from '../../history/final_reads.ts';
 import { checkListAppend } from '../../transactions/check.ts';
-import { ANOMALIES } from '../../transactions/levels.ts';
-import type { Anomaly, ListItem, ListStep, Transaction } from '../../types/transactions.ts';
+import { ANOMALIES, forbids, LEVELS } from '../../transactions/levels.ts';
+import type { Anomaly, ListItem, ListStep, Transaction, Turn } from '../../types/transactions.ts';
 import { type Answer, type Finding, type ModelInput, valueError } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { isVector, nameOf, textOf, type Value } from '../reading/value.ts';
@@ -10,28 +12,47 @@ import { DEFAULTS } from '../settings.ts';
 
 const OUTCOMES = { ok: 'ok', fail: 'refused', info: 'unknown' } as const;
 
-export function checkTransactions({ calls, unit, settings }: ModelInput): Answer {
+export function checkTransactions(input: ModelInput): Answer {
+  const { calls, unit, settings } = input;
   const isolation = settings.isolation ?? DEFAULTS.isolation;
-  const { anomalies, reason } = checkListAppend(calls.map(toTransaction), isolation);
+  const sessionOf = sessionsIn(input, isolation);
+  const transactions = calls.map((call, turn) => toTransaction(call, sessionOf(call, turn)));
+  const { anomalies, reason } = checkListAppend(transactions, isolation);
   const forbidden = anomalies.filter(({ isForbidden }) => isForbidden);
   const allowed = anomalies.filter(({ isForbidden }) => !isForbidden).map(({ type }) => type);
+  // The level was not given, and a weaker one may be all that the system promises.
+  const isDebatable =
+    settings.isolation === undefined && forbidden.some(({ type }) => !forbids('read-committed', type));
   return {
     claim: isolation,
+    needsNoTimes: LEVELS[isolation].order !== 'realtime',
     findings: forbidden.map(toFinding),
     doubt: reason ?? undefined,
     notes: [
       ...(forbidden.length > 0 ? [`a transaction is named after the ${unit} in which it ends`] : []),
+      ...(isDebatable ? [`${isolation} is the default: give --isolation if the system promises less`] : []),
       ...(allowed.length > 0 ? [`${isolation} allows what else was found: ${allowed.join(', ')}`] : []),
     ],
   };
 }
 
-function toTransaction(call: Call): Transaction {
+/** A process is a session. In an exported run a connection is one, or else a client, as when the run was judged. */
+function sessionsIn(
+  { calls, settings }: ModelInput,
+  level: IsolationLevel,
+): (call: Call, turn: number) => Turn | undefined {
+  if (settings.run !== undefined && (LEVELS[level].order !== 'process' || calls.some(({ runSession }) => runSession)))
+    return ({ runSession }) => runSession ?? undefined;
+  return ({ process, client }, turn) => (process === null || client === FINAL_READER ? undefined : [client, turn]);
+}
+
+function toTransaction(call: Call, session: Turn | undefined): Transaction {
   const steps = call.result ?? call.argument;
   if (!isVector(steps)) throw valueError(call, steps, 'a vector of steps');
   return {
     id: call.endLine,
     process: call.client,
+    session,
     outcome: OUTCOMES[call.outcome],
     start: call.start,
     end: call.outcome === 'info' ? null : call.end,

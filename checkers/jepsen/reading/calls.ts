@@ -23,6 +23,7 @@ export interface Call {
   error: Value;
   readonly isFinal: boolean;
   readonly ifPresent: boolean;
+  readonly runSession: Event['runSession'];
   /**
    * The position of the invocation among all entries. A call without one starts just after the last entry of its
    * process.
@@ -137,7 +138,7 @@ export class Pairing {
   }
 
   #begin(event: Event, client: Client, start: number): Call {
-    const { process, f, value, key, isFinal, ifPresent, runClient, line } = event;
+    const { process, f, value, key, isFinal, ifPresent, runClient, runSession, line } = event;
     const call: Call = {
       client: runClient ?? client.number,
       process,
@@ -149,6 +150,7 @@ export class Pairing {
       error: null,
       isFinal,
       ifPresent,
+      runSession,
       start,
       end: Number.POSITIVE_INFINITY,
       line,

@@ -80,9 +80,11 @@ function parseLine(text: string, { reader, from, line, isUnended }: Place): Even
     key: null,
     error: error === '' ? null : error,
     index: null,
+    time: Number.NaN,
     isFinal: false,
     ifPresent: false,
     runClient: null,
+    runSession: null,
   };
 }
 

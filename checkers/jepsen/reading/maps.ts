@@ -1,4 +1,5 @@
 /** Reads a history of maps in EDN or JSON: one after the other, in a vector or a list, or under the key `history`. */
+import type { Turn } from '../../types/transactions.ts';
 import {
   CLOSE_LIST,
   CLOSE_MAP,
@@ -12,7 +13,7 @@ import {
 } from './edn.ts';
 import { EVENT_TYPES, isEventType, type TakeEvent } from './event.ts';
 import { eventInMessage } from './log_lines.ts';
-import { nameOf, shownValue, type Value } from './value.ts';
+import { isPair, nameOf, shownValue, type Value } from './value.ts';
 
 /** A history is in a vector, which may be in a map, which may be in a vector. */
 const DEPTH_MAX = 4;
@@ -68,7 +69,7 @@ class MapsReader {
   }
 
   #takeFields(fields: Fields, line: number): void {
-    const { process, value, key, error, index, message, isFinal, ifPresent, runClient } = fields;
+    const { process, value, key, error, index, message, isFinal, ifPresent, runClient, runSession } = fields;
     if (fields.type === null && typeof message === 'string' && message.startsWith('"')) {
       const event = eventInMessage(JSON.parse(message) as string, line);
       if (event !== undefined) this.#take(event);
@@ -82,7 +83,21 @@ class MapsReader {
         line,
       );
     const f = fields.f === null ? null : this.#nameOf(fields.f);
-    this.#take({ line, type, process, f, value, key, error, index, isFinal, ifPresent, runClient });
+    this.#take({
+      line,
+      type,
+      process,
+      f,
+      value,
+      key,
+      error,
+      index,
+      time: timeOf(fields.time),
+      isFinal,
+      ifPresent,
+      runClient,
+      runSession,
+    });
   }
 
   #nameOf(value: Value): string {
@@ -94,10 +109,12 @@ class MapsReader {
   }
 }
 
-interface Fields extends Record<'type' | 'process' | 'f' | 'value' | 'key' | 'error' | 'index' | 'message', Value> {
+interface Fields
+  extends Record<'type' | 'process' | 'f' | 'value' | 'key' | 'error' | 'index' | 'time' | 'message', Value> {
   isFinal: boolean;
   ifPresent: boolean;
   runClient: number | null;
+  runSession: Turn | null;
   /** True for the header of a file in a run's `history/`. */
   isOfRun: boolean;
 }
@@ -111,10 +128,12 @@ function noFields(): Fields {
     key: null,
     error: null,
     index: null,
+    time: null,
     message: null,
     isFinal: false,
     ifPresent: false,
     runClient: null,
+    runSession: null,
     isOfRun: false,
   };
 }
@@ -125,11 +144,21 @@ function setField(fields: Fields, name: string, value: Value): void {
   else if (name === 'f') fields.f = value;
   else if (name === 'value') fields.value = value;
   else if (name === 'index') fields.index = value;
+  else if (name === 'time') fields.time = value;
   else if (name === 'key') fields.key = value;
   else if (name === 'error' || name === 'exception') fields.error ??= value;
   else if (name === 'final?') fields.isFinal = value === true;
   else if (name === 'message') fields.message = value;
   else if (name === 'if-present') fields.ifPresent = value === true;
   else if (name === 'run-client' && typeof value === 'number') fields.runClient = value;
+  else if (name === 'run-session' && isPair(value)) fields.runSession = [Number(value[0]), Number(value[1])];
   else if (name === 'header') fields.isOfRun = fields.type === null;
+}
+
+/** A time is a number, which may be too large to be exact, or a date such as `#inst "2024-01-01T10:00:00Z"`. */
+function timeOf(value: Value): number {
+  if (typeof value === 'number') return value;
+  if (typeof value !== 'string') return Number.NaN;
+  const text = value.replaceAll('"', '');
+  return /^\d{4}-\d\d-/.test(text) ? Date.parse(text) : /^\d+$/.test(text) ? Number(text) : Number.NaN;
 }

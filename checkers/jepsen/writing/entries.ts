@@ -22,7 +22,7 @@ export class Keyword {
 }
 
 /** One operation in Jepsen's terms. */
-export interface Exported extends Pick<Operation, 'process' | 'start' | 'end' | 'node'> {
+export interface Exported extends Pick<Operation, 'process' | 'start' | 'end' | 'node' | 'session'> {
   readonly f: string;
   readonly type: 'ok' | 'fail' | 'info';
   readonly argument: Datum;
@@ -59,10 +59,10 @@ export function* toEntries(operations: readonly Exported[], settings: Fields): I
   yield { ...head(origin, 'info', new Keyword('nemesis'), SETTINGS_FUNCTION), value: settings };
   let ended = 0;
   for (const operation of byStart) {
-    const { start, f, argument, process, ifPresent } = operation;
+    const { start, f, argument, process, session, ifPresent } = operation;
     while (ended < byEnd.length && byEnd[ended]!.end! < start) yield completion(byEnd[ended++]!);
     const invocation = head(start, 'invoke', processes.assign(operation), f);
-    yield { ...invocation, value: argument, 'run-client': process, 'if-present': ifPresent };
+    yield { ...invocation, value: argument, 'run-client': process, 'run-session': session, 'if-present': ifPresent };
     if (operation.end === null) yield completion(operation);
   }
   while (ended < byEnd.length) yield completion(byEnd[ended++]!);

@@ -91,7 +91,13 @@ function convertTransaction(operation: Operation): Exported {
     operation.steps!.map(([kind, key, value]) =>
       kind === 'append' ? [APPEND, key, value] : [READ, key, areAnswered ? value : null],
     );
-  return { ...common(operation), f: 'txn', argument: steps(false), result: steps(operation.outcome === 'ok') };
+  return {
+    ...common(operation),
+    session: operation.session,
+    f: 'txn',
+    argument: steps(false),
+    result: steps(operation.outcome === 'ok'),
+  };
 }
 
 function convertQueue(operation: Operation): Exported[] {

@@ -6,16 +6,26 @@ type State = ReadonlyMap<ListItem, readonly ListItem[]>;
 
 /** Whether all acknowledged transactions, and any of unknown outcome, can commit in an order that the level allows. */
 export function isPossible(history: readonly Transaction[], level: IsolationLevel): boolean {
-  const extend = (states: readonly State[], waiting: readonly Transaction[]): boolean => {
+  const { base, precedes } = meaningOf(level);
+  const extend = (
+    states: readonly State[],
+    committed: readonly Transaction[],
+    waiting: readonly Transaction[],
+  ): boolean => {
     if (
       waiting.every(({ outcome }) => outcome !== 'ok') &&
-      (level !== 'read-uncommitted' || hasOneOrder(states.at(-1)!))
+      (base !== 'read-uncommitted' || hasOneOrder(states.at(-1)!))
     )
       return true;
     return waiting.some((next) => {
       const others = waiting.filter((other) => other !== next);
-      if (level === 'strict-serializable' && others.some(({ end }) => end !== null && end < next.start)) return false;
-      return mayCommit(next, states, level) && extend([...states, after(next, states.at(-1)!)], others);
+      if (others.some((other) => precedes(other, next))) return false;
+      // A snapshot has to include what precedes its transaction. Weaker levels promise only the order of the commits.
+      const oldest = base === 'snapshot-isolation' ? committed.findLastIndex((one) => precedes(one, next)) + 1 : 0;
+      return (
+        mayCommit(next, states.slice(oldest), base) &&
+        extend([...states, after(next, states.at(-1)!)], [...committed, next], others)
+      );
     });
   };
   // A dirty read may show appends that are rolled back. What it shows of the others is the beginning of their order.
@@ -29,8 +39,21 @@ export function isPossible(history: readonly Transaction[], level: IsolationLeve
       }),
     );
   const candidates =
-    level === 'read-uncommitted' ? acknowledged : history.filter(({ outcome }) => outcome !== 'refused');
-  return extend([new Map()], candidates);
+    base === 'read-uncommitted' ? acknowledged : history.filter(({ outcome }) => outcome !== 'refused');
+  return extend([new Map()], [], candidates);
+}
+
+/** Reads a level's name, so that this does not share the checker's table. */
+function meaningOf(level: IsolationLevel) {
+  const [prefix = ''] = /^(strong-session-|strong-|strict-)/.exec(level) ?? [];
+  const isInSession = (one: Transaction, other: Transaction) =>
+    one.session !== undefined && one.session[0] === other.session?.[0] && one.session[1] < other.session[1];
+  const isInTime = ({ end }: Transaction, { start }: Transaction) => end !== null && end < start;
+  const precedes = (one: Transaction, other: Transaction) =>
+    one.outcome === 'ok' &&
+    prefix !== '' &&
+    (isInSession(one, other) || (prefix !== 'strong-session-' && isInTime(one, other)));
+  return { base: level.slice(prefix.length) as IsolationLevel, precedes };
 }
 
 /** @param states the database after each commit so far */

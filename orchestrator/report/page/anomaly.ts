@@ -23,6 +23,7 @@ const LABELS: Readonly<Record<DependencyKind, readonly [string, string]>> = {
   ww: ['ww', 'appended first'],
   wr: ['wr', 'was read by'],
   rw: ['rw', 'did not see'],
+  process: ['session', 'came before'],
   realtime: ['real time', 'ended before'],
 };
 
