@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { checkLinearizabilityAtOnce } from '../checkers/algorithms/linearizability.ts';
 import { type History, operationAt } from '../checkers/history/history.ts';
 import { registerHistory } from '../checkers/jepsen/models/register.ts';
-import { separateKeys } from '../checkers/jepsen/reading/keys.ts';
+import { guessKeys, separateKeys } from '../checkers/jepsen/reading/keys.ts';
 import { readRecording } from '../checkers/jepsen/reading/read.ts';
 import { CHOICES, DEFAULTS, type Settings } from '../checkers/jepsen/settings.ts';
 import { EXIT } from '../orchestrator/model/exit_code.ts';
@@ -23,8 +23,7 @@ const PROGRAM = join(import.meta.dirname, '../bin/gameday.mjs');
 
 function historyIn(file: string, settings: Settings): History {
   const { calls } = readRecording(readFileSync(file));
-  separateKeys(calls);
-  return registerHistory({ calls, settings });
+  return registerHistory({ calls: guessKeys(calls).keys === 'none' ? calls : separateKeys(calls), settings });
 }
 
 async function timed<T>(work: () => T | Promise<T>): Promise<{ value: T; seconds: number }> {

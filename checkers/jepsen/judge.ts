@@ -3,11 +3,12 @@ import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
 import { impliedSettings } from './implied.ts';
 import { type Answer, type Finding, noteOn, placeOf } from './model.ts';
+import { lackingModel } from './models/lacking.ts';
 import { functionOf, MODELS, obviousModel } from './models/list.ts';
 import type { Call } from './reading/calls.ts';
 import { SyntaxProblem } from './reading/edn.ts';
-import { separateKeys } from './reading/keys.ts';
 import { type Recording, readRecording } from './reading/read.ts';
+import { copiedWith, judgeReadings, keysOf } from './readings.ts';
 import { type Limits, MODEL_NAMES, type ModelName, type Settings, settingsIn } from './settings.ts';
 
 export interface Judgement {
@@ -63,46 +64,38 @@ async function judgeRecording(
   limits: Limits,
 ): Promise<Judgement> {
   const cut = cutText(recording, input);
-  const calls = recording.calls.filter(({ f }) => f === null || !settings.ignore?.includes(f));
+  const { ignore } = settings;
+  const calls = ignore ? recording.calls.filter(({ f }) => f === null || !ignore.includes(f)) : recording.calls;
   if (calls.length === 0) return unjudged('unknown', withoutOperations(recording, cut));
-  const model = settings.model ?? inferredModel(calls);
-  if (model === undefined)
-    return unjudged(
-      null,
-      `its operations (${functionsText(calls)}) do not show the model: give --model, one of ${MODEL_NAMES.join(', ')}`,
-    );
+  const model = settings.model ?? inferredModel(calls, settings);
+  if (model === undefined) return unjudged(null, whyNoModel(calls));
   const isKnown = (call: Call) => MODELS[model].functions.includes(functionOf(call));
-  const known = calls.filter(isKnown);
   const foreign = calls.filter((call) => !isKnown(call));
-  const mistake = whyWrongModel(model, known, foreign);
+  const known = foreign.length === 0 ? calls : calls.filter(isKnown);
+  const mistake = whyLacking(model, calls, foreign) ?? whyWrongModel(model, known, foreign, settings);
   if (mistake !== undefined) return unjudged(null, mistake);
-  separateKeys(known);
-  const obstacle = settings.run?.doubt ?? whyNotJudged(recording, model, foreign);
+  const obstacle = settings.run?.doubt ?? whyNotJudged(recording, model, foreign, settings);
   const answer =
     obstacle === undefined
-      ? await MODELS[model].check({ calls: known, unit: recording.unit, isWhole: cut === undefined, settings, limits })
+      ? await judgeReadings({ model, calls: known, recording, isWhole: cut === undefined, settings, limits })
       : { findings: [], doubt: obstacle, notes: [] };
   const notes = [
     ...(settings.model === undefined ? ['the model is taken from the operations'] : []),
     ...answer.notes,
     ...notesOn(recording, calls, obstacle === undefined ? foreign : []),
   ];
-  return { ...concluded({ ...answer, notes }, cut, recording), model, operations: calls.length };
+  const lacksTimes = recording.invocations === 0 && !MODELS[model].ignoresRealTime?.(settings);
+  return { ...concluded({ ...answer, notes }, cut, lacksTimes), model, operations: calls.length };
 }
 
-function concluded(
-  { findings, doubt, notes, claim, needsNoTimes }: Answer,
-  cut: string | undefined,
-  recording: Recording,
-) {
+function concluded({ findings, doubt, notes, claim }: Answer, cut: string | undefined, lacksTimes: boolean) {
   const common = { claim: claim ?? null, findings };
   if (findings.length > 0)
     return { valid: false, reason: null, ...common, notes: cut === undefined ? notes : [cut, ...notes] };
-  const needsTimes = recording.invocations === 0 && !(needsNoTimes ?? claim !== undefined);
   const reasons = [
     cut && `${cut}; nothing before that is certainly wrong`,
     doubt,
-    needsTimes && 'the history has no invocations, so it does not show which operation came after which',
+    lacksTimes && 'the history has no invocations, so it does not show which operation came after which',
   ].filter(Boolean);
   if (reasons.length === 0) return { valid: true, reason: null, ...common, notes };
   return { valid: 'unknown' as const, reason: reasons.join('; '), ...common, notes };
@@ -112,12 +105,25 @@ function concluded(
  * Infers the model from copies of the calls, because separating the keys changes a call, and may only be done once the
  * model is known.
  */
-function inferredModel(calls: readonly Call[]): ModelName | undefined {
+function inferredModel(calls: readonly Call[], settings: Settings): ModelName | undefined {
   const needsValues = calls.some(({ f }) => f === 'add' || f === 'txn' || f === null);
-  if (!needsValues) return obviousModel(calls);
-  const copies = calls.map((call) => ({ ...call }));
-  separateKeys(copies);
-  return obviousModel(copies);
+  const model = obviousModel(needsValues ? copiedWith(keysOf(calls, settings).keys, calls) : calls);
+  return model === 'set' && settings.linearizable ? 'set-full' : model;
+}
+
+function whyNoModel(calls: readonly Call[]): string {
+  const unclear = `its operations (${functionsText(calls)}) do not show the model`;
+  return lackingText(calls) ?? `${unclear}: give --model, one of ${MODEL_NAMES.join(', ')}`;
+}
+
+/** Looks for a lacking model only where this one does not fit, or may not. */
+function whyLacking(model: ModelName, calls: readonly Call[], foreign: readonly Call[]): string | undefined {
+  return foreign.length > 0 || model === 'list-append' ? lackingText(calls) : undefined;
+}
+
+function lackingText(calls: readonly Call[]): string | undefined {
+  const name = lackingModel(calls);
+  return name && `its operations are those of ${name}, and Gameday has no such model`;
 }
 
 function cutText({ cutAt }: Recording, { isCutOff }: Input): string | undefined {
@@ -134,16 +140,28 @@ function withoutOperations({ calls, nemesisEntries, format }: Recording, cut: st
   return 'no operation: expected maps in EDN or JSON with nothing before them, or lines such as "0 :invoke :read nil"';
 }
 
-function whyWrongModel(model: ModelName, known: readonly Call[], foreign: readonly Call[]): string | undefined {
+function whyWrongModel(
+  model: ModelName,
+  known: readonly Call[],
+  foreign: readonly Call[],
+  settings: Settings,
+): string | undefined {
+  if (model === 'set' && settings.linearizable)
+    return 'the model set judges only the last read: --linearizable needs --model set-full';
   if (foreign.length === 0) return undefined;
-  const other = inferredModel([...known, ...foreign]);
+  const other = inferredModel([...known, ...foreign], settings);
   const fitsOther = other !== undefined && foreign.every((call) => MODELS[other].functions.includes(functionOf(call)));
   if (!fitsOther && known.some(({ f }) => f !== 'read')) return undefined;
   return `the model ${model} has no ${functionsText(foreign)}${fitsOther ? `: try --model ${other}` : ''}`;
 }
 
 /** Returns why the history can be called neither valid nor invalid, if there is such a reason. */
-function whyNotJudged(recording: Recording, model: ModelName, foreign: readonly Call[]): string | undefined {
+function whyNotJudged(
+  recording: Recording,
+  model: ModelName,
+  foreign: readonly Call[],
+  { order }: Settings,
+): string | undefined {
   const { unit, uninvoked, invocations, disordered } = recording;
   const effective = foreign.filter(({ outcome }) => outcome !== 'fail');
   if (effective.length > 0) {
@@ -155,8 +173,8 @@ function whyNotJudged(recording: Recording, model: ModelName, foreign: readonly 
     const which = counted(uninvoked.count, 'completion has', 'completions have');
     return `${which} no invocation, first in line ${uninvoked.line}: a part of the history is missing`;
   }
-  if (disordered.count === 0) return undefined;
-  return `the :index in line ${disordered.line} is not above the one before: the file must be one history, in its order`;
+  if (disordered.count === 0 || order !== undefined) return undefined;
+  return `the :index in line ${disordered.line} is not above the one before: the file must be one history in its order, unless you give --order`;
 }
 
 function notesOn(recording: Recording, calls: readonly Call[], foreign: readonly Call[]): string[] {

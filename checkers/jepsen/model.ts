@@ -37,8 +37,6 @@ export interface Answer {
   readonly notes: readonly string[];
   /** The promise that was checked, where a setting chooses it. */
   readonly claim?: string;
-  /** True if the promise can be judged without knowing when operations began. */
-  readonly needsNoTimes?: boolean;
 }
 
 /** @throws SyntaxProblem for an operation whose value does not fit the model */

@@ -9,6 +9,7 @@ export const MODEL_NAMES = [
   'list-append',
   'set',
   'set-full',
+  'broadcast',
   'counter',
   'pn-counter',
   'queue',
@@ -19,6 +20,8 @@ export type ModelName = (typeof MODEL_NAMES)[number];
 export const CHOICES = {
   model: MODEL_NAMES,
   isolation: ISOLATION_LEVELS,
+  keys: ['independent', 'none'],
+  order: ['file', 'time'],
   failedCas: ['ignored', 'mismatch'],
   nilRead: ['empty', 'ignored'],
   delivery: ['at-least-once', 'exactly-once'],
@@ -28,7 +31,13 @@ export interface Settings {
   /** Default: the model that the operations show. */
   readonly model?: ModelName;
   readonly isolation?: IsolationLevel;
-  /** What a register holds at first, in EDN. */
+  /** `independent`: each value is `[key value]`. Default: what the values show. */
+  readonly keys?: (typeof CHOICES.keys)[number];
+  /** What says which entry came first: its place in the file, or its `:time`. Needed only if they disagree. */
+  readonly order?: (typeof CHOICES.order)[number];
+  /** Whether an element of a set must show in every read that begins after it is known. */
+  readonly linearizable?: boolean;
+  /** What a register or a counter holds at first, in EDN. */
   readonly initial?: string;
   /** `mismatch`: a compare-and-set that failed without an error found another value. */
   readonly failedCas?: (typeof CHOICES.failedCas)[number];

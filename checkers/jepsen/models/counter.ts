@@ -11,19 +11,43 @@ import {
   valueError,
 } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
+import { SyntaxProblem } from '../reading/edn.ts';
 import type { Value } from '../reading/value.ts';
+import type { Settings } from '../settings.ts';
 
-export function checkCounter({ calls, unit }: ModelInput): Answer {
+export function checkCounter({ calls, unit, settings }: ModelInput): Answer {
   const judged = calls.filter((call) => (call.f === 'add' ? call.outcome !== 'fail' : call.result !== null));
-  const cases = [...byKey(judged).values()].flatMap((ofCounter) => impossibleReads(ofCounter, unit));
+  const given = initialSum(settings);
+  let doubt: string | undefined;
+  const cases = [...byKey(judged)].flatMap(([key, ofCounter]) => {
+    const initial = given ?? sumBeforeAdds(ofCounter);
+    if (given === undefined && initial !== 0n)
+      doubt ??= `${keyPrefix(key)}the counter held ${initial} before any add: give --initial ${initial} if it began with that, or --initial 0`;
+    return impossibleReads(ofCounter, initial, unit);
+  });
   const leftOut = calls.length - judged.length;
   return {
     findings: summarizeCases('impossible-read', cases, 'read is not possible', 'reads are not possible'),
+    doubt,
     notes: [
       ...(judged.some(({ f }) => f === 'read') ? [] : ['the counter was never read, so nothing could be wrong']),
       ...noteOn(leftOut, 'failed or unanswered operation is left out', 'failed or unanswered operations are left out'),
     ],
   };
+}
+
+/** @throws SyntaxProblem if `--initial` is no whole number */
+export function initialSum({ initial }: Settings): bigint | undefined {
+  if (initial === undefined || initial === 'nil') return undefined;
+  if (/^-?\d+$/.test(initial)) return BigInt(initial);
+  throw new SyntaxProblem(`a counter cannot begin with ${initial}: give a whole number as --initial`, 1);
+}
+
+/** Returns what was read before the first add began, or 0 without such a read. */
+function sumBeforeAdds(calls: readonly Call[]): bigint {
+  const firstAdd = calls.find(({ f }) => f === 'add')?.start ?? Number.POSITIVE_INFINITY;
+  const read = calls.find(({ f, end }) => f === 'read' && end < firstAdd);
+  return read === undefined ? 0n : toInteger(read, read.result);
 }
 
 /** Sums of the amounts that were added, and of those that were subtracted. */
@@ -33,15 +57,15 @@ interface Sums {
 }
 
 /** An add counts for certain once it is acknowledged before the read begins, and possibly if it begins before the read ends. */
-function impossibleReads(calls: readonly Call[], unit: ModelInput['unit']): Case[] {
+function impossibleReads(calls: readonly Call[], initial: bigint, unit: ModelInput['unit']): Case[] {
   const moments = calls
     .flatMap((call) => [
       { call, at: call.start, isEnd: false },
       ...(call.outcome === 'ok' ? [{ call, at: call.end, isEnd: true }] : []),
     ])
     .sort((a, b) => a.at - b.at);
-  const begun: Sums = { up: 0n, down: 0n };
-  const acknowledged: Sums = { up: 0n, down: 0n };
+  const begun: Sums = { up: initial, down: 0n };
+  const acknowledged: Sums = { up: initial, down: 0n };
   const certain = new Map<Call, Sums>();
   const cases: Case[] = [];
   for (const { call, isEnd } of moments) {

@@ -3,27 +3,30 @@
 import type { CheckModel } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { elementsOf, isVector, nameOf } from '../reading/value.ts';
-import type { ModelName } from '../settings.ts';
+import type { ModelName, Settings } from '../settings.ts';
 import { checkCounter } from './counter.ts';
-import { checkTransactions } from './list_append.ts';
+import { checkTransactions, ignoresRealTime } from './list_append.ts';
 import { checkFinalSums } from './pn_counter.ts';
 import { checkMessages } from './queue.ts';
 import { checkMutex, checkRegister } from './register.ts';
-import { checkFullSet, checkSet } from './set.ts';
+import { checkBroadcast, checkFullSet, checkSet } from './set.ts';
 
 interface Model {
   /** The values of `:f`. */
   readonly functions: readonly string[];
   readonly check: CheckModel;
+  /** Whether its answer is the same however the operations of different processes overlap. Default: no. */
+  ignoresRealTime?(settings: Settings): boolean;
 }
 
 export const MODELS: Readonly<Record<ModelName, Model>> = {
   'cas-register': { functions: ['read', 'write', 'cas'], check: checkRegister },
   register: { functions: ['read', 'write'], check: checkRegister },
   mutex: { functions: ['acquire', 'release'], check: checkMutex },
-  'list-append': { functions: ['txn'], check: checkTransactions },
+  'list-append': { functions: ['txn'], check: checkTransactions, ignoresRealTime },
   set: { functions: ['add', 'read'], check: checkSet },
   'set-full': { functions: ['add', 'read'], check: checkFullSet },
+  broadcast: { functions: ['broadcast', 'read'], check: checkBroadcast },
   counter: { functions: ['add', 'read'], check: checkCounter },
   'pn-counter': { functions: ['add', 'read'], check: checkFinalSums },
   queue: { functions: ['enqueue', 'dequeue', 'drain'], check: checkMessages },
@@ -47,6 +50,7 @@ export function obviousModel(calls: readonly Call[]): ModelName | undefined {
     has('acquire', 'release') && 'mutex',
     has('txn') && calls.some(appends) && 'list-append',
     has('enqueue', 'dequeue') && 'queue',
+    has('broadcast') && 'broadcast',
     has('add') && modelOfAdds(calls),
   ] as const;
   const [only, ...others] = fitting.filter((model) => model !== false);

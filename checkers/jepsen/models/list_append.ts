@@ -8,7 +8,7 @@ import type { Anomaly, ListItem, ListStep, Transaction, Turn } from '../../types
 import { type Answer, type Finding, type ModelInput, valueError } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { isVector, nameOf, textOf, type Value } from '../reading/value.ts';
-import { DEFAULTS } from '../settings.ts';
+import { DEFAULTS, type Settings } from '../settings.ts';
 
 const OUTCOMES = { ok: 'ok', fail: 'refused', info: 'unknown' } as const;
 
@@ -25,7 +25,6 @@ export function checkTransactions(input: ModelInput): Answer {
     settings.isolation === undefined && forbidden.some(({ type }) => !forbids('read-committed', type));
   return {
     claim: isolation,
-    needsNoTimes: LEVELS[isolation].order !== 'realtime',
     findings: forbidden.map(toFinding),
     doubt: reason ?? undefined,
     notes: [
@@ -34,6 +33,10 @@ export function checkTransactions(input: ModelInput): Answer {
       ...(allowed.length > 0 ? [`${isolation} allows what else was found: ${allowed.join(', ')}`] : []),
     ],
   };
+}
+
+export function ignoresRealTime({ isolation = DEFAULTS.isolation }: Settings): boolean {
+  return LEVELS[isolation].order !== 'realtime';
 }
 
 /** A process is a session. In an exported run a connection is one, or else a client, as when the run was judged. */

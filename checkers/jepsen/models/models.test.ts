@@ -39,12 +39,12 @@ describe('cas-register', () => {
     ['nil after a write', false, edn(one, read('nil'))],
     ['the same, as Knossos has it', true, edn(one, read('nil')), { nilRead: 'ignored' }],
     ['nil that was written', true, edn(read('nil'), one, done('write', 'nil'), done('write', 'nil'), read('nil'))],
-    ['a value from before', false, edn(read('0'))],
+    ['a value from before', 'unknown', edn(read('0'))],
+    ['the same, if the register began empty', false, edn(read('0')), { initial: 'nil' }],
     ['the same, if it is the first', true, edn(read('0')), { initial: '0' }],
     ['a keyword for a text', false, edn(done('write', '"a"'), read(':a'))],
     ['independent keys', true, keyed('[:a 1]')],
     ["another key's value", false, keyed('[:a 3]')],
-    ['pairs that are values', false, edn(done('write', '[1 1]'), done('write', '[2 2]'), read('[1 1]'))],
   ]);
 });
 
@@ -101,6 +101,13 @@ describe('list-append', () => {
   itJudges('list-append', [
     ['a stale read', false, stale],
     ['the same, without real time', true, stale, { isolation: 'serializable' }],
+    ['the same, within a session', false, stale, { isolation: 'strong-session-snapshot-isolation' }],
+    [
+      'the same, in another session',
+      true,
+      stale.replace(/process 0(?=.*:append)/g, 'process 1'),
+      { isolation: 'strong-session-serializable' },
+    ],
     ['write skew', false, skew, { isolation: 'serializable' }],
     ['the same, where it is allowed', true, skew, { isolation: 'snapshot-isolation' }],
     ['no invocations', true, untimed],
@@ -129,6 +136,41 @@ describe('sets', () => {
     ['an element that was read and goes', false, edn(adds, '1 invoke add 3', read('[1 2 3]'), read('[1 2]'))],
     ['a read beside the add', true, edn(adds, '1 invoke read', done('add', '3'), '1 ok read [1 2]')],
     ['nothing stable', 'unknown', edn('1 invoke add 1', read('[]'))],
+  ]);
+  const linearizable = { linearizable: true };
+  const late = edn(adds, read('[1]'), read('[1 2]'));
+  itJudges(undefined, [
+    ['an element that comes late, if no read may lag', false, late, linearizable],
+    [
+      'one that is read, goes and comes',
+      false,
+      edn('1 invoke add 3', read('[3]'), read('[]'), read('[3]')),
+      linearizable,
+    ],
+    [
+      'one that a read beside its add lacks',
+      true,
+      edn('1 invoke read', adds, '1 ok read []', read('[1 2]')),
+      linearizable,
+    ],
+  ]);
+
+  it('names the read that lags', async () => {
+    expect((await judged(late, linearizable)).findings).toMatchObject([{ type: 'stale', lines: [3, 4, 5, 6] }]);
+    expect(await judged(late, { ...linearizable, model: 'set' })).toMatchObject({ valid: null });
+  });
+});
+
+describe('broadcast', () => {
+  const sent = edn(done('broadcast', '1'), done('broadcast', '2'), read('[1]'));
+  const final = (process: number, messages: string) =>
+    edn(`${process} invoke read`, `${process} ok read ${messages}`).replaceAll('}', ', :final? true}');
+  itJudges(undefined, [
+    ['messages that reach all nodes late', true, sent + final(0, '[2 1]') + final(1, '[1 2]')],
+    ['a message that reaches no node', false, sent + final(0, '[1]') + final(1, '[1]')],
+    ['one that reaches only the node that is read last', false, sent + final(0, '[1]') + final(1, '[1 2]')],
+    ['one that nobody sent', false, sent + final(0, '[1 2 3]')],
+    ['no read', 'unknown', edn(done('broadcast', '1'))],
   ]);
 });
 

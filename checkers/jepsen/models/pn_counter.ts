@@ -10,17 +10,20 @@ import {
   summarizeCases,
 } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
-import { toInteger } from './counter.ts';
+import { initialSum, toInteger } from './counter.ts';
 
 /** Each add of unknown outcome may double the sums. */
 const SUMS_MAX = 100_000;
 
-export function checkFinalSums({ calls, unit }: ModelInput): Answer {
+export function checkFinalSums({ calls, unit, settings }: ModelInput): Answer {
   const cases: Case[] = [];
   let doubt: string | undefined;
   for (const [key, ofCounter] of byKey(calls)) {
     const reads = ofCounter.filter(({ f, isFinal, outcome }) => f === 'read' && isFinal && outcome === 'ok');
-    const sums = possibleSums(ofCounter.filter(({ f }) => f === 'add'));
+    const sums = possibleSums(
+      ofCounter.filter(({ f }) => f === 'add'),
+      initialSum(settings) ?? 0n,
+    );
     if (reads.length === 0) doubt ??= `${keyPrefix(key)}no read with :final? was answered`;
     else if (sums === undefined) doubt ??= `${keyPrefix(key)}the adds of unknown outcome allow too many sums`;
     for (const read of reads) {
@@ -42,10 +45,10 @@ export function checkFinalSums({ calls, unit }: ModelInput): Answer {
 }
 
 /** Returns every sum that the adds can have, or undefined if there are too many. */
-function possibleSums(adds: readonly Call[]): Set<bigint> | undefined {
+function possibleSums(adds: readonly Call[], initial: bigint): Set<bigint> | undefined {
   const amounts = (outcome: Call['outcome']) =>
     adds.filter((add) => add.outcome === outcome).map((add) => toInteger(add, add.argument));
-  const sums = new Set([amounts('ok').reduce((sum, amount) => sum + amount, 0n)]);
+  const sums = new Set([amounts('ok').reduce((sum, amount) => sum + amount, initial)]);
   for (const amount of amounts('info')) {
     for (const sum of [...sums]) sums.add(sum + amount);
     if (sums.size > SUMS_MAX) return undefined;

@@ -5,6 +5,7 @@ import { type History, HistoryBuilder } from '../../history/history.ts';
 import type { LinearizabilityResult, Operation, Violation } from '../../types/findings.ts';
 import {
   type Answer,
+  byKey,
   describeCaller,
   type Finding,
   keyPrefix,
@@ -18,6 +19,7 @@ import {
 import type { Call } from '../reading/calls.ts';
 import { isPair, shownValue, textOf, type Value } from '../reading/value.ts';
 import { DEFAULTS } from '../settings.ts';
+import { firstValuesOf, newValueOf } from './first_values.ts';
 
 const NIL = 'nil';
 const FREE = ':free';
@@ -26,43 +28,82 @@ const HELD = ':held';
 const INITIAL = -1;
 const BEFORE_ALL = -2;
 
-export function checkRegister(input: ModelInput): Promise<Answer> {
-  return check(input, input.settings.initial ?? DEFAULTS.initial);
+/** Returns the first value of the register with a key, in EDN. */
+type Initial = (key: string) => string;
+
+/** Without `--initial` a register begins empty. A violation then counts only if no other first value explains it. */
+export async function checkRegister(input: ModelInput): Promise<Answer> {
+  const { initial, run } = input.settings;
+  const deadline = performance.now() + input.limits.timeLimitMs;
+  const answer = await check(input, () => initial ?? DEFAULTS.initial);
+  if (initial !== undefined || run !== undefined || answer.findings.length === 0) return answer;
+  const assumed = new Map<string, string>();
+  for (const [key, calls] of byKey(input.calls)) {
+    const value = bestFirstValue({ ...input, calls }, deadline);
+    if (value !== NIL) assumed.set(key, value);
+  }
+  if (assumed.size === 0) return answer;
+  const limits = { ...input.limits, timeLimitMs: Math.max(0, deadline - performance.now()) };
+  const lenient = await check({ ...input, limits }, (key) => assumed.get(key) ?? NIL);
+  const [key, value] = [...assumed][0]!;
+  const assumption = `${keyPrefix(key)}the register may have begun with ${shownValue(value)}`;
+  if (lenient.findings.length > 0) return { ...lenient, notes: [...lenient.notes, `${assumption} (see --initial)`] };
+  const remedy = `give --initial ${shownValue(value)} if it did, or --initial nil if it began empty`;
+  return {
+    ...lenient,
+    doubt: [`${assumption}, which no write explains: ${remedy}`, lenient.doubt].filter(Boolean).join('; '),
+  };
+}
+
+/** Returns a first value with which one register is not found wrong; if there is none, the one that it seems to have had. */
+function bestFirstValue(input: ModelInput, deadline: number): string {
+  const { possible, unexplained } = firstValuesOf(input.calls);
+  if (possible.length === 0) return NIL;
+  const mayFit = (value: string) => {
+    const options = { ...input.limits, timeLimitMs: Math.max(0, deadline - performance.now()), describe: false };
+    return (
+      checkLinearizabilityAtOnce(
+        registerHistory(input, () => value),
+        options,
+      ).linearizable !== false
+    );
+  };
+  return [NIL, ...possible].find(mayFit) ?? unexplained ?? NIL;
 }
 
 /** A mutex is a register that `acquire` changes from free to held, and `release` back. */
 export function checkMutex(input: ModelInput): Promise<Answer> {
-  return check(input, FREE);
+  return check(input, () => FREE);
 }
 
-async function check(input: ModelInput, initial: string): Promise<Answer> {
+async function check(input: ModelInput, initial: Initial): Promise<Answer> {
   const { timeLimitMs, memoryLimitBytes, usesThreads } = input.limits;
   const history = registerHistory(input, initial);
   const options = { timeLimitMs, memoryLimitBytes };
   const result = usesThreads
     ? await checkLinearizability(history, options)
     : checkLinearizabilityAtOnce(history, options);
-  const findings = result.violations.map((violation) => explained(violation, input, initial));
+  const findings = result.violations.map((violation) => explained(violation, input, initial(violation.key)));
   return { findings, doubt: whyUndecided(result), notes: notesOn(input, result) };
 }
 
 type Recorded = Pick<ModelInput, 'calls' | 'settings'>;
 
 /** Returns the history that Gameday's own checker takes. */
-export function registerHistory(input: Recorded, initial: string = DEFAULTS.initial): History {
+export function registerHistory(input: Recorded, initial: Initial = () => DEFAULTS.initial): History {
   return new Translation(input, initial).history();
 }
 
 class Translation {
   readonly #input: Recorded;
-  readonly #initial: string;
+  readonly #initial: Initial;
   /** True if nil is an absent entry. Where nil is written, or is not the first value, it is a value like any other. */
   readonly #isNilAbsent: boolean;
 
-  constructor(input: Recorded, initial: string) {
+  constructor(input: Recorded, initial: Initial) {
     this.#input = input;
     this.#initial = initial;
-    this.#isNilAbsent = initial === NIL && !input.calls.some(writesNil);
+    this.#isNilAbsent = !input.calls.some((call) => initial(call.key) !== NIL || writesNil(call));
   }
 
   history() {
@@ -77,7 +118,7 @@ class Translation {
 
   #firstWrite(key: string): Operation {
     const times = { start: BEFORE_ALL, end: BEFORE_ALL };
-    return { process: 0, operation: 'create', key, value: this.#initial, ...times, outcome: 'ok', node: INITIAL };
+    return { process: 0, operation: 'create', key, value: this.#initial(key), ...times, outcome: 'ok', node: INITIAL };
   }
 
   #operationOf(call: Call, node: number): Operation {
@@ -198,18 +239,15 @@ function whyNot(blamed: Call, { window, reason, omitted }: Violation, { calls }:
     const value = textOf(blamed.result);
     const writes = calls.filter((call) => call.key === blamed.key && newValueOf(call) === value);
     if (value !== initial && writes.every(({ outcome }) => outcome === 'fail'))
-      return writes.length === 0 ? 'which nobody wrote (see --initial)' : 'but every write of that value failed';
+      return writes.length === 0
+        ? 'which nobody wrote (see --initial)'
+        : 'but every write of that value failed (see --initial)';
   }
   if (omitted !== undefined) return `and ${reason}`;
   const count = window.filter(({ node }) => node !== INITIAL).length;
   return count === 1
     ? 'which nothing before it explains'
     : `but no order of these ${counted(count, 'operation')} allows that`;
-}
-
-function newValueOf(call: Call): string | undefined {
-  if (call.f === 'write') return textOf(writtenBy(call));
-  return call.f === 'cas' && isPair(call.argument) ? textOf(call.argument[1]) : undefined;
 }
 
 function describeCall(call: Call): string {

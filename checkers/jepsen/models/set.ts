@@ -1,4 +1,4 @@
-/** Jepsen's `set`, which judges the last read, and its `set-full`, which follows each element through all reads. */
+/** Jepsen's `set`, which judges the last read, and its `set-full`, which follows each element through all reads, as Maelstrom's `broadcast` does. */
 import { counted } from '../../../basics/counted.ts';
 import {
   type Answer,
@@ -23,19 +23,29 @@ export function checkSet(input: ModelInput): Answer {
 }
 
 export function checkFullSet(input: ModelInput): Answer {
-  const sets = new Sets(input, 'all reads');
+  return followElements(new Sets(input, 'all reads'), input);
+}
+
+/** Maelstrom judges its broadcast as a `set-full`. That asks only the node that is read last, and this asks each. */
+export function checkBroadcast(input: ModelInput): Answer {
+  return followElements(new Sets(input, 'all reads, and each final one'), input);
+}
+
+function followElements(sets: Sets, { settings: { linearizable } }: ModelInput): Answer {
   const { findings, notes } = sets.answer();
+  const [one, many] = ['element was', 'elements were'].map((noun) => `${noun} missing from a read and came back`) as [
+    string,
+    string,
+  ];
+  const hint = ' (--linearizable forbids that)';
   return {
-    findings,
+    ...(linearizable && { claim: 'linearizable' }),
+    findings: [...findings, ...summarizeCases('stale', linearizable ? sets.stale : [], one, many)],
     doubt: sets.withoutStable === undefined ? undefined : `${keyPrefix(sets.withoutStable)}no element was ever read`,
     notes: [
       ...notes,
       ...noteOn(sets.unreadAdds, 'acknowledged element was never read', 'acknowledged elements were never read'),
-      ...noteOn(
-        sets.stale,
-        'element was missing from a read and came back',
-        'elements were missing from a read and came back',
-      ),
+      ...noteOn(linearizable ? 0 : sets.stale.length, one + hint, many + hint),
     ],
   };
 }
@@ -64,14 +74,16 @@ class Sets {
   withoutStable: string | undefined;
   /** The number of acknowledged elements after which no read began. */
   unreadAdds = 0;
-  stale = 0;
+  /** The elements that the last read has, and that a read lacks which began after they were known. */
+  readonly stale: Case[] = [];
 
-  constructor(input: ModelInput, judged: 'last read' | 'all reads') {
+  constructor(input: ModelInput, judged: 'last read' | 'all reads' | 'all reads, and each final one') {
     this.#input = input;
     for (const [key, calls] of byKey(input.calls)) {
       const reads = calls.filter(({ f, outcome }) => f === 'read' && outcome === 'ok').sort((a, b) => a.end - b.end);
       if (reads.length === 0) this.unread ??= key;
-      this.#judge(key, elementsAdded(calls), judged === 'last read' ? reads.slice(-1) : reads);
+      const finals = judged === 'all reads, and each final one' ? finalReads(reads) : [];
+      this.#judge(key, elementsAdded(calls), judged === 'last read' ? reads.slice(-1) : reads, finals);
     }
   }
 
@@ -101,20 +113,27 @@ class Sets {
   }
 
   /** @param reads in the order of their ends */
-  #judge(key: string, elements: ReadonlyMap<Identity, Element>, reads: readonly Call[]): void {
+  #judge(
+    key: string,
+    elements: ReadonlyMap<Identity, Element>,
+    reads: readonly Call[],
+    finals: readonly FinalRead[],
+  ): void {
     const unexpected = new Set<Identity>();
     for (const read of reads) this.#takeRead(read, elements, unexpected);
     const byStart = reads.toSorted((a, b) => a.start - b.start);
     const last = byStart.at(-1);
     let stable = 0;
-    for (const { add, known, present, laterReads } of elements.values()) {
+    for (const [identity, { add, known, present, laterReads }] of elements) {
       if (present !== undefined && add.outcome === 'fail') this.#failedButRead++;
       if (known === undefined) continue;
-      if (last !== undefined && present === last) {
+      const final = finals.find(({ read, identities }) => read.start > known.end && !identities.has(identity));
+      if (final !== undefined) this.#lost.push(this.#absence(add, known, 'a final read', final.read));
+      else if (last !== undefined && present === last) {
         stable++;
-        if (laterReads < countBegunAfter(byStart, known.end)) this.stale++;
+        if (laterReads < countBegunAfter(byStart, known.end)) this.stale.push(this.#staleCase(add, known, byStart));
       } else if (last === undefined || last.start < known.end) this.unreadAdds += present === undefined ? 1 : 0;
-      else this.#lost.push(this.#loss(add, known, last));
+      else this.#lost.push(this.#absence(add, known, 'the last read', last));
     }
     if (stable === 0) this.withoutStable ??= key;
   }
@@ -137,13 +156,25 @@ class Sets {
     }
   }
 
-  #loss(add: Call, known: Call, last: Call): Case {
+  /** The read that lacks the element is looked for only if the case is shown. */
+  #staleCase(add: Call, known: Call, reads: readonly Call[]): Case {
+    const lacks = (read: Call) => read.start > known.end && !identitiesIn(read).has(identityOf(add.argument));
+    const absence = () => this.#absence(add, known, 'a later read', reads.find(lacks)!);
+    return {
+      get calls() {
+        return absence().calls;
+      },
+      describe: () => absence().describe(),
+    };
+  }
+
+  #absence(add: Call, known: Call, which: string, read: Call): Case {
     const { unit } = this.#input;
     const describe = () => {
-      const shown = `${describeCaller(known, unit)} ${known === add ? 'added' : 'read'} ${shownValue(add.argument)}`;
-      return `${keyPrefix(add.key)}${shown}, but the last read, by ${describeCaller(last, unit)}, lacks it`;
+      const shown = `${describeCaller(known, unit)} ${known !== add ? 'read' : add.f === 'add' ? 'added' : add.f} ${shownValue(add.argument)}`;
+      return `${keyPrefix(add.key)}${shown}, but ${which}, by ${describeCaller(read, unit)}, lacks it`;
     };
-    return { calls: [known, last], describe };
+    return { calls: [known, read], describe };
   }
 
   #unexpectedCase(read: Call, identity: Identity): Case {
@@ -159,10 +190,25 @@ function identityOf(value: Value): Identity {
   return typeof value === 'number' ? value : textOf(value);
 }
 
+function identitiesIn({ result }: Call): Set<Identity> {
+  return new Set(elementsOf(result)?.map(identityOf));
+}
+
+interface FinalRead {
+  readonly read: Call;
+  readonly identities: ReadonlySet<Identity>;
+}
+
+/** Returns the last read with `:final?` of each process. */
+function finalReads(reads: readonly Call[]): FinalRead[] {
+  const lastOfProcess = new Map(reads.filter(({ isFinal }) => isFinal).map((read) => [read.client, read]));
+  return [...lastOfProcess.values()].map((read) => ({ read, identities: identitiesIn(read) }));
+}
+
 function elementsAdded(calls: readonly Call[]): Map<Identity, Element> {
   const elements = new Map<Identity, Element>();
   for (const add of calls) {
-    if (add.f !== 'add') continue;
+    if (add.f === 'read') continue;
     const identity = identityOf(add.argument);
     const earlier = elements.get(identity);
     const known = add.outcome === 'ok' ? add : undefined;

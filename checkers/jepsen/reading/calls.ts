@@ -1,4 +1,5 @@
-/** Pairs each invocation with its completion. Only the order of the entries counts, as in Jepsen, and not their `:time`. */
+/** Pairs each invocation with its completion. The order of the entries says what came first, as in Jepsen. */
+import { Clock, type Watched } from './clock.ts';
 import { SyntaxProblem } from './edn.ts';
 import type { Event } from './event.ts';
 import { nameOf, textOf, type Value } from './value.ts';
@@ -54,10 +55,11 @@ export interface Paired {
   readonly uninvoked: Tally;
   /** Entries whose `:index` is not above that of the entry before. */
   readonly disordered: Tally;
+  readonly clock: Clock;
   readonly settings: Value;
 }
 
-interface Client {
+interface Client extends Watched {
   readonly number: number;
   open: Call | undefined;
   /** The position of its last completion. */
@@ -73,6 +75,7 @@ export class Pairing {
   readonly #disordered: Tally = { count: 0, line: 0 };
   /** The calls that consist of one `info` entry. They count as operations only in a history without invocations. */
   readonly #lone = new Set<Call>();
+  readonly #clock = new Clock();
   #position = -1;
   #line = 0;
   #linesShared = 0;
@@ -91,6 +94,7 @@ export class Pairing {
       return;
     }
     const client = this.#clientOf(process);
+    this.#clock.take(event, this.#position, client);
     if (event.type === 'invoke') {
       this.#invocations++;
       client.open = this.#begin(event, client, this.#position);
@@ -114,6 +118,7 @@ export class Pairing {
       uncompleted: this.#invocations - this.#completions,
       uninvoked: this.#uninvoked,
       disordered: this.#disordered,
+      clock: this.#clock,
       settings: this.#settings,
     };
   }
@@ -132,7 +137,7 @@ export class Pairing {
     const name = typeof process === 'number' ? process : textOf(process);
     const known = this.#clients.get(name);
     if (known !== undefined) return known;
-    const client = { number: this.#clients.size, open: undefined, last: -1 };
+    const client = { number: this.#clients.size, open: undefined, last: -1, seen: Number.NEGATIVE_INFINITY };
     this.#clients.set(name, client);
     return client;
   }

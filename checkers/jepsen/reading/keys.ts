@@ -1,31 +1,66 @@
 /** Finds the keys of `jepsen.independent`, which makes each value a pair of a key and the value proper. */
 import type { Call } from './calls.ts';
-import { isPair, isVector, textOf, type Value } from './value.ts';
+import { SyntaxProblem } from './edn.ts';
+import { elementsOf, isPair, isVector, shownValue, textOf, type Value } from './value.ts';
 
-/** If every operation has such a pair, moves its key to `key`. */
-export function separateKeys(calls: readonly Call[]): void {
-  // Only a key can stand beside the two values of a compare-and-set. Then a read may be invoked without its key.
-  const isCertain = calls.some(
-    ({ f, argument }) => f === 'cas' && isPair(argument) && !isVector(argument[0]) && isPair(argument[1]),
-  );
-  if (!calls.every((call) => hasKey(call, isCertain))) return;
-  for (const call of calls) {
-    const pair = call.argument ?? call.result;
-    if (!isPair(pair)) continue;
-    call.key = textOf(pair[0]);
-    call.argument = valueIn(call.argument);
-    call.result = valueIn(call.result);
-  }
+export interface KeysGuess {
+  readonly keys: 'independent' | 'none';
+  /** False if the pairs may be meant the other way. */
+  readonly isCertain: boolean;
 }
 
-function hasKey({ f, key, argument, result }: Call, isCertain: boolean): boolean {
+export function guessKeys(calls: readonly Call[]): KeysGuess {
+  if (!calls.every(mayHaveKey) || !calls.some(({ argument }) => argument !== null))
+    return { keys: 'none', isCertain: true };
+  // Only a key can stand beside the two values of a compare-and-set. Then a read may be invoked without its key.
+  const hasKeyedCas = calls.some(({ f, argument }) => f === 'cas' && isPair(argument) && !isVector(argument[0]));
+  if (!calls.every((call) => hasKey(call, hasKeyedCas))) return { keys: 'none', isCertain: false };
+  const asksForKey = ({ argument }: Call) => isPair(argument) && argument[0] !== null && argument[1] === null;
+  return { keys: 'independent', isCertain: hasKeyedCas || calls.some(asksForKey) };
+}
+
+/**
+ * Moves the key of each call to `key`, and returns the calls without the reads that name none.
+ * @throws SyntaxProblem for another call without a key
+ */
+export function separateKeys(calls: readonly Call[]): Call[] {
+  return calls.filter((call) => {
+    const { f, argument, result } = call;
+    const pair = argument ?? result;
+    if (pair === null && f === 'read') return false;
+    if (!isPair(pair) || !keepsKey(call)) {
+      const shown = isPair(pair)
+        ? `${shownValue(pair)} is answered with ${shownValue(result)}`
+        : `the value is ${shownValue(pair)}`;
+      throw new SyntaxProblem(`${shown}, and independent keys need [key value] with one key`, call.line);
+    }
+    call.key = textOf(pair[0]);
+    call.argument = valueIn(argument);
+    call.result = valueIn(result);
+    return true;
+  });
+}
+
+function mayHaveKey({ f, key, argument, result }: Call): boolean {
   if (key !== '') return false;
-  if (argument === null) return isCertain && f === 'read' && (result === null || isPair(result));
-  if (!isPair(argument)) return false;
-  if (f === 'cas' && !isPair(argument[1])) return false;
+  if (argument === null) return result === null || isPair(result);
+  if (!isPair(argument) || (!isPair(result) && elementsOf(result) !== undefined)) return false;
+  if (f === 'cas') return isPair(argument[1]);
   // A transaction of two steps is a pair, too.
-  if ((f === 'txn' || f === null) && isVector(argument[0])) return false;
-  return result === null || (isPair(result) && textOf(result[0]) === textOf(argument[0]));
+  return !((f === 'txn' || f === null) && isVector(argument[0])) && !(isStep(argument[0]) && isStep(argument[1]));
+}
+
+function isStep(value: Value): boolean {
+  return isVector(value) && value.length === 3 && typeof value[0] === 'string';
+}
+
+function hasKey(call: Call, mayReadWithout: boolean): boolean {
+  return call.argument === null ? mayReadWithout && call.f === 'read' : keepsKey(call);
+}
+
+function keepsKey({ argument, result }: Call): boolean {
+  if (result === null || !isPair(argument)) return true;
+  return isPair(result) && (result[0] === argument[0] || textOf(result[0]) === textOf(argument[0]));
 }
 
 function valueIn(pair: Value): Value {

@@ -32,8 +32,14 @@ export function withCheckFlags(command: Command): Command {
       '<file...>',
       'History in EDN, JSON or log lines, also in gzip; a folder of Jepsen\'s store; or "-" for stdin',
     )
+    .addOption(modelOption())
     .addOption(
-      new Option('--model <name>', 'What the operations act on (default: what they show)').choices(CHOICES.model),
+      new Option('--keys <kind>', 'Whether each value is [key value] (default: what the values show)').choices(
+        CHOICES.keys,
+      ),
+    )
+    .addOption(
+      new Option('--order <source>', 'What orders the entries if their :time goes back').choices(CHOICES.order),
     )
     .addOption(
       choice(
@@ -43,7 +49,11 @@ export function withCheckFlags(command: Command): Command {
         '; serializable without invocations',
       ),
     )
-    .option('--initial <value>', `For registers: the first value, in EDN (default: ${DEFAULTS.initial})`, ednValue)
+    .option(
+      '--initial <value>',
+      `For registers and counters: the first value, in EDN (default: ${DEFAULTS.initial}, or 0)`,
+      ednValue,
+    )
     .addOption(
       choice(
         '--failed-cas <meaning>',
@@ -53,6 +63,7 @@ export function withCheckFlags(command: Command): Command {
       ),
     )
     .addOption(choice('--nil-read <meaning>', 'nilRead', 'For registers: what a read of nil says'))
+    .option('--linearizable', 'For set-full and broadcast: no read may lag')
     .addOption(choice('--delivery <promise>', 'delivery', 'For queue: how often a message may be delivered'))
     .option('--ordered', 'For queue: messages must keep their order')
     .option('--drained', 'For queue: it was emptied at the end, though the history has no :drain')
@@ -60,6 +71,16 @@ export function withCheckFlags(command: Command): Command {
     .option('--time-limit <seconds>', 'Time for each file', secondsFrom(0.1, DAY_SECONDS), TIME_LIMIT_SECONDS)
     .option('--memory-limit <megabytes>', 'Memory for each file', integerFrom(16), MEMORY_LIMIT_MEGABYTES)
     .option('--json', 'Print JSON', false);
+}
+
+function modelOption(): Option {
+  const option = new Option('--model <name>', 'What the operations act on (default: what they show)').choices(
+    CHOICES.model,
+  );
+  return option.argParser((name) => {
+    if (CHOICES.model.some((model) => model === name)) return name;
+    throw new InvalidArgumentError(`Gameday has no model ${name}. Allowed choices are ${CHOICES.model.join(', ')}.`);
+  });
 }
 
 function ednValue(text: string): string {
