@@ -46,7 +46,9 @@ describe('a run', () => {
     expect(members![3]!.states).toContainEqual(expect.objectContaining({ state: 'stopped' }));
     expect(jobs).toEqual(['tiers', 'tiers-controller']);
     const targets = JSON.parse(read(playground.runDirectory, 'prometheus/targets/run.json'));
-    expect(targets.filter(({ labels }: any) => labels.job === 'tiers-controller')).toHaveLength(3);
+    expect(targets.filter(({ labels }: { labels: { job: string } }) => labels.job === 'tiers-controller')).toHaveLength(
+      3,
+    );
     expect(readdirSync(join(playground.runDirectory, 'logs'))).toContain('controller_0.agent.log');
     expect(read(playground.runDirectory, 'nodes/node_0/set-ups')).toBe('set up\n');
   });
@@ -92,7 +94,7 @@ describe('the set-up of a cluster', () => {
     playground.environment.TIERS_SET_UP_SECONDS = '15';
     const { code, stderr } = await up(setUp).ended;
     expect(stderr).toMatch(
-      /the set-up of the cluster failed: \S+ did not end within 15 s[^]*raise `setUpWithinSeconds`/,
+      /the set-up of the cluster failed: \S+ did not end within 15 s.*raise `setUpWithinSeconds`/s,
     );
     expect(code).toBe(4);
     expect(playground.processes()).toEqual([]);

@@ -62,7 +62,7 @@ function isNodeMetric(metric: string): boolean {
 
 /** Returns one sentence for each thing that the manifest leaves out. The list is empty if everything can be judged. */
 export function limitsOf(manifest: SystemManifest, alerts: Iterable<JudgedRule>): string[] {
-  const { elsewhere, paths, metrics, checkers, roles, faults, compose } = manifest;
+  const { elsewhere, metrics, checkers, roles, faults, compose } = manifest;
   // With `connect`, the connection reports readiness and roles.
   const hasOnlyHttp = manifest.connect === undefined;
   const rules = [...alerts];
