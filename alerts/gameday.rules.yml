@@ -54,13 +54,13 @@ groups:
 
       # For systems with `connect`. An old leader needs a moment to learn of its successor.
       - alert: TwoLeaders
-        expr: sum(gameday_role_leader) > 1
+        expr: sum by (shard) (gameday_role_leader) > 1
         for: 5s
         labels: { severity: critical, route: ci, system: gameday }
         annotations:
           summary: More than one node acts as the leader.
           description: >-
-            {{ $value | printf "%.0f" }} nodes claim to be the leader. Each may acknowledge writes that the others never receive.
+            {{ $value | printf "%.0f" }} nodes claim to be the leader{{ with $labels.shard }} of shard {{ . }}{{ end }}. Each may acknowledge writes that the others never receive.
             gameday_role_leader shows which nodes; check why the old leader has not stepped down.
           measures: leaders
           runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/TwoLeaders.md"

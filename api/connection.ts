@@ -45,6 +45,8 @@ export interface Connection {
   state?(): Promise<{ readonly appliedIndex: number; readonly hash: string }>;
   /** Returns the node's role: `leader` if it takes writes that others copy, otherwise any other word. A node that answers is ready. */
   role?(): Promise<string>;
+  /** In place of `role`, in a system with shards: returns the node's role in each shard that it holds, such as `{ a: 'leader' }`. */
+  shards?(): Readonly<Record<string, string>> | Promise<Readonly<Record<string, string>>>;
   /** The operations that the fault `operate` can run on the node, by name, such as `promote`. */
   readonly operations?: Readonly<Record<string, () => Promise<unknown>>>;
   close?(): unknown;

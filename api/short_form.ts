@@ -67,6 +67,7 @@ interface ShortFields {
   readonly sidecars?: Readonly<Record<string, (node: NodePlace, plan: Plan) => Command>>;
   readonly groups?: Readonly<Record<string, Group>>;
   connect?(node: NodePlace, plan: Plan): Connection | Promise<Connection>;
+  shardOf?(key: string, plan: Plan): string | number;
   rejoin?(node: NodePlace, plan: Plan, id: number): Command;
   readonly backing?: Omit<BackingService, 'start'> & { start(server: NodePlace, plan: Plan): Command };
   readonly programs?: readonly string[] | ((parameters: ParameterValues) => readonly string[]);

@@ -329,6 +329,10 @@ export interface SystemManifest {
   connect?(node: NodePlace, plan: ClusterPlan): Connection | Promise<Connection>;
   /** With `workloads`, only ready-made workloads use `connect`. Scripts and all else reach the nodes as if there were none. */
   readonly connectFor?: 'everything' | 'workloads';
+  /** Returns the shard that holds a key, a log or a queue. `Connection.shards` says which nodes hold that shard. */
+  shardOf?(key: string, plan: ClusterPlan): string | number;
+  /** The data are split into shards, and the driver or a router finds the node for each key. */
+  readonly routes?: boolean;
   /** `isolated` gives each node a network namespace and an address of its own. */
   readonly network?: 'isolated';
   /** The services of a Compose file that are the nodes. */

@@ -47,6 +47,7 @@ export {
 } from './checker.ts';
 export { finalEntries, processName } from './history/final_reads.ts';
 export { eachOperation, identityOf } from './history/history.ts';
+export { atNode, isNode, NO_NODE, nodeName } from './history/nodes.ts';
 export { occurrencesOf } from './history/occurrences.ts';
 export { HistoryReader } from './history/read_history.ts';
 export { canonicalEdn } from './jepsen/check.ts';

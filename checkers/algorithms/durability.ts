@@ -12,6 +12,7 @@ import {
   operationAt,
   READ,
 } from '../history/history.ts';
+import { nodeName } from '../history/nodes.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
 import type { DurabilityResult, LostWrite, Mark } from '../types/findings.ts';
 
@@ -106,6 +107,6 @@ function describe(history: History, row: number, finalState: ReadonlyMap<string,
   return {
     operation,
     found,
-    reason: `the ${operation.operation.replaceAll('_', '-')}${wrote} by process ${operation.process} was acknowledged by node ${operation.node}, but entry ${operation.key} ${holds}`,
+    reason: `the ${operation.operation.replaceAll('_', '-')}${wrote} by process ${operation.process} was acknowledged by ${nodeName(operation.node)}, but entry ${operation.key} ${holds}`,
   };
 }

@@ -2,6 +2,7 @@
 
 import { FINAL_READER } from '../history/final_reads.ts';
 import { clockReason, type History, NONE, operationAt, READ, UNKNOWN } from '../history/history.ts';
+import { atNode } from '../history/nodes.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
 import type { ImpossibleRead, Mark, ReadsResult } from '../types/findings.ts';
 
@@ -32,7 +33,7 @@ export function checkReads(
       if (problem === null) continue;
       count += 1;
       const operation = operationAt(history, row);
-      const describe = () => `the read of ${operation.key} at node ${operation.node} ${problem}`;
+      const describe = () => `the read of ${operation.key}${atNode(operation.node)} ${problem}`;
       if (operation.process !== FINAL_READER) {
         ofClients.push(row);
         mark?.('impossible read', operation, describe);

@@ -1,6 +1,8 @@
 /** Checks entries that are each written once and never replaced. Every lost write then shows, so the count is exact. */
+
 import { listText } from '../../basics/list_text.ts';
 import { type History, NONE, OK, operationAt, READ, UNKNOWN } from '../history/history.ts';
+import { isNode, nodeName } from '../history/nodes.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
 import type { DurabilityResult, LostWrite, Mark, NodeEntries, ReadsResult } from '../types/findings.ts';
 import { valuesText } from './ledger.ts';
@@ -62,13 +64,15 @@ function isStored({ keys, keyNames }: History, row: number, { entries }: NodeEnt
 }
 
 function disagreement(losses: readonly Loss[]): string {
-  const lacks = losses.map(({ state, rows }) => `node ${state.node} lacks ${rows.length || 'none'}`);
+  const lacks = losses.map(
+    ({ state, rows }) => `${isNode(state.node) ? `node ${state.node}` : 'one copy'} lacks ${rows.length || 'none'}`,
+  );
   return `of the acknowledged writes ${listText(lacks)}, and it is unknown whose data will survive`;
 }
 
 function describe(history: History, row: number, state: NodeEntries): LostWrite {
   const operation = operationAt(history, row);
-  const reason = `node ${operation.node} acknowledged ${operation.key}, but node ${state.node} lacks it after the load`;
+  const reason = `${nodeName(operation.node)} acknowledged ${operation.key}, but ${isNode(state.node) ? `node ${state.node} lacks it` : 'it is missing'} after the load`;
   return { operation, found: null, reason };
 }
 

@@ -1,4 +1,5 @@
 /** Says in one sentence why the operations of a window have no order. */
+
 import { processName } from '../history/final_reads.ts';
 import {
   ABSENT,
@@ -13,6 +14,7 @@ import {
   REFUSED,
   UNKNOWN,
 } from '../history/history.ts';
+import { atNode } from '../history/nodes.ts';
 
 /** The verb for each kind of operation up to `read`, indexed by its number. */
 const PAST_TENSE = ['wrote', 'wrote', 'deleted', 'read'];
@@ -46,7 +48,7 @@ export function explainViolation(
   window: readonly number[],
   impossible: number,
 ): string {
-  const said = `${processName(history.processes[impossible]!)} at node ${history.nodes[impossible]} ${did(history, impossible)}`;
+  const said = `${processName(history.processes[impossible]!)}${atNode(history.nodes[impossible]!)} ${did(history, impossible)}`;
   const unwritten = unwrittenText(history, all, impossible);
   if (unwritten !== undefined) return `${said}${unwritten}`;
   const these =

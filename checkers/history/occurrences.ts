@@ -1,6 +1,8 @@
 /** Condenses the times of all that a checker found, of which its result describes only the first few. */
+
 import type { Occurrences } from '../types/findings.ts';
 import type { History } from './history.ts';
+import { isNode } from './nodes.ts';
 
 const MOMENTS_MAX = 100;
 
@@ -38,7 +40,7 @@ export function occurrencesOf(operations: readonly Occurrence[]): Occurrences | 
   return {
     from: starts[0]!,
     to: Math.max(lastEnd, starts[0]! + 1),
-    nodes: [...new Set(operations.map(({ node }) => node))].sort((a, b) => a - b),
+    nodes: [...new Set(operations.map(({ node }) => node))].filter(isNode).sort((a, b) => a - b),
     moments,
   };
 }

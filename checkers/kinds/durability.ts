@@ -1,4 +1,5 @@
 /** Checks that no acknowledged write is missing from the entries that the nodes hold after the load. */
+
 import { ENTRY_MODELS, type EntryModel } from '../../api/checkers.ts';
 import { counted, grouped } from '../../basics/counted.ts';
 import { checkDurability } from '../algorithms/durability.ts';
@@ -8,6 +9,7 @@ import { checkCounted } from '../algorithms/sums.ts';
 import { type HistoryChecker, summarize } from '../checker.ts';
 import { withoutWrites } from '../history/answered.ts';
 import type { History } from '../history/history.ts';
+import { isNode } from '../history/nodes.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
 import type { DurabilityResult, Mark, NodeEntries, Operation } from '../types/findings.ts';
 
@@ -114,7 +116,7 @@ function atWorstNode(check: typeof checkDurability): CheckStates {
     if (finalStates.length === 1) return check(history, finalStates[0]!.entries, mark);
     const losses = finalStates.map(({ entries }) => check(history, entries).lostWrites);
     const { entries, node } = finalStates[losses.indexOf(Math.max(...losses))]!;
-    const placed = (reason: string) => `${reason} (read at node ${node})`;
+    const placed = (reason: string) => (isNode(node) ? `${reason} (read at node ${node})` : reason);
     const result = check(history, entries, (what, operation, reason) =>
       mark?.(what, operation, () => placed(reason())),
     );

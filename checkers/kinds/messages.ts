@@ -1,10 +1,12 @@
 /** The checkers of logs and queues. Each reports its own kinds of mistake, so that a caller can tell them apart. */
+
 import { counted, grouped } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
 import { type Dated, type HistoryChecker, type HistoryInput, type NoResult, summarize } from '../checker.ts';
 import { withoutWrites } from '../history/answered.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { READ, UNKNOWN } from '../history/history.ts';
+import { isNode } from '../history/nodes.ts';
 import { inspectRecorded } from '../messages/recorded.ts';
 import { certainText, excusedText, mistakeText } from '../messages/words.ts';
 import type { MessageMistake, MessagesRecord } from '../types/messages.ts';
@@ -115,16 +117,20 @@ function whyLossIsHidden(input: HistoryInput): NoResult | undefined {
 function whyNothingCompared({ history, claims }: HistoryInput): NoResult | undefined {
   if (claims.convergesWithinSeconds === 'never')
     return { problem: 'the nodes are not claimed to converge', isNotAsked: true };
-  const { length, processes, kinds, outcomes, nodes } = history;
-  const read = new Set<number>();
+  const { length, processes, kinds, outcomes, nodes, keys } = history;
+  /** The first node at which each log was read. With shards, the logs lie on different nodes. */
+  const readAt = new Map<number, number>();
+  let hasCopies = false;
   for (let row = 0; row < length; row++) {
     if (processes[row] !== FINAL_READER || kinds[row] !== READ) continue;
     if (outcomes[row] === UNKNOWN) return { problem: `node ${nodes[row]} runs, but its logs could not be read` };
-    read.add(nodes[row]!);
+    if (!readAt.has(keys[row]!)) readAt.set(keys[row]!, nodes[row]!);
+    hasCopies ||= readAt.get(keys[row]!) !== nodes[row];
   }
-  return read.size > 1
-    ? undefined
-    : { problem: 'there is only one node, so there is nothing to compare', isNotAsked: true };
+  if (hasCopies) return undefined;
+  const read = [...new Set(readAt.values())];
+  const why = read.length > 1 || !read.every(isNode) ? 'only one copy of each log was read' : 'there is only one node';
+  return { problem: `${why}, so there is nothing to compare`, isNotAsked: true };
 }
 
 export const messageDelivery = messageChecker({

@@ -1,6 +1,8 @@
 /** Judges the copies of logs that the nodes hold after the load, in linear time. */
+
 import { counted, grouped } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
+import { atNode, nodeName } from '../history/nodes.ts';
 import type { Operation } from '../types/findings.ts';
 import type { MessagesResult } from '../types/messages.ts';
 import { Inspection, type MessageClaims } from './inspection.ts';
@@ -65,14 +67,14 @@ function inspectLog(inspection: Inspection, appends: readonly Operation[], copie
   counts.delivered += held.size;
   for (const { message, append, acknowledged } of sent.values()) {
     counts.acknowledged += acknowledged;
-    const describe = () => `node ${append.node} acknowledged ${quoted(message)}, but no node has it in ${log}`;
+    const describe = () => `${nodeName(append.node)} acknowledged ${quoted(message)}, but no node has it in ${log}`;
     for (let count = held.get(message)?.count ?? 0; count < acknowledged; count++)
       cases.lost.push({ operations: [append], describe });
   }
   for (const [message, { count, node }] of held) {
     const { append, appends: sends = 0 } = sent.get(message) ?? {};
     if (count <= sends) continue;
-    const has = `${log} at node ${node} has ${quoted(message)}`;
+    const has = `${log}${atNode(node)} has ${quoted(message)}`;
     if (sends === 0) cases.neverSent.push({ operations: [], describe: () => `${has}, which nobody sent to it` });
     else
       inspection.repeat({
@@ -112,7 +114,7 @@ function inspectOrder({ cases }: Inspection, sent: ReadonlyMap<string, Sent>, co
       if (found.has(pair.late)) continue;
       found.add(pair.late);
       const describe = () =>
-        `${sentBeforeText(pair)}, but the log ${quoted(name)} at node ${node} has ${quoted(pair.early.message)} first`;
+        `${sentBeforeText(pair)}, but the log ${quoted(name)}${atNode(node)} has ${quoted(pair.early.message)} first`;
       cases.reordered.push({ operations: [pair.late.append], describe });
     }
   }

@@ -46,6 +46,8 @@ export type CallFailure = 'failed' | 'unanswered' | 'unsent';
 
 /** One operation, without its start and end times. */
 export interface Observation {
+  /** The node, if operations that were sent at once went to different ones. */
+  readonly node?: number | undefined;
   readonly operation: RecordedOperation;
   /** Id of the entry; null for a create that was not answered. */
   readonly key: string | null;
@@ -152,14 +154,13 @@ export class History {
     const result = perform();
     const answeredAt = clocks.wall() + 1;
     this.#watchClock();
-    const { node } = result;
-    this.#lastNode = node;
+    this.#lastNode = result.node;
     observe(result).forEach((observation, place) => {
       this.#isLastUnknown = observation?.outcome === 'unknown';
       const process = this.#options.process + place * PROCESSES_APART;
       if (observation === null && announced[place]) this.#options.announce!(`{"noEffect":${process}}`);
       if (observation === null) return;
-      const { operation, key, value, expected, steps, outcome } = observation;
+      const { operation, key, value, expected, steps, outcome, node = result.node } = observation;
       const end = outcome === 'unknown' ? null : answeredAt;
       write(JSON.stringify({ process, operation, key, value, expected, steps, start, end, outcome, node }));
     });

@@ -93,7 +93,8 @@ export class LoadMetrics {
 
   attempt(node: number, outcome: AttemptOutcome, error?: string): void {
     const outcomes = this.#isTouchDue(node) ? ATTEMPT_OUTCOMES : [outcome];
-    for (const one of outcomes) attempts.add(one === outcome ? 1 : 0, { node: String(node), outcome: one });
+    const label = node < 0 ? '' : String(node);
+    for (const one of outcomes) attempts.add(one === outcome ? 1 : 0, { node: label, outcome: one });
     this.#listener?.attempt(node, outcome, error);
   }
 

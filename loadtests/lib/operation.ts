@@ -16,6 +16,8 @@ export interface Reply {
   readonly isResent?: boolean;
   /** What the driver said, if a call through the bridge failed. */
   readonly error?: string | undefined;
+  /** The node that got the request, if the bridge has chosen it; -1 if that is not known. */
+  readonly node?: number | undefined;
 }
 
 /**
@@ -148,7 +150,7 @@ export class Operations {
       const timeoutSeconds = Math.min(attemptTimeoutSeconds, deadlineSeconds - (sent - start));
       const reply = send({ node, timeoutSeconds, traceparent: trace && traceparentOf(trace, attempts) });
       const outcome = attemptOutcome(reply);
-      onAttempt(node, outcome, reply.error);
+      onAttempt(reply.node ?? node, outcome, reply.error);
       this.#suspectUntil[node] = ['refused', 'timeout', 'broken'].includes(outcome) ? now() + 1 : 0;
 
       const seconds = now() - start;

@@ -29,6 +29,8 @@ export interface CallLimits {
   readonly valueBytes: number | undefined;
   /** Whether the call goes over the connections of the node's reader. */
   readonly isReader?: boolean;
+  /** In a system with shards, the bridge then passes the call on to the leader of its shard. */
+  readonly toLeader?: boolean;
 }
 
 /** Sends the calls at once, and returns a reply for each. */
@@ -37,6 +39,7 @@ export function askCalls(url: string, calls: readonly Call<never>[], limits: Cal
   const headers: Record<string, string> = { 'gameday-timeout-ms': String(timeoutMs) };
   if (limits.valueBytes !== undefined) headers['gameday-value-size'] = String(limits.valueBytes);
   if (limits.isReader) headers['gameday-reader'] = 'true';
+  if (limits.toLeader) headers['gameday-send-to'] = 'leader';
   const timeout = `${timeoutMs + ANSWER_MS}ms`;
   const route = limits.isReader ? 'readers' : 'calls';
   const requests = calls.map(({ method, arguments: given }) => ({
@@ -60,6 +63,7 @@ function replyOf({ status, timings, error_code: errorCode, body, headers }: Text
     seconds: (Math.max(timings.blocked, timings.connecting) + timings.duration) / 1000,
     definite: status === NOT_SENT,
     leads: headers['Gameday-Leads'] !== undefined,
+    node: headers['Gameday-Node'] === undefined ? undefined : Number(headers['Gameday-Node']),
     answer: status === 200 && !isCutOff ? JSON.parse(body!) : null,
     error: status >= 400 ? errorIn(body) : undefined,
   };

@@ -107,8 +107,11 @@ export class WorkloadUser extends VirtualUser implements Store {
   /** Makes one attempt at each call, and records each as an operation of its own. */
   protected send({ node, timeoutSeconds }: Attempt, calls: readonly Call<never>[]): CallReply[] {
     const { targets, valueBytes } = this.input;
-    const limits = { timeoutSeconds, valueBytes, isReader: this.isReader };
-    const perform = () => ({ node, replies: askCalls(targets[node]!, calls, limits) });
+    const limits = { timeoutSeconds, valueBytes, isReader: this.isReader, toLeader: this.#route !== null };
+    const perform = () => {
+      const replies = askCalls(targets[node]!, calls, limits);
+      return { node: replies[0]!.node ?? node, replies };
+    };
     if (this.history === null) return perform().replies;
     const unanswered = () => ({ node, observations: calls.map((call) => call.unanswered) });
     const sent = this.history.runAll(
@@ -119,13 +122,14 @@ export class WorkloadUser extends VirtualUser implements Store {
     for (const [at, reply] of sent.replies.entries()) {
       if (reply.status === 200) continue;
       const kind = calls[at]!.isRead ? 'read' : 'write';
-      console.log(this.history.failedCall(sent.node, kind, failureOf(reply), reply.seconds));
+      console.log(this.history.failedCall(reply.node ?? node, kind, failureOf(reply), reply.seconds));
     }
     return sent.replies;
   }
 }
 
 function observed(call: Call<never>, reply: CallReply): Observation | null {
-  if (reply.status === 200) return call.answered(reply.answer as never);
-  return isUncertain(reply) ? call.unanswered : null;
+  const seen =
+    reply.status === 200 ? call.answered(reply.answer as never) : isUncertain(reply) ? call.unanswered : null;
+  return seen !== null && reply.node !== undefined ? { ...seen, node: reply.node } : seen;
 }

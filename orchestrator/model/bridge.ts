@@ -58,6 +58,8 @@ export interface BridgeState {
   readonly roles: readonly (string | null)[];
   /** The same for the servers that have a `connect`, by position. */
   readonly serverRoles?: Readonly<Record<number, string | null>> | undefined;
+  /** With `?watch`, in a system with shards: the role of each node in each shard that it holds. */
+  readonly shards?: readonly (Readonly<Record<string, string>> | null)[];
   /** The first mistake that was found in the manifest's `connect`. */
   readonly mistake?: string | undefined;
 }

@@ -26,6 +26,8 @@ export interface CheckersRecord {
   };
   /** For a system with `connect`: a clause that says whose entries were judged, and what the other nodes held. */
   readonly finalReads?: string;
+  /** With `routes`, if each node returned only its own entries: how many of the load's keys it had, by its index. */
+  readonly ownKeys?: Readonly<Record<string, number>>;
   readonly linearizability: LinearizabilityResult | null;
   /** Absent where reads are linearizable. */
   readonly reads?: ReadsResult | null;

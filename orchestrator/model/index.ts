@@ -226,6 +226,24 @@ export {
 } from './scrape_times.ts';
 export { COMPOSE_SECRET, hasSecret, newSecret, secretFrom, withoutSecrets } from './secret.ts';
 export { historyFile, k6Name, loadFiles, type Segment, segmentFiles } from './segment.ts';
+export {
+  holdersOf,
+  isSharded,
+  knowsHolders,
+  leadersIn,
+  NODE_HEADER,
+  type NodeShards,
+  ROUTER,
+  rivalsIn,
+  rolesIn,
+  SEND_TO_HEADER,
+  type ShardMap,
+  type ShardRoles,
+  shardNames,
+  shardRolesText,
+  shardsText,
+  sortedShards,
+} from './shards.ts';
 export { pathFrom, shellWord } from './shell_word.ts';
 export { sidecarName } from './sidecar_name.ts';
 export type { Resource, Second, SimulationFigures } from './simulation.ts';

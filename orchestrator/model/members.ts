@@ -16,4 +16,6 @@ export interface MemberState {
   readonly state: 'running' | 'paused' | 'stopped' | 'silent' | 'unknown';
   /** The role that it claims, such as `leader`. */
   readonly role?: string;
+  /** In a system with shards, such as `leader of shard 0, follower of shard 1`. */
+  readonly shards?: string;
 }

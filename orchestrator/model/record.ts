@@ -19,6 +19,7 @@ import type { RoutesRecord } from './routes.ts';
 import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
 import type { UnscrapedTarget } from './scrape_targets.ts';
+import type { ShardMap } from './shards.ts';
 import type { EpochMs, Span, Verdict } from './verdict.ts';
 
 /** Files of a run directory, by their path relative to it. */
@@ -212,6 +213,8 @@ export interface RunRecord {
   readonly routes?: RoutesRecord;
   /** Present when the manifest has `connect`. */
   readonly bridge?: BridgeRecord;
+  /** Present when the manifest has `connect`, and `shardOf` or `routes`. */
+  readonly shards?: ShardMap;
   /** Present when the nodes were pods. */
   readonly kubernetes?: KubernetesRecord;
   /** The assumptions behind the figures of a run in virtual time. The times of such a run are shifted into the past. */

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { withTimeLimit } from '../../basics/time_limit.ts';
-import { type Calls, type ConnectionMethods, LEADER, TIMEOUT_HEADER } from '../model/index.ts';
+import { type Calls, type ConnectionMethods, LEADER, type ShardMap, TIMEOUT_HEADER } from '../model/index.ts';
 
 /** How much longer than its call to the driver the bridge may take to answer. */
 const MARGIN_MS = 1000;
@@ -53,6 +53,11 @@ export async function callAtBridge<Method extends keyof Calls>(
 /** Returns the methods that the node's connection offers. */
 export async function methodsAtBridge(url: string, signal?: AbortSignal): Promise<ConnectionMethods> {
   return JSON.parse(await askBridge(`${url}/methods`, { timeoutMs: METHODS_MS, signal }));
+}
+
+/** Returns which node holds which shard, or undefined if the manifest has neither `shardOf` nor `routes`. */
+export async function shardsAtBridge(url: string, signal?: AbortSignal): Promise<ShardMap | undefined> {
+  return JSON.parse(await askBridge(`${url}/shards`, { timeoutMs: METHODS_MS, signal })) ?? undefined;
 }
 
 /** Whether the node says now that it is the leader. */

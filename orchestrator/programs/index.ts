@@ -9,6 +9,7 @@ export {
   isLeaderAtBridge,
   logAtBridge,
   methodsAtBridge,
+  shardsAtBridge,
 } from './bridge_api.ts';
 export { whyNoOwnDisks } from './disk/availability.ts';
 export { Disk, type PowerLoss } from './disk/disk.ts';

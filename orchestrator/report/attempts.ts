@@ -82,7 +82,7 @@ export class AttemptTally {
   add({ end, node, outcome, error }: FailedAttempt): void {
     if (error !== undefined) this.#addError(outcome, error);
     const key = `${outcome} ${node}`;
-    const counted = this.#counts.get(key) ?? { outcome, node: `${node}`, count: 0, from: end, to: end };
+    const counted = this.#counts.get(key) ?? { outcome, node: node < 0 ? '' : `${node}`, count: 0, from: end, to: end };
     counted.count += 1;
     counted.from = Math.min(counted.from, end);
     counted.to = Math.max(counted.to, end);

@@ -8,6 +8,7 @@ import { programFolders } from '../../tools/programs/obtain.ts';
 import { claimsOf, ownCheckersOf, scriptFile, toolPaths } from '../inputs/index.ts';
 import {
   type FaultRecord,
+  isSharded,
   loadFiles,
   type PhaseName,
   RESULTS_SEEN_MS,
@@ -19,7 +20,7 @@ import {
   wasStoppedUnrecovered,
   withCredentials,
 } from '../model/index.ts';
-import { namedStatuses, type PromApi } from '../programs/index.ts';
+import { namedStatuses, type PromApi, shardsAtBridge } from '../programs/index.ts';
 import type { ClusterDriver, RunContext } from './backend.ts';
 import { assertMethods } from './bridge/in_run.ts';
 import type { CheckerMetrics } from './checkers/metrics.ts';
@@ -210,6 +211,8 @@ export class Experiment {
     const { loaded, signal, emit } = options;
     const clockSteps = this.#clock.steps();
     if (loaded.manifest.checkers === undefined) return;
+    const { bridge } = this.cluster;
+    if (isSharded(loaded.manifest) && bridge !== undefined) journal.update({ shards: await shardsAtBridge(bridge.urlOf(0), signal) });
     const { id, path } = journal.directory;
     const files = segmentFiles(journal.record.load!, loaded.scenario.load.history);
     const histories = files.historyFiles.map((file) => join(path, file));
@@ -217,6 +220,7 @@ export class Experiment {
     const checkers = await runCheckers({
       checkers: loaded.manifest.checkers,
       clusterSize: this.cluster.nodes.length,
+      isSharded: isSharded(loaded.manifest),
       faults: journal.record.faults,
       own: ownCheckersOf(loaded.manifest, loaded.scenario.parameters),
       claims: claimsOf(loaded.manifest, loaded.scenario.parameters),

@@ -1,9 +1,9 @@
 /** Asks the processes of a standing cluster how they are. */
 
 import type { SystemManifest } from '../../api/system.ts';
-import { BRIDGE, bridgeUrlOf, type Member, manifestOfGroup, membersOf, sidecarName } from '../model/index.ts';
+import { BRIDGE, bridgeUrlOf, isSharded, type ShardRoles, type Member, manifestOfGroup, membersOf, sidecarName } from '../model/index.ts';
 import type { RegisteredProcess } from '../programs/index.ts';
-import { isReady } from '../programs/index.ts';
+import { isReady, shardsAtBridge } from '../programs/index.ts';
 import { NodeClient } from '../run/index.ts';
 import type { StandingClusters } from './clusters.ts';
 import { observerAnswers } from './monitoring/observers.ts';
@@ -34,6 +34,8 @@ interface NodeStatus {
   readonly pid: number | null;
   readonly ready: boolean;
   readonly roles: readonly string[];
+  /** In a system with shards: its role in each shard that it holds. */
+  readonly shards?: ShardRoles | undefined;
   /** Why the node has ended, according to its log. */
   readonly cause?: string;
   /** Present if the manifest has `sidecars`. */
@@ -70,7 +72,9 @@ export async function readStatus(clusters: StandingClusters, manifest: SystemMan
     const roles = await Promise.all(
       Object.keys(manifest.roles ?? {}).map(async (role) => ((await client.hasRole(role)) ? [role] : [])),
     );
-    return { node: index, url, pid, ready, roles: roles.flat(), sidecars };
+    const map = isSharded(manifest) && ready && bridgeUrl ? await shardsAtBridge(bridgeUrlOf(bridgeUrl, index)) : undefined;
+    const shards = map && (map.nodes[index]?.shards ?? {});
+    return { node: index, url, pid, ready, roles: roles.flat(), shards, sidecars };
   });
   const servers = members.filter(({ group }) => !group.takesLoad);
   // The manifest may have lost a group since the cluster was started.

@@ -2,7 +2,7 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { EXIT, type ExitCode, LEADER, rivalsText } from '../../model/index.ts';
+import { EXIT, type ExitCode, isSharded, LEADER, rivalsIn, shardRolesText, rivalsText } from '../../model/index.ts';
 import { readStatus, type SystemStatus } from '../../standing/index.ts';
 import { systemsSeen } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
@@ -53,7 +53,7 @@ function table({ context, manifest, status }: SeenSystem): string {
   const { outColors } = context.terminal;
   const all = [
     ...nodes.flatMap((node) => [
-      { ...node, name: `node ${node.node}` },
+      { ...node, name: `node ${node.node}`, roles: Object.keys(node.shards ?? {}).length > 0 ? [shardRolesText(node.shards!)] : node.roles },
       ...(node.sidecars ?? []).map(({ name, pid }) => ({ name: `  ${name}`, url: '', pid, ready: true, roles: [] })),
     ]),
     ...[...backing, ...(bridge ? [bridge] : []), ...observers].map((it) => ({ ...it, roles: [] })),
@@ -69,7 +69,9 @@ function table({ context, manifest, status }: SeenSystem): string {
     cause === undefined ? [] : [`node ${node}: ${cause}`, ...replacementHint(context, manifest, node)],
   );
   const leaders = nodes.filter(({ roles }) => roles.includes(LEADER)).map(({ node }) => node);
-  if (bridge !== undefined && leaders.length > 1) causes.push(`${rivalsText(leaders)}: writes may be lost`);
+  const places = nodes.map(({ shards }) => ({ shards }));
+  const rivals = isSharded(manifest) ? (rivalsIn({ nodes: places }, leaders) ?? []) : leaders;
+  if (bridge !== undefined && rivals.length > 1) causes.push(`${rivalsText(rivals)}: writes may be lost`);
   if (bridge?.ready === false)
     causes.push('the nodes cannot be asked without the bridge: stop the cluster, and start it again');
   const states = columns([[system, 'url', 'process', 'state', 'role'], ...rows], (cell, column, row) => {

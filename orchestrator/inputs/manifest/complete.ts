@@ -5,7 +5,7 @@ import { readyPath, takesUnlistedFaults } from '../../model/index.ts';
 import { isDrill, ScenarioCatalogue } from '../scenario/catalogue.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { scenarioFolder } from '../scenario/folders.ts';
-import { wrapCommand, wrapNodeFunctions } from './functions.ts';
+import { userPlan, wrapCommand, wrapNodeFunctions } from './functions.ts';
 import { withGroups } from './groups.ts';
 import { completePorts, completeRange } from './sizes.ts';
 
@@ -14,7 +14,7 @@ const USUAL_FAULTS = ['kill', 'pause', 'restart'] as const;
 
 /** @param system a manifest that `schema.ts` has accepted @param home an absolute path */
 export function completeManifest(system: System, home: string): SystemManifest {
-  const { user, start, setUp, setUpCluster, sidecars, groups, connect, rejoin, backing, programs, ...rest } = system;
+  const { user, start, setUp, setUpCluster, sidecars, groups, connect, rejoin, backing, programs, shardOf, ...rest } = system;
   const manifest: SystemManifest = {
     ...rest,
     ...wrapNodeFunctions(system),
@@ -24,6 +24,7 @@ export function completeManifest(system: System, home: string): SystemManifest {
       backing: { ...backing, start: wrapCommand(system, 'backing.start', backing.start.bind(backing)) },
     }),
     ...(programs && { programs: typeof programs === 'function' ? programs : () => programs }),
+    ...(shardOf && { shardOf: (key, plan) => shardOf.call(system, key, userPlan(system, plan)) }),
     title: system.title ?? system.name,
     nodes: completeCount(system),
     ports: completePorts(system.ports ?? ['http']),

@@ -25,6 +25,7 @@ import { completeManifest } from './complete.ts';
 import { CLAIMS, promiseMistakes, SEARCH } from './schema_claims.ts';
 import { GROUP_NAME, groupMistakes, groupShapeMistakes, rangeMistake } from './schema_groups.ts';
 import { COUNT_MAX } from './sizes.ts';
+import { shardMistakes } from './shards.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from './targets.ts';
 
 const PORT = whole(1, 65_535);
@@ -88,6 +89,8 @@ const FIELDS = {
   user: USER,
   connect: CONNECT,
   connectFor: optional(oneOf(['everything', 'workloads'])),
+  shardOf: optional(callable('(key, plan) => shard')),
+  routes: optional(boolean('true or false')),
   network: optional(oneOf(['isolated'])),
   compose: optional(
     object({
@@ -223,6 +226,7 @@ export function manifestProblems(exported: unknown, home: string): string[] {
     ...dependencyMistakes(exported as System, manifest),
     ...groupMistakes(manifest),
     ...inconsistencies(manifest),
+    ...shardMistakes(manifest),
     ...promiseMistakes(manifest, manifest.parameters ?? {}),
     ...lostFiles(manifest, home),
   ];

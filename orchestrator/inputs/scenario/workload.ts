@@ -39,6 +39,9 @@ export function loopOperationsMax({ clients, ratePerSecond, durationMs }: LoadPl
   return Math.ceil(((ratePerSecond || BRIDGE_PER_SECOND_MAX) * durationMs) / 1000);
 }
 
+/** The models whose every call is about one key, log or queue. */
+const SINGLE_KEY_MODELS = ['register', 'set', 'log', 'queue'];
+
 export function* workloadProblems(input: CheckInput): Iterable<Problem> {
   const { scenario, manifest, at } = input;
   const { workload: name } = scenario.load;
@@ -55,6 +58,11 @@ export function* workloadProblems(input: CheckInput): Iterable<Problem> {
     yield at.problem(['load', 'workload'], `unknown workload "${name}": ${expected}`);
     return;
   }
+  if (manifest.shardOf !== undefined && !manifest.routes && !SINGLE_KEY_MODELS.includes(workload.model))
+    yield at.problem(
+      ['load', 'workload'],
+      `the transactions of the workload ${name} span shards, so Gameday cannot choose a node for them: use a driver that routes, and say \`routes: true\` in the manifest`,
+    );
   yield* claimProblems(workload, input);
   yield* sizeProblems(workload, input);
   yield* mixProblems(workload, input);

@@ -42,7 +42,7 @@ function times(criterion: CriterionResult, origin: number): Content {
   // The reason and the timeline name the starts of these operations.
   const { moments = [provenBy] } = provenBy;
   const span = { from: (moments[0] ?? provenBy).from, to: (moments.at(-1) ?? provenBy).to };
-  return html`<div class="intervals"><span class="label">when</span><ul><li><b>${spanText(span, origin)}</b> <span class="labels">node ${provenBy.nodes.join(', node ')}</span></li></ul></div>`;
+  return html`<div class="intervals"><span class="label">when</span><ul><li><b>${spanText(span, origin)}</b> <span class="labels">${provenBy.nodes.map((node) => `node ${node}`).join(', ')}</span></li></ul></div>`;
 }
 
 function details(criterion: CriterionResult, { record, runbooks }: ReportInput): Markup {

@@ -5,7 +5,7 @@
 
 import { html, type Markup } from '../../../basics/markup.ts';
 import type { Operation, Violation } from '../../../checkers/index.ts';
-import { processName } from '../../../checkers/index.ts';
+import { atNode, processName } from '../../../checkers/index.ts';
 import { formatSeconds } from '../../model/index.ts';
 import { beforeText, eventTimes, operationLabel } from '../violation.ts';
 
@@ -105,5 +105,5 @@ function bar(operation: Operation, { scale, y, room }: Place, isImpossible: bool
   const shown = endsRight || text.length <= characters ? text : `${text.slice(0, characters - 1)}…`;
   const x = endsRight ? from + width : from;
   const anchor = endsRight ? 'end' : 'start';
-  return html`<rect class="${kind}${operation.end === null && ' open'}" x="${from}" y="${y + 22}" width="${width}" height="18" rx="3"><title>${said}, by ${processName(operation.process)} at node ${operation.node}</title></rect><text class="said${isImpossible && ' impossible'}" x="${x}" y="${y + 16}" text-anchor="${anchor}">${shown}</text>`;
+  return html`<rect class="${kind}${operation.end === null && ' open'}" x="${from}" y="${y + 22}" width="${width}" height="18" rx="3"><title>${said}, by ${processName(operation.process)}${atNode(operation.node)}</title></rect><text class="said${isImpossible && ' impossible'}" x="${x}" y="${y + 16}" text-anchor="${anchor}">${shown}</text>`;
 }

@@ -60,11 +60,11 @@ function describe(
   const isStopping = ({ kind }: FaultRecord) => FAULTS[kind].restartsNode;
   const isPausing = ({ kind }: FaultRecord) => kind === 'pause';
   const ordered = faults.some(isStopping) ? 'stopped' : faults.some(isPausing) ? 'paused' : 'running';
-  const { state, role } = seen ?? { state: ordered };
+  const { state, role, shards } = seen ?? { state: ordered };
   if (state !== 'running' && state !== 'silent') return STATE_BARS[state];
   const others = faults.filter((fault) => !isStopping(fault) && !isPausing(fault));
   const conditions = [...new Set(others.flatMap((fault) => condition(fault) ?? []))];
-  const words = [...(state === 'silent' ? ['no answer'] : role === undefined ? [] : [role]), ...conditions];
+  const words = [...(state === 'silent' ? ['no answer'] : role === undefined ? [] : [shards ?? role]), ...conditions];
   const base = state === 'silent' ? 'silent' : role === LEADER || role === 'primary' ? 'leader' : 'up';
   return {
     kind: conditions.length > 0 ? `${base} struck` : base,

@@ -20,7 +20,7 @@ export function operationText(timing: Partial<Timing>, finding?: MarkedOperation
   const { operation } = timing;
   const { process, node, outcome } = operation ?? timing;
   const who = process === undefined ? 'A client' : `Client ${process}`;
-  const where = node === undefined ? '' : ` at node ${node}`;
+  const where = node === undefined || node < 0 ? '' : ` at node ${node}`;
   const text = `${who}${where}: ${operation === undefined ? timing.kind : request(operation)} (${OUTCOME_TEXTS[outcome!]})`;
   return (
     printableLine(text) +

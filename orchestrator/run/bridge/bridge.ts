@@ -56,6 +56,7 @@ export class Bridge {
   #statePath = '/state';
   #roles: BridgeState['roles'] = [];
   #serverRoles: BridgeState['serverRoles'];
+  #shards: BridgeState['shards'];
 
   private constructor(url: string, process: NodeProcess, logFile: string) {
     this.url = url;
@@ -137,6 +138,11 @@ export class Bridge {
     return position < this.#roles.length ? this.#roles[position] : this.#serverRoles?.[position];
   }
 
+  /** In a system with shards: what each node's `shards()` returned last. */
+  get shards(): BridgeState['shards'] {
+    return this.#shards;
+  }
+
   /** Returns the options with a signal that also aborts when the bridge fails. */
   guard<Options extends { readonly signal: AbortSignal }>(options: Options): Options {
     return { ...options, signal: AbortSignal.any([options.signal, this.#failure.signal]) };
@@ -201,8 +207,9 @@ export class Bridge {
     }
   }
 
-  #note({ roles, serverRoles, mistake }: BridgeState): void {
+  #note({ roles, serverRoles, shards, mistake }: BridgeState): void {
     this.#serverRoles = serverRoles;
+    this.#shards = shards;
     this.#roles = roles;
     if (mistake !== undefined) this.#failure.abort(new GamedayError('MANIFEST_ANSWER', `in the manifest, ${mistake}`));
   }

@@ -16,6 +16,7 @@ import type { Journal } from '../journal.ts';
 import { bottleneckOf, delayOf, isOnlyFull } from './bottleneck.ts';
 import type { Bridge } from './bridge.ts';
 import { TRIED_AT_START, untilMethodsWork } from './first_write.ts';
+import { leaderSeries } from './leaders.ts';
 import { lacksOfLoad, methodsOfLoad } from './workload_needs.ts';
 
 const ROLE_TARGETS = [LEADER, 'follower', 'followers'];
@@ -27,12 +28,12 @@ export async function watchBridge({ bridge }: Cluster, metrics: Metrics, journal
   await bridge.observe();
   metrics.gauge({
     name: LEADER_METRIC,
-    help: '1 if `role()` of the node says `leader`, 0 for any other word or no answer.',
+    help: '1 if `role()` or `shards()` of the node says `leader`, 0 for any other word or no answer.',
     // The label `node` marks what was scraped from a node.
-    labels: ['index'],
+    labels: ['index', 'shard'],
     collect: (gauge) => {
       gauge.reset();
-      for (const [index, role] of bridge.roles.entries()) gauge.set({ index }, Number(role === LEADER));
+      for (const { leads, ...labels } of leaderSeries(bridge)) gauge.set(labels, Number(leads));
     },
   });
 }

@@ -8,16 +8,31 @@ import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { type FinalReadsOptions, type FinalState, readEach, readFinalStates, readNow, toReads } from './final_reads.ts';
 import { type LeaderReadsOptions, readAtLeader, readRunning, rolesAtBridge } from './leader_reads.ts';
 import { ReplicaWatch } from './replicas/watch.ts';
+import { ofUndeclaredShards } from './shards/undeclared.ts';
 
 const WATCH_POLL_MS = 500;
 
 export async function readEntries(input: FinalReaderInput): Promise<FinalReads> {
   const { checkers, nodes, history, signal } = input;
-  const options = { ...input, select: selector(input), known: history.keyCount };
+  const options = entryOptions(input);
+  let last: readonly FinalState[] = [];
   if (checkers.readAll !== entriesAtBridge) {
     const watch = checkers.state === undefined ? watchEntries(() => readNow(options), input) : undefined;
-    const states = await readFinalStates({ ...options, onPoll: (poll) => watch?.note(poll) });
-    return { states, watch, readEach: () => readEach(options), operations: toReads(states, history.keyNames) };
+    const states = await readFinalStates({
+      ...options,
+      onPoll: (poll) => {
+        last = poll;
+        watch?.note(poll);
+      },
+    });
+    return (
+      ofUndeclaredShards(input, states, last) ?? {
+        states,
+        watch,
+        readEach: () => readEach(options),
+        operations: toReads(states, history.keyNames),
+      }
+    );
   }
   const atBridge: LeaderReadsOptions = {
     ...options,
@@ -25,8 +40,21 @@ export async function readEntries(input: FinalReaderInput): Promise<FinalReads> 
     lacksWrites: (state) => lacksWrites(checkers.model as EntryModel, history, state),
   };
   const watch = watchEntries(() => readRunning(atBridge), input);
-  const { states, text } = await readAtLeader({ ...atBridge, onPoll: (poll) => watch.note(poll) });
-  return { states, text, watch, operations: toReads(states, history.keyNames) };
+  const { states, text } = await readAtLeader({
+    ...atBridge,
+    onPoll: (poll) => {
+      last = poll;
+      watch.note(poll);
+    },
+  });
+  return (
+    ofUndeclaredShards(input, states, last) ?? { states, text, watch, operations: toReads(states, history.keyNames) }
+  );
+}
+
+/** Returns the input with the settings by which a node's entries are read. */
+export function entryOptions(input: FinalReaderInput): FinalReaderInput & FinalReadsOptions {
+  return { ...input, select: selector(input), known: input.history.keyCount };
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Claims, SystemCheckers } from '../../../api/system.ts';
 import type { History, NodeEntries, Operation } from '../../../checkers/index.ts';
 import type { ReadNode } from './final_reads.ts';
 import type { ReplicaWatch, Terms } from './replicas/watch.ts';
+import type { WatchedShard } from './shards/convergence.ts';
 
 /** Reads what the system holds after the load. Rejects, with the reason, if that cannot be told. */
 export type FinalReader = (input: FinalReaderInput) => Promise<FinalReads>;
@@ -14,6 +15,10 @@ export interface FinalReaderInput {
   readonly claims: Claims;
   /** The nodes, without those that a fault has removed permanently. */
   readonly nodes: readonly ReadNode[];
+  /** The number of all nodes. Default: that of `nodes`. */
+  readonly clusterSize?: number;
+  /** The logs or queues to read. Default: all of the history. */
+  readonly names?: ReadonlySet<string>;
   readonly runDirectory: string;
   /** True if the nodes were not started for this run. They may then hold what its load did not write. */
   readonly ranBefore: boolean;
@@ -36,5 +41,9 @@ export interface FinalReads {
   /** Without `watch`: reads the entries of each node that answers. */
   readEach?(): Promise<readonly NodeEntries[]>;
   /** A clause that says where the reads were made: `read at node 1 (the leader)`. */
-  readonly text?: string;
+  readonly text?: string | undefined;
+  /** In a system with shards: those of the load whose nodes are known. Replicas are compared within each. */
+  readonly shards?: readonly WatchedShard[];
+  /** See `CheckersRecord.ownKeys`. */
+  readonly ownKeys?: Readonly<Record<string, number>> | undefined;
 }

@@ -34,6 +34,11 @@ export function isRunning({ state = 'running' }: ReadNode): boolean {
   return state === 'running';
 }
 
+/** Returns the node with the bridge's address as its own. */
+export function atBridge(node: ReadNode): ReadNode {
+  return { index: node.index, url: node.bridgeUrl!, state: node.state, isReady: () => node.isReady() };
+}
+
 export interface FinalState extends NodeEntries {
   /** The start and the end of the read, in epoch milliseconds. */
   readonly start: number;

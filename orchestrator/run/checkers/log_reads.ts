@@ -9,16 +9,17 @@ import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import type { Operation } from '../../../checkers/index.ts';
-import { checkLog, eachOperation, FINAL_READER, type LogCopy } from '../../../checkers/index.ts';
+import { checkLog, eachOperation, FINAL_READER, isNode, type LogCopy, nodeName } from '../../../checkers/index.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { readTimeoutMs } from './final_reads.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
+import { DECLARE_SHARDS, logsLookSharded } from './shards/undeclared.ts';
 import { WaitTimer } from './wait_timer.ts';
 
 /** While the copies keep changing, the wait lasts at most this many times as long as usual. */
 const WAITS_MAX = 4;
 
-type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'terms' | 'signal'>;
+type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'terms' | 'signal' | 'names'>;
 
 /** One attempt to read a log at one node. */
 interface Read extends Omit<LogCopy, 'messages'> {
@@ -40,7 +41,9 @@ export function readLogs(input: FinalReaderInput): Promise<FinalReads> {
 export async function readLogsAt(nodes: MessageNodes, input: Input, pollMs = POLL_MS): Promise<FinalReads> {
   const { history, signal } = input;
   const appendsByName = groupBy(eachOperation(history), ({ key }) => key!);
-  const logs = [...appendsByName].map(([name, appends]) => new WatchedLog(name, appends, nodes, input));
+  const logs = [...appendsByName]
+    .filter(([name]) => input.names?.has(name) ?? true)
+    .map(([name, appends]) => new WatchedLog(name, appends, nodes, input));
   for (let open = logs; ; ) {
     await forEachFew(open, (log) => log.poll());
     signal.throwIfAborted();
@@ -50,6 +53,11 @@ export async function readLogsAt(nodes: MessageNodes, input: Input, pollMs = POL
     await forEachFew(open, (log) => log.mark());
     await delay(pollMs, undefined, { signal });
   }
+  const sizes = logs.map(({ reads }) =>
+    reads.flatMap(({ node, messages }) => (messages ? { node, size: messages.length } : [])),
+  );
+  if (input.names === undefined && input.claims.convergesWithinSeconds !== 'never' && logsLookSharded(sizes))
+    throw new Error(`no node has all logs, so the system looks sharded: ${DECLARE_SHARDS}`);
   return { operations: toOperations(logs), text: describe(nodes, logs) };
 }
 
@@ -155,13 +163,13 @@ export function* linesOfRead({ node, name, messages, start, end }: Read): Iterab
 }
 
 function whyUnread({ node, problem }: Read): string {
-  return `node ${node} could not be read (${problem})`;
+  return `${nodeName(node)} could not be read (${problem})`;
 }
 
 function describe({ running }: MessageNodes, logs: readonly WatchedLog[]): string {
   const failed = logs.flatMap(({ reads }) => reads.filter(({ messages }) => messages === undefined));
   const unread = new Map(failed.map((read) => [read.node, whyUnread(read)]));
-  const read = running.filter((node) => !unread.has(node)).map(String);
+  const read = running.filter((node) => isNode(node) && !unread.has(node)).map(String);
   const where = read.length > 0 && `logs read at ${read.length === 1 ? 'node' : 'nodes'} ${listText(read)}`;
-  return [where, ...unread.values()].filter(Boolean).join('; ');
+  return [where, ...unread.values()].filter(Boolean).join('; ') || 'logs read through the driver';
 }

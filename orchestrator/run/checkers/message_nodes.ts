@@ -2,7 +2,7 @@
 import { messageOf } from '../../../basics/message_of.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import type { Operation } from '../../../checkers/index.ts';
-import { FINAL_READER } from '../../../checkers/index.ts';
+import { FINAL_READER, nodeName } from '../../../checkers/index.ts';
 import { LEADER } from '../../model/index.ts';
 import { BridgeCallError, callAtBridge, logAtBridge } from '../../programs/index.ts';
 import type { FinalReaderInput } from './final_reader.ts';
@@ -73,7 +73,7 @@ export async function attempt(
     const value = await call();
     return { line: { ...line, value, end: Date.now() + 1, outcome: value === null ? 'absent' : 'ok' } };
   } catch (error) {
-    const problem = `node ${asked.node}: ${messageOf(error)}`;
+    const problem = `${nodeName(asked.node)}: ${messageOf(error)}`;
     if (error instanceof BridgeCallError && !error.isSent) return { problem };
     return { line: { ...line, end: null, outcome: 'unknown' }, problem };
   }

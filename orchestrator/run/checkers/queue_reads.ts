@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { counted } from '../../../basics/counted.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import type { Operation } from '../../../checkers/index.ts';
-import { checkQueue, eachOperation } from '../../../checkers/index.ts';
+import { checkQueue, eachOperation, nodeName } from '../../../checkers/index.ts';
 import type { FinalReaderInput, FinalReads } from './final_reader.ts';
 import { attempt, forEachFew, type MessageNodes, nodesAtBridge, POLL_MS } from './message_nodes.ts';
 import { EQUAL_WITHIN_MS } from './replicas/terms.ts';
@@ -14,7 +14,7 @@ const EXCUSED_WAIT_SHARE = 0.1;
 /** A queue that gives more than this many messages for each operation of the load is taken to be endless. */
 const TAKES_PER_OPERATION_MAX = 3;
 
-type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'terms' | 'signal'>;
+type Input = Pick<FinalReaderInput, 'history' | 'claims' | 'terms' | 'signal' | 'names'>;
 
 export function drainQueues(input: FinalReaderInput): Promise<FinalReads> {
   return drainQueuesAt(nodesAtBridge(input), input);
@@ -26,7 +26,9 @@ export function drainQueues(input: FinalReaderInput): Promise<FinalReads> {
  */
 export async function drainQueuesAt(nodes: MessageNodes, input: Input, pollMs = POLL_MS): Promise<FinalReads> {
   const byName = groupBy(eachOperation(input.history), ({ key }) => key!);
-  const drains = [...byName].map(([name, operations]) => new Drain(name, operations, nodes, input));
+  const drains = [...byName]
+    .filter(([name]) => input.names?.has(name) ?? true)
+    .map(([name, operations]) => new Drain(name, operations, nodes, input));
   for (let open = drains; ; ) {
     await forEachFew(open, (drain) => drain.takeAll());
     open = open.filter((drain) => !drain.isOver());
@@ -110,6 +112,6 @@ class Drain {
       if (problem !== undefined) return problem;
       this.#waited.change();
     }
-    return `node ${node} gives far more messages than were sent`;
+    return `${nodeName(node)} gives far more messages than were sent`;
   }
 }

@@ -35,6 +35,8 @@ import { findDifferingWrites } from './replicas/differing_writes.ts';
 import type { NodesInput } from './replicas/input.ts';
 import { offersState, watchStates } from './replicas/state_watch.ts';
 import { convergenceTerms, EQUAL_WITHIN_MS, type RunTerms } from './replicas/terms.ts';
+import { checkShardConvergence, differingShard } from './shards/convergence.ts';
+import { readShards } from './shards/readers.ts';
 
 export interface CheckersStageOptions {
   readonly checkers: SystemCheckers;
@@ -49,6 +51,8 @@ export interface CheckersStageOptions {
   readonly unreadable?: string | undefined;
   /** The number of all nodes. Default: that of `nodes`. */
   readonly clusterSize?: number;
+  /** Whether the manifest has `shardOf` or `routes`. */
+  readonly isSharded?: boolean;
   readonly faults?: readonly FaultRecord[];
   readonly runDirectory: string;
   readonly runId: string;
@@ -93,6 +97,7 @@ type Outcome = { readonly result: unknown } | NoResult;
 interface Recorded extends OwnInput {
   readonly watch?: FinalReads['watch'];
   readonly readEach?: FinalReads['readEach'];
+  readonly shards?: FinalReads['shards'];
 }
 
 /** The next step for a load whose history has too little of something. */
@@ -126,13 +131,13 @@ export async function runCheckers(options: CheckersStageOptions): Promise<Checke
   for (const checker of checkers.filter((each) => each !== states))
     await stage.run(checker, () =>
       checker.input === 'nodes'
-        ? stage.checkNodes(checkConvergence, recorded)
+        ? stage.checkNodes((input) => stage.compareReplicas(input, recorded), recorded)
         : checkHistory(checker, recorded, options),
     );
   if (!('problem' in recorded)) await stage.dateDifferences(checkers, recorded);
-  const { results, problems, finalReads } = stage;
+  const { results, problems, finalReads, ownKeys } = stage;
   const history = historyRecord(recorded);
-  return { model: hooks.model, claims, history, finalReads, ...ALWAYS_RECORDED, ...results, problems };
+  return { model: hooks.model, claims, history, finalReads, ownKeys, ...ALWAYS_RECORDED, ...results, problems };
 }
 
 async function checkHistory(
@@ -174,6 +179,7 @@ class CheckersStage {
   readonly problems: Record<CheckerName, string> = {};
   /** See `CheckersRecord.finalReads`. */
   finalReads: string | undefined;
+  ownKeys: FinalReads['ownKeys'];
 
   constructor(options: CheckersStageOptions) {
     const { claims = {}, equalWithinMs = EQUAL_WITHIN_MS } = options;
@@ -203,6 +209,15 @@ class CheckersStage {
         return recorded.watch?.settle(exemption === undefined);
       },
     });
+  }
+
+  /** Compares all nodes, or those of each shard. */
+  async compareReplicas(input: NodesInput, recorded: Recorded | NoResult): Promise<Outcome> {
+    const { nodes, isSharded, signal } = this.#options;
+    if (!isSharded) return checkConvergence(input);
+    if ('problem' in recorded) return { ...recorded, isNotAsked: true };
+    if (recorded.finalProblem !== undefined) return { ...recorded.finalProblem, isNotAsked: true };
+    return checkShardConvergence(recorded.shards!, input, { nodes, terms: this.#terms, signal });
   }
 
   /** Runs one checker, and records and exports its result or the reason why it has none. */
@@ -242,17 +257,19 @@ class CheckersStage {
       const finalProblem = { problem: `the final state could not be read: ${final.problem}` };
       return { ...common, history: clients, finalStates: [], finalProblem };
     }
-    const { operations, states: finalStates = [], text, watch, readEach } = final;
+    const { operations, states: finalStates = [], text, watch, readEach, shards } = final;
+    this.ownKeys = final.ownKeys;
     this.finalReads = text;
     return this.#orProblem(async () => {
       writeFinalReads(join(runDirectory, FINAL_FILE), runId, operations);
       const history = await this.#reader.read(this.#paths([FINAL_FILE]), signal);
-      return { ...common, history, finalStates, watch, readEach };
+      return { ...common, history, finalStates, watch, readEach, shards };
     });
   }
 
   /** Adds the writes in which the replicas differ to the results that say that they do. */
-  async dateDifferences(checkers: readonly Checker[], { model, history, watch, readEach }: Recorded): Promise<void> {
+  async dateDifferences(checkers: readonly Checker[], recorded: Recorded): Promise<void> {
+    const { model, history, readEach, shards = [] } = recorded;
     const { results } = this;
     const failed = checkers.filter(
       ({ input, name, finding }) => input === 'nodes' && results[name] && finding(results[name]),
@@ -260,9 +277,10 @@ class CheckersStage {
     if (failed.length === 0) return;
     // The findings stand without a date.
     await this.#orProblem(async () => {
+      const odd = failed.flatMap(({ name }) => (results[name] as { odd: readonly number[] }).odd);
+      const watch = recorded.watch ?? (await differingShard(shards))?.watch;
       const replicas = (await watch?.settle(false))?.replicas ?? (await readEach?.()) ?? [];
       const marks = new Marks();
-      const odd = failed.flatMap(({ name }) => (results[name] as { odd: readonly number[] }).odd);
       const writes = findDifferingWrites(model, history, replicas, odd, marks.add);
       for (const { name } of failed) results[name] = { ...(results[name] as object), writes };
       await marks.store(this.#options.runDirectory);
@@ -300,7 +318,9 @@ class CheckersStage {
   #readFinal(history: History): Promise<FinalReads> {
     const { checkers, claims = {}, onProgress, equalWithinMs = EQUAL_WITHIN_MS, ...rest } = this.#options;
     onProgress('reading all entries');
-    return FINAL_READERS[checkers.model]({ ...rest, checkers, claims, equalWithinMs, history, terms: this.#terms });
+    const input = { ...rest, checkers, claims, equalWithinMs, history, terms: this.#terms };
+    const read = FINAL_READERS[checkers.model];
+    return rest.isSharded ? readShards(input, read) : read(input);
   }
 
   #paths(files: readonly string[]): string[] {

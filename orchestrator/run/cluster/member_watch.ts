@@ -2,7 +2,7 @@
 import { relative } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { orUndefined } from '../../files/index.ts';
-import type { MemberState } from '../../model/index.ts';
+import { type MemberState, shardRolesText } from '../../model/index.ts';
 import { isLeaderAtBridge } from '../../programs/index.ts';
 import type { Journal } from '../journal.ts';
 import type { Cluster, ClusterNode } from './types.ts';
@@ -50,7 +50,7 @@ export class MemberWatch {
       const last = known.states.at(-1);
       const next: MemberState =
         known.states.length < STATES_MAX ? this.#see(node) : { at: Date.now(), state: 'unknown' };
-      const isSame = last?.state === next.state && last.role === next.role;
+      const isSame = last?.state === next.state && last.role === next.role && last.shards === next.shards;
       return isSame ? known : { ...known, states: [...known.states, next] };
     });
     // The run's next step reports a disk that is full.
@@ -62,7 +62,9 @@ export class MemberWatch {
     const at = Date.now();
     if (state !== 'running') return { at, state };
     const role = this.#answers.get(index)?.role ?? this.#cluster.bridge?.roleAt(index);
-    return role === null ? { at, state: 'silent' } : { at, state, role: role?.slice(0, ROLE_LENGTH_MAX) };
+    if (role === null) return { at, state: 'silent' };
+    const shards = this.#cluster.bridge?.shards?.[index];
+    return { at, state, role: role?.slice(0, ROLE_LENGTH_MAX), ...(shards && { shards: shardRolesText(shards) }) };
   }
 
   async #ask(node: ClusterNode): Promise<void> {

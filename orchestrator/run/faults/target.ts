@@ -13,8 +13,9 @@ import {
   type Targeted,
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
+import { shardTargets } from './shard_targets.ts';
 
-export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'isOtherContainer' | 'state' | 'hasRole'> & {
+export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'isOtherContainer' | 'state' | 'hasRole' | 'bridgeUrl'> & {
   readonly place?: Pick<ClusterNode['place'], 'group'>;
 };
 
@@ -67,6 +68,8 @@ async function chooseAmong<N extends TargetNode>(
   if (numbered) return whole(nodes.filter((node) => node.index === Number(numbered[1])));
   if (target === 'all') return whole(nodes);
   const remaining = nodes.filter(({ index }) => !lost.has(index));
+  const inShard = await shardTargets(target, remaining, random);
+  if (inShard !== undefined) return inShard;
   if (target === 'any') return pick(remaining.filter(isRunning), random);
   // A leader that is cut off for good may still say that it leads, so the nodes that are not lost come first.
   const byPreference = [...remaining, ...nodes.filter(({ index }) => lost.has(index))].filter(isRunning);

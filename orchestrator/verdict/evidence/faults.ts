@@ -10,6 +10,7 @@ import { comebackFindings } from './clients.ts';
 import { exitFindings } from './exits.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
 import { safetyFaultFindings } from './safety.ts';
+import { shardFindings } from './shards.ts';
 
 /** More lost nodes than this are counted instead of named. */
 const NAMED_MAX = 5;
@@ -21,7 +22,7 @@ export function faultFindings(input: EvidenceInput): Finding[] {
   const findings = (plan: FaultPlan) =>
     record.scenario.judge === 'safety' ? safetyFaultFindings(plan, record) : effectFindings(plan, input);
   if (plans.length > 0)
-    return [...exits, ...plans.flatMap((plan) => [...findings(plan), ...askedFindings(plan, record)])];
+    return [...exits, ...plans.flatMap((plan) => [...findings(plan), ...askedFindings(plan, record)]), ...shardFindings(record)];
   return [...exits, shown(record.observed ? PLACEHOLDERS.noInjection : PLACEHOLDERS.noFaults)];
 }
 

@@ -71,7 +71,11 @@ function operationFindings(record: RunRecord, { summary, traffic }: Load): Findi
   if (failed === all)
     return [...astray, missing(`none of the ${all} operations of the load succeeded, so nothing was tested`)];
   if (astray.some(({ result }) => result !== 'pass')) return astray;
-  const places = placesText([...traffic.attempts].map(([node, count]) => [`node ${node}`, count] as const));
+  const places = placesText(
+    [...traffic.attempts]
+      .filter(([node, count]) => node !== '' && !(record.shards && count === 0))
+      .map(([node, count]) => [`node ${node}`, count] as const),
+  );
   const outcome = failed === 0 ? 'all' : (all - failed).toLocaleString('en');
   const attempts = places === '' ? '' : `; their requests went to ${places}`;
   return [shown(`${counted(all, 'operation')}: ${outcome} served${attempts}`), ...astray];

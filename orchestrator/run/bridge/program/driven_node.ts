@@ -1,5 +1,4 @@
 /** A node as the bridge reaches it through the user's driver. */
-import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '../../../../api/system.ts';
 import { within } from '../../../../basics/within.ts';
@@ -9,8 +8,10 @@ import { checkedEntries, checkedMessages, checkedRole, checkedState, type Entry,
 import { type OpeningBudget, paced } from './pacing.ts';
 import { unpadded } from './padding.ts';
 import { CallError, Pool } from './pool.ts';
+import { PROBE_NAMES, probeKey, writeMethod } from './probe_names.ts';
 import { ReaderPool } from './reader_pool.ts';
 import type { Session } from './session.ts';
+import { Holdings } from './shards/holdings.ts';
 
 const ROLE_EVERY_MS = 100;
 const ROLE_MS = 1000;
@@ -39,6 +40,7 @@ export interface DrivenNodeOptions {
 }
 
 export class DrivenNode {
+  readonly holdings = new Holdings();
   readonly #options: DrivenNodeOptions;
   // Writes that block may take all connections of their pool, so each purpose has its own.
   readonly #load: Pool;
@@ -104,9 +106,9 @@ export class DrivenNode {
   }
 
   /** Writes an entry under a key of Gameday's own, and returns that key. */
-  async probe(timeoutMs: number): Promise<string> {
-    const key = probeKey();
-    const call = MethodCall.probe(writeMethod(await this.methods(timeoutMs, this.#probes)), key);
+  async probe(timeoutMs: number, own = PROBE_NAMES): Promise<string> {
+    const key = own.key();
+    const call = MethodCall.probe(writeMethod(await this.methods(timeoutMs, this.#probes)) ?? 'write', key, own.log);
     if ((await this.#perform(this.#probes, call, timeoutMs)) === 'aborted')
       throw new CallError('rejected', '`transaction` was aborted');
     return key;
@@ -116,11 +118,15 @@ export class DrivenNode {
    * Like `probe`, and then calls further methods. Any answer will do, since reads may lag.
    * @param names by default `read`, if the connection has it
    */
-  async trial(timeoutMs: number, names?: readonly string[]): Promise<void> {
-    const key = await this.probe(timeoutMs);
+  async trial(timeoutMs: number, names?: readonly string[], own = PROBE_NAMES): Promise<void> {
+    const key = await this.probe(timeoutMs, own);
     for (const name of names ?? this.#methods!.calls.filter((each) => each === 'read')) {
       // A write may be a plain insert, and a comparison needs an entry.
-      const call = MethodCall.probe(name, name === 'compareAndSet' || name.startsWith('read') ? key : probeKey());
+      const call = MethodCall.probe(
+        name,
+        name === 'compareAndSet' || name.startsWith('read') ? key : own.key(),
+        own.log,
+      );
       await this.#perform(this.#probes, call, timeoutMs);
     }
   }
@@ -128,10 +134,11 @@ export class DrivenNode {
   /** Asks the node for its role now. Without `role`, it must answer a read, or else a write, and the result is undefined. */
   askRole(timeoutMs: number): Promise<string | undefined> {
     return this.#call(this.#roles, 'role', timeoutMs, async (connection) => {
-      this.#hasRole = connection.role !== undefined;
+      this.#hasRole = (connection.role ?? connection.shards) !== undefined;
+      if (connection.shards !== undefined) return this.holdings.note(await connection.shards());
       if (connection.role !== undefined) return checkedRole(await connection.role());
       if (connection.read !== undefined) await connection.read(`${PROBE_PREFIX}0`);
-      else await MethodCall.probe(writeMethod(methodsOf(connection)), probeKey()).on(connection);
+      else await MethodCall.probe(writeMethod(methodsOf(connection))!, probeKey()).on(connection);
       return undefined;
     });
   }
@@ -156,6 +163,11 @@ export class DrivenNode {
   /** Whether the connection was seen to have a `role`. */
   get hasRole(): boolean {
     return this.#hasRole;
+  }
+
+  /** Like `methods`, but it never waits. */
+  get knownMethods(): ConnectionMethods | undefined {
+    return this.#methods;
   }
 
   /** Returns the methods of the connection that was opened last, so they are known even while the node is down. */
@@ -216,16 +228,6 @@ export class DrivenNode {
       throw error;
     }
   }
-}
-
-/** Returns a new key for each probe, because a blocked write may hold the lock of its key, and `write` may be a plain insert. */
-function probeKey(): string {
-  return PROBE_PREFIX + randomBytes(8).toString('hex');
-}
-
-/** Returns the method by which a probe writes. Every connection has one of them. */
-function writeMethod({ calls }: ConnectionMethods): string {
-  return ['write', 'append', 'transaction'].find((name) => calls.includes(name))!;
 }
 
 function unsupported(name: string): Unsupported {

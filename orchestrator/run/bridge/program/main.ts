@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import type { NodePlace, System } from '../../../../api/system.ts';
 import { replaceFile } from '../../../files/index.ts';
-import { connectTo, importUserModule } from '../../../inputs/index.ts';
+import { connectTo, importUserModule, userPlan } from '../../../inputs/index.ts';
 import type { BridgeOrder } from '../../../model/index.ts';
 import { withoutSecrets } from '../../../model/index.ts';
 import { strayDial } from './confinement.ts';
@@ -15,6 +15,7 @@ import { checkedRoleConnection, reasonOf } from './mistakes.ts';
 import { OpeningBudget } from './pacing.ts';
 import { bridgeRoutes } from './routes.ts';
 import { openSession } from './session.ts';
+import { fitToShards, shardingOf } from './shards/sharding.ts';
 import { watchSockets } from './sockets.ts';
 import { StrainWatch } from './strain_watch.ts';
 
@@ -38,7 +39,7 @@ const strainWatch = new StrainWatch(connections);
 const budget = new OpeningBudget();
 const drive = (place: NodePlace, name: string, check?: typeof checkedRoleConnection) =>
   new DrivenNode({
-    open: () => openSession(() => connectTo(manifest, place, plan), watch, check),
+    open: () => openSession(async () => fitToShards(manifest, await connectTo(manifest, place, plan)), watch, check),
     connections,
     budget,
     onCrowded: () => strainWatch.noteCrowded(),
@@ -60,6 +61,9 @@ const routes = bridgeRoutes({
   servers,
   mistake: () => mistake && withoutSecrets(mistake),
   strainWatch,
+  sharding: shardingOf(manifest, userPlan(manifest, plan), nodes, (message) => {
+    mistake ??= message;
+  }),
 });
 // The bridge never closes an idle connection: a request that crossed the closing would have an unknown outcome.
 const server = createServer({ keepAliveTimeout: 0 }, routes);

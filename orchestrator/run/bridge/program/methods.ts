@@ -13,7 +13,7 @@ interface Method {
   /** Checks what the driver returned, and turns it into the bridge's answer. Throws Mistake. */
   answer(returned: unknown, name: string, given: readonly unknown[]): Promise<unknown>;
   /** Returns arguments that touch only Gameday's own data. `key` is new for each probe. */
-  probe(key: string): readonly unknown[];
+  probe(key: string, log: string): readonly unknown[];
 }
 
 const acknowledged: Method['answer'] = async (returned, name) => {
@@ -47,7 +47,7 @@ const METHODS: Readonly<Record<string, Method>> = {
       ],
     ],
   },
-  append: { parameters: ['name', 'value'], answer: acknowledged, probe: (key) => [PROBE_LOG, key] },
+  append: { parameters: ['name', 'value'], answer: acknowledged, probe: (key, log) => [log, key] },
   readLog: {
     parameters: ['name'],
     async answer(returned) {
@@ -55,9 +55,9 @@ const METHODS: Readonly<Record<string, Method>> = {
       for await (const message of checkedMessages(await returned)) messages.push(unpadded(message));
       return messages;
     },
-    probe: () => [PROBE_LOG],
+    probe: (_, log) => [log],
   },
-  take: { parameters: ['name'], answer: valueOrNull, probe: () => [PROBE_LOG] },
+  take: { parameters: ['name'], answer: valueOrNull, probe: (_, log) => [log] },
 };
 
 /** Maps each group of alternative methods to the method that its members replace. */
@@ -71,14 +71,14 @@ export class BadCall extends Error {}
 export class Unsupported extends Error {}
 
 export function methodsOf(connection: Connection): ConnectionMethods {
-  const { role, state, operations = {} } = connection;
+  const { role, shards, state, operations = {} } = connection;
   const own = [...Object.keys(METHODS), 'readAll'].filter((name) => connection[name as keyof Connection] !== undefined);
   const ways = (['writes', 'reads'] as const).flatMap((group) =>
     Object.entries(connection[group] ?? {}).flatMap(([name, way]) => (way === undefined ? [] : `${group}.${name}`)),
   );
   return {
     calls: [...own, ...ways],
-    role: role !== undefined,
+    role: (role ?? shards) !== undefined,
     state: state !== undefined,
     operations: Object.keys(operations),
   };
@@ -102,8 +102,16 @@ export class MethodCall {
   }
 
   /** Returns a call that touches only Gameday's own data. */
-  static probe(name: string, key: string): MethodCall {
-    return new MethodCall(name, methodNamed(name).probe(key));
+  static probe(name: string, key: string, log = PROBE_LOG): MethodCall {
+    return new MethodCall(name, methodNamed(name).probe(key, log));
+  }
+
+  /** The keys, or the name of the log or queue, that the call is about. */
+  get keys(): string[] {
+    return this.#method.parameters.flatMap((parameter, at) => {
+      if (parameter === 'steps') return (this.#given[at] as readonly TransactionStep[]).map(({ key }) => key);
+      return parameter === 'name' ? [this.#given[at] as string] : [];
+    });
   }
 
   /** Resolves with the checked answer, or with undefined if the connection lacks the method. */

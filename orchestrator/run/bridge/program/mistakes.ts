@@ -22,11 +22,12 @@ const FUNCTIONS = [
   'take',
   'state',
   'role',
+  'shards',
   'close',
 ] satisfies (keyof Connection)[];
 const GROUPS = ['writes', 'reads', 'operations'] satisfies (keyof Connection)[];
 
-function wrong(what: string, answer: unknown, expected: string): Mistake {
+export function wrong(what: string, answer: unknown, expected: string): Mistake {
   const shown = inspect(answer, { depth: 0, breakLength: Number.POSITIVE_INFINITY });
   const short = shown.length > SHOWN_MAX ? `${shown.slice(0, SHOWN_MAX)}…` : shown;
   return new Mistake(`${what} returned ${short}: expected ${expected}`);
@@ -66,7 +67,8 @@ export function checkedConnection(answer: unknown): Connection {
   if (typeof answer !== 'object' || answer === null)
     throw wrong('`connect`', answer, 'an object with `write` and `readAll`');
   const given = answer as Readonly<Record<string, unknown>>;
-  const hasEntries = given.write !== undefined || (given.transaction ?? given.append) === undefined;
+  // A node behind a router only says which shards it holds.
+  const hasEntries = given.write !== undefined || (given.transaction ?? given.append ?? given.shards) === undefined;
   const missing = hasEntries ? ['write', 'readAll'].filter((name) => given[name] === undefined) : [];
   if (missing.length > 0) {
     const names = missing.map((name) => `\`${name}\``).join(' and ');

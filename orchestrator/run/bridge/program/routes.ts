@@ -13,6 +13,7 @@ import {
 import type { DrivenNode } from './driven_node.ts';
 import { BadCall, MethodCall, Unsupported } from './methods.ts';
 import { CallError, type Outcome } from './pool.ts';
+import { callInShard, type Sharding } from './shards/sharding.ts';
 import type { StrainWatch } from './strain_watch.ts';
 
 const TIMEOUT_MS = 5000;
@@ -29,6 +30,8 @@ export interface Served {
   readonly servers?: ReadonlyMap<number, DrivenNode>;
   mistake(): string | undefined;
   readonly strainWatch: StrainWatch;
+  /** Present in a system with shards. */
+  readonly sharding?: Sharding | undefined;
 }
 
 /** The request is wrong, or there is nothing to answer it with. */
@@ -71,18 +74,21 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
   const [, index, resource, name] = NODE_PATH.exec(path) ?? [];
   const node = served.nodes[Number(index)] ?? served.servers?.get(Number(index));
   const timeoutMs = readTimeout(request);
+  const { sharding } = served;
+  const perform = (call: MethodCall) =>
+    callInShard(sharding, node!, call, { request, response }, (chosen) => chosen.call(call, timeoutMs, headers[READER_HEADER] !== undefined));
   switch (node && `${method} ${resource}${name === undefined ? '' : '/NAME'}`) {
     case 'POST calls/NAME': {
       const call = new MethodCall(decoded(name!), parseJson(await readBody(request)), readValueSize(request));
-      const result = await node!.call(call, timeoutMs, headers[READER_HEADER] !== undefined);
+      const result = await perform(call);
       if (node!.leads) response.setHeader(LEADS_HEADER, 'true');
       return answer(response, JSON.stringify(result), 200, JSON_TYPE);
     }
     case 'PUT entries/NAME':
-      await node!.call(new MethodCall('write', [decoded(name!), await readBody(request)]), timeoutMs);
+      await perform(new MethodCall('write', [decoded(name!), await readBody(request)]));
       return answer(response, '');
     case 'GET entries/NAME': {
-      const value = (await node!.call(new MethodCall('read', [decoded(name!)]), timeoutMs)) as string | null;
+      const value = (await perform(new MethodCall('read', [decoded(name!)]))) as string | null;
       return value === null ? answer(response, { error: 'no such entry' }, 404) : answer(response, value);
     }
     case 'GET entries':
@@ -99,17 +105,24 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
       return answer(response, await Promise.all(served.nodes.map((each) => each.role())));
     case 'GET ready':
       return answer(response, (await node!.askRole(timeoutMs)) ?? '');
-    case 'GET methods':
-      return answer(response, await node!.methods(timeoutMs));
+    case 'GET shards':
+      return answer(response, JSON.stringify((await sharding?.router.map()) ?? null), 200, JSON_TYPE);
+    case 'POST shards':
+      return answer(response, sharding?.router.shardsOf(parseJson(await readBody(request)) as string[]) ?? []);
+    case 'GET methods': {
+      const methods = await node!.methods(timeoutMs);
+      return answer(response, sharding?.router.withOthers(methods) ?? methods);
+    }
     case 'POST connections':
       await node!.prepare(query === 'readers');
       return answer(response, '');
     case 'POST probe':
-      await node!.probe(timeoutMs);
+      await (sharding?.probes.trial(node!, timeoutMs, []) ?? node!.probe(timeoutMs));
       return answer(response, '');
     case 'POST trial': {
       const body = await readBody(request);
-      await node!.trial(timeoutMs, body === '' ? undefined : (parseJson(body) as string[]));
+      const names = body === '' ? undefined : (parseJson(body) as string[]);
+      await (sharding?.probes.trial(node!, timeoutMs, names) ?? node!.trial(timeoutMs, names));
       return answer(response, '');
     }
     case 'POST operations/NAME':
@@ -121,14 +134,15 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
   }
 }
 
-function currentState({ nodes, servers, strainWatch, mistake }: Served, isWatched: boolean): BridgeState {
+function currentState({ nodes, servers, strainWatch, mistake, sharding }: Served, isWatched: boolean): BridgeState {
   if (!isWatched) return { roles: [], mistake: mistake() };
   strainWatch.start();
   const roles = nodes.map((node) => node.lastRole());
   const serverRoles = servers?.size
     ? Object.fromEntries([...servers].map(([at, each]) => [at, each.lastRole()]))
     : undefined;
-  return { roles: nodes.some(({ hasRole }) => hasRole) ? roles : [], serverRoles, mistake: mistake() };
+  const shards = sharding && nodes.map(({ holdings }) => holdings.shards ?? null);
+  return { roles: nodes.some(({ hasRole }) => hasRole) ? roles : [], serverRoles, shards, mistake: mistake() };
 }
 
 function answer(

@@ -39,10 +39,10 @@ export function convergenceTerms(input: TermsInput): RunTerms {
       const leads = await Promise.all(nodes.map((node) => node.hasRole?.(LEADER).catch(() => false)));
       return nodes.filter((_, place) => leads[place]).map(({ index }) => index);
     },
-    excuse(seen, leaders) {
-      if (exemption !== undefined || seen.length === clusterSize) return exemption;
-      const left = `only ${seen.length} of ${clusterSize} nodes answer`;
-      if (2 * seen.length <= clusterSize) return left;
+    excuse(seen, leaders, replicas = clusterSize) {
+      if (exemption !== undefined || seen.length === replicas) return exemption;
+      const left = `only ${seen.length} of ${replicas} nodes answer`;
+      if (2 * seen.length <= replicas) return left;
       return leaders.some((leader) => seen.includes(leader)) ? undefined : `${left}, and none of them is known to lead`;
     },
   };

@@ -19,8 +19,11 @@ export interface Terms {
   readonly stuckAfterMs: number;
   /** The nodes that say they lead. */
   leaders(): Promise<readonly number[]>;
-  /** Returns why these nodes, with these leaders, need not converge, or undefined if they must. */
-  excuse(nodes: readonly number[], leaders: readonly number[]): string | undefined;
+  /**
+   * Returns why these nodes, with these leaders, need not converge, or undefined if they must.
+   * @param replicas how many there are in all; by default every node is one
+   */
+  excuse(nodes: readonly number[], leaders: readonly number[], replicas?: number): string | undefined;
 }
 
 export interface WatchOptions<Seen extends Replica> {
