@@ -17,7 +17,18 @@ export default {
   programs: ({ version }) => [`conda:valkey-server@${version}`],
   search: { workloads: ['set'], faults: ['kill', 'pause', 'restart', 'partition'] },
   start: ({ host, ports, dataDirectory }, { secret }) => ({
-    command: ['valkey-server', 'valkey.conf', '--bind', host, '--port', ports.client, '--cluster-port', ports.bus, '--dir', dataDirectory],
+    command: [
+      'valkey-server',
+      'valkey.conf',
+      '--bind',
+      host,
+      '--port',
+      ports.client,
+      '--cluster-port',
+      ports.bus,
+      '--dir',
+      dataDirectory,
+    ],
     files: {
       'valkey.conf': `cluster-enabled yes
         cluster-node-timeout 3000
@@ -35,13 +46,15 @@ export default {
   },
   shardOf: (key) => shardOfSlot(slotOf(key)),
   async connect({ host, ports }, { parameters: { wait }, secret }) {
-    const client = new Valkey({ host, port: ports.client, password: secret, lazyConnect: true, retryStrategy: null });
+    const client = new Valkey({ host, port: ports.client!, password: secret, lazyConnect: true, retryStrategy: null });
     await client.connect();
     await client.readonly(); // A replica then answers reads of its own copy.
     return {
       async shards() {
         // Each line has: id, address, flags, the primary's id, four more fields, and a primary's slots.
-        const nodes = String(await client.cluster('NODES')).split('\n').map((line) => line.split(' '));
+        const nodes = String(await client.cluster('NODES'))
+          .split('\n')
+          .map((line) => line.split(' '));
         const own = nodes.find((node) => node[2]?.includes('myself'))!;
         const slots = (nodes.find(([id]) => id === own[3]) ?? own)[8];
         if (slots === undefined) throw new Error('the node belongs to no shard yet');
@@ -54,7 +67,8 @@ export default {
         if ((await client.wait(Number(wait), 500)) < Number(wait)) throw new Error('too few replicas have the write');
       },
       read: (key) => client.get(key),
-      readAll: async () => Promise.all((await client.keys('*')).map(async (key) => ({ key, value: (await client.get(key))! }))),
+      readAll: async () =>
+        Promise.all((await client.keys('*')).map(async (key) => ({ key, value: (await client.get(key))! }))),
     };
   },
 } satisfies System;

@@ -212,7 +212,8 @@ export class Experiment {
     const clockSteps = this.#clock.steps();
     if (loaded.manifest.checkers === undefined) return;
     const { bridge } = this.cluster;
-    if (isSharded(loaded.manifest) && bridge !== undefined) journal.update({ shards: await shardsAtBridge(bridge.urlOf(0), signal) });
+    if (isSharded(loaded.manifest) && bridge !== undefined)
+      journal.update({ shards: await shardsAtBridge(bridge.urlOf(0), signal) });
     const { id, path } = journal.directory;
     const files = segmentFiles(journal.record.load!, loaded.scenario.load.history);
     const histories = files.historyFiles.map((file) => join(path, file));

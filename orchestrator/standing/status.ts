@@ -1,7 +1,16 @@
 /** Asks the processes of a standing cluster how they are. */
 
 import type { SystemManifest } from '../../api/system.ts';
-import { BRIDGE, bridgeUrlOf, isSharded, type ShardRoles, type Member, manifestOfGroup, membersOf, sidecarName } from '../model/index.ts';
+import {
+  BRIDGE,
+  bridgeUrlOf,
+  isSharded,
+  type Member,
+  manifestOfGroup,
+  membersOf,
+  type ShardRoles,
+  sidecarName,
+} from '../model/index.ts';
 import type { RegisteredProcess } from '../programs/index.ts';
 import { isReady, shardsAtBridge } from '../programs/index.ts';
 import { NodeClient } from '../run/index.ts';
@@ -72,7 +81,8 @@ export async function readStatus(clusters: StandingClusters, manifest: SystemMan
     const roles = await Promise.all(
       Object.keys(manifest.roles ?? {}).map(async (role) => ((await client.hasRole(role)) ? [role] : [])),
     );
-    const map = isSharded(manifest) && ready && bridgeUrl ? await shardsAtBridge(bridgeUrlOf(bridgeUrl, index)) : undefined;
+    const map =
+      isSharded(manifest) && ready && bridgeUrl ? await shardsAtBridge(bridgeUrlOf(bridgeUrl, index)) : undefined;
     const shards = map && (map.nodes[index]?.shards ?? {});
     return { node: index, url, pid, ready, roles: roles.flat(), shards, sidecars };
   });

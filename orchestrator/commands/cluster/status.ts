@@ -2,7 +2,7 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { EXIT, type ExitCode, isSharded, LEADER, rivalsIn, shardRolesText, rivalsText } from '../../model/index.ts';
+import { EXIT, type ExitCode, isSharded, LEADER, rivalsIn, rivalsText, shardRolesText } from '../../model/index.ts';
 import { readStatus, type SystemStatus } from '../../standing/index.ts';
 import { systemsSeen } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
@@ -53,7 +53,11 @@ function table({ context, manifest, status }: SeenSystem): string {
   const { outColors } = context.terminal;
   const all = [
     ...nodes.flatMap((node) => [
-      { ...node, name: `node ${node.node}`, roles: Object.keys(node.shards ?? {}).length > 0 ? [shardRolesText(node.shards!)] : node.roles },
+      {
+        ...node,
+        name: `node ${node.node}`,
+        roles: Object.keys(node.shards ?? {}).length > 0 ? [shardRolesText(node.shards!)] : node.roles,
+      },
       ...(node.sidecars ?? []).map(({ name, pid }) => ({ name: `  ${name}`, url: '', pid, ready: true, roles: [] })),
     ]),
     ...[...backing, ...(bridge ? [bridge] : []), ...observers].map((it) => ({ ...it, roles: [] })),

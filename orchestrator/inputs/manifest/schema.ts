@@ -24,8 +24,8 @@ import { missingHooks } from '../scenario/fault_support.ts';
 import { completeManifest } from './complete.ts';
 import { CLAIMS, promiseMistakes, SEARCH } from './schema_claims.ts';
 import { GROUP_NAME, groupMistakes, groupShapeMistakes, rangeMistake } from './schema_groups.ts';
-import { COUNT_MAX } from './sizes.ts';
 import { shardMistakes } from './shards.ts';
+import { COUNT_MAX } from './sizes.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl, portOf } from './targets.ts';
 
 const PORT = whole(1, 65_535);

@@ -1,6 +1,6 @@
 /** Resolves the targets that name a role in a system with shards. They mean the nodes of one shard that the load uses. */
 import type { Prng } from '../../../basics/prng.ts';
-import { ROUTER, holdersOf, LEADER, leadersIn, type ShardMap, shardNames } from '../../model/index.ts';
+import { holdersOf, LEADER, leadersIn, ROUTER, type ShardMap, shardNames } from '../../model/index.ts';
 import { entriesAtBridge, shardsAtBridge } from '../../programs/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 

@@ -15,7 +15,10 @@ import {
 import type { ClusterNode } from '../cluster/types.ts';
 import { shardTargets } from './shard_targets.ts';
 
-export type TargetNode = Pick<ClusterNode, 'index' | 'service' | 'isOtherContainer' | 'state' | 'hasRole' | 'bridgeUrl'> & {
+export type TargetNode = Pick<
+  ClusterNode,
+  'index' | 'service' | 'isOtherContainer' | 'state' | 'hasRole' | 'bridgeUrl'
+> & {
   readonly place?: Pick<ClusterNode['place'], 'group'>;
 };
 

@@ -86,7 +86,8 @@ export class ShardRouter<Node extends ShardNode = DrivenNode> {
       return answer;
     } catch (error) {
       // That a node takes no connection says nothing of its data, but a router has none.
-      if (error instanceof CallError && (error.outcome !== 'unsent' || this.#routers.has(node))) this.#noteTrouble(from);
+      if (error instanceof CallError && (error.outcome !== 'unsent' || this.#routers.has(node)))
+        this.#noteTrouble(from);
       throw error;
     }
   }
