@@ -24,7 +24,9 @@ export async function routeWorkload({ options, journal, targets }: LoadContext):
   const { scenario } = journal.record;
   if (scenario.load.workload === undefined) return;
   // Where the driver routes, it finds the leader itself.
-  const sendTo = options.loaded.manifest.routes ? 'any' : await chooseSendTo(scenario.load, targets[0]!, options.signal);
+  const sendTo = options.loaded.manifest.routes
+    ? 'any'
+    : await chooseSendTo(scenario.load, targets[0]!, options.signal);
   const { calls } = await methodsAtBridge(targets[0]!, options.signal);
   const workload = workloadNamed(scenario.load.workload)!;
   const isReadingWay = (name: string) => kindNamed(workload, name, calls)?.method.startsWith('reads.');

@@ -22,7 +22,11 @@ export function faultFindings(input: EvidenceInput): Finding[] {
   const findings = (plan: FaultPlan) =>
     record.scenario.judge === 'safety' ? safetyFaultFindings(plan, record) : effectFindings(plan, input);
   if (plans.length > 0)
-    return [...exits, ...plans.flatMap((plan) => [...findings(plan), ...askedFindings(plan, record)]), ...shardFindings(record)];
+    return [
+      ...exits,
+      ...plans.flatMap((plan) => [...findings(plan), ...askedFindings(plan, record)]),
+      ...shardFindings(record),
+    ];
   return [...exits, shown(record.observed ? PLACEHOLDERS.noInjection : PLACEHOLDERS.noFaults)];
 }
 

@@ -76,7 +76,9 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
   const timeoutMs = readTimeout(request);
   const { sharding } = served;
   const perform = (call: MethodCall) =>
-    callInShard(sharding, node!, call, { request, response }, (chosen) => chosen.call(call, timeoutMs, headers[READER_HEADER] !== undefined));
+    callInShard(sharding, node!, call, { request, response }, (chosen) =>
+      chosen.call(call, timeoutMs, headers[READER_HEADER] !== undefined),
+    );
   switch (node && `${method} ${resource}${name === undefined ? '' : '/NAME'}`) {
     case 'POST calls/NAME': {
       const call = new MethodCall(decoded(name!), parseJson(await readBody(request)), readValueSize(request));

@@ -59,7 +59,11 @@ export class ShardRouter<Node extends ShardNode = DrivenNode> {
    * Chooses the node for a call that was addressed to `asked`.
    * @throws CallError if no node can take it now, or Mistake
    */
-  async route(asked: Node, call: Pick<MethodCall, 'name' | 'keys'>, { toLeader, isReader }: Client): Promise<Routed<Node>> {
+  async route(
+    asked: Node,
+    call: Pick<MethodCall, 'name' | 'keys'>,
+    { toLeader, isReader }: Client,
+  ): Promise<Routed<Node>> {
     const { nodes, routes } = this.#options;
     await this.#polled();
     const shards = [...new Set(this.shardsOf(call.keys))];
@@ -156,7 +160,7 @@ export class ShardRouter<Node extends ShardNode = DrivenNode> {
   }
 
   /** @param own a reader's node, at which it stays even if another one leads too */
-#leaderOf(shard: string, own: Node | undefined): Node {
+  #leaderOf(shard: string, own: Node | undefined): Node {
     const leads = (node: Node) => node.holdings.roleIn(shard) === LEADER && node.lastRole() !== null;
     if (own !== undefined && leads(own)) return own;
     const last = this.#leaders.get(shard);

@@ -52,7 +52,10 @@ export async function callInShard<T>(
   const { router } = sharding;
   const { headers } = request;
   response.setHeader(NODE_HEADER, NO_NODE);
-  const { node, index } = await router.route(asked, call, { toLeader: headers[SEND_TO_HEADER] === LEADER, isReader: headers[READER_HEADER] !== undefined });
+  const { node, index } = await router.route(asked, call, {
+    toLeader: headers[SEND_TO_HEADER] === LEADER,
+    isReader: headers[READER_HEADER] !== undefined,
+  });
   response.setHeader(NODE_HEADER, index);
   return router.watch(node, () => perform(node));
 }
