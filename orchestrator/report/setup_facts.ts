@@ -3,13 +3,19 @@
 import type { RunRecord } from '../model/index.ts';
 import { formatValue } from '../model/index.ts';
 
-const SOURCES = { 'conda-forge': 'from conda-forge', go: 'from its Go module', path: 'from the PATH' };
+const SOURCES = {
+  'conda-forge': 'from conda-forge',
+  go: 'from its Go module',
+  maven: 'from Maven',
+  path: 'from the PATH',
+};
 
 export function setupFacts({ scenario, programs = [] }: RunRecord): (readonly [string, string])[] {
   return [
     ...Object.entries(scenario.parameters ?? {}).map(([name, value]) => [`Parameter ${name}`, value] as const),
     ...programs.map(
-      ({ name, version = 'unknown version', source }) => [`Program ${name}`, `${version}, ${SOURCES[source]}`] as const,
+      ({ name, version = 'unknown version', source, java }) =>
+        [`Program ${name}`, `${version}, ${SOURCES[source]}${java ? `, on Java ${java.version}` : ''}`] as const,
     ),
   ];
 }

@@ -1,10 +1,11 @@
-/** Obtains the programs that a manifest names: from conda-forge, from Go modules, or from the PATH. */
+/** Obtains the programs that a manifest names: from conda-forge, from Go modules, from Maven, or from the PATH. */
 import { delimiter } from 'node:path';
 import type { ObtainOptions } from '../obtain.ts';
 import { thisMachine } from '../surroundings.ts';
 import { fromConda } from './conda.ts';
 import { binaryName, fromGo } from './go.ts';
 import { buildLinkFilter, LINK_FILTER } from './link_filter.ts';
+import { fromMaven } from './maven.ts';
 import { type ProgramName, parseProgramName } from './name.ts';
 import { fromPath } from './path.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
@@ -18,8 +19,9 @@ export class ProgramUnavailableError extends Error {
 }
 
 /**
- * Installs or builds what the cache lacks. Programs from the PATH come last in the result, since the folders of the others may
- * hide them. Throws `ProgramUnavailableError`, or the signal's reason when aborted; the cache then holds no partial program.
+ * Installs or builds what the cache lacks. Programs from Maven come first in the result, since their `java` must hide any other.
+ * Those from the PATH come last, since the folders of the others may hide them.
+ * Throws `ProgramUnavailableError`, or the signal's reason when aborted; the cache then holds no partial program.
  */
 export async function obtainPrograms(texts: readonly string[], options: ObtainOptions = {}): Promise<Program[]> {
   const wanted = [...new Set(texts)].map((text) => {
@@ -27,17 +29,35 @@ export async function obtainPrograms(texts: readonly string[], options: ObtainOp
     if (typeof name === 'string') throw new ProgramUnavailableError(name);
     return { text, name };
   });
-  wanted.sort((one, other) => Number(one.name.from === 'path') - Number(other.name.from === 'path'));
   const machine = options.surroundings ?? thisMachine();
   const programs: Program[] = [];
   for (const { text, name } of wanted) {
-    const folders = name.from === 'path' ? programFolders(programs) : [];
-    const environment = { ...machine.environment, PATH: [...folders, machine.environment.PATH].join(delimiter) };
-    const label = name.from === 'go' ? binaryName(name) : name.name;
-    const own = { ...options, surroundings: { ...machine, environment } };
-    programs.push(await obtainOne({ text, label }, (context) => take(name, context), own));
+    if (name.from === 'conda')
+      programs.push(await obtainOne({ text, label: name.name }, (context) => fromConda(name, context), options));
+    if (name.from === 'go')
+      programs.push(await obtainOne({ text, label: binaryName(name) }, (context) => fromGo(name, context), options));
   }
+  programs.unshift(...(await obtainClassPath(wanted, programFolders(programs), options)));
+  const PATH = [...programFolders(programs), machine.environment.PATH].join(delimiter);
+  const asNodes = { ...options, surroundings: { ...machine, environment: { ...machine.environment, PATH } } };
+  for (const { text, name } of wanted)
+    if (name.from === 'path')
+      programs.push(await obtainOne({ text, label: name.name }, (context) => fromPath(name, context), asNodes));
   return programs;
+}
+
+/** Obtains all artifacts from Maven at once, so that Maven chooses one version of what several of them need. */
+async function obtainClassPath(
+  wanted: readonly { readonly text: string; readonly name: ProgramName }[],
+  folders: readonly string[],
+  options: ObtainOptions,
+): Promise<Program[]> {
+  const [first, ...others] = wanted.flatMap(({ name }) => (name.from === 'maven' ? [name] : []));
+  if (first === undefined) return [];
+  const text = wanted.flatMap((each) => (each.name.from === 'maven' ? [each.text] : [])).join(' with ');
+  const install = (context: InstallContext) => fromMaven([first, ...others], folders, context);
+  const main = await obtainOne({ text, label: first.name }, install, options);
+  return [main, ...others.map(({ name, version }) => ({ ...main, name, version }))];
 }
 
 /** Obtains the program that drops and delays packets between containers. Throws as `obtainPrograms` does. */
@@ -48,7 +68,9 @@ export function obtainLinkFilter(architecture: string, options: ObtainOptions): 
 
 /** Returns the folders that go in front of the PATH of the nodes. */
 export function programFolders(programs: readonly Program[] = []): string[] {
-  return programs.filter(({ source }) => source !== 'path').map(({ folder }) => folder);
+  const own = programs.filter(({ source }) => source !== 'path').map(({ folder }) => folder);
+  // With Java's own folder among them, a node's `user` may reach a Java that lies in a closed home.
+  return [...new Set([...own, ...programs.flatMap(({ java }) => java?.folder ?? [])])];
 }
 
 /** @param names what an error and what the progress call the program */
@@ -73,16 +95,5 @@ async function obtainOne(
     if (!(error instanceof Unobtainable)) throw error;
     context.onStep('failed', '');
     throw new ProgramUnavailableError(`cannot obtain ${text}: ${error.message}\nWhat to do: ${error.remedy}.`);
-  }
-}
-
-function take(name: ProgramName, context: InstallContext): Promise<Program> {
-  switch (name.from) {
-    case 'conda':
-      return fromConda(name, context);
-    case 'go':
-      return fromGo(name, context);
-    case 'path':
-      return fromPath(name, context);
   }
 }

@@ -18,7 +18,7 @@ export class ProgramCache {
   readonly #home: string;
   readonly #context: InstallContext;
 
-  constructor(kind: 'conda' | 'go', context: InstallContext) {
+  constructor(kind: 'conda' | 'go' | 'maven', context: InstallContext) {
     this.#name = join('programs', kind);
     this.#home = join(cacheDirectory(context.surroundings.environment), this.#name);
     this.#context = context;

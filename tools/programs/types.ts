@@ -7,9 +7,11 @@ export interface Program {
   readonly name: string;
   /** The version that was found. Absent for a program on the PATH that does not tell it. */
   readonly version?: string;
-  readonly source: 'conda-forge' | 'go' | 'path';
+  readonly source: 'conda-forge' | 'go' | 'maven' | 'path';
   /** The folder with its binaries. */
   readonly folder: string;
+  /** The Java that runs a program from Maven, and the folder with its binaries. */
+  readonly java?: { readonly version: string; readonly folder: string };
 }
 
 export interface InstallContext {
