@@ -25,10 +25,7 @@ const COPIED = [
   'checkers',
   'deploy/kubernetes',
   'docs',
-  'examples/nats',
-  'examples/postgres',
-  'examples/redis',
-  'examples/shop',
+  'examples',
   'grafana/dashboards',
   'grafana/kustomization.yaml',
   'grafana/provisioning',
@@ -42,11 +39,11 @@ const COPIED = [
   'tools',
 ];
 /** Folders of which the package has the pages only. */
-const DESCRIBED = ['benchmarks', 'deploy', 'examples', 'grafana', 'simulator'];
+const DESCRIBED = ['benchmarks', 'deploy', 'grafana', 'simulator'];
 /** TypeScript that stays as it is: k6 runs it, or `gameday init` writes it into a home. */
 const KEPT_TYPESCRIPT = ['examples', 'loadtests', 'orchestrator/init/templates'];
 const LEFT_OUT =
-  /(^|\/)(testing|testdata|tests|\.gameday|node_modules|browser)(\/|$)|\.test\.\w+$|tsconfig[\w.]*\.json$/;
+  /(^|\/)(testing|testdata|tests|\.gameday|node_modules|browser)(\/|$)|\.test\.\w+$|tsconfig[\w.]*\.json$|^examples\/[^/]+\/dashboard\.ts$/;
 
 const event = process.env.npm_lifecycle_event;
 // `npm ci --omit=dev` in a clone: it runs from source.

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, request, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { PeerProxy } from './peer_proxy.ts';
+import { PeerProxy } from './peer_proxy.mjs';
 
 let peer: Server;
 let proxy: PeerProxy;

@@ -63,8 +63,7 @@ function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
   return {
     command: process.execPath,
     arguments: [
-      '--no-warnings',
-      join(import.meta.dirname, 'member.ts'),
+      join(import.meta.dirname, 'member.mjs'),
       ...routes.map(({ to, host, port }) => `--route=${plan.nodes[to]!.ports.peer}=${host}:${port}`),
       '--',
       'etcd',
@@ -121,6 +120,7 @@ export default {
   paths: { health: '/version', ready: '/health?exclude=NOSPACE', probe: '/health' },
   metrics: {
     path: '/metrics',
+    job: 'etcd',
     // Maps gRPC calls, including those of the JSON gateway, to the HTTP request metrics of the shared dashboard.
     series: {
       http_requests_total:

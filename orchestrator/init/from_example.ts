@@ -51,6 +51,8 @@ export async function initFromExample(
   const files = exampleFiles(example, name).filter(({ path }) => !(hasPackageFile && path === PACKAGE_FILE));
   const written = writeFiles(destination, name, files);
   writeHomeLibrary(directory);
+  const packages = examplePackages(example);
+  if (packages.length === 0) return { ...written, commands: ['run'] };
   const installer = hasPackageFile ? installerFor(directory) : NPM;
   const place =
     directory === destination.workingDirectory ? [] : [installer.folderFlag, pathWord(destination, directory)];
@@ -58,7 +60,7 @@ export async function initFromExample(
     installer.program,
     // Yarn takes the folder only before the verb.
     ...(installer.program === 'yarn' ? [...place, installer.verb] : [installer.verb, ...place]),
-    ...(hasPackageFile ? [installer.devFlag, ...examplePackages(example).map(shellWord)] : []),
+    ...(hasPackageFile ? [installer.devFlag, ...packages.map(shellWord)] : []),
   ];
   return { ...written, preparation: install.join(' '), commands: ['run'] };
 }

@@ -11,14 +11,10 @@ export function declareInit(command: Command, cli: Cli): void {
     .argument('[directory]', 'Where to create the files (default: here); a new one gets a template')
     .option('--name <name>', 'Name of the system (default: that of the directory, or of the example)')
     .addOption(
-      new Option('--from <example>', 'Copy an example: nats, postgres, redis or shop').conflicts([
-        'compose',
-        'script',
-        'rules',
-        'service',
-        'command',
-        'targets',
-      ]),
+      new Option(
+        '--from <example>',
+        'Copy an example: etcd, kafka, nats, postgres, redis, shop or valkey-cluster',
+      ).conflicts(['compose', 'script', 'rules', 'service', 'command', 'targets']),
     )
     .addOption(
       new Option('--compose <file>', 'Compose file; repeat it for overrides (default: search for it)')

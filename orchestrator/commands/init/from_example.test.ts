@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { satisfies } from 'semver';
+import { globSync } from 'tinyglobby';
 import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { exampleNames } from '../../init/examples.ts';
 import { commandLine, root } from '../testing/command_line.ts';
@@ -11,29 +12,39 @@ const folder = folderForEachTest();
 const init = (...words: string[]) => commandLine(['init', ...words], { workingDirectory: folder });
 const read = (path: string) => readFileSync(join(folder, path), 'utf8');
 
+const textsIn = (pattern: string) => globSync(pattern, { cwd: folder }).map((path) => [path, read(path)] as const);
+const homes = exampleNames().filter((example) => existsSync(join(root, 'examples', example, 'package.json')));
+
 test('the help names every example', async () => {
-  expect(exampleNames()).toEqual(['nats', 'postgres', 'redis', 'shop']);
-  expect(readFileSync(join(import.meta.dirname, 'flags.ts'), 'utf8')).toContain('nats, postgres, redis or shop');
+  const [, list = ''] =
+    /Copy an example: (.*)'/.exec(readFileSync(join(import.meta.dirname, 'flags.ts'), 'utf8')) ?? [];
+  expect(list.split(/, | or /)).toEqual(exampleNames());
 });
 
-test.each(['nats', 'postgres', 'redis'])(
-  '%s stands alone, with a manifest of at most 45 lines and the driver that is tested',
-  async (example) => {
-    expect(await init('--from', example)).toMatchObject({ code: 0 });
-    expect(read('system.ts').trimEnd().split('\n').length).toBeLessThanOrEqual(45);
-    for (const path of ['system.ts', 'README.md', 'scenarios/failover.yaml']) expect(read(path)).not.toContain('../..');
-    for (const [, path] of read('system.ts').matchAll(/ from '(\..+)';$/gm)) expect(read(path!)).not.toContain('../..');
-    expect(existsSync(join(folder, '.gameday/scenario.schema.json'))).toBe(true);
-    const ours = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-    const tested = { ...ours.dependencies, ...ours.devDependencies };
-    const { dependencies } = JSON.parse(read('package.json'));
-    const sources = readdirSync(folder).filter((name) => name.endsWith('.ts'));
-    const code = sources.map(read).join('\n');
-    const imported = [...code.matchAll(/^import (?!type).* from '([^.].*)';$/gm)].map(([, name]) => name!);
-    expect(Object.keys(dependencies)).toEqual(imported);
-    for (const name of imported) expect([name, satisfies(tested[name], dependencies[name])]).toEqual([name, true]);
-  },
-);
+test.each(['nats', 'postgres', 'redis'])('%s has a manifest of at most 45 lines', async (example) => {
+  await init('--from', example);
+  expect(read('system.ts').trimEnd().split('\n').length).toBeLessThanOrEqual(45);
+});
+
+test.each(homes)('%s stands alone, with the drivers that are tested', async (example) => {
+  const { code, stdout } = await init('--from', example);
+  expect(code).toBe(0);
+  const imported = new Set<string>();
+  for (const [path, text] of textsIn('**/*')) {
+    for (const [, target] of text.matchAll(/(?: from '|\]\(|\$schema=)(\.[^'#)\s]+)/g)) {
+      const file = join(folder, dirname(path), target!);
+      expect([path, target, file.startsWith(folder) && existsSync(file)]).toEqual([path, target, true]);
+    }
+    expect([path, text.includes(`examples/${example}`)]).toEqual([path, false]);
+    for (const [, name] of text.matchAll(/^import (?!type)[^;]* from '(?!\.|node:|k6)(.*)';$/gm)) imported.add(name!);
+  }
+  const ours = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const tested = { ...ours.dependencies, ...ours.devDependencies };
+  const { dependencies = {} } = JSON.parse(read('package.json'));
+  expect(Object.keys(dependencies)).toEqual([...imported].sort());
+  for (const name of imported) expect([name, satisfies(tested[name], dependencies[name])]).toEqual([name, true]);
+  expect(stdout.includes('npm install')).toBe(imported.size > 0);
+});
 
 test('the shop has the drivers that are tested', () => {
   const json = (path: string) => JSON.parse(readFileSync(join(root, path), 'utf8'));
@@ -70,7 +81,7 @@ test.each([
 test('an unknown example, and a second copy, are refused', async () => {
   expect(await init('--from', 'postgresql')).toMatchObject({
     code: 2,
-    stderr: expect.stringContaining('expected nats, postgres, redis, shop — did you mean "postgres"?'),
+    stderr: expect.stringContaining(`expected ${exampleNames().join(', ')} — did you mean "postgres"?`),
   });
   expect(existsSync(join(folder, 'system.ts'))).toBe(false);
   await init('--from', 'redis');

@@ -3,46 +3,40 @@
  * absolute-form); each request gets a connection of its own to the address for that port. What is a stream stays one, and when either side of a
  * connection breaks, so does the other: what a link does to a connection is done to the member.
  */
-import { createServer, type IncomingMessage, request, type Server, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
-
-export interface PeerAddress {
-  readonly host: string;
-  readonly port: number;
-}
+import { createServer, request } from 'node:http';
 
 const BAD_GATEWAY = 502;
 
 export class PeerProxy {
   /** For `http_proxy`. */
-  readonly url: string;
-  readonly #server: Server;
+  url;
+  #server;
 
-  private constructor(server: Server) {
+  constructor(server) {
     this.#server = server;
-    this.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    this.url = `http://127.0.0.1:${server.address().port}`;
   }
 
   /** @param routes address by the port in the URL */
-  static async start(routes: ReadonlyMap<number, PeerAddress>): Promise<PeerProxy> {
+  static async start(routes) {
     const server = createServer((incoming, outgoing) => forward(routes, incoming, outgoing));
     // A snapshot takes as long as the link lets it take.
     server.requestTimeout = 0;
-    await new Promise<void>((resolve, reject) => {
+    await new Promise((resolve, reject) => {
       server.once('error', reject);
       server.listen(0, '127.0.0.1', resolve);
     });
     return new PeerProxy(server);
   }
 
-  async stop(): Promise<void> {
+  async stop() {
     const closed = new Promise((resolve) => this.#server.close(resolve));
     this.#server.closeAllConnections();
     await closed;
   }
 }
 
-function forward(routes: ReadonlyMap<number, PeerAddress>, incoming: IncomingMessage, outgoing: ServerResponse): void {
+function forward(routes, incoming, outgoing) {
   const target = URL.parse(incoming.url ?? '');
   const address = routes.get(Number(target?.port));
   if (target === null || address === undefined) {
