@@ -6,7 +6,7 @@ import type { SystemManifest, SystemMetrics } from './system.ts';
 export interface NodeGroup
   extends Pick<
     SystemManifest,
-    'nodes' | 'ports' | 'start' | 'setUp' | 'setUpCluster' | 'sidecars' | 'connect' | 'paths'
+    'nodes' | 'ports' | 'start' | 'setUp' | 'setUpCluster' | 'sidecars' | 'connect' | 'membership' | 'paths'
   > {
   /** Whether its members are the nodes that get the load, and that the checkers read. */
   readonly takesLoad: boolean;

@@ -2,6 +2,7 @@
 
 import type { Connection } from './connection.ts';
 import type { NodeGroup } from './groups.ts';
+import type { Membership } from './membership.ts';
 import type { BackingService, ClusterPlan, NodePlace, ParameterValues, PortPlan, SystemManifest } from './system.ts';
 
 /** `undefined` is allowed so that `node.ports.client` needs no `!`. A word that really is undefined is an error. */
@@ -32,7 +33,7 @@ export type Plan = Omit<ClusterPlan, 'nodes'> & {
 };
 
 /** A node of a group. */
-export type GroupPlace = Required<NodePlace>;
+export type GroupPlace = NodePlace & Required<Pick<NodePlace, 'group' | 'id'>>;
 
 /** Returns the commands to run, or does the work itself with a driver. */
 type ClusterSetUp = (plan: Plan) => readonly Command[] | Promise<unknown>;
@@ -48,6 +49,7 @@ export interface Group extends Pick<NodeGroup, 'paths' | 'metrics'> {
   readonly sidecars?: Readonly<Record<string, (node: GroupPlace, plan: Plan) => Command>>;
   /** In a group that takes no load, the connection needs only `role`. */
   connect?(node: GroupPlace, plan: Plan): Connection | Promise<Connection>;
+  readonly membership?: Membership<GroupPlace, Plan, Command>;
   /** When absent: whether it has `connect`. If that leaves no node for the load, the last group takes it. */
   readonly takesLoad?: boolean;
   readonly user?: string;
@@ -68,6 +70,7 @@ interface ShortFields {
   readonly groups?: Readonly<Record<string, Group>>;
   connect?(node: NodePlace, plan: Plan): Connection | Promise<Connection>;
   shardOf?(key: string, plan: Plan): string | number;
+  readonly membership?: Membership<NodePlace, Plan, Command>;
   rejoin?(node: NodePlace, plan: Plan, id: number): Command;
   readonly backing?: Omit<BackingService, 'start'> & { start(server: NodePlace, plan: Plan): Command };
   readonly programs?: readonly string[] | ((parameters: ParameterValues) => readonly string[]);

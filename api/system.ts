@@ -8,6 +8,7 @@ import type { ByParameters, Claims, SearchSpace } from './claims.ts';
 import type { CommandModule } from './commands.ts';
 import type { Connection } from './connection.ts';
 import type { NodeGroup } from './groups.ts';
+import type { Membership } from './membership.ts';
 import type { WatchPoll } from './watch.ts';
 
 export type {
@@ -22,6 +23,7 @@ export type { ByParameters, Claims, IsolationLevel, SearchSpace } from './claims
 export type { CommandHost, CommandModule } from './commands.ts';
 export type { Connection, LogMessages, StoredEntries, TransactionAnswers, TransactionStep } from './connection.ts';
 export type { NodeGroup } from './groups.ts';
+export type { Membership } from './membership.ts';
 export type { Command, Group, GroupPlace, Plan, System } from './short_form.ts';
 export type { WatchColumn, WatchPoll, WatchRow, WatchText, WatchView } from './watch.ts';
 
@@ -38,6 +40,10 @@ export interface NodePlace {
   readonly ports: Readonly<Record<string, number>>;
   /** A directory of the node's own that survives its restarts. */
   readonly dataDirectory: string;
+  /** Set for a node that joins a running cluster, by the fault `add` or `replace`, also when it starts again later. */
+  readonly joins?: true;
+  /** How often the node at this place was replaced; absent if never. */
+  readonly generation?: number;
 }
 
 /** How to start a node: a child process of the orchestrator that stays in the foreground. All its descendants belong to the node. */
@@ -60,6 +66,8 @@ export interface ClusterPlan {
   /** The folders of `SystemManifest.programs`. They come first in the `PATH` of every command. */
   readonly programFolders?: readonly string[];
   readonly nodes: readonly NodePlace[];
+  /** The places whose nodes are not added yet, or removed. Only the manifest's commands and `membership` get them apart. */
+  readonly outside?: readonly NodePlace[];
   /** How many nodes each process hosts, when the manifest has `hosting`: then `nodes` are the places of the processes. */
   readonly hostNodes?: number;
   /** The servers that take no load: those of `SystemManifest.backing`, or of its `groups`. Absent when there are none. */
@@ -109,6 +117,8 @@ export const NODE_FAULTS = [
 ] as const;
 /** Faults that run one of the manifest's `operations` on a running node. */
 export const OPERATOR_FAULTS = ['operate'] as const;
+/** Faults that change the members of the cluster, through the manifest's `membership`. */
+export const MEMBERSHIP_FAULTS = ['add', 'remove', 'replace'] as const;
 /** Faults of the run's own monitoring. They work with every system. */
 export const OBSERVATION_FAULTS = ['silence'] as const;
 /** Whom `silence` may silence: the orchestrator's own metrics, or k6. */
@@ -122,6 +132,7 @@ export type LinkFaultKind = (typeof LINK_FAULTS)[number];
 export type NetworkFaultKind = (typeof NETWORK_FAULTS)[number];
 export type NodeFaultKind = (typeof NODE_FAULTS)[number];
 export type OperatorFaultKind = (typeof OPERATOR_FAULTS)[number];
+export type MembershipFaultKind = (typeof MEMBERSHIP_FAULTS)[number];
 export type ObservationFaultKind = (typeof OBSERVATION_FAULTS)[number];
 export type FaultKind =
   | ProcessFaultKind
@@ -129,6 +140,7 @@ export type FaultKind =
   | NetworkFaultKind
   | NodeFaultKind
   | OperatorFaultKind
+  | MembershipFaultKind
   | ObservationFaultKind;
 
 /** Everything that one node is told to do wrong, at once; `{}` is a healthy node. Shares are in [0, 1]. */
@@ -390,6 +402,8 @@ export interface SystemManifest {
   readonly search?: ByParameters<SearchSpace>;
   /** Operations that an operator may run on a running node, by name, such as `resync`. Each rejects if the system refuses it. */
   readonly operations?: Readonly<Record<string, (nodeUrl: string, nodeUrls: readonly string[]) => Promise<void>>>;
+  /** How nodes join and leave a running cluster, for the faults `add`, `remove` and `replace`. */
+  readonly membership?: Membership<NodePlace, ClusterPlan, NodeCommand>;
   /**
    * How a node whose data are damaged comes back as an operator would bring it back: started with an empty directory, at its old
    * place, under `id`, which nobody in the cluster ever had, it asks the members to take it in instead of the one it was.

@@ -56,6 +56,7 @@ const MANIFEST_NEEDS: Readonly<Record<FaultFamily, string>> = {
   node: 'the kind in `nodeFaults.kinds`',
   disk: '`start`',
   operator: '`operations`',
+  membership: '[`membership`](../guides/membership.md)',
   gameday: 'nothing',
 };
 

@@ -13,10 +13,15 @@ export function scenarioSchema(): string {
     return `"${kind}": ${JSON.stringify({ description, $ref: `#/$defs/${takesGroups ? 'targetOrGroups' : 'target'}` })},\n`;
   });
   const oneOf = FAULT_KINDS.map((kind) => `{ "required": ["${kind}"] }`);
+  const unhealed = FAULT_KINDS.filter((kind) => FAULTS[kind].needsNoHeal).map((kind) => ({ required: [kind] }));
   const names = `${FAULT_KINDS.slice(0, -1).join(', ')} or ${FAULT_KINDS.at(-1)}`;
   const input = readFileSync(join(PROJECT_ROOT, SCENARIO_SCHEMA), 'utf8')
     .replace(/"kill": \{.*?(?="direction": \{)/s, () => properties.join(''))
     .replace(/\{ "required": \["kill"\] \}.*?(?=\n *\],)/s, () => oneOf.join(',\n'))
+    .replace(
+      /(?<="if": )\{\s*"anyOf": \[\s*\{ "required": \["operate"\].*?(?=,\s*"else")/s,
+      JSON.stringify({ anyOf: unhealed }),
+    )
     .replace(/(?<="exactly one of )kill.*?(?= with its target)/, names);
   const biome = join(PROJECT_ROOT, 'node_modules/.bin/biome');
   return execFileSync(biome, ['format', `--stdin-file-path=${SCENARIO_SCHEMA}`], {

@@ -4,6 +4,7 @@ import type { ClusterPlan, NodeCommand, NodePlace, SystemManifest } from '../../
 import { checkers } from './checked.ts';
 import { connect } from './connection.ts';
 import { ask, type EtcdStatus } from './gateway.ts';
+import { membership, peerUrl } from './membership.ts';
 
 const PARAMETERS = {
   version: '3.7.5',
@@ -36,7 +37,7 @@ function flagsOf(node: NodePlace, plan: ClusterPlan): Readonly<Record<string, st
     'initial-advertise-peer-urls': peerUrl(node, plan),
     'initial-cluster': plan.nodes.map((member) => `${nameOf(member)}=${peerUrl(member, plan)}`).join(','),
     // A member whose data directory has a log goes on with that, and these say nothing to it.
-    'initial-cluster-state': 'new',
+    'initial-cluster-state': node.joins ? 'existing' : 'new',
     ...flagsOfParameters(plan),
     // With histograms of how long calls take.
     metrics: 'extensive',
@@ -48,23 +49,17 @@ function nameOf({ index }: NodePlace): string {
   return `etcd-${index}`;
 }
 
-/**
- * A member's peer URL, which is the same for all members because they share one list. With links, each member's forward
- * proxy finds the way by the port. Go uses no proxy for loopback, and etcd 3.5 would look a name up: hence 0.0.0.0.
- */
-function peerUrl({ host, ports }: NodePlace, { links }: ClusterPlan): string {
-  return `http://${links === undefined ? host : '0.0.0.0'}:${ports.peer}`;
-}
-
 function start(node: NodePlace, plan: ClusterPlan): NodeCommand {
   const flags = Object.entries(flagsOf(node, plan)).map(([name, value]) => `--${name}=${value}`);
   if (plan.links === undefined) return { command: 'etcd', arguments: flags, environment: {}, user: USER };
   const routes = plan.links.filter(({ from }) => from === node.index);
+  const places = [...plan.nodes, ...(plan.outside ?? [])];
+  const peerPort = (to: number) => places.find(({ index }) => index === to)!.ports.peer;
   return {
     command: process.execPath,
     arguments: [
       join(import.meta.dirname, 'member.mjs'),
-      ...routes.map(({ to, host, port }) => `--route=${plan.nodes[to]!.ports.peer}=${host}:${port}`),
+      ...routes.map(({ to, host, port }) => `--route=${peerPort(to)}=${host}:${port}`),
       '--',
       'etcd',
       ...flags,
@@ -132,6 +127,7 @@ export default {
   faults: ['kill', 'pause', 'restart'],
   links: { port: 'peer' },
   operations: { 'move-leader': moveLeader },
+  membership,
   checkers,
   search: {
     parameters: {

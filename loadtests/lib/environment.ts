@@ -18,6 +18,8 @@ export interface LoadInput {
   readonly seed: number;
   /** Base URLs of all nodes in the order of their indices, e.g. `http://127.0.0.1:40123`. */
   readonly targets: readonly string[];
+  /** In a run that changes the members: answers with the indices of the `targets` that are members now. */
+  readonly membersUrl?: string;
   /** A name in `profiles.ts`. */
   readonly profile: string;
   /** Operations started a second, whatever the system answers. Not of the profile `count`. */
@@ -175,6 +177,7 @@ export function readLoadInput(
     instance: document.instance === undefined ? undefined : number(document, 'instance', 0),
     seed: number(document, 'seed', 0),
     targets: targets(document),
+    membersUrl: document.membersUrl === undefined ? undefined : text(document, 'membersUrl'),
     profile,
     ratePerSecond: counted ? 0 : number(document, 'ratePerSecond', isLoop ? 0 : Number.MIN_VALUE),
     durationSeconds: counted ? number(document, 'durationSeconds', 0, 0) : number(document, 'durationSeconds', 1),

@@ -88,6 +88,8 @@ export interface OperationResult<R extends Reply> {
 
 export interface OperationOptions {
   readonly nodes: number;
+  /** Whether a node is a member of the cluster now; all are when absent. No attempt goes to any other. */
+  readonly isMember?: (node: number) => boolean;
   readonly deadlineSeconds: number;
   readonly attemptTimeoutSeconds: number;
   /** Seconds since any fixed moment. */
@@ -130,7 +132,7 @@ export class Operations {
   run<R extends Reply>(send: (attempt: Attempt) => R, preferred?: number): OperationResult<R> {
     const { random, nodes } = this.#options;
     const choose = (last?: number) =>
-      this.#healthy(last === undefined ? (preferred ?? random.below(nodes)) : (last + 1) % nodes);
+      this.#healthy(last === undefined ? this.#member(preferred ?? random.below(nodes)) : (last + 1) % nodes);
     return this.runAt(choose, send);
   }
 
@@ -140,7 +142,7 @@ export class Operations {
    */
   runAt<R extends Reply>(choose: (last?: number) => number, send: (attempt: Attempt) => R): OperationResult<R> {
     const { deadlineSeconds, attemptTimeoutSeconds, now, sleep, random, onAttempt, tracer } = this.#options;
-    let node = choose();
+    let node = this.#member(choose());
     const start = now();
     let uncertain = false;
     const trace = tracer?.sample();
@@ -165,17 +167,25 @@ export class Operations {
       if (final && traced.length > 0) tracer?.record(trace, traced);
       if (final) return { ok, reply, node, seconds: attempts === 1 ? reply.seconds : seconds, attempts, uncertain };
       sleep(wait);
-      node = choose(node);
+      node = this.#member(choose(node));
     }
   }
 
-  /** The first node from `node` on that has not just failed to answer; `node` itself when all have. */
+  /** The node if it is a member, or else any member. */
+  #member(node: number): number {
+    const { nodes, random, isMember } = this.#options;
+    if (isMember === undefined || isMember(node)) return node;
+    const members = Array.from({ length: nodes }, (_, each) => each).filter(isMember);
+    return members.length === 0 ? node : this.#healthy(members[random.below(members.length)]!);
+  }
+
+  /** The first member from `node` on that has not just failed to answer; `node` itself when all have. */
   #healthy(node: number): number {
-    const { nodes, now } = this.#options;
+    const { nodes, now, isMember } = this.#options;
     const time = now();
     for (let offset = 0; offset < nodes; offset += 1) {
       const candidate = (node + offset) % nodes;
-      if ((this.#suspectUntil[candidate] ?? 0) <= time) return candidate;
+      if ((this.#suspectUntil[candidate] ?? 0) <= time && (isMember?.(candidate) ?? true)) return candidate;
     }
     return node;
   }

@@ -1,9 +1,11 @@
 /** The base of every virtual user, for any system: pacing, operations with retries, metrics and a history. */
 import { sleep } from 'k6';
 import exec from 'k6/execution';
+import http from 'k6/http';
 import { plannedOperations, processNumber } from '../profiles.ts';
 import type { LoadInput } from './environment.ts';
 import { History } from './history.ts';
+import { Members } from './members.ts';
 import { type LoadListener, LoadMetrics } from './metrics.ts';
 import { Operations } from './operation.ts';
 import { Pace } from './pace.ts';
@@ -17,6 +19,13 @@ declare const console: { log(line: string): void };
 /** k6 pushes its metrics once a second, so a client of a closed loop need not touch all series more often than this. */
 const TOUCH_EVERY_MS = 500;
 
+/** The tags keep a question about the members out of the requests of the load. */
+const ASK_MEMBERS = {
+  timeout: '1s',
+  responseType: 'text',
+  tags: { name: 'members', gameday_address: 'setup' },
+} as const;
+
 export class VirtualUser {
   protected readonly input: LoadInput;
   /** Unique among all users of all runs. */
@@ -25,6 +34,8 @@ export class VirtualUser {
   /** Null when nothing is to be recorded. */
   protected readonly history: History | null;
   readonly random: Random;
+  /** Whether a node is a member of the cluster now; undefined if the scenario changes no members. */
+  protected readonly isMember: ((node: number) => boolean) | undefined;
   readonly #pace: Pace | null;
   readonly #cap: RateCap | null;
   #startedAt: number | undefined;
@@ -59,6 +70,7 @@ export class VirtualUser {
     this.history = input.history
       ? new History({ process: processNumber(input, number), clocks, write, announce })
       : null;
+    this.isMember = input.membersUrl === undefined ? undefined : membersAt(input.membersUrl);
     this.#pace = this.#newPace();
     this.#cap = this.#newCap();
   }
@@ -87,7 +99,8 @@ export class VirtualUser {
     const tracer = traceShare ? new Tracer(traceShare, (line) => console.log(line)) : undefined;
     const now = () => Date.now() / 1000;
     const times = { deadlineSeconds, attemptTimeoutSeconds, now, sleep };
-    return new Operations({ ...times, nodes: targets.length, random: this.random, onAttempt, tracer });
+    const { random, isMember } = this;
+    return new Operations({ ...times, nodes: targets.length, isMember, random, onAttempt, tracer });
   }
 
   /** An idempotency key that nobody has used. */
@@ -121,4 +134,13 @@ export class VirtualUser {
     const completed = () => this.#instance().iterationsCompleted;
     return new Pace({ closed, durationSeconds, now: () => Date.now() / 1000, sleep, completed });
   }
+}
+
+function membersAt(url: string): (node: number) => boolean {
+  const ask = () => {
+    const response = http.get(url, ASK_MEMBERS);
+    return response.status === 200 ? (response.json() as number[]) : null;
+  };
+  const members = new Members(ask, () => Date.now());
+  return (node) => members.has(node);
 }

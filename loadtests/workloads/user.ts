@@ -41,7 +41,9 @@ export class WorkloadUser extends VirtualUser implements Store {
     this.keys = input.keys ?? 0;
     this.client = number;
     this.#operations = number > 0 ? this.newOperations() : this.newOperations(() => {});
-    const roles = () => askRoles(input.targets[0]!);
+    // A node that has not joined yet may say that it leads.
+    const roles = () =>
+      askRoles(input.targets[0]!).map((role, node) => (this.isMember?.(node) === false ? null : role));
     this.#route = leaders && new LeaderRoute({ roles, now: () => Date.now() / 1000, random: this.random }, leaders);
   }
 

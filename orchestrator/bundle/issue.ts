@@ -2,7 +2,7 @@
 import { counted } from '../../basics/counted.ts';
 import { asCodeBlock, asWritten } from '../../basics/markdown_text.ts';
 import { printableLine } from '../../basics/printable.ts';
-import { backendOf, describeFaultRecord, type RunRecord, shellWord } from '../model/index.ts';
+import { backendOf, describeFaultRecord, FAULTS, type RunRecord, shellWord } from '../model/index.ts';
 import type { StartedCommand } from '../programs/index.ts';
 import { environmentFacts, formatLoad, loadName, loadStart, setupFacts } from '../report/index.ts';
 import { type Failure, titleOf } from './failure.ts';
@@ -92,7 +92,7 @@ function steps(record: RunRecord): string[] {
   const events = faults
     .flatMap((fault) => [
       { at: fault.injectedAt, text: `inject the fault "${fault.name}": ${describeFaultRecord(fault)}` },
-      { at: fault.kind === 'operate' ? undefined : fault.healedAt, text: `end the fault "${fault.name}"` },
+      { at: FAULTS[fault.kind].needsNoHeal ? undefined : fault.healedAt, text: `end the fault "${fault.name}"` },
     ])
     .filter(({ at }) => at !== undefined)
     .sort((a, b) => a.at! - b.at!);

@@ -29,13 +29,17 @@ export type Hook = Exclude<keyof Elsewhere, 'targets' | 'backing' | 'up' | 'down
  * - `node`: the node itself; the manifest lists the kind in `nodeFaults.kinds`.
  * - `disk`: the node's data directory, from outside; every system whose nodes Gameday starts supports it.
  * - `operator`: a function in the manifest's `operations`.
+ * - `membership`: the hooks in the manifest's `membership`.
  * - `gameday`: Gameday alone; every system supports it.
  */
-export type FaultFamily = 'process' | 'link' | 'network' | 'node' | 'disk' | 'operator' | 'gameday';
+export type FaultFamily = 'process' | 'link' | 'network' | 'node' | 'disk' | 'operator' | 'membership' | 'gameday';
 
 /** The ways in which `corrupt_file` damages a file. The first is the default. */
 const FILE_DAMAGES = ['flip-bit', 'truncate'] as const;
 export type FileDamage = (typeof FILE_DAMAGES)[number];
+
+/** How the node of `remove` or `replace` goes. The first is the default. */
+const DEPARTURES = ['planned', 'dead'] as const;
 
 export interface FaultSpec {
   /** The usual means of injection. `familyOf` gives the one for a particular system. */
@@ -73,6 +77,8 @@ export interface FaultSpec {
    * running, running but of no use to the cluster, or still serving.
    */
   readonly unhealed?: 'stopped' | 'useless' | 'serving';
+  /** The fault is over once it is injected, so a scenario gives it no `heal_after`. */
+  readonly needsNoHeal?: true;
   /** `gameday resume` can undo the fault without the orchestrator that injected it. */
   readonly isResumable?: true;
   /** `gameday fault inject` can inject the fault: until it is healed, or only while that command runs. */
@@ -85,6 +91,13 @@ const PROCESS_FAULT = { ...STATELESS, family: 'process', takesServers: true, unh
 const LINK_FAULT = { ...STATELESS, family: 'link', takesServers: true, unhealed: 'serving' } as const;
 const NODE_FAULT = { ...STATELESS, family: 'node', unhealed: 'serving' } as const;
 const DISK_FAULT = { family: 'disk', needsOwnDisk: true, takesServers: true, unhealed: 'useless' } as const;
+const CHANGE = { family: 'membership', needsNoHeal: true, takesServers: true } as const;
+const DEPARTURE = {
+  ...CHANGE,
+  takes: ['as'],
+  valuesOfAs: () => DEPARTURES,
+  singleNodeBecause: 'members change one at a time, so repeat it with `every` and `count`',
+} as const;
 
 const TABLE = {
   kill: {
@@ -241,10 +254,27 @@ const TABLE = {
   operate: {
     ...STATELESS,
     family: 'operator',
+    needsNoHeal: true,
     description:
       "Runs the manifest's operation that `as` names, such as `promote`, on a running node. Needs no `heal_after`.",
     needs: ['as'],
     valuesOfAs: ({ operations = {}, connect }) => (connect === undefined ? Object.keys(operations) : undefined),
+  },
+  add: {
+    ...CHANGE,
+    description:
+      'Starts a further node, which joins the cluster. The target is `node`, or a group. Needs no `heal_after`.',
+  },
+  remove: {
+    ...DEPARTURE,
+    description:
+      'Takes the target out of the cluster, and stops it. With `as: dead` it is killed first. Needs no `heal_after`.',
+  },
+  replace: {
+    ...DEPARTURE,
+    byHand: 'until healed',
+    description:
+      'Removes the target, and lets an empty node join at its place. With `as: dead` it is killed first. Needs no `heal_after`.',
   },
   silence: {
     family: 'gameday',

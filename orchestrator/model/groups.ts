@@ -36,8 +36,9 @@ export interface Member {
 /** Lists the groups in the order in which they start. `backing` and the fields at the top of a manifest are groups, too. */
 export function groupsOf(manifest: SystemManifest): NamedGroup[] {
   if (manifest.groups !== undefined) return Object.entries(manifest.groups).map(([name, own]) => ({ ...own, name }));
-  const { backing, nodes, ports, start, setUp, sidecars, connect, paths, metrics } = manifest;
-  const own = { name: NODE_GROUP, takesLoad: true, nodes, ports, start, setUp, sidecars, connect, paths, metrics };
+  const { backing, nodes, ports, start, setUp, sidecars, connect, membership, paths, metrics } = manifest;
+  const hooks = { start, setUp, sidecars, connect, membership };
+  const own = { name: NODE_GROUP, takesLoad: true, nodes, ports, ...hooks, paths, metrics };
   return backing === undefined ? [own] : [{ ...groupOfBacking(backing), name: backing.name }, own];
 }
 
@@ -87,9 +88,9 @@ export function fileNameOf({ name }: Pick<Member, 'name'>): string {
 
 /** Returns the manifest as the members of one group see it. Servers have none of the features that only nodes have. */
 export function manifestOfGroup(manifest: SystemManifest, group: NamedGroup): SystemManifest {
-  const { ports, start, setUp, sidecars, connect, paths } = group;
+  const { ports, start, setUp, sidecars, connect, membership, paths } = group;
   const { rejoin, nodeFaults, operations, roles, ...common } = manifest;
-  const own = { ports, start, setUp, sidecars, paths: paths ?? {} };
+  const own = { ports, start, setUp, sidecars, membership, paths: paths ?? {} };
   // With `connectFor: 'workloads'`, no group is connected to until a workload asks for it.
   return group.takesLoad ? { ...manifest, ...own } : { ...common, ...own, connect: manifest.connect && connect };
 }

@@ -9,12 +9,14 @@ export interface HookOrder {
   /** The hook's first argument, if it is about one node. */
   readonly node?: NodePlace;
   readonly plan: ClusterPlan;
+  /** The last argument of a hook of `membership`, and only of such a hook. */
+  readonly others?: readonly NodePlace[];
   /** The folder for the `files` of the commands that it returns. */
   readonly dataDirectory: string;
   readonly answerFile: string;
 }
 
-/** A hook that does its work itself has no commands. After a mistake in the manifest, another try cannot help. */
+/** A hook that does its work itself has no commands; `value` is its result, if that is true or false. After a mistake in the manifest, another try cannot help. */
 export type HookAnswer =
-  | { readonly commands: readonly NodeCommand[] }
+  | { readonly commands: readonly NodeCommand[]; readonly value?: boolean | undefined }
   | { readonly failure: string; readonly isMistake: boolean };

@@ -130,6 +130,7 @@ export { parseThreshold, type ScriptThreshold, selectionText, tagsOfMetric, with
 export { parseLabels } from './kubernetes_labels.ts';
 export { type DialledLink, dialledLinks, hasLinks, type Link } from './links.ts';
 export type { MemberRecord, MemberState } from './members.ts';
+export { absencesOf, canChange, changesMembers, scrapedMembers, unfinishedChanges } from './membership.ts';
 export { baseUrl, instanceOf, urlOf, withCredentials, withoutPassword } from './node_address.ts';
 export { nodeFinder } from './node_finder.ts';
 export { cadenceMs, SCRAPES, slowestCadenceMs } from './observed.ts';
@@ -216,7 +217,7 @@ export {
   type SimulatorPlan,
 } from './scenario.ts';
 export { nodeMatchers, pathLabels, type UnscrapedTarget } from './scrape_targets.ts';
-export {
+export { REDISCOVERY_MS,
   noticeMs,
   QUERY_OFFSET_MS,
   RESULTS_SEEN_MS,

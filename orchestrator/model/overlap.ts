@@ -28,9 +28,11 @@ export function whyUnstrikable(kind: FaultKind, { state, diskFault, isLost }: Co
   const canEndIt = restartsNode === true && family !== 'node' && !isLost;
   if (state !== 'running') {
     const isBetweenNodes = family === 'link' || family === 'network';
+    if (family === 'membership') return 'do not run then (`as: dead` kills a node and takes it out in one fault)';
     return (isBetweenNodes && !isLost) || (state === 'paused' && canEndIt) ? undefined : 'do not run then';
   }
   if (diskFault === undefined || (diskFault === 'stalled' && canEndIt)) return undefined;
+  if (family === 'membership') return `have disks that are ${diskFault} then`;
   if (diskFault === 'stalled' && (stopsNodes(kind) || restartsNode)) return 'wait for their disks then';
   return needsOwnDisk ? `have disks that are ${diskFault} then, and those take one fault at a time` : undefined;
 }
@@ -50,5 +52,5 @@ export function whyNotDuring(
 /** Whether injecting or healing the fault starts, stops or mounts something. A node takes one such change at a time. */
 export function changesNode(kind: FaultKind): boolean {
   const { family, restartsNode } = FAULTS[kind];
-  return family === 'process' || family === 'disk' || restartsNode === true;
+  return family === 'process' || family === 'disk' || family === 'membership' || restartsNode === true;
 }

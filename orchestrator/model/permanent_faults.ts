@@ -31,12 +31,13 @@ export function lostNodes(faults: readonly FaultRecord[]): Set<number> {
   return new Set(faults.flatMap(({ lost = [] }) => lost));
 }
 
-export function remainingNodes<Node extends { readonly index: number }>(
+/** Returns the members of the cluster that are not lost. */
+export function remainingNodes<Node extends { readonly index: number; readonly isOutside?: boolean }>(
   nodes: readonly Node[],
-  faults: readonly FaultRecord[],
+  faults: readonly FaultRecord[] = [],
 ): Node[] {
   const lost = lostNodes(faults);
-  return nodes.filter(({ index }) => !lost.has(index));
+  return nodes.filter(({ index, isOutside }) => !isOutside && !lost.has(index));
 }
 
 /** The time from which the system's recovery counts: the heal, or the injection of a fault that is never healed. */

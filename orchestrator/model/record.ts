@@ -288,6 +288,8 @@ export interface NodeRecord {
   readonly pid?: number;
   /** The log file, relative to the run directory. */
   readonly log?: string;
+  /** Set if the node is no member: it was removed, or is not added yet. */
+  readonly isOutside?: true;
   /** False if Prometheus did not scrape the node; otherwise absent. */
   readonly scraped?: false;
   /** The labels of the node's target in the team's `prometheus.yml`. Its series then have no label `node`. */

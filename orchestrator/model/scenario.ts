@@ -12,7 +12,7 @@ export interface Scenario {
   readonly id: string;
   readonly title: string;
   readonly system: string;
-  /** The number of nodes. */
+  /** The number of nodes, with those that a fault adds. */
   readonly nodes: number;
   /** The number of nodes in each process; faults then target processes. If absent, each node has its own process. */
   readonly hostNodes?: number;
@@ -197,6 +197,8 @@ export interface FaultPlan {
   readonly isOwnTarget?: true;
   /** The positions in the cluster of the containers that the target names by their service. */
   readonly containers?: readonly number[];
+  /** For `add`: the position of the node that each injection adds. */
+  readonly added?: readonly number[];
   /** For a pair of services, such as `api | db`: the positions of the second one's containers. `containers` has the first one's. */
   readonly peers?: readonly number[];
   /** The groups that a partition or a latency separates. Each node and each backing server is in at least one. */

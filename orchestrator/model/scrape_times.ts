@@ -33,3 +33,6 @@ export const QUERY_OFFSET_MS = 3000;
  * two evaluations.
  */
 export const RESULTS_SEEN_MS = 7000;
+
+/** Prometheus hands on a changed list of targets only every 5 s, and then waits for the target's turn. */
+export const REDISCOVERY_MS = 7000;

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { programFolders } from '../../tools/programs/obtain.ts';
 import { claimsOf, ownCheckersOf, scriptFile, toolPaths } from '../inputs/index.ts';
 import {
+  changesMembers,
   type FaultRecord,
   isSharded,
   loadFiles,
@@ -16,6 +17,8 @@ import {
   remainingNodes,
   segmentFiles,
   sizeOfScenario,
+  struckMembers,
+  unfinishedChanges,
   wasLoadStopped,
   wasStoppedUnrecovered,
   withCredentials,
@@ -40,6 +43,7 @@ import { faultSchedule } from './fault_schedule.ts';
 import { RunFaults } from './faults/run_faults.ts';
 import type { Heal } from './faults/types.ts';
 import { LoadChain } from './load/chain.ts';
+import { serveMembers } from './load/member_list.ts';
 import { closeHistories } from './load/open_operations.ts';
 import { optionWarnings } from './load/option_warnings.ts';
 import type { SpeedMeter } from './load/speed_meter.ts';
@@ -54,6 +58,8 @@ export interface Watcher {
   readonly checkers: CheckerMetrics;
   phase?(phase: 'starting' | 'loading' | 'settling'): void;
   fault?(outcome: FaultRecord): void;
+  /** Called when a node has become a member, or has ceased to be one. */
+  members?(): void;
   /** Stops answering scrapes, for the fault `silence`. */
   silence(): Heal;
   /** Returns the Prometheus to which k6 sends its metrics. */
@@ -107,6 +113,10 @@ export class Experiment {
       overrides: driver.faults,
       silencers: { orchestrator: () => watcher.silence(), load: () => this.#load!.pause() },
       onChange: (outcome) => this.#faultChanged(outcome),
+      onMembers: () => {
+        this.#noteNodes();
+        watcher.members?.();
+      },
     });
   }
 
@@ -156,7 +166,8 @@ export class Experiment {
   async load(): Promise<void> {
     const { killedRun, loaded, emit } = this.#context.options;
     for (const message of optionWarnings(loaded.scenario.load, process.env)) emit({ type: 'warning', message });
-    const chain = this.#newChain();
+    using members = loaded.scenario.faults.some(changesMembers) ? await serveMembers(this.cluster.nodes) : undefined;
+    const chain = this.#newChain(members?.url);
     this.#load = chain;
     await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
     using clients =
@@ -222,6 +233,7 @@ export class Experiment {
       checkers: loaded.manifest.checkers,
       clusterSize: this.cluster.nodes.length,
       isSharded: isSharded(loaded.manifest),
+      memberCount: remainingNodes(this.cluster.nodes).length,
       faults: journal.record.faults,
       own: ownCheckersOf(loaded.manifest, loaded.scenario.parameters),
       claims: claimsOf(loaded.manifest, loaded.scenario.parameters),
@@ -281,6 +293,11 @@ export class Experiment {
     const nodes = remainingNodes(this.cluster.nodes, faults);
     if (wasStoppedUnrecovered(journal.record))
       return { nodes, unreadable: 'the run was cut short before the nodes had recovered' };
+    const unfinished = unfinishedChanges(faults).find(
+      (fault) => fault.kind !== 'add' && this.cluster.all[struckMembers(fault)[0]!]!.isOutside,
+    );
+    if (unfinished !== undefined)
+      return { nodes, unreadable: `"${unfinished.name}" failed halfway, and its node may hold what the others lack` };
     if (scenario.judge !== 'safety') return { nodes };
     const giveUpAt = load!.to! + scenario.settleMs;
     const health = await checkFinalHealth(this.cluster.all, faults, manifest, giveUpAt, options.signal);
@@ -314,13 +331,14 @@ export class Experiment {
     emit({ type: 'phase', phase: 'loading', expectedMs: leftMs });
   }
 
-  #newChain(): LoadChain {
+  #newChain(membersUrl: string | undefined): LoadChain {
     const { cluster } = this;
     const { manifest } = this.#context.options.loaded;
     let clockSteps = 0;
     return new LoadChain({
       ...this.#context,
       targets: cluster.nodes.map((node) => node.bridgeUrl ?? withCredentials(manifest, node.url)),
+      membersUrl,
       front: cluster.front,
       prometheusUrl: this.#watcher.prometheusUrl?.(),
       onSegment: () => this.#keepState(),
@@ -361,6 +379,7 @@ export class Experiment {
       programFolders: programFolders(journal.record.programs),
       ...sizeOfScenario(loaded.scenario),
       hostNodes: loaded.scenario.hostNodes,
+      added: loaded.scenario.faults.flatMap(({ added = [] }) => added),
       registry,
       dataDirectory: join(path, RUN_FILES.nodes),
       logDirectory: join(path, RUN_FILES.logs),

@@ -7,12 +7,13 @@ import { join } from 'node:path';
 import type { Document } from 'yaml';
 import { messageOf } from '../../basics/message_of.ts';
 import { isProbed, type RuleSource, readRuleFile, ruleFilesOfRun, seriesRules } from '../inputs/index.ts';
-import {
+import { absencesOf, changesMembers,
   missesRecovery,
   processesOf,
   QUERY_OFFSET_MS,
   RESULTS_SEEN_MS,
   RUN_FILES,
+  remainingNodes,
   type ScrapeTimes,
   scrapeTimes,
 } from '../model/index.ts';
@@ -137,6 +138,7 @@ class LiveRun {
       version: journal.record.gamedayVersion,
       scenario,
       nodes: options.loaded.manifest.metrics === undefined ? undefined : processesOf(scenario),
+      outside: () => this.#countAbsent(),
       scrapedNodes:
         options.loaded.manifest.compose?.prometheus === undefined
           ? undefined
@@ -171,7 +173,9 @@ class LiveRun {
       fault: (outcome) => {
         this.#logClock.mark();
         this.#metrics.fault(outcome);
+        if (changesMembers(outcome)) this.#writeTargets();
       },
+      members: () => this.#writeTargets(),
       silence: () => this.#server!.silence(),
       prometheusUrl,
       prometheusApi: () => this.#prometheus!.api,
@@ -196,7 +200,8 @@ class LiveRun {
     const { cluster } = this.experiment;
     await watchBridge(cluster, this.#metrics.metrics, this.#journal);
     const { release } = loaded.manifest;
-    if (release !== undefined) this.#journal.update({ release: await releaseOf(cluster.nodes, release, signal) });
+    if (release !== undefined)
+      this.#journal.update({ release: await releaseOf(remainingNodes(cluster.nodes), release, signal) });
   }
 
   /** Prometheus starts after the nodes, so that no rule sees them start. */
@@ -277,7 +282,7 @@ class LiveRun {
     this.#ownRules = await readOwnRules(home, manifest.files.rules);
     await watchBridge(this.experiment.cluster, this.#metrics.metrics, this.#journal);
     for (const fault of this.#journal.record.faults) this.#metrics.fault(fault);
-    writeTargets(this.#journal.directory.path, this.#targets());
+    this.#writeTargets();
   }
 
   /** @param otlpEndpoint where nodes that are already running send their spans */
@@ -401,6 +406,17 @@ class LiveRun {
   }
 
   #targets() {
-    return targetsOfRun(this.#server!.port, this.experiment.cluster, this.#options.loaded.manifest);
+    const { manifest } = this.#options.loaded;
+    return targetsOfRun(this.#server!.port, this.experiment.cluster, manifest, this.#journal.record.faults);
+  }
+
+  #writeTargets(): void {
+    writeTargets(this.#journal.directory.path, this.#targets());
+  }
+
+  /** Counts the nodes that are no members, or that Prometheus cannot have found yet. */
+  #countAbsent(): number {
+    const { nodes, faults } = this.#journal.record;
+    return nodes.filter((node) => node.isOutside || absencesOf(node, faults).some(({ to }) => Date.now() < to)).length;
   }
 }

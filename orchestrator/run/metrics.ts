@@ -42,6 +42,8 @@ export interface RunMetricsOptions extends RecoveryMetricsOptions {
   readonly nodes: number | undefined;
   /** Takes the place of `nodes` where only the first scrapes show which nodes are targets. */
   readonly scrapedNodes?: (() => number) | undefined;
+  /** Returns how many of `nodes` are no members now. */
+  readonly outside?: () => number;
   /** How often the nodes are scraped; undefined if no Prometheus scrapes them. */
   readonly scrapeIntervalMs?: number;
   /** The checkers that will run. */
@@ -85,9 +87,13 @@ export function createRunMetrics(options: RunMetricsOptions): RunMetrics {
   if ((options.scrapedNodes ?? options.nodes) !== undefined) {
     const expected = metrics.gauge({
       name: 'gameday_nodes_expected',
-      help: 'Nodes that the scenario asks for, without those that it has stopped for good.',
+      help: 'Nodes that the scenario asks for, without those that it has stopped for good, has removed or has yet to add.',
       collect: () =>
-        expected.set(expectedNodes(options.scrapedNodes?.() ?? options.nodes!, scenario, [...outcomes.values()])),
+        expected.set(
+          expectedNodes(options.scrapedNodes?.() ?? options.nodes! - (options.outside?.() ?? 0), scenario, [
+            ...outcomes.values(),
+          ]),
+        ),
     });
   }
   for (const [name, objective] of Object.entries(scenario.objectives)) {

@@ -23,7 +23,14 @@ import { fits } from './draw_faults.ts';
 import type { Choices, FaultChoice, Space, WorkloadChoice } from './space.ts';
 
 /** A correct system may lose data under these, so they are tried only where they are named. */
-const ONLY_IF_NAMED: readonly FaultKind[] = ['corrupt_file', 'flipped_bit', 'lying_fsync', 'misbehave', 'operate'];
+const ONLY_IF_NAMED: readonly FaultKind[] = [
+  'corrupt_file',
+  'flipped_bit',
+  'lying_fsync',
+  'misbehave',
+  'operate',
+  'replace',
+];
 const OTHER_SIZES = [1, 3, 5];
 const CLUSTER_NODES_MIN = 3;
 /**

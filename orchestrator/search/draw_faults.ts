@@ -141,7 +141,7 @@ function drawFault(choice: FaultChoice, context: DrawContext): Fault {
   const target = sampler.draw(`target of ${kind}`, possibleTargets(choice, context));
   const lengths = Object.entries(LENGTHS[effectOf(kind)]) as [keyof typeof LENGTHS_MS, number][];
   const length = sampler.draw(`length of ${kind} ${target}`, lengths);
-  const lastsMs = kind === 'operate' ? 0 : random.pick<number>(LENGTHS_MS[length]);
+  const lastsMs = FAULTS[kind].needsNoHeal ? 0 : random.pick<number>(LENGTHS_MS[length]);
   return { kind, target, settings: drawSettings(choice, random), lastsMs };
 }
 

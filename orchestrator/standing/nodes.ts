@@ -18,7 +18,7 @@ import {
   readRegistry,
 } from '../programs/index.ts';
 import type { ReadyOptions } from '../run/index.ts';
-import { readyTimeoutMs, waitUntilReady } from '../run/index.ts';
+import { MemberChange, readyTimeoutMs, waitUntilReady } from '../run/index.ts';
 import { describeTakenPorts, type NodePorts, refuseTakenPorts } from './ports.ts';
 
 /** The time between SIGTERM and SIGKILL. */
@@ -99,7 +99,8 @@ export class StandingNodes {
   async startNode(index: number, options: { signal?: AbortSignal; isReplaced?: boolean } = {}): Promise<void> {
     const { signal = new AbortController().signal, isReplaced = false } = options;
     const node = this.nodes[index]!;
-    await this.#launch(node, isReplaced);
+    if (isReplaced && node.membership?.has('isMember')) await new MemberChange(node, signal).replace(true);
+    else await this.#launch(node, isReplaced);
     node.release();
     await this.#untilReady([node], { signal, onReady() {} });
   }

@@ -17,6 +17,7 @@ import {
 } from '../inputs/index.ts';
 import type { Criterion, CriterionResult, Verdict } from '../model/index.ts';
 import {
+  absencesOf,
   endedEarlyAt,
   GamedayError,
   isAutomatic,
@@ -244,7 +245,9 @@ async function realTimeOptions(
         ? []
         : await scrapeGaps(
             api,
-            record.nodes.filter(({ scraped }) => scraped !== false),
+            record.nodes
+              .filter(({ scraped }) => scraped !== false)
+              .map((node) => ({ ...node, absences: absencesOf(node, record.faults) })),
             window,
             { nodes: scrapeIntervalMs, orchestrator: configuration.scrapeIntervalMs },
           ),

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../basics/group_by.ts';
 import type { NodeRecord, Span } from '../model/index.ts';
-import { instanceOf, union } from '../model/index.ts';
+import { instanceOf, lengthOf, subtract, union } from '../model/index.ts';
 import type { PromApi } from '../programs/index.ts';
 import { samplesInPieces } from '../programs/index.ts';
 import type { Point } from './inputs.ts';
@@ -16,18 +16,24 @@ export const INTERVALS_MAX = 3;
 /** The job name of the orchestrator's own metrics: phases, faults, objectives. */
 const OWN_JOB = 'gameday';
 
+type ScrapedNode = Pick<NodeRecord, 'index' | 'url' | 'target'> & {
+  /** The times in which it was no member, and so no target. */
+  readonly absences?: readonly Span[];
+};
+
 /**
  * The parts of the window without scrapes. A node must have been scraped, but may be down, which is for alerts to
  * report. The orchestrator must also have answered, since rules read the objectives and faults from its series.
  */
 export async function scrapeGaps(
   api: Pick<PromApi, 'samples'>,
-  nodes: readonly Pick<NodeRecord, 'index' | 'url' | 'target'>[],
+  nodes: readonly ScrapedNode[],
   window: Span,
   intervalMs: { readonly nodes: number; readonly orchestrator: number },
 ): Promise<(Span & { readonly target: string })[]> {
   const from = window.from - INTERVALS_MAX * Math.max(intervalMs.nodes, intervalMs.orchestrator);
-  const targets = nodes.map(({ index, url, target }) => ({
+  const targets = nodes.map(({ index, url, target, absences = [] }) => ({
+    absences,
     target: target?.instance ?? instanceOf(url),
     /** Whether its last scrape failed. The team's discovery may then drop it, which is no gap. */
     mayVanish: false,
@@ -35,7 +41,11 @@ export async function scrapeGaps(
     node: String(index),
     finder: new GapFinder(window, INTERVALS_MAX * intervalMs.nodes),
   }));
-  const own = { target: 'the orchestrator', finder: new GapFinder(window, INTERVALS_MAX * intervalMs.orchestrator) };
+  const own = {
+    target: 'the orchestrator',
+    absences: [],
+    finder: new GapFinder(window, INTERVALS_MAX * intervalMs.orchestrator),
+  };
   for await (const up of samplesInPieces(api, 'up', { from, to: window.to })) {
     const byInstance = groupBy(up, ({ labels }) => labels.instance);
     const byNode = groupBy(up, ({ labels }) => labels.node);
@@ -53,7 +63,11 @@ export async function scrapeGaps(
     }
     own.finder.see(timesOf(scrapes.filter(([, value]) => value === 1)));
   }
-  return [...targets, own].flatMap(({ target, finder }) => finder.gaps().map((span) => ({ ...span, target })));
+  return [...targets, own].flatMap(({ target, finder, absences }) =>
+    subtract(finder.gaps(), absences)
+      .filter((span) => absences.length === 0 || lengthOf(span) > INTERVALS_MAX * intervalMs.nodes)
+      .map((span) => ({ ...span, target })),
+  );
 }
 
 function timesOf(points: readonly Point[]): number[] {

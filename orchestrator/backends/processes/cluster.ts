@@ -11,13 +11,16 @@ import {
   groupsOf,
   hasCode,
   membersOf,
+  remainingNodes,
 } from '../../model/index.ts';
 import { forAll, forEachDisk, type PortReservation, reservePorts } from '../../programs/index.ts';
 import type { Cluster, ClusterOptions } from '../../run/index.ts';
 import { Bridge, staysInForeground, untilWritable, waitUntilReady } from '../../run/index.ts';
 import { ensureSecret, storedSecret } from '../stored_secret.ts';
 import { ClusterSetUp } from './cluster_set_up.ts';
+import { ProcessMembership } from './membership.ts';
 import { ProcessNode } from './node.ts';
+import { Roster } from './roster.ts';
 import { startGroups } from './start_groups.ts';
 
 /** The options that new and adopted clusters share. */
@@ -32,21 +35,23 @@ export class ProcessCluster implements Cluster {
   readonly nodes: readonly ProcessNode[];
   /** The members of the groups that take no load. */
   readonly backing: readonly ProcessNode[];
-  /** The members of each group, in the order in which the groups start. */
+  /** The first members of each group, in the order in which the groups start. */
   readonly groups: ReadonlyMap<string, readonly ProcessNode[]>;
   readonly all: readonly ProcessNode[];
   readonly plan: ClusterPlan;
+  readonly roster: Roster;
   readonly bridge: Bridge | undefined;
 
   constructor(options: NodesOptions, plan: ClusterPlan, bridge: Bridge | undefined) {
-    const all = makeNodes(options, plan, bridge);
+    this.roster = new Roster(plan, options.added);
+    const all = makeNodes(options, plan, this.roster, bridge);
     this.bridge = bridge;
     this.plan = plan;
     this.all = all;
     this.nodes = all.filter(({ service }) => service === undefined);
     this.backing = all.filter(({ service }) => service !== undefined);
     const members = membersOf(options.manifest, options);
-    const named = (name: string) => all.filter(({ index }) => members[index]!.group.name === name);
+    const named = (name: string) => remainingNodes(all).filter(({ index }) => members[index]!.group.name === name);
     this.groups = new Map(groupsOf(options.manifest).map(({ name }) => [name, named(name)]));
   }
 
@@ -139,12 +144,13 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
     await forEachDisk(cluster.all, (disk) => disk.prepare());
     const { onMissing: _, ...strict } = guarded;
     const silent = { ...strict, onReady: () => undefined };
-    const setUp = new ClusterSetUp(cluster.all, plan, guarded);
+    const setUp = new ClusterSetUp(cluster.all, cluster.roster.planFor(), guarded);
+    const nodes = remainingNodes(cluster.nodes);
     await startGroups(cluster.groups, setUp, silent);
-    await waitUntilReady(cluster.nodes, guarded);
-    await untilWritable(bridge, cluster.nodes, options);
+    await waitUntilReady(nodes, guarded);
+    await untilWritable(bridge, nodes, options);
     // The servers may now be replicating what the nodes created on them.
-    await waitUntilReady(cluster.backing, silent);
+    await waitUntilReady(remainingNodes(cluster.backing), silent);
     // After this sync, a power failure loses only what was written under load, however long the kernel keeps unsynced data.
     await forEachDisk(cluster.all, (disk) => disk.sync());
     // A sidecar may fail just after its node has become ready.
@@ -196,11 +202,25 @@ function planOf(
   };
 }
 
-function makeNodes(options: NodesOptions, plan: ClusterPlan, bridge: Bridge | undefined): ProcessNode[] {
+function makeNodes(
+  options: NodesOptions,
+  plan: ClusterPlan,
+  roster: Roster,
+  bridge: Bridge | undefined,
+): ProcessNode[] {
   const { manifest, earlier, registry, onUnexpectedExit, logDirectory, network, diskBytes } = options;
-  const common = { manifest, plan, registry, network, diskBytes, onUnexpectedExit, workingDirectory: options.home };
+  const common = {
+    manifest,
+    plan,
+    roster,
+    registry,
+    network,
+    diskBytes,
+    onUnexpectedExit,
+    workingDirectory: options.home,
+  };
   const places = [...plan.nodes, ...(plan.backing ?? [])];
-  return membersOf(manifest, options).map((member) => {
+  const all: ProcessNode[] = membersOf(manifest, options).map((member) => {
     const { group, position } = member;
     return new ProcessNode({
       ...common,
@@ -209,6 +229,8 @@ function makeNodes(options: NodesOptions, plan: ClusterPlan, bridge: Bridge | un
       earlier: group.takesLoad ? earlier : undefined,
       bridgeUrl: group.connect && bridge?.urlOf(position),
       logFile: join(logDirectory, `${fileNameOf(member)}.log`),
+      membership: (node) => new ProcessMembership(node, { ...options, member, roster, all: () => all }),
     });
   });
+  return all;
 }

@@ -7,7 +7,7 @@ import type { GamedayError, Member } from '../../model/index.ts';
 import { hasSecret, manifestOfGroup, REMAINS_GRACE_MS, readyPath, urlOfPlace } from '../../model/index.ts';
 import type { Child, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
 import { AdoptedProcess, causeIn, Disk, Incarnation, isRunning, type NodeProcess } from '../../programs/index.ts';
-import type { ClusterNode, ClusterOptions, NodeNetwork, NodeState } from '../../run/index.ts';
+import type { ClusterNode, ClusterOptions, NodeMembership, NodeNetwork, NodeState } from '../../run/index.ts';
 import { LOG_LINES, NodeClient, untilOutOfService } from '../../run/index.ts';
 import { type Launch, launcher } from './launcher.ts';
 import { listeningPorts } from './listening.ts';
@@ -15,6 +15,7 @@ import { NodeData } from './node_data.ts';
 import { type StrayPort, whyPortIsNotHeld } from './own_port.ts';
 import { untilPidFilesAreStale } from './pid_files.ts';
 import { moveDataAside } from './replacement.ts';
+import { Roster } from './roster.ts';
 import { holdsSecret } from './secret_use.ts';
 import { runSetUp } from './set_up.ts';
 import { Sidecars } from './sidecars.ts';
@@ -26,6 +27,9 @@ export interface NodeOptions {
   readonly earlier?: SystemManifest;
   readonly place: NodePlace;
   readonly plan: ClusterPlan;
+  /** Without it, every place of the plan holds a member. */
+  readonly roster?: Roster;
+  readonly membership?: (node: ProcessNode) => NodeMembership;
   readonly registry: ProcessRegistry;
   readonly workingDirectory: string;
   readonly logFile: string;
@@ -53,7 +57,8 @@ export class ProcessNode implements ClusterNode {
   readonly place: NodePlace;
   readonly logFile: string;
   readonly disk: Disk | undefined;
-  readonly #options: NodeOptions;
+  readonly membership: NodeMembership | undefined;
+  readonly #options: NodeOptions & { readonly roster: Roster };
   readonly #client: NodeClient;
   readonly #launch: Launch;
   readonly #data: NodeData;
@@ -76,6 +81,8 @@ export class ProcessNode implements ClusterNode {
   #ending: Incarnation | undefined;
   /** The incarnation that a fault expects to exit by itself. */
   #endExpected: Incarnation | undefined;
+  /** Set while the node leaves the cluster, when any of its processes may end. */
+  #isLeaving = false;
   #lastStarted: Child | undefined;
   /** The id under which the node rejoined after losing its data. Undefined if it never did. */
   #rejoinedAs: number | undefined;
@@ -83,7 +90,7 @@ export class ProcessNode implements ClusterNode {
   constructor(options: NodeOptions) {
     const { member, place } = options;
     const manifest = manifestOfGroup(options.manifest, member.group);
-    this.#options = { ...options, manifest };
+    this.#options = { ...options, manifest, roster: options.roster ?? new Roster(options.plan) };
     this.place = place;
     this.index = member.position;
     this.service = member.group.takesLoad ? undefined : member.group.name;
@@ -106,8 +113,14 @@ export class ProcessNode implements ClusterNode {
       launch: this.#launch,
       registry,
       logFile,
-      onUnexpectedExit: (name, status, cause) => onUnexpectedExit({ index: this.index, name }, status, { cause }),
+      onUnexpectedExit: (name, status, cause) =>
+        this.#isLeaving || onUnexpectedExit({ index: this.index, name }, status, { cause }),
     });
+    this.membership = options.membership?.(this);
+  }
+
+  get isOutside(): boolean {
+    return this.#options.roster.isOutside(this.index);
   }
 
   /** A node runs as long as its command does. */
@@ -141,7 +154,8 @@ export class ProcessNode implements ClusterNode {
   }
 
   get isInBackground(): boolean {
-    const isOnPurpose = this.#incarnation === this.#ending || this.#incarnation === this.#endExpected;
+    const isOnPurpose =
+      this.#isLeaving || this.#incarnation === this.#ending || this.#incarnation === this.#endExpected;
     return !isOnPurpose && this.exitStatus?.code === 0 && this.#incarnation!.processes().length > 0;
   }
 
@@ -212,7 +226,7 @@ export class ProcessNode implements ClusterNode {
     const incarnation = this.#incarnation!;
     void incarnation.command.exited.then((status) => {
       incarnation.commandEnded();
-      if (incarnation !== this.#ending && incarnation !== this.#endExpected)
+      if (!this.#isLeaving && incarnation !== this.#ending && incarnation !== this.#endExpected)
         this.#options.onUnexpectedExit(this, status, { cause: causeIn(this.logTail(LOG_LINES)) });
     });
   }
@@ -224,7 +238,8 @@ export class ProcessNode implements ClusterNode {
 
   /** A node that rejoins is meant to begin with an empty directory, so it has no set-up. */
   #askManifest(): Commands {
-    const { manifest, earlier, place, plan } = this.#options;
+    const { manifest, earlier, roster } = this.#options;
+    const [place, plan] = [roster.placeAt(this.index), roster.planFor(this.index)];
     const starter = this.#upgraded ? manifest : (earlier ?? manifest);
     // An earlier release may lack what it needs to trace.
     const given = starter === manifest ? plan : { ...plan, otlpEndpoint: undefined };
@@ -291,10 +306,10 @@ export class ProcessNode implements ClusterNode {
   }
 
   async operate(name: string): Promise<void> {
-    const { manifest, plan } = this.#options;
+    const { manifest, roster } = this.#options;
     await this.#client.operate(
       name,
-      plan.nodes.map((place) => urlOfPlace(manifest, place)),
+      roster.planFor().nodes.map((place) => urlOfPlace(manifest, place)),
     );
   }
 
@@ -365,13 +380,25 @@ export class ProcessNode implements ClusterNode {
 
   /** Moves the data aside, as evidence, and starts an empty node that takes this one's place in the cluster. */
   async rejoin(): Promise<void> {
-    const { manifest, place, plan } = this.#options;
+    const { manifest } = this.#options;
     if (manifest.rejoin === undefined)
-      throw new Error(`${manifest.name} cannot replace a damaged node: its manifest has no \`rejoin\``);
+      throw new Error(`${manifest.name} cannot replace a damaged node: its manifest has no \`membership\``);
+    await this.renew('damaged');
+    await this.start();
+  }
+
+  /** Moves the data of the stopped node aside, so that its next start is that of a new member. */
+  async renew(why: 'damaged' | 'replaced'): Promise<void> {
+    const { manifest, place, plan } = this.#options;
     await this.#endLeftovers();
     await this.disk?.remove();
-    this.#rejoinedAs = moveDataAside(place, plan.nodes.length);
-    await this.start();
+    const id = moveDataAside(place, plan.nodes.length, why);
+    if (manifest.rejoin !== undefined) this.#rejoinedAs = id;
+    await this.disk?.prepare();
+  }
+
+  allowExit(isAllowed: boolean): void {
+    this.#isLeaving = isAllowed;
   }
 
   async applyFaults(set: NodeFaultSet): Promise<NodeFaultSet> {

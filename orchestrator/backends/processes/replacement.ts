@@ -1,17 +1,25 @@
-/** A node whose data are damaged is replaced by an empty one at the same place, under an id that no member ever had. */
+/** A node is replaced by an empty one at the same place. The folders of the earlier nodes stay, and count the replacements. */
 import { readdirSync, renameSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { NodePlace } from '../../../api/system.ts';
+import { orUndefined } from '../../files/index.ts';
+
+/** Returns how often the node at the place was replaced. */
+export function generationAt({ dataDirectory }: NodePlace): number {
+  const prefix = `${basename(dataDirectory)}.`;
+  const names = (orUndefined(() => readdirSync(dirname(dataDirectory))) ?? []).filter((name) =>
+    name.startsWith(prefix),
+  );
+  return Math.max(0, ...names.map((name) => Number(/\.(?:damaged|replaced)-(\d+)$/.exec(name)?.[1] ?? 0)));
+}
 
 /**
  * Moves the data of a node aside, for examination.
  * @param count the number of nodes in the cluster
- * @returns the id of the replacement: the node's index, plus `count` for each time that it was replaced
+ * @returns an id that no member ever had: the node's index, plus `count` for each time that it was replaced
  */
-export function moveDataAside({ index, dataDirectory }: NodePlace, count: number): number {
-  const prefix = `${basename(dataDirectory)}.damaged-`;
-  const before = readdirSync(dirname(dataDirectory)).filter((name) => name.startsWith(prefix));
-  const times = 1 + Math.max(0, ...before.map((name) => Number(name.slice(prefix.length))));
-  renameSync(dataDirectory, `${dataDirectory}.damaged-${times}`);
-  return index + times * count;
+export function moveDataAside(place: NodePlace, count: number, why: 'damaged' | 'replaced'): number {
+  const times = generationAt(place) + 1;
+  renameSync(place.dataDirectory, `${place.dataDirectory}.${why}-${times}`);
+  return place.index + times * count;
 }

@@ -18,6 +18,8 @@ export interface SetUpOptions {
   readonly name: string;
   /** The manifest's field that has the commands; `setUp` when absent. */
   readonly field?: string;
+  /** Makes the error for commands that are no set-up. */
+  readonly failure?: (why: string, isLate: boolean) => GamedayError;
   readonly data: NodeData;
   readonly launch: Launch;
   readonly registry: ProcessRegistry;
@@ -60,7 +62,8 @@ function stepError(
   const { withinSeconds = WITHIN_SECONDS } = options;
   const how = status === undefined ? `did not end within ${withinSeconds} s` : exitText(status);
   const cause = causeIn(child.logTail(LOG_LINES));
-  return setUpError(options, `${command} ${how}${cause ? `: ${cause}` : ''}`, status === undefined);
+  const why = `${command} ${how}${cause ? `: ${cause}` : ''}`;
+  return options.failure?.(why, status === undefined) ?? setUpError(options, why, status === undefined);
 }
 
 export function setUpError(

@@ -36,8 +36,12 @@ export function notRunningError(context: Context, name: string, flags = ''): Gam
   );
 }
 
-/** A line on how to replace a damaged node, or no line if the manifest has no `rejoin`. */
-export function replacementHint(context: Context, { name, rejoin }: SystemManifest, node: number): string[] {
-  if (rejoin === undefined) return [];
+/** A line on how to replace a damaged node, or no line if the manifest cannot replace one. */
+export function replacementHint(
+  context: Context,
+  { name, rejoin, membership }: SystemManifest,
+  node: number,
+): string[] {
+  if ((rejoin ?? membership) === undefined) return [];
   return [`if its data are damaged, replace it with \`${commandFor(context, 'up', name, `--replace ${node}`)}\``];
 }

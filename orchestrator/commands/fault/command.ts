@@ -78,12 +78,13 @@ export async function faultInjectCommand(
   const attached = await attach(context, flags);
   const available = availability(attached, known);
   if (available !== true) throw new GamedayError('FAULT_UNAVAILABLE', `${kind} is not available: ${available}`);
-  const plan = parseFault(attached, kind, target, flags);
+  const plan = parseFault(attached, known, target, flags);
   if (flags.for === undefined && FAULTS[known].byHand === 'with --for')
     throw new GamedayError('USAGE', `${kind} needs a duration, such as --for 10s`);
   const heal = await inject(context, attached, plan, flags.for === undefined);
   if (flags.for === undefined) {
-    note(context, `it lasts until \`${programName(context)} fault heal\``);
+    attached.cluster.release();
+    if (!FAULTS[known].needsNoHeal) note(context, `it lasts until \`${programName(context)} fault heal\``);
     return EXIT.pass;
   }
   const { signal } = context.signals;
@@ -188,8 +189,13 @@ function availability({ manifest, faults }: Attached, kind: FaultPlan['kind']): 
   return FAULTS[kind].byHand === undefined ? 'only in scenarios' : faults[kind].available();
 }
 
-function parseFault({ manifest, standing }: Attached, kind: string, target: string, flags: InjectFlags): FaultPlan {
-  const { system: _, for: healAfter = '1s', ...parameters } = flags;
+function parseFault(
+  { manifest, standing }: Attached,
+  kind: FaultPlan['kind'],
+  target: string,
+  flags: InjectFlags,
+): FaultPlan {
+  const { system: _, for: healAfter = FAULTS[kind].needsNoHeal ? undefined : '1s', ...parameters } = flags;
   const rate = kind === 'clock_skew' && flags.rate !== undefined ? { rate: Number(flags.rate) } : {};
   const fault = { name: 'by-hand', [kind]: target, heal_after: healAfter, ...parameters, ...rate };
   const lone = parseLoneFault(fault, manifest, standing.nodes.length);

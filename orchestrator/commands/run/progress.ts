@@ -11,6 +11,7 @@ import {
   describeFaultRecord,
   describeValues,
   durationLiteral,
+  FAULTS,
   type FaultRecord,
   heldText,
   injectionName,
@@ -298,7 +299,7 @@ function describeFault(
       return `clients are served again${after(from, to)}${of === undefined ? '' : ` (outage of ${of})`}`;
     }
     case 'healed':
-      return `${outcome.kind === 'operate' ? 'over' : 'healed'}${after(injectedAt, healedAt)}`;
+      return `${FAULTS[outcome.kind].needsNoHeal ? 'over' : 'healed'}${after(injectedAt, healedAt)}`;
     case 'rival-leaders':
       return `not recovered: ${rivalsText(rivalLeaders!)}`;
     case 'recovered': {

@@ -14,11 +14,12 @@ const USUAL_FAULTS = ['kill', 'pause', 'restart'] as const;
 
 /** @param system a manifest that `schema.ts` has accepted @param home an absolute path */
 export function completeManifest(system: System, home: string): SystemManifest {
-  const { user, start, setUp, setUpCluster, sidecars, groups, connect, rejoin, backing, programs, shardOf, ...rest } =
+  const { user, start, setUp, setUpCluster, sidecars, groups, connect, membership, rejoin, backing, programs, shardOf, ...rest } =
     system;
   const manifest: SystemManifest = {
     ...rest,
     ...wrapNodeFunctions(system),
+    ...(membership && { membership: membership as SystemManifest['membership'] }),
     ...(setUpCluster && { setUpCluster: setUpCluster as SystemManifest['setUpCluster'] }),
     ...(rejoin && { rejoin: wrapCommand(system, 'rejoin', rejoin.bind(system)) }),
     ...(backing && {

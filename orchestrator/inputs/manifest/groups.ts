@@ -35,7 +35,7 @@ export function loadedGroups({ groups = {}, start }: System): string[] {
 }
 
 function completeGroups(top: SystemManifest, system: System): Record<string, NodeGroup> {
-  const { nodes, ports, start, setUp, sidecars, connect, paths, metrics } = top;
+  const { nodes, ports, start, setUp, sidecars, connect, membership, paths, metrics } = top;
   const loaded = loadedGroups(system);
   const groups: Record<string, NodeGroup> = {};
   let portsBefore = start === undefined ? 0 : ports.length;
@@ -47,6 +47,7 @@ function completeGroups(top: SystemManifest, system: System): Record<string, Nod
       paths: group.paths ?? inherited?.paths,
       metrics: group.metrics ?? inherited?.metrics,
       setUpCluster: group.setUpCluster as NodeGroup['setUpCluster'],
+      membership: (group.membership as NodeGroup['membership']) ?? inherited?.membership,
       ...wrapNodeFunctions(system, group, `groups.${name}.`),
       takesLoad,
       nodes: completeRange(group.nodes),
@@ -57,6 +58,6 @@ function completeGroups(top: SystemManifest, system: System): Record<string, Nod
   if (start === undefined) return groups;
   return {
     ...groups,
-    [NODE_GROUP]: { takesLoad: true, nodes, ports, start, setUp, sidecars, connect, paths, metrics },
+    [NODE_GROUP]: { takesLoad: true, nodes, ports, start, setUp, sidecars, connect, membership, paths, metrics },
   };
 }

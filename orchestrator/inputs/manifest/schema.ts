@@ -48,6 +48,16 @@ const COMMAND = '=> [program, ...arguments]';
 const PORTS = list(union([text('a name such as "client"', /^\D/), PORT_PLAN]), 1);
 const START = callable(`(node, plan) ${COMMAND}`);
 const SET_UP = optional(callable('(node, plan) => commands'));
+const MEMBERSHIP_STEP = optional(callable('(node, plan, others) => commands, or a promise'));
+const MEMBERSHIP = optional(
+  object({
+    isMember: callable('(node, plan, others) => Promise<boolean>'),
+    beforeJoin: MEMBERSHIP_STEP,
+    join: MEMBERSHIP_STEP,
+    leave: MEMBERSHIP_STEP,
+    withinSeconds: optional(whole(1, 3600)),
+  }),
+);
 const SET_UP_CLUSTER = optional(callable('(plan) => commands, or a promise'));
 const SIDECARS = optional(record(START, 'a name of lower-case letters, digits and dashes', NAME));
 const USER = optional(text('the name of an account'));
@@ -77,6 +87,7 @@ const FIELDS = {
         setUpCluster: SET_UP_CLUSTER,
         sidecars: SIDECARS,
         connect: CONNECT,
+        membership: MEMBERSHIP,
         takesLoad: optional(boolean('true or false')),
         paths: PATHS,
         metrics: optional(object({ path: URL_PATH, port: optional(text()), job: optional(text()) })),
@@ -179,6 +190,7 @@ const FIELDS = {
   claims: optional(CLAIMS),
   search: optional(SEARCH),
   operations: optional(record(callable('(nodeUrl, nodeUrls) => Promise<void>'))),
+  membership: MEMBERSHIP,
   rejoin: optional(callable(`(node, plan, id) ${COMMAND}`)),
   release: optional(
     object({
@@ -243,7 +255,7 @@ function* dependencyMistakes(system: System, { start, connect }: SystemManifest)
     yield 'it has `model`, which needs `checkers` or `connect`: a simulated run checks the acknowledged writes';
   if (system.ownCheckers !== undefined && Object.keys(system.ownCheckers).length === 0)
     yield '`ownCheckers` is empty: add a checker, or leave the field out';
-  for (const field of ['setUp', 'setUpCluster', 'sidecars', 'user'] as const)
+  for (const field of ['setUp', 'setUpCluster', 'sidecars', 'membership', 'user'] as const)
     if (system[field] !== undefined && start === undefined) yield `it has \`${field}\`, which needs \`start\``;
 }
 

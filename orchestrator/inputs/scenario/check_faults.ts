@@ -30,6 +30,7 @@ import {
 import { groupNamed, groupTargetMistake, isOneOfGroup } from './check_groups.ts';
 import type { Check, CheckInput } from './check_input.ts';
 import { serviceLinks } from './check_links.ts';
+import { membershipProblems } from './check_membership.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
 import { serviceMistake, serviceTargets, shadowedService } from './check_services.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
@@ -48,6 +49,7 @@ export const FAULT_CHECKS: readonly Check[] = [
   parameters,
   repetition,
   ...SEQUENCE_CHECKS,
+  membershipProblems,
   windows,
   recoveries,
 ];
@@ -117,7 +119,7 @@ export function targetNames(manifest: SystemManifest): string[] {
 function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   for (const [index, fault] of scenario.faults.entries()) {
     const { kind, target, groups: parts, peers } = fault;
-    if (parts !== undefined || peers !== undefined) continue;
+    if (parts !== undefined || peers !== undefined || kind === 'add') continue;
     const path = ['faults', index, kind];
     if (kind === 'silence') {
       if (!OBSERVERS.some((name) => name === target))
@@ -332,7 +334,7 @@ function timing(source: ScenarioSource, scenario: Scenario, index: number): Pick
 function* windows({ scenario, source, at }: CheckInput): Iterable<Problem> {
   for (const [index, fault] of scenario.faults.entries()) {
     const end = lastHealMs(fault);
-    if (fault.healAfterMs === 0 && !fault.isPermanent && fault.kind !== 'operate')
+    if (fault.healAfterMs === 0 && !fault.isPermanent && !FAULTS[fault.kind].needsNoHeal)
       yield at.problem(faultPath(source, scenario, index, 'heal_after'), 'the fault lasts 0s: expected more');
     if (end <= scenario.load.durationMs && fault.atMs < scenario.load.durationMs) continue;
     if (scenario.load.durationMs === 0) {

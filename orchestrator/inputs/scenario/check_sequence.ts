@@ -3,6 +3,7 @@
 import { suggestion } from '../../../basics/suggestion.ts';
 import type { FaultPlan } from '../../model/index.ts';
 import {
+  changesMembers,
   FAULTS,
   type FaultKind,
   losesNodes,
@@ -113,7 +114,7 @@ function* permanence({ scenario, manifest, at }: CheckInput): Iterable<Problem> 
     positionsNamed(target, members).filter((position) => position < processes).length === processes;
   const processes = processesOf(scenario);
   for (const [index, fault] of scenario.faults.entries()) {
-    if (!fault.isPermanent) continue;
+    if (!fault.isPermanent || changesMembers(fault)) continue;
     const path = ['faults', index, 'heal_after'];
     if (fault.kind === 'operate') yield at.problem(path, 'an operation has nothing to heal: leave `heal_after` out');
     else if (!mayStayUnhealed(fault.kind)) yield at.problem(path, `${fault.kind} must be healed: give it a duration`);

@@ -88,7 +88,7 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   readonly at?: string;
   readonly after?: string;
   readonly wait?: string;
-  /** A duration, or `never`. Absent only for `operate`. */
+  /** A duration, or `never`. Absent only for a kind with `needsNoHeal`. */
   readonly heal_after?: string;
   readonly every?: string;
   readonly count?: number;

@@ -4,10 +4,12 @@ import type { Elsewhere, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import {
   canBeIsolated,
+  canChange,
   FAULT_KINDS,
   FAULTS,
   type FaultKind,
   familyOf,
+  groupsOf,
   type Hook,
   hasLinks,
   isFilterFault,
@@ -56,6 +58,11 @@ function missingFields(kind: FaultKind, manifest: WithContainers): string[] {
       return [...own, ...field('start')];
     case 'operator':
       return [...(manifest.connect === undefined ? field('operations') : []), ...own];
+    case 'membership':
+      return [
+        ...(groupsOf(manifest).some((group) => canChange(kind, group, manifest)) ? [] : ['`membership`']),
+        ...field('start'),
+      ];
     case 'gameday':
       return own;
   }

@@ -22,6 +22,7 @@ import { forWorkloads } from '../manifest/connected.ts';
 import { hasOwnNodeAlert } from '../manifest/systems.ts';
 import { checkScenario } from './check.ts';
 import type { AlertShape } from './check_input.ts';
+import { scriptThatCannotFollow } from './check_membership.ts';
 import { type Locator, type ParsedDocument, parseScenario, type ScenarioSource } from './document.ts';
 import { withFaultObjectives } from './fault_objectives.ts';
 import { withInapplicable } from './inapplicable.ts';
@@ -140,7 +141,10 @@ export class ScenarioLoader {
       loadScripts: this.#surroundings.loadScripts(manifest),
       processesMax: options.processesMax,
     });
-    problems.push(...(script?.problems ?? []));
+    problems.push(
+      ...(script?.problems ?? []),
+      ...scriptThatCannotFollow(this.#surroundings.home, { scenario, manifest, at }),
+    );
     const load: LoadPlan =
       manifest.checkers?.model === 'replicated' ? { ...scenario.load, readsMayLag: true } : scenario.load;
     const asked = withOthers(withFaultObjectives({ ...scenario, load }, alerts), alerts.keys());

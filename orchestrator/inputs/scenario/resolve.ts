@@ -23,6 +23,7 @@ import {
   processesOf,
   sizeOfScenario,
 } from '../../model/index.ts';
+import { type Size, withAddedNodes } from './added_nodes.ts';
 import { readCriteria } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
 import { assertTakesRate, fitFaults } from './load_flags.ts';
@@ -74,11 +75,18 @@ export function resolveScenario(
   },
 ): Scenario {
   const overlay: OverlaySource = (options.ci ? source.ci : undefined) ?? {};
-  const nodes = options.nodes ?? overlay.nodes ?? source.nodes ?? defaults.nodes;
+  const first = options.nodes ?? overlay.nodes ?? source.nodes ?? defaults.nodes;
   const hostNodes = options.hostNodes ?? source.host_nodes ?? defaults.hostNodes;
+  const listMembers = (size: Size) =>
+    defaults.membersOf?.(sizeOfScenario({ ...size, hostNodes, backing: source.backing })) ?? [];
+  const { nodes, groups, added } = withAddedNodes(
+    { nodes: first, groups: source.groups },
+    source,
+    overlay,
+    listMembers,
+  );
   const size = { nodes, hostNodes };
-  const members =
-    defaults.membersOf?.(sizeOfScenario({ ...size, groups: source.groups, backing: source.backing })) ?? [];
+  const members = listMembers({ nodes, groups });
   const scaled = (text: string) => Math.round(duration(text) * options.timeScale);
   const { durationMs, rate = overlay.load?.rate } = options;
   if (options.rate !== undefined) assertTakesRate(source);
@@ -86,6 +94,7 @@ export function resolveScenario(
   const load = loadPlan(source.load, { ...overlay.load, rate }, options.timeScale, durationMs);
   const faults = (source.faults ?? []).map((fault): FaultPlan => {
     const plan = faultPlan(fault, overlay, scaled, processesOf(size), members);
+    if (plan.kind === 'add') return { ...plan, added: added.get(fault) };
     const sides = pairOf(fault[plan.kind]!)?.map((side) => defaults.containersNamed?.(side));
     // The checks report a side that names no service.
     if (sides !== undefined) return { ...plan, containers: sides[0], peers: sides[1] ?? [] };
@@ -103,7 +112,7 @@ export function resolveScenario(
     hostNodes,
     cores: overlay.cores ?? source.cores,
     backing: source.backing,
-    ...(source.groups && { groups: source.groups }),
+    ...(groups && { groups }),
     parameters: defaults.parameters,
     startFrom: source.start_from,
     load,

@@ -12,6 +12,8 @@ export interface LoadInput {
   readonly seed: number;
   /** Base URLs of all nodes, in the order of their indices, e.g. `http://127.0.0.1:40123`. */
   readonly targets: readonly string[];
+  /** In a run that changes the members: answers with the indices of the `targets` that are members now. */
+  readonly membersUrl?: string | undefined;
   readonly profile: string;
   /** Operations started per second; ignored with the profile `count`. */
   readonly ratePerSecond: number;
@@ -55,6 +57,7 @@ export interface LoadEnvironmentOptions {
   readonly segment: number;
   readonly seed: number;
   readonly targets: readonly string[];
+  readonly membersUrl?: string | undefined;
   readonly scenario: Scenario;
   readonly traceShare?: number;
   readonly mayBeStopped?: boolean;
@@ -70,6 +73,7 @@ export function loadInput(options: LoadEnvironmentOptions): LoadInput {
     segment: options.segment,
     seed: options.seed,
     targets: options.targets,
+    membersUrl: options.membersUrl,
     profile: scenario.load.profile,
     ratePerSecond: scenario.load.ratePerSecond,
     durationSeconds: scenario.load.durationMs / 1000,

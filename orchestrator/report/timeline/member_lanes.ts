@@ -42,7 +42,7 @@ export function memberLanes(record: RunRecord): Lane[] {
 function isInForceOn(fault: FaultRecord, position: number): boolean {
   const { injectedAt, healedAt, error, noEffect, kind } = fault;
   const hasFailed = noEffect !== undefined || (error !== undefined && healedAt === undefined);
-  return injectedAt !== undefined && !hasFailed && kind !== 'operate' && struckMembers(fault).includes(position);
+  return injectedAt !== undefined && !hasFailed && !FAULTS[kind].needsNoHeal && struckMembers(fault).includes(position);
 }
 
 const STATE_BARS = {

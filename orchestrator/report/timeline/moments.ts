@@ -1,5 +1,5 @@
 /** What Gameday did and saw, to be shown between the lines of the logs: faults, alerts, roles and exits. */
-import { describeFaultRecord, injectionName, union } from '../../model/index.ts';
+import { describeFaultRecord, FAULTS, injectionName, union } from '../../model/index.ts';
 import { loadStart, type ReportInput } from '../input.ts';
 import type { RunMoment } from './data.ts';
 
@@ -11,7 +11,10 @@ export function runMoments({ record }: ReportInput): RunMoment[] {
     { at: load?.to, text: 'The load ends' },
     ...faults.flatMap((fault) => [
       { at: fault.injectedAt, text: `Fault ${injectionName(fault)}: ${describeFaultRecord(fault)}` },
-      { at: fault.kind === 'operate' ? undefined : fault.healedAt, text: `Fault ${injectionName(fault)} is healed` },
+      {
+        at: FAULTS[fault.kind].needsNoHeal ? undefined : fault.healedAt,
+        text: `Fault ${injectionName(fault)} is healed`,
+      },
     ]),
     ...exits.map(({ at, name, how }) => ({ at, text: `${name} ${how}` })),
     ...members.flatMap(({ name, states }) =>

@@ -9,7 +9,14 @@ import type { Metrics } from '../../../basics/metrics.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import type { LoadedScenario } from '../../inputs/index.ts';
 import type { FaultPlan } from '../../model/index.ts';
-import { type ConnectionMethods, GamedayError, LATENCY_OBJECTIVE, LEADER, LEADER_METRIC } from '../../model/index.ts';
+import {
+  type ConnectionMethods,
+  GamedayError,
+  LATENCY_OBJECTIVE,
+  LEADER,
+  LEADER_METRIC,
+  remainingNodes,
+} from '../../model/index.ts';
 import { isLeaderAtBridge, methodsAtBridge } from '../../programs/index.ts';
 import type { Cluster } from '../cluster/types.ts';
 import type { Journal } from '../journal.ts';
@@ -22,7 +29,7 @@ import { lacksOfLoad, methodsOfLoad } from './workload_needs.ts';
 const ROLE_TARGETS = [LEADER, 'follower', 'followers'];
 
 /** Exports the roles, and records the bridge's address. Does nothing without a bridge. */
-export async function watchBridge({ bridge }: Cluster, metrics: Metrics, journal: Journal): Promise<void> {
+export async function watchBridge({ bridge, nodes }: Cluster, metrics: Metrics, journal: Journal): Promise<void> {
   if (bridge === undefined) return;
   journal.update({ bridge: { url: bridge.url } });
   await bridge.observe();
@@ -33,7 +40,7 @@ export async function watchBridge({ bridge }: Cluster, metrics: Metrics, journal
     labels: ['index', 'shard'],
     collect: (gauge) => {
       gauge.reset();
-      for (const { leads, ...labels } of leaderSeries(bridge)) gauge.set(labels, Number(leads));
+      for (const { leads, ...labels } of leaderSeries(bridge)) gauge.set(labels, Number(leads && !nodes[labels.index]?.isOutside));
     },
   });
 }
@@ -43,8 +50,12 @@ export async function watchBridge({ bridge }: Cluster, metrics: Metrics, journal
  * shows its methods.
  * @throws MANIFEST_ANSWER, LOAD_FAILED
  */
-export async function assertMethods({ bridge, nodes }: Cluster, { scenario, manifest }: LoadedScenario): Promise<void> {
+export async function assertMethods(
+  { bridge, nodes: all }: Cluster,
+  { scenario, manifest }: LoadedScenario,
+): Promise<void> {
   if (bridge === undefined) return;
+  const nodes = remainingNodes(all);
   const methods = await Promise.all(nodes.map(({ index }) => fetchMethods(bridge, index)));
   const lacks = scenario.faults.flatMap((fault) => lackOf(fault, manifest, methods) ?? []);
   if (lacks.length > 0) throw new GamedayError('MANIFEST_ANSWER', lacks.join('\n'));

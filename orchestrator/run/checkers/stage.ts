@@ -53,6 +53,8 @@ export interface CheckersStageOptions {
   readonly clusterSize?: number;
   /** Whether the manifest has `shardOf` or `routes`. */
   readonly isSharded?: boolean;
+  /** The number of nodes that are members in the end. Default: `clusterSize`. */
+  readonly memberCount?: number;
   readonly faults?: readonly FaultRecord[];
   readonly runDirectory: string;
   readonly runId: string;

@@ -17,6 +17,7 @@ export function nodeRecords(
     url: node.url,
     ports: node.place.ports,
     pid: node.pid,
+    isOutside: node.isOutside || undefined,
     log: node.logFile === undefined ? undefined : relative(runDirectory, node.logFile),
     scraped: metrics === undefined && before[node.index]?.target === undefined ? false : before[node.index]?.scraped,
     target: before[node.index]?.target,

@@ -7,6 +7,7 @@ import type { Bridge } from '../bridge/bridge.ts';
 import type { Front } from '../load/front.ts';
 import type { TargetGroup } from '../prometheus/files.ts';
 import type { ScrapedContainers } from '../prometheus/team_scrapes.ts';
+import type { NodeMembership } from './membership.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
 
@@ -24,6 +25,10 @@ export interface ClusterNode {
   readonly isOtherContainer?: boolean;
   /** Whether it is a container that has ended and may do so, such as a migration. Nobody waits for it. */
   readonly hasFinished?: boolean;
+  /** Whether it is no member of the cluster: it is not added yet, was removed, or is being replaced. */
+  readonly isOutside?: boolean;
+  /** The means of the faults `add`, `remove` and `replace`. */
+  readonly membership?: NodeMembership | undefined;
   /** The display name: `node 0`, `nats 0`. */
   readonly name: string;
   /** Base URL of the first port. */
@@ -157,6 +162,8 @@ export interface ClusterOptions
   readonly ports?: readonly Readonly<Record<string, number>>[];
   /** Puts proxies on the connections between nodes. Called once all addresses are known, before anything starts. */
   readonly openLinks?: (dialled: readonly DialledLink[]) => Promise<readonly LinkPlan[]>;
+  /** The positions of the nodes that a fault adds later. They get their places, but do not start. */
+  readonly added?: readonly number[];
   /** Gives each node and backing server a disk of this size for its data. Needs root. */
   readonly diskBytes?: number | undefined;
   /** See `ClusterPlan.faultToken`. */

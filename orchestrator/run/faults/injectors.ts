@@ -7,6 +7,7 @@ import { corruptFile } from './corrupt_file.ts';
 import { diskFaults } from './disk.ts';
 import { linkFaults } from './links.ts';
 import { type LoopbackLossOptions, loopbackLoss } from './loopback_loss.ts';
+import { type MembershipOptions, membershipFaults } from './membership.ts';
 import { type Silencers, silence } from './monitoring.ts';
 import { NodeFaultState, nodeFaults } from './node_faults.ts';
 import { operate } from './operations.ts';
@@ -26,6 +27,7 @@ export interface FaultsOptions {
   readonly hasOwnDisks?: boolean;
   /** The faults that earlier commands left in force on the nodes. */
   readonly nodeState?: NodeFaultState;
+  readonly membership?: MembershipOptions;
   /** The advice to show if the links or the nodes were not set up for faults. */
   readonly remedy: { readonly links: string; readonly nodes: string };
 }
@@ -37,6 +39,7 @@ export function createFaults({
   silencers,
   hasFaultEndpoints,
   hasOwnDisks = false,
+  membership,
   remedy,
   nodeState = new NodeFaultState(),
 }: FaultsOptions): Faults {
@@ -54,6 +57,7 @@ export function createFaults({
   return {
     ...processFaults(nodeState, stopTimeoutMs(manifest)),
     operate,
+    ...membershipFaults(membership),
     silence: silence(silencers),
     ...linkFaults(links, hasLinks(manifest) ? remedy.links : withoutLinks),
     packet_loss: loopbackLoss(loss, manifest.links !== undefined || `the manifest of ${name} has no \`links\``),

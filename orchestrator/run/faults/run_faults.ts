@@ -30,6 +30,8 @@ export interface RunFaultsOptions {
   /** Replaces the injectors that work differently on the run's backend. */
   readonly overrides?: ClusterDriver['faults'];
   readonly onChange: (outcome: FaultRecord) => void;
+  /** Called when a node has become a member, or has ceased to be one. */
+  readonly onMembers?: () => void;
 }
 
 export function needsLinks({ faults }: Scenario): boolean {
@@ -114,6 +116,7 @@ export class RunFaults {
             : { loss: { ...spawn, ports: nodes.map(({ place }) => place.ports[peerPort]!) } }),
           hasFaultEndpoints: needsFaultEndpoints(loaded),
           hasOwnDisks: nodes.some(({ disk }) => disk !== undefined),
+          membership: { onMembers: this.#options.onMembers, cutShort: schedule.cutShort },
           remedy: { links: notPrepared, nodes: notPrepared },
         }),
         ...overrides?.(nodes),

@@ -141,7 +141,7 @@ export class FaultScheduler {
 
   /** The members that should run. */
   #expected(): ClusterNode[] {
-    return this.#options.nodes.filter(({ hasFinished }) => !hasFinished);
+    return this.#options.nodes.filter(({ hasFinished, isOutside }) => !hasFinished && !isOutside);
   }
 
   get outcomes(): readonly FaultRecord[] {
@@ -375,6 +375,7 @@ export class FaultScheduler {
     if (plan.groups !== undefined) return atOnce({ nodes, groups: divide(plan.groups, count, random) });
     const silenced = OBSERVERS.find((name) => name === plan.target);
     if (plan.kind === 'silence') return silenced && atOnce({ nodes: [], silenced });
+    if (plan.added !== undefined) return atOnce({ nodes: [nodes[plan.added[injection.round]!]!] });
     const deadline = clock.now() + TARGET_TIMEOUT_MS;
     for (;;) {
       const lost = lostNodes(this.outcomes);

@@ -10,6 +10,7 @@ import {
   type QuorumTarget,
   quorumOf,
   quorumSize,
+  remainingNodes,
   type Targeted,
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
@@ -17,7 +18,7 @@ import { shardTargets } from './shard_targets.ts';
 
 export type TargetNode = Pick<
   ClusterNode,
-  'index' | 'service' | 'isOtherContainer' | 'state' | 'hasRole' | 'bridgeUrl'
+  'index' | 'service' | 'isOtherContainer' | 'isOutside' | 'state' | 'hasRole' | 'bridgeUrl'
 > & {
   readonly place?: Pick<ClusterNode['place'], 'group'>;
 };
@@ -50,7 +51,7 @@ export async function chooseTargets<N extends TargetNode>(
       lost,
       isFit,
     );
-  if (/^\d+$/.test(which)) return allFit(named.slice(Number(which), Number(which) + 1), lost, isFit);
+  if (/^\d+$/.test(which)) return allFit(remainingNodes(named.slice(Number(which), Number(which) + 1)), lost, isFit);
   const quorum = quorumOf({ target: which });
   return quorum === undefined
     ? chooseAmong(named, which, random, lost, isFit)
@@ -58,12 +59,13 @@ export async function chooseTargets<N extends TargetNode>(
 }
 
 async function chooseAmong<N extends TargetNode>(
-  nodes: readonly N[],
+  places: readonly N[],
   target: string,
   random: Prng,
   lost: ReadonlySet<number>,
   isFit: (node: N) => boolean,
 ): Promise<readonly N[]> {
+  const nodes = remainingNodes(places);
   const whole = (wanted: readonly N[]) => allFit(wanted, lost, isFit);
   const share = processesIn(target, nodes.length)?.map((index) => nodes[index]!);
   if (share !== undefined) return whole(share);
@@ -94,7 +96,8 @@ export async function targetsOf<N extends TargetNode>(
 ): Promise<readonly N[]> {
   const named = members.filter(({ index }) => fault.containers?.includes(index));
   if (fault.containers !== undefined) return allFit(named, lost, isFit);
-  if (fault.target === 'all' && FAULTS[fault.kind].allIncludesServers) return allFit(members, lost, isFit);
+  if (fault.target === 'all' && FAULTS[fault.kind].allIncludesServers)
+    return allFit(remainingNodes(members), lost, isFit);
   const quorum = quorumOf(fault);
   if (quorum === undefined) return chooseTargets(fault.target, members, random, lost, isFit);
   const nodes = members.filter(({ service }) => service === undefined);
@@ -102,12 +105,13 @@ export async function targetsOf<N extends TargetNode>(
 }
 
 function drawQuorum<N extends TargetNode>(
-  nodes: readonly N[],
+  places: readonly N[],
   quorum: QuorumTarget,
   random: Prng,
   lost: ReadonlySet<number>,
   isFit: (node: N) => boolean,
 ): N[] {
+  const nodes = remainingNodes(places);
   const remaining = nodes.filter(({ index }) => !lost.has(index));
   // The lost nodes count towards a minority, so that a majority is left.
   const size = quorumSize(quorum, nodes.length) - (quorum === 'minority' ? nodes.length - remaining.length : 0);

@@ -1,7 +1,7 @@
 /** Decides whether an injection proves anything. Pure. */
 
 import type { FaultRecord } from '../../model/index.ts';
-import { recoveryStart, rivalsText } from '../../model/index.ts';
+import { FAULTS, recoveryStart, rivalsText } from '../../model/index.ts';
 
 /** Returns the reason why a completed injection proves nothing, or undefined if it is valid. */
 export function whyInvalid(outcome: FaultRecord, outcomes: readonly FaultRecord[]): string | undefined {
@@ -11,7 +11,7 @@ export function whyInvalid(outcome: FaultRecord, outcomes: readonly FaultRecord[
     return `it was injected when only ${healthBefore} nodes were ready`;
   // If the run ends before the objective `recovery` expires, no alert can say whether the recovery was in time.
   if (recoveredAt !== undefined) return undefined;
-  const ending = kind === 'operate' ? 'it was accepted' : 'it was healed';
+  const ending = kind === 'operate' ? 'it was accepted' : `it was ${FAULTS[kind].needsNoHeal ? 'complete' : 'healed'}`;
   const what = isPermanent ? 'it is never healed, and the rest of the system' : `${ending}, but the system`;
   const why = rivalLeaders === undefined ? '' : `: ${rivalsText(rivalLeaders)}`;
   return `${what} had not recovered when the run ended${why}`;

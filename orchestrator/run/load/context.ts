@@ -10,6 +10,8 @@ export interface LoadContext {
   readonly registry: ProcessRegistry;
   readonly tools: Tools;
   readonly targets: readonly string[];
+  /** Set if the scenario changes the members of the cluster. */
+  readonly membersUrl?: string | undefined;
   readonly front?: Front | undefined;
   /** Undefined if no Prometheus watches. */
   readonly prometheusUrl: string | undefined;

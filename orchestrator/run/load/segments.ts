@@ -140,13 +140,14 @@ export class Segments {
   }
 
   #nextInput(durationMs: number): LoadEnvironmentOptions {
-    const { options, journal, targets, prometheusUrl } = this.#context;
+    const { options, journal, targets, membersUrl, prometheusUrl } = this.#context;
     const { loaded, seed, traceShare, cutShort } = options;
     const segment = (this.last?.number ?? -1) + 1;
     const { ratePerSecond, sendTo } = journal.record.scenario.load;
     const scenario = { ...loaded.scenario, load: { ...loaded.scenario.load, durationMs, ratePerSecond, sendTo } };
     const mayBeStopped = cutShort !== undefined;
-    return { runId: journal.directory.id, segment, seed, targets, scenario, prometheusUrl, traceShare, mayBeStopped };
+    const runId = journal.directory.id;
+    return { runId, segment, seed, targets, membersUrl, scenario, prometheusUrl, traceShare, mayBeStopped };
   }
 
   #path(file: string): string {

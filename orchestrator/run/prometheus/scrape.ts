@@ -10,6 +10,7 @@ import {
   instanceOf,
   parsePrometheusDuration,
   pathLabels,
+  scrapedMembers,
   SCRAPE_MS,
   type ScrapeTimes,
   scrapeTimes,
@@ -56,10 +57,11 @@ export function targetsOfRun(
   ownPort: number,
   { all, scrapeTargets, scrapedContainers }: Cluster,
   manifest: SystemManifest,
+  faults: readonly FaultRecord[] = [],
 ): TargetGroup[] {
   const own = { targets: [`127.0.0.1:${ownPort}`], labels: { job: 'gameday' } };
   if (manifest.metrics === undefined || scrapedContainers !== undefined) return [own];
-  return [own, ...(scrapeTargets ?? all.flatMap((member) => memberTarget(member, manifest) ?? []))];
+  return [own, ...(scrapeTargets ?? scrapedMembers(all, faults).flatMap((member) => memberTarget(member, manifest) ?? []))];
 }
 
 /**

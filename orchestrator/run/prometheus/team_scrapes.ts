@@ -23,7 +23,7 @@ import {
   type TeamTarget,
   timesAtHome,
 } from '../../inputs/index.ts';
-import {
+import { REDISCOVERY_MS,
   type NodeRecord,
   parsePrometheusDuration,
   pathLabels,
@@ -65,8 +65,6 @@ const AS_ANY_NODE = { honor_timestamps: false, fallback_scrape_protocol: 'Promet
 const DISCOVERY_POLL_MS = 500;
 /** A stopped container stays a target for at least this long, so that rules without `for` see it down. */
 const SEEN_DOWN_MS = 2500;
-/** Prometheus hands on a changed list of targets only every 5 s, and then waits for the target's turn. */
-const REDISCOVERY_MS = 7000;
 
 export class TeamScrapes {
   readonly #plan: ScrapePlan;

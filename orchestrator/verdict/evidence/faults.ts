@@ -9,6 +9,7 @@ import { askedFindings } from './asked.ts';
 import { comebackFindings } from './clients.ts';
 import { exitFindings } from './exits.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
+import { membershipFindings } from './membership.ts';
 import { safetyFaultFindings } from './safety.ts';
 import { shardFindings } from './shards.ts';
 
@@ -26,6 +27,7 @@ export function faultFindings(input: EvidenceInput): Finding[] {
       ...exits,
       ...plans.flatMap((plan) => [...findings(plan), ...askedFindings(plan, record)]),
       ...shardFindings(record),
+      ...membershipFindings(record),
     ];
   return [...exits, shown(record.observed ? PLACEHOLDERS.noInjection : PLACEHOLDERS.noFaults)];
 }

@@ -8,12 +8,15 @@ import { strayDial } from './confinement.ts';
 import { Mistake, mistakeIn, reasonOf } from './mistakes.ts';
 import { watchSockets } from './sockets.ts';
 
-type Hook = (...given: (NodePlace | Plan)[]) => unknown;
+type Hook = (...given: (NodePlace | Plan | readonly NodePlace[])[]) => unknown;
 
-const { manifestFile, group, name, node, plan, dataDirectory, answerFile } = (await json(process.stdin)) as HookOrder;
+const { manifestFile, group, name, node, plan, others, dataDirectory, answerFile } = (await json(
+  process.stdin,
+)) as HookOrder;
 const system = (await importUserModule(manifestFile)).default as System;
 const owner = system.groups?.[group!] ?? system;
-const field = owner === system ? name : `groups.${group}.${name}`;
+const path = others === undefined ? name : `membership.${name}`;
+const field = owner === system ? path : `groups.${group}.${path}`;
 
 function answer(content: HookAnswer): never {
   writeFileSync(answerFile, JSON.stringify(content), { flag: 'wx', mode: 0o600 });
@@ -42,15 +45,18 @@ process.on('uncaughtException', fail);
 setInterval(() => undefined, 60_000);
 
 try {
-  const hook = (owner as unknown as Record<string, Hook>)[name]!;
-  const given = [...(node === undefined ? [] : [node]), userPlan(system, plan)];
+  const holder = others === undefined ? owner : (owner.membership ?? system.membership);
+  const hook = (holder as unknown as Record<string, Hook>)[name]!;
+  const given = [...(node === undefined ? [] : [node]), userPlan(system, plan), ...(others ? [others] : [])];
   const returned = watch(
     () => undefined,
-    () => hook.apply(owner, given),
+    () => hook.apply(holder, given),
   );
   const isWork = returned === undefined || typeof (returned as PromiseLike<unknown> | null)?.then === 'function';
   // A promise may resolve with the driver's last answer, so its value is never run.
-  if (looksLikeCommands(await returned) && isWork)
+  const value = await returned;
+  if (typeof value === 'boolean' && others !== undefined) answer({ commands: [], value });
+  if (looksLikeCommands(value) && isWork)
     throw new Mistake(
       `\`${field}\` returned a promise of commands: remove \`async\` to have them run, or return nothing`,
     );

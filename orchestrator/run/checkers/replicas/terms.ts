@@ -19,6 +19,8 @@ export interface TermsInput {
   readonly nodes: readonly ReadNode[];
   /** The number of all nodes. Default: that of `nodes`. */
   readonly clusterSize?: number;
+  /** The number of nodes that are members in the end. Default: `clusterSize`. */
+  readonly memberCount?: number;
   readonly faults?: readonly FaultRecord[];
   readonly claims: Claims;
   readonly equalWithinMs: number;
@@ -30,7 +32,7 @@ export interface RunTerms extends Terms {
 }
 
 export function convergenceTerms(input: TermsInput): RunTerms {
-  const { nodes, clusterSize = nodes.length } = input;
+  const { nodes, clusterSize = nodes.length, memberCount = clusterSize } = input;
   const exemption = whyExempt(input);
   return {
     stuckAfterMs: stuckAfter(input),
@@ -39,7 +41,7 @@ export function convergenceTerms(input: TermsInput): RunTerms {
       const leads = await Promise.all(nodes.map((node) => node.hasRole?.(LEADER).catch(() => false)));
       return nodes.filter((_, place) => leads[place]).map(({ index }) => index);
     },
-    excuse(seen, leaders, replicas = clusterSize) {
+    excuse(seen, leaders, replicas = memberCount) {
       if (exemption !== undefined || seen.length === replicas) return exemption;
       const left = `only ${seen.length} of ${replicas} nodes answer`;
       if (2 * seen.length <= replicas) return left;

@@ -1,0 +1,157 @@
+/** Runs the manifest's `membership` for a node that is processes of this machine. */
+import { appendFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { NodeCommand } from '../../../api/system.ts';
+import { GamedayError, type HookAnswer, type Member, stopTimeoutMs } from '../../model/index.ts';
+import type { ClusterOptions, MembershipStep, NodeMembership } from '../../run/index.ts';
+import { callHook, readyTimeoutMs } from '../../run/index.ts';
+import { launcher } from './launcher.ts';
+import type { ProcessNode } from './node.ts';
+import { NodeData } from './node_data.ts';
+import type { Roster } from './roster.ts';
+import { runSetUp } from './set_up.ts';
+
+const WITHIN_SECONDS = 60;
+const TIME_ADVICE = 'which `membership.withinSeconds` sets';
+
+export interface MembershipOptions
+  extends Pick<ClusterOptions, 'manifest' | 'registry' | 'network' | 'home' | 'dataDirectory' | 'logDirectory'> {
+  readonly member: Member;
+  readonly roster: Roster;
+  /** Returns the nodes at all places. */
+  readonly all: () => readonly ProcessNode[];
+}
+
+export class ProcessMembership implements NodeMembership {
+  readonly withinMs: number;
+  readonly readyTimeoutMs: number;
+  readonly stopTimeoutMs: number;
+  readonly #node: ProcessNode;
+  readonly #options: MembershipOptions;
+  readonly #logFile: string;
+  /** Holds the `files` of the hooks' commands. */
+  readonly #directory: string;
+
+  constructor(node: ProcessNode, options: MembershipOptions) {
+    this.#node = node;
+    this.#options = options;
+    this.withinMs = 1000 * (options.member.group.membership?.withinSeconds ?? WITHIN_SECONDS);
+    this.readyTimeoutMs = readyTimeoutMs(options.manifest);
+    this.stopTimeoutMs = stopTimeoutMs(options.manifest);
+    this.#logFile = join(options.logDirectory, 'membership.log');
+    this.#directory = join(options.dataDirectory, 'membership');
+  }
+
+  has(hook: MembershipStep | 'isMember'): boolean {
+    return this.#options.member.group.membership?.[hook] !== undefined;
+  }
+
+  hasOthers(): boolean {
+    return this.#others().length > 0;
+  }
+
+  async run(step: MembershipStep, signal: AbortSignal): Promise<void> {
+    if (!this.has(step)) return;
+    const { commands } = await this.#call(step, signal);
+    if (commands.length > 0) await this.#runCommands(step, commands, signal);
+  }
+
+  async isMember(signal: AbortSignal): Promise<boolean> {
+    const { value } = await this.#call('isMember', signal);
+    if (value === undefined) throw this.#failure('isMember', 'it gave neither true nor false', 'MANIFEST_ANSWER');
+    return value;
+  }
+
+  setOutside(isOutside: boolean): void {
+    this.#options.roster.setOutside(this.#node.index, isOutside);
+  }
+
+  allowExit(isAllowed: boolean): void {
+    this.#node.allowExit(isAllowed);
+  }
+
+  renew(): Promise<void> {
+    return this.#node.renew('replaced');
+  }
+
+  async start(signal: AbortSignal): Promise<void> {
+    if (this.#node.needsSetUp) await this.#node.setUp(signal);
+    signal.throwIfAborted();
+    await this.#node.start();
+  }
+
+  listens(): Promise<boolean> {
+    return this.#node.listens();
+  }
+
+  #others(): ProcessNode[] {
+    const node = this.#node;
+    const isPeer = ({ service, place }: ProcessNode) => service === node.service && place.group === node.place.group;
+    return this.#options
+      .all()
+      .filter((other) => other !== node && isPeer(other) && !other.isOutside && other.state === 'running');
+  }
+
+  async #call(name: string, signal: AbortSignal): Promise<Extract<HookAnswer, { commands: unknown }>> {
+    const { manifest, registry, home, roster } = this.#options;
+    const { index, place } = this.#node;
+    const others = this.#others().map((other) => roster.placeAt(other.index));
+    if (others.length === 0) throw this.#failure(name, 'no other member runs');
+    appendFileSync(this.#logFile, `[gameday] ${name}: ${this.#node.name}\n`, { mode: 0o600 });
+    const answer = await callHook({
+      manifest,
+      registry,
+      home,
+      signal,
+      name,
+      others,
+      group: place.group,
+      node: roster.placeAt(index),
+      plan: roster.planFor(index),
+      logFile: this.#logFile,
+      dataDirectory: this.#directory,
+      withinMs: this.withinMs,
+    });
+    if (answer === undefined)
+      throw this.#failure(name, `it did not end within ${this.withinMs / 1000} s, ${TIME_ADVICE}`);
+    if ('failure' in answer)
+      throw this.#failure(name, answer.failure, answer.isMistake ? 'MANIFEST_ANSWER' : undefined);
+    return answer;
+  }
+
+  /** The commands run in the network namespace of a member, since that of the node may be cut off. */
+  async #runCommands(step: MembershipStep, commands: readonly NodeCommand[], signal: AbortSignal): Promise<void> {
+    const { registry, network, home, roster, all } = this.#options;
+    const [host = this.#node] = this.#others();
+    const data = new NodeData(
+      this.#directory,
+      all().map(({ place }) => place.dataDirectory),
+    );
+    const launch = launcher({
+      place: { ...host.place, dataDirectory: this.#directory },
+      plan: roster.planFor(this.#node.index),
+      registry,
+      workingDirectory: home,
+      wrap: network && ((words) => network.wrap(host.index, words)),
+    });
+    data.begin(commands[0]!.user);
+    data.finish();
+    await runSetUp(commands, {
+      name: this.#node.name,
+      data,
+      launch,
+      registry,
+      signal,
+      logFile: this.#logFile,
+      withinSeconds: this.withinMs / 1000,
+      failure: (why, isLate) => this.#failure(step, isLate ? `${why}, ${TIME_ADVICE}` : why),
+    });
+  }
+
+  #failure(hook: string, why: string, code: 'FAULT_NOT_IN_FORCE' | 'MANIFEST_ANSWER' = 'FAULT_NOT_IN_FORCE') {
+    return new GamedayError(
+      code,
+      `\`membership.${hook}\` failed for ${this.#node.name}: ${why} (see logs/membership.log)`,
+    );
+  }
+}

@@ -1,0 +1,168 @@
+/** Takes a node out of a running cluster, or into it, and verifies each change with the other members. */
+
+import { setTimeout as delay } from 'node:timers/promises';
+import { messageOf } from '../../../basics/message_of.ts';
+import { MEMBERS_FRESH_MS } from '../../../loadtests/lib/members.ts';
+import { GamedayError, hasCode } from '../../model/index.ts';
+import { assertRunning, exitText, waitUntilReady } from './readiness.ts';
+import type { ClusterNode } from './types.ts';
+
+export type MembershipStep = 'beforeJoin' | 'join' | 'leave';
+
+/** What a backend does for the changes of one node. */
+export interface NodeMembership {
+  /** The time for each hook, and for `isMember` to show a change. */
+  readonly withinMs: number;
+  readonly readyTimeoutMs: number;
+  readonly stopTimeoutMs: number;
+  /** Whether the manifest has the hook. With only `rejoin` it has none. */
+  has(hook: MembershipStep | 'isMember'): boolean;
+  /** Whether another member of the node's group runs. */
+  hasOthers(): boolean;
+  /** Runs the hook and the commands that it returns. Does nothing if the manifest lacks it. */
+  run(step: MembershipStep, signal: AbortSignal): Promise<void>;
+  isMember(signal: AbortSignal): Promise<boolean>;
+  setOutside(isOutside: boolean): void;
+  /** Says whether the node's processes may end by themselves. */
+  allowExit(isAllowed: boolean): void;
+  /** Moves the data of the stopped node aside. Its next start is that of a new member. */
+  renew(): Promise<void>;
+  /** Runs the set-up of an empty node, and starts it. */
+  start(signal: AbortSignal): Promise<void>;
+  listens(): Promise<boolean>;
+}
+
+const POLL_MS = 100;
+
+/** One change of one node. Its methods resolve with what was seen, in words, and reject with the reason for a failure. */
+export class MemberChange {
+  readonly #node: ClusterNode;
+  readonly #own: NodeMembership;
+  readonly #signal: AbortSignal;
+  readonly #onMembers: () => void;
+
+  /** @param onMembers called when the node has become a member, or has ceased to be one */
+  constructor(node: ClusterNode, signal: AbortSignal, onMembers = () => {}) {
+    this.#node = node;
+    this.#own = node.membership!;
+    this.#signal = signal;
+    this.#onMembers = onMembers;
+  }
+
+  /** Refuses a change that cannot work, or that `isMember` could not show. Changes nothing. */
+  async verifyStart(isMember: boolean): Promise<void> {
+    const { name } = this.#node;
+    if (!this.#own.hasOthers())
+      throw failure(isMember ? `${name} is the last member that runs` : `no member runs that ${name} could join`);
+    await this.#untilListed(isMember, 'before the change');
+  }
+
+  async add(): Promise<string> {
+    return `${this.#node.name} ${await this.#join()}`;
+  }
+
+  async remove(isDead: boolean): Promise<string> {
+    const went = await this.#leave(isDead);
+    await this.#untilListed(false, 'after it had left');
+    return `${this.#node.name} ${went}, and the other members no longer count it`;
+  }
+
+  async replace(isDead: boolean): Promise<string> {
+    const went = await this.#leave(isDead);
+    // A client that has not heard of the change yet must not reach the new node before it has joined.
+    const heard = delay(MEMBERS_FRESH_MS);
+    const isForgotten = this.#own.has('leave');
+    if (isForgotten) await this.#untilListed(false, 'after it had left');
+    await this.#own.renew();
+    await heard;
+    const forgotten = isForgotten ? ', and the other members no longer counted it' : '';
+    return `${this.#node.name} ${went}${forgotten}; a new node in its place ${await this.#join()}`;
+  }
+
+  async #leave(isDead: boolean): Promise<string> {
+    const node = this.#node;
+    const own = this.#own;
+    own.allowExit(true);
+    try {
+      if (isDead && node.state !== 'stopped') await node.kill();
+      if (isDead) this.#setOutside(true);
+      await own.run('leave', this.#signal);
+      this.#setOutside(true);
+      const status = node.exitStatus;
+      const ending = await node.terminate(own.stopTimeoutMs, this.#signal);
+      await node.outOfService(this.#signal);
+      if (isDead) return 'was killed';
+      if (status !== undefined) return `left and ${exitText(status)} by itself`;
+      return `left and was ${ending === 'killed' ? 'killed, since it did not stop' : 'stopped'}`;
+    } finally {
+      // A hook may fail after the node has left and ended.
+      if (node.state === 'stopped') this.#setOutside(true);
+      own.allowExit(false);
+    }
+  }
+
+  async #join(): Promise<string> {
+    const node = this.#node;
+    const own = this.#own;
+    const signal = this.#signal;
+    try {
+      await own.run('beforeJoin', signal);
+      await own.start(signal);
+      if (own.has('join')) await this.#untilListening();
+      await own.run('join', signal);
+      await waitUntilReady([node], { signal, readyTimeoutMs: own.readyTimeoutMs, onReady() {} });
+      await this.#untilListed(true, 'after it was ready');
+    } catch (error) {
+      await node.terminate(0);
+      throw error;
+    }
+    this.#setOutside(false);
+    return `started empty and became ready${own.has('isMember') ? ', and the other members count it' : ''}`;
+  }
+
+  #setOutside(isOutside: boolean): void {
+    if (this.#node.isOutside === isOutside) return;
+    this.#own.setOutside(isOutside);
+    this.#onMembers();
+  }
+
+  async #untilListening(): Promise<void> {
+    const { readyTimeoutMs } = this.#own;
+    const deadline = performance.now() + readyTimeoutMs;
+    while (!(await this.#own.listens())) {
+      assertRunning([this.#node]);
+      if (performance.now() > deadline)
+        throw failure(`${this.#node.name} did not listen on its first port within ${readyTimeoutMs / 1000} s`);
+      await this.#pause();
+    }
+  }
+
+  /** A failed question is asked again, since the members may be electing a leader. */
+  async #untilListed(wanted: boolean, when: string): Promise<void> {
+    const own = this.#own;
+    if (!own.has('isMember')) return;
+    const deadline = performance.now() + own.withinMs;
+    for (;;) {
+      const answer = await own.isMember(this.#signal).catch((error: unknown) => {
+        if (hasCode(error, 'MANIFEST_ANSWER')) throw error;
+        return messageOf(error);
+      });
+      this.#signal.throwIfAborted();
+      if (answer === wanted) return;
+      if (performance.now() > deadline) {
+        const seen = typeof answer === 'string' ? answer : `it says ${answer}`;
+        const subject = `\`membership.isMember\` did not say ${wanted} of ${this.#node.name}`;
+        throw failure(`${subject} ${when}, within ${own.withinMs / 1000} s: ${seen}`);
+      }
+      await this.#pause();
+    }
+  }
+
+  #pause(): Promise<void> {
+    return delay(POLL_MS, undefined, { signal: this.#signal }).catch(() => this.#signal.throwIfAborted());
+  }
+}
+
+function failure(message: string): GamedayError {
+  return new GamedayError('FAULT_NOT_IN_FORCE', message);
+}

@@ -1,0 +1,44 @@
+/** The faults `add`, `remove` and `replace`. Each is over when the change is complete, and has nothing to heal. */
+
+import type { MembershipFaultKind } from '../../../api/system.ts';
+import { MemberChange } from '../cluster/membership.ts';
+import { Turns } from './turns.ts';
+import type { Fault, Strike } from './types.ts';
+
+export interface MembershipOptions {
+  /** Called when a node has become a member, or has ceased to be one. */
+  readonly onMembers?: (() => void) | undefined;
+  /** When this aborts, a change that is under way is given up. */
+  readonly cutShort?: AbortSignal | undefined;
+}
+
+export function membershipFaults(options: MembershipOptions = {}): Readonly<Record<MembershipFaultKind, Fault>> {
+  const { onMembers, cutShort } = options;
+  // Like an operator, a run makes one change at a time, and none after one that has failed halfway.
+  const turns = new Turns<'members'>();
+  let unfinished: string | undefined;
+  const inject = async (kind: MembershipFaultKind, strike: Strike) => {
+    const signal = AbortSignal.any([strike.signal, ...(cutShort ? [cutShort] : [])]);
+    const change = new MemberChange(strike.nodes[0]!, signal, onMembers);
+    const release = await turns.take(['members']);
+    try {
+      if (unfinished !== undefined) throw new Error(`the change "${unfinished}" before it has failed`);
+      await change.verifyStart(kind !== 'add');
+      unfinished = strike.name;
+      strike.struck();
+      strike.note({ effect: await change[kind](strike.parameters.as === 'dead') });
+      unfinished = undefined;
+      return async () => {};
+    } catch (error) {
+      throw signal.aborted ? new Error('the run was ended before the change was complete') : error;
+    } finally {
+      release();
+    }
+  };
+  const fault = (kind: MembershipFaultKind): Fault => ({
+    kind,
+    available: () => true,
+    inject: (strike) => inject(kind, strike),
+  });
+  return { add: fault('add'), remove: fault('remove'), replace: fault('replace') };
+}
