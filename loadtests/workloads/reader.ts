@@ -69,6 +69,7 @@ export class Reader extends WorkloadUser {
   }
 
   #mayRead(): boolean {
+    if (this.isMember?.(this.#node) === false) return false;
     return !this.#needsLeader || askRoles(this.input.targets[0]!)[this.#node] === 'leader';
   }
 }

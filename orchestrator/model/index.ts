@@ -217,9 +217,10 @@ export {
   type SimulatorPlan,
 } from './scenario.ts';
 export { nodeMatchers, pathLabels, type UnscrapedTarget } from './scrape_targets.ts';
-export { REDISCOVERY_MS,
+export {
   noticeMs,
   QUERY_OFFSET_MS,
+  REDISCOVERY_MS,
   RESULTS_SEEN_MS,
   SCRAPE_MS,
   type ScrapeTimes,

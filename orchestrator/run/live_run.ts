@@ -7,7 +7,9 @@ import { join } from 'node:path';
 import type { Document } from 'yaml';
 import { messageOf } from '../../basics/message_of.ts';
 import { isProbed, type RuleSource, readRuleFile, ruleFilesOfRun, seriesRules } from '../inputs/index.ts';
-import { absencesOf, changesMembers,
+import {
+  absencesOf,
+  changesMembers,
   missesRecovery,
   processesOf,
   QUERY_OFFSET_MS,

@@ -14,8 +14,21 @@ const USUAL_FAULTS = ['kill', 'pause', 'restart'] as const;
 
 /** @param system a manifest that `schema.ts` has accepted @param home an absolute path */
 export function completeManifest(system: System, home: string): SystemManifest {
-  const { user, start, setUp, setUpCluster, sidecars, groups, connect, membership, rejoin, backing, programs, shardOf, ...rest } =
-    system;
+  const {
+    user,
+    start,
+    setUp,
+    setUpCluster,
+    sidecars,
+    groups,
+    connect,
+    membership,
+    rejoin,
+    backing,
+    programs,
+    shardOf,
+    ...rest
+  } = system;
   const manifest: SystemManifest = {
     ...rest,
     ...wrapNodeFunctions(system),

@@ -40,7 +40,8 @@ export async function watchBridge({ bridge, nodes }: Cluster, metrics: Metrics, 
     labels: ['index', 'shard'],
     collect: (gauge) => {
       gauge.reset();
-      for (const { leads, ...labels } of leaderSeries(bridge)) gauge.set(labels, Number(leads && !nodes[labels.index]?.isOutside));
+      for (const { leads, ...labels } of leaderSeries(bridge))
+        gauge.set(labels, Number(leads && !nodes[labels.index]?.isOutside));
     },
   });
 }

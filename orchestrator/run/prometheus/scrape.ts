@@ -10,9 +10,9 @@ import {
   instanceOf,
   parsePrometheusDuration,
   pathLabels,
-  scrapedMembers,
   SCRAPE_MS,
   type ScrapeTimes,
+  scrapedMembers,
   scrapeTimes,
   union,
 } from '../../model/index.ts';
@@ -61,7 +61,10 @@ export function targetsOfRun(
 ): TargetGroup[] {
   const own = { targets: [`127.0.0.1:${ownPort}`], labels: { job: 'gameday' } };
   if (manifest.metrics === undefined || scrapedContainers !== undefined) return [own];
-  return [own, ...(scrapeTargets ?? scrapedMembers(all, faults).flatMap((member) => memberTarget(member, manifest) ?? []))];
+  return [
+    own,
+    ...(scrapeTargets ?? scrapedMembers(all, faults).flatMap((member) => memberTarget(member, manifest) ?? [])),
+  ];
 }
 
 /**

@@ -23,10 +23,11 @@ import {
   type TeamTarget,
   timesAtHome,
 } from '../../inputs/index.ts';
-import { REDISCOVERY_MS,
+import {
   type NodeRecord,
   parsePrometheusDuration,
   pathLabels,
+  REDISCOVERY_MS,
   type RunRecord,
   type Span,
   scrapeTimes,
