@@ -218,6 +218,21 @@ groups:
           drill: kv/drills/lost-writes
           stays: the load is over, and what was seen does not change
 
+      - alert: BalancesWrong
+        # The result exists only after the load: see NotLinearizable.
+        expr: |
+          (gameday_bank_violations or on () 0 * (gameday_checker_pending{checker="bank"} == 1)) > 0
+        labels: { severity: critical, route: ci, system: gameday }
+        annotations:
+          summary: Transfers between accounts showed or left wrong balances.
+          description: >-
+            Wrong reads and final balances: {{ $value | printf "%.0f" }}. For examples, see the report or checkers.bank in run.json.
+          measures: wrong reads and balances
+          runbook_url: "{{ $externalLabels.runbook_base }}docs/runbooks/BalancesWrong.md"
+          dashboard_url: "{{ $externalLabels.dashboard_base }}d/gameday-overview"
+          drill: bank/drills/half-seen
+          stays: the load is over, and what was seen does not change
+
       - alert: IsolationViolated
         # The result exists only after the load: see NotLinearizable.
         expr: |

@@ -3,7 +3,7 @@
 /** The models whose data are values by key. A manifest's `checkers` names one of them. */
 export const ENTRY_MODELS = ['register', 'counter', 'replicated', 'ledger', 'set'] as const;
 export type EntryModel = (typeof ENTRY_MODELS)[number];
-export type Model = EntryModel | 'list-append' | 'log' | 'queue';
+export type Model = EntryModel | 'list-append' | 'log' | 'queue' | 'bank';
 
 /** Tells the checkers how to read a system after the load. This is the manifest's `checkers`. */
 export interface SystemCheckers {
@@ -69,7 +69,8 @@ export interface RecordedOperation {
     | 'compare_and_set'
     | 'transaction'
     | 'append'
-    | 'take';
+    | 'take'
+    | 'transfer';
   readonly key: string | null;
   /** The value that was read or written. */
   readonly value: string | null;

@@ -17,8 +17,14 @@ export type TransactionAnswers = readonly (readonly (string | number)[] | null |
 /** The messages of a log, oldest first. */
 export type LogMessages = Iterable<string> | AsyncIterable<string>;
 
+/** A whole number, also as a text. An account that does not exist has none. */
+export type Balance = number | bigint | string | null | undefined;
+
+/** Balances by account, or in the order in which the accounts were asked for. */
+export type Balances = Readonly<Record<string, Balance>> | ReadonlyMap<string, Balance> | readonly Balance[];
+
 /**
- * A connection has `write` and `readAll`, or `transaction`, or `append`, or several of these. A call that rejects, or
+ * A connection has `write` and `readAll`, or `transaction`, or `append`, or `transfer`, or several of these. A call that rejects, or
  * does not end in time, has an unknown outcome.
  */
 export interface Connection {
@@ -41,6 +47,15 @@ export interface Connection {
   readLog?(name: string): LogMessages | Promise<LogMessages>;
   /** Removes the next message from a queue and returns it; null or undefined if the queue is empty. */
   take?(name: string): Promise<string | null | undefined>;
+  /** Creates an account for the workload `bank`. Resolves when the system has acknowledged it. */
+  openAccount?(account: string, balance: number): Promise<unknown>;
+  /**
+   * Moves the amount in one transaction, unless `from` holds less. Resolves with true if it has committed, and with
+   * false or `aborted` only if it has certainly not.
+   */
+  transfer?(from: string, to: string, amount: number): Promise<boolean | 'aborted'>;
+  /** Returns the balances of the accounts, all from one moment. */
+  readBalances?(accounts: readonly string[]): Promise<Balances | 'aborted'>;
   /** Returns how far the node has applied its log, and a hash of its own copy at that index. */
   state?(): Promise<{ readonly appliedIndex: number; readonly hash: string }>;
   /** Returns the node's role: `leader` if it takes writes that others copy, otherwise any other word. A node that answers is ready. */

@@ -51,6 +51,7 @@ const OPERATIONS_BY_MODEL: Readonly<Record<Model, readonly OperationKind[]>> = {
   'list-append': ['transaction'],
   log: ['append', 'read'],
   queue: ['append', 'take'],
+  bank: ['create', 'transfer', 'read'],
 };
 
 /** In these models only the final reads can show a lost write. */

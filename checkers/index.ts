@@ -10,6 +10,7 @@ export type { History } from './history/history.ts';
 export { HistoryError, readHistory } from './history/read_history.ts';
 export { checkJepsen, type JepsenOptions } from './jepsen/check.ts';
 export type { Judgement } from './jepsen/judge.ts';
+export type { BankResult } from './types/bank.ts';
 export type {
   ClockStep,
   DurabilityResult,
@@ -34,6 +35,7 @@ export type {
 // its flags, and exports a run.
 
 export { withValue } from './algorithms/ledger.ts';
+export { type ExpectedBank, expectedBanks } from './bank/final_state.ts';
 export {
   appliesTo,
   type Dated,

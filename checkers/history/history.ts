@@ -25,7 +25,7 @@ export { NONE };
 /** The numbers that checkers need, one row per operation. {@link History} adds the names for reports. */
 export interface Columns {
   readonly length: number;
-  /** The kind of each operation, from {@link CREATE} to {@link TAKE}. */
+  /** The kind of each operation, such as {@link CREATE}: its place in `OPERATION_KINDS`. */
   readonly kinds: Uint8Array;
   /** The outcome of each operation: {@link OK}, {@link ABSENT}, {@link UNKNOWN} or {@link REFUSED}. */
   readonly outcomes: Uint8Array;

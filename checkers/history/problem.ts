@@ -2,7 +2,7 @@
 import { OPERATION_KINDS, OPERATION_OUTCOMES, type Operation, type OperationKind } from '../types/findings.ts';
 
 const MAY_FIND_NOTHING: readonly OperationKind[] = ['update', 'delete', 'read', 'take'];
-const MAY_BE_REFUSED: readonly OperationKind[] = ['compare_and_set', 'transaction', 'append'];
+const MAY_BE_REFUSED: readonly OperationKind[] = ['compare_and_set', 'transaction', 'append', 'transfer'];
 /** A message quotes at most this many characters of a step. */
 const QUOTED_MAX = 80;
 

@@ -1,4 +1,5 @@
 /** The checkers of histories, by name. */
+import { bank } from './bank.ts';
 import { durability } from './durability.ts';
 import { linearizability } from './linearizability.ts';
 import { logAgreement, messageDelivery, messageIntegrity, messageOrder } from './messages.ts';
@@ -14,4 +15,5 @@ export const HISTORY_CHECKERS = {
   message_order: messageOrder,
   log_agreement: logAgreement,
   transactions,
+  bank,
 } as const;

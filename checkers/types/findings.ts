@@ -3,7 +3,7 @@ import type { RecordedOperation } from '../../api/checkers.ts';
 
 /**
  * `add` applies to counters; its value is a signed integer. `append` and `take` apply to logs and queues: the key is
- * the name, and the value the message.
+ * the name, and the value the message. `transfer` applies to banks.
  */
 export const OPERATION_KINDS = [
   'create',
@@ -15,6 +15,7 @@ export const OPERATION_KINDS = [
   'transaction',
   'append',
   'take',
+  'transfer',
 ] as const;
 export type OperationKind = (typeof OPERATION_KINDS)[number];
 

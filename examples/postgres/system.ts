@@ -1,7 +1,7 @@
 /** PostgreSQL with a streaming standby. `sync` is its `synchronous_commit`: with `on`, commits wait for the standby. */
 import pg from 'pg';
 import type { System } from '../../api/system.ts';
-import { LEVELS, SELECT, TABLE, transact, UPSERT } from './sql.ts';
+import { bank, LEVELS, SELECT, TABLE, transact, UPSERT } from './sql.ts';
 
 const INITDB = 'echo "$PGPASSWORD" | initdb -U postgres --pwfile=/dev/stdin --auth=scram-sha-256 --no-sync "$0"';
 const LOGINS = 'host all all samenet scram-sha-256\nhost replication all samenet scram-sha-256';
@@ -14,7 +14,10 @@ export default {
   user: 'nobody',
   parameters: { version: '18.6', sync: 'local', isolation: 'serializable' },
   claims: ({ isolation }) => ({ isolation: LEVELS[isolation!] }),
-  search: { workloads: ['list-append', 'set'], faults: ['kill', 'pause', 'partition', 'disk_stall', 'power_failure'] },
+  search: {
+    workloads: ['list-append', 'bank', 'set'],
+    faults: ['kill', 'pause', 'partition', 'disk_stall', 'power_failure'],
+  },
   programs: ({ version }) => [`conda:postgresql@${version}`],
   setUp({ index, dataDirectory }, { nodes: [first], secret }) {
     const environment = { PGPASSWORD: secret };
@@ -38,6 +41,7 @@ export default {
       read: async (key) => (await rows(SELECT, key))[0]?.value,
       readAll: () => rows('SELECT key, value FROM data'),
       transaction: (steps) => transact(rows, isolation!, steps),
+      ...bank(rows, isolation!),
       operations: { promote: () => rows('SELECT pg_promote()') },
     };
   },

@@ -30,7 +30,8 @@ export type RecordedOperation =
   | 'compare_and_set'
   | 'transaction'
   | 'append'
-  | 'take';
+  | 'take'
+  | 'transfer';
 
 /** A step of a transaction. The list of a read is null unless the transaction has committed. */
 export type RecordedStep = readonly ['append', string, string] | readonly ['read', string, readonly string[] | null];

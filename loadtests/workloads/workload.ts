@@ -9,17 +9,21 @@ export interface Workload<Shared = unknown> {
   /** The value of `load.workload` in a scenario. */
   readonly name: string;
   /** The model by which the checkers judge its history. */
-  readonly model: 'register' | 'set' | 'list-append' | 'log' | 'queue';
+  readonly model: 'register' | 'set' | 'list-append' | 'log' | 'queue' | 'bank';
   /** The methods of the connection that it needs with any mix: those of its set-up and of the final reads. */
   readonly needs: readonly string[];
   /** The fields of the manifest's `claims` without which its history cannot be judged. */
   readonly claims?: readonly 'isolation'[];
+  /** The values of `claims.isolation` at which a correct system may fail it. A search then leaves it out. */
+  readonly failsAt?: readonly string[];
   /** The kinds of operation that a scenario's `mix` may name. */
   readonly kinds: Readonly<Record<string, Kind>>;
   /** The kind of operation of the clients that only read. It changes nothing, and a checker judges its answers. */
   readonly readerKind?: string;
   /** The number of keys unless the scenario has `keys`. Absent if that cannot be chosen. */
   readonly keys?: number;
+  /** The least and the most `keys`, if it has limits of its own. */
+  readonly keysRange?: readonly [least: number, most: number];
   /** Whether the scenario may have `value_size`. */
   readonly hasValueSize: boolean;
   /** Runs before the load of each k6 process. Its operations are in the history, but do not count as load. */

@@ -20,6 +20,7 @@ const WORKLOADS: Readonly<Record<string, string>> = {
   'list-append': 'Each transaction reads lists, and appends unique values to them.',
   log: 'Clients append unique messages.',
   queue: 'Clients append unique messages, and take them.',
+  bank: 'Clients transfer money between accounts, and read all balances at once.',
 };
 
 export interface IssueInput {

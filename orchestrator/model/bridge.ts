@@ -74,6 +74,9 @@ export interface Calls {
   append(name: string, message: string): null;
   readLog(name: string): readonly string[];
   take(name: string): string | null;
+  openAccount(account: string, balance: number): null;
+  transfer(from: string, to: string, amount: number): boolean;
+  readBalances(accounts: readonly string[]): Readonly<Record<string, number | null>> | 'aborted';
   [way: `writes.${string}`]: Calls['write'];
   [way: `reads.${string}`]: Calls['read'];
 }

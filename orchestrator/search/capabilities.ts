@@ -41,6 +41,7 @@ const LIMITS: Readonly<Record<string, Partial<WorkloadChoice>>> = {
   log: { keysMax: 3 },
   queue: { keysMax: 3 },
   'list-append': { keysMax: 16, clientsMin: 4, core: 'mixed', isRacy: true },
+  bank: { keysMax: 16, clientsMin: 4, isRacy: true },
 };
 
 /** The flags that narrow a search. */
@@ -260,6 +261,8 @@ export class Capabilities {
       return `the connection has no ${[...missing].join(', ')}`;
     }
     const claims: Readonly<Record<string, unknown>> = { ...claimsOf(this.#manifest, parameters) };
+    if (workload.failsAt?.includes(claims.isolation as string))
+      return `the manifest claims only ${claims.isolation}, at which a correct system may fail it`;
     const unclaimed = workload.claims?.find((name) => claims[name] === undefined);
     return unclaimed && `the manifest has no \`claims.${unclaimed}\``;
   }

@@ -71,6 +71,7 @@ const OF_LEADER: Readonly<Record<string, Command>> = {
   TRANSACT: (steps: readonly TransactionStep[]) => store.transaction(steps),
   APPEND: (name: string, message: string) => store.append(name, message),
   TAKE: (name: string) => store.take(name),
+  TRANSFER: (from: string, to: string, amount: number) => store.transfer(from, to, amount),
 };
 
 const OF_ALL: Readonly<Record<string, Command>> = {
@@ -81,6 +82,7 @@ const OF_ALL: Readonly<Record<string, Command>> = {
   },
   GET: (key: string) => store.read(key),
   ALL: () => Object.fromEntries(store.entries),
+  MGET: (keys: readonly string[]) => keys.map((key) => store.entries.get(key) ?? null),
   LIST: (name: string) => store.readList(name),
   ROLE: () => (isLeader ? 'leader' : 'follower'),
   PROMOTE() {

@@ -8,7 +8,7 @@ export const DEFECTS = [
   'stale-read',
   // `compareAndSet` does not compare.
   'blind-cas',
-  // A write or an append is acknowledged and not stored.
+  // A write, a transfer or an append is acknowledged and not stored.
   'lost-write',
   'lost-append',
   // A message is stored twice, or before the five last ones.
@@ -16,7 +16,7 @@ export const DEFECTS = [
   'reordered-log',
   // `take` leaves its message in the queue.
   'redelivery',
-  // Other transactions run between the steps of one.
+  // Other transactions run between the steps of one, or of a transfer.
   'no-isolation',
   // A transaction says that it aborted, and has committed.
   'dirty-abort',
@@ -120,6 +120,16 @@ export class LinesStore {
     }
     const appended = steps.find(({ operation }) => operation === 'append');
     return appended !== undefined && this.strikes('dirty-abort', appended.key) ? 'aborted' : answers;
+  }
+
+  async transfer(from: string, to: string, amount: number): Promise<boolean> {
+    const balance = (account: string) => Number(this.entries.get(account));
+    if (!(balance(from) >= amount)) return false;
+    if (this.strikes('lost-write', from)) return true;
+    this.#change(['SET', from, String(balance(from) - amount)]);
+    if (this.#defect === 'no-isolation') await new Promise((resolve) => setTimeout(resolve, 1));
+    this.#change(['SET', to, String(balance(to) + amount)]);
+    return true;
   }
 
   #change(change: Change): void {

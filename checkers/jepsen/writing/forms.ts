@@ -5,6 +5,7 @@ import type { Claims } from '../../../api/claims.ts';
 import { groupBy } from '../../../basics/group_by.ts';
 import { FINAL_READER } from '../../history/final_reads.ts';
 import type { Operation } from '../../types/findings.ts';
+import { convertBanks } from './bank_form.ts';
 import { type Exported, type Fields, Keyword } from './entries.ts';
 
 export interface Form {
@@ -37,6 +38,10 @@ export const FORMS: Readonly<Record<Model, Form | string>> = {
       ordered,
     }),
     convert: (operations) => operations.flatMap(convertQueue),
+  },
+  bank: {
+    settings: () => ({ model: new Keyword('bank'), 'negative-balances': new Keyword('forbidden') }),
+    convert: convertBanks,
   },
   counter: "its reads may lag behind other nodes' adds, which Jepsen's counter forbids",
   replicated: "its reads may lag, which Jepsen's registers forbid",

@@ -3,6 +3,7 @@
  * tells who wrote the list and in which order. All clients share a few lists, and go on to fresh ones together.
  */
 import { transaction } from '../calls.ts';
+import { digestOf } from '../digest.ts';
 import type { Store, Workload } from '../workload.ts';
 
 const STEPS_MAX = 5;
@@ -63,11 +64,4 @@ function listInUse({ keys, random, operationNumber }: Store): number {
   // The offset keeps lists with equal lives from ending at the same moment.
   const generation = Math.floor((operationNumber + place * life) / (keys * life));
   return generation * keys + place;
-}
-
-/** FNV-1a, as seven letters and digits. A key stands in every step of the history, and in each sentence of a finding. */
-function digestOf(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
-  return (hash >>> 0).toString(36).padStart(7, '0');
 }

@@ -9,6 +9,7 @@ import type { RunRecord } from '../../model/record.ts';
 import { Playground } from '../../testing/cli.ts';
 
 const ALERTS = [
+  'BalancesWrong',
   'IsolationViolated',
   'LogsDisagree',
   'MessageLost',

@@ -179,6 +179,19 @@ export const CHECKERS: readonly Checker[] = [
       },
     },
   }),
+  inRuns(HISTORY_CHECKERS.bank, {
+    alert: 'BalancesWrong',
+    expected: 'Every read of the accounts shows the same total, and each balance is what the transfers have left.',
+    failure: 'Transfers leave wrong balances',
+    progress: 'checking the balances',
+    metrics: {
+      gameday_bank_violations: {
+        help: 'Reads with a wrong total or a missing or negative balance, and final balances that the transfers cannot have left.',
+        value: (result) => HISTORY_CHECKERS.bank.tally(result).found,
+      },
+      gameday_bank_reads_checked: { help: 'Reads of all accounts that were checked.', value: ({ reads }) => reads },
+    },
+  }),
   inRuns(own, {
     alert: 'OwnCheckerFailed',
     expected: 'The invariants in `ownCheckers` of the manifest hold.',

@@ -26,7 +26,7 @@ export const convergence: NodesChecker<ConvergenceResult> = {
   name: 'convergence',
   title: 'Convergence',
   // The copies of logs have a checker of their own.
-  models: [...ENTRY_MODELS, 'list-append', 'queue'],
+  models: [...ENTRY_MODELS, 'list-append', 'queue', 'bank'],
   input: 'nodes',
   summary: ({ converged, reason }) => ({ result: converged ? 'pass' : 'fail', line: reason }),
   finding: ({ converged, odd, reason, writes }) =>

@@ -143,6 +143,7 @@ const HISTORY_MAX = {
   'list-append': 1e6,
   log: 1e6,
   queue: 1e6,
+  bank: 1e6,
 };
 
 function* historySize({ scenario, manifest, at }: CheckInput): Iterable<Problem> {

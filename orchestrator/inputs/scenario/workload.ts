@@ -89,6 +89,9 @@ function* sizeProblems(workload: Workload, { scenario, at }: CheckInput): Iterab
   const refusal = (field: string, what: string) =>
     at.problemOfName(['load', field], `the workload ${workload.name} chooses ${what} itself: leave \`${field}\` out`);
   if (keys !== undefined && workload.keys === undefined) yield refusal('keys', 'its keys');
+  const [least, most] = workload.keysRange ?? [];
+  if (keys !== undefined && least !== undefined && (keys < least || keys > most!))
+    yield at.problem(['load', 'keys'], `\`keys\` is ${keys}: the workload ${workload.name} takes ${least} to ${most}`);
   if (valueBytes === undefined) return;
   if (!workload.hasValueSize) yield refusal('value_size', 'the size of its values');
   else if (valueBytes < 1 || valueBytes > VALUE_BYTES_MAX)

@@ -13,6 +13,7 @@ const DECISIVE: Partial<Record<Model, CheckerName>> = {
   set: 'durability',
   'list-append': 'transactions',
   queue: 'message_delivery',
+  bank: 'bank',
 };
 
 export interface ExportedHistory {

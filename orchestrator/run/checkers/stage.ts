@@ -20,6 +20,7 @@ import {
 } from '../../inputs/index.ts';
 import type { CheckerName, CheckersRecord, FaultRecord, OwnCheckersSource, RunRecord } from '../../model/index.ts';
 import { RUN_FILES } from '../../model/index.ts';
+import { readBanks } from './bank_reads.ts';
 import { readEntries } from './entry_reads.ts';
 import type { FinalReader, FinalReads } from './final_reader.ts';
 import { FINAL_FILE, type ReadNode, writeFinalReads } from './final_reads.ts';
@@ -86,6 +87,7 @@ const FINAL_READERS: Readonly<Record<SystemCheckers['model'], FinalReader>> = {
   'list-append': readLists,
   log: readLogs,
   queue: drainQueues,
+  bank: readBanks,
 };
 
 /** The fields that `run.json` has for every model. Any other checker has a field only where it applies. */
@@ -105,6 +107,8 @@ interface Recorded extends OwnInput {
 /** The next step for a load whose history has too little of something. */
 const REMEDIES: Readonly<Record<NonNullable<NoResult['lacks']>, string>> = {
   writes: 'make the load longer, or the faults shorter',
+  reads: 'give reads a share of the `mix`, and see that the connection finds the accounts',
+  'current reads': 'see that the connection reads from no cache or old snapshot',
   contention: 'give the load `concurrency: 10` and no `rate`, or fewer `keys`',
   'answered takes': 'make the load longer, or raise its `deadline`',
 };

@@ -2,11 +2,12 @@
 import { inspect } from 'node:util';
 import type { Connection, TransactionStep } from '../../../../api/connection.ts';
 import { type ConnectionMethods, PROBE_LOG } from '../../../model/index.ts';
+import { checkedBalances, checkedTransfer } from './bank_answers.ts';
 import { checkedFlag, checkedLists, checkedMessages, checkedValue, checkedWrite } from './mistakes.ts';
 import { padded, unpadded } from './padding.ts';
 
 /** A `value` is padded, and a `name` is not. */
-type Parameter = 'name' | 'value' | 'steps';
+type Parameter = 'name' | 'value' | 'steps' | 'names' | 'amount';
 
 interface Method {
   readonly parameters: readonly Parameter[];
@@ -14,6 +15,8 @@ interface Method {
   answer(returned: unknown, name: string, given: readonly unknown[]): Promise<unknown>;
   /** Returns arguments that touch only Gameday's own data. `key` is new for each probe. */
   probe(key: string, log: string): readonly unknown[];
+  /** Returns the accounts that its probe opens first. */
+  accounts?(key: string): readonly string[];
 }
 
 const acknowledged: Method['answer'] = async (returned, name) => {
@@ -25,6 +28,8 @@ const valueOrNull: Method['answer'] = async (returned, name) => {
   const value = checkedValue(await returned, name);
   return value === undefined ? null : unpadded(value);
 };
+
+const probeAccounts = (key: string) => [`${key}-a`, `${key}-b`];
 
 const METHODS: Readonly<Record<string, Method>> = {
   write: { parameters: ['name', 'value'], answer: acknowledged, probe: (key) => [key, '1'] },
@@ -58,6 +63,19 @@ const METHODS: Readonly<Record<string, Method>> = {
     probe: (_, log) => [log],
   },
   take: { parameters: ['name'], answer: valueOrNull, probe: (_, log) => [log] },
+  openAccount: { parameters: ['name', 'amount'], answer: acknowledged, probe: (key) => [key, 1] },
+  transfer: {
+    parameters: ['name', 'name', 'amount'],
+    answer: async (returned) => checkedTransfer(await returned),
+    probe: (key) => [...probeAccounts(key), 1],
+    accounts: probeAccounts,
+  },
+  readBalances: {
+    parameters: ['names'],
+    answer: async (returned, _, [accounts]) => checkedBalances(await returned, accounts as readonly string[]),
+    probe: (key) => [probeAccounts(key)],
+    accounts: probeAccounts,
+  },
 };
 
 /** Maps each group of alternative methods to the method that its members replace. */
@@ -89,6 +107,7 @@ export class MethodCall {
   readonly name: string;
   readonly #method: Method;
   readonly #given: readonly unknown[];
+  #before: readonly MethodCall[] = [];
 
   /** @param valueSize the bytes to which values are padded @throws BadCall */
   constructor(name: string, given: unknown, valueSize = 0) {
@@ -103,13 +122,17 @@ export class MethodCall {
 
   /** Returns a call that touches only Gameday's own data. */
   static probe(name: string, key: string, log = PROBE_LOG): MethodCall {
-    return new MethodCall(name, methodNamed(name).probe(key, log));
+    const { probe, accounts } = methodNamed(name);
+    const call = new MethodCall(name, probe(key, log));
+    call.#before = (accounts?.(key) ?? []).map((account) => MethodCall.probe('openAccount', account));
+    return call;
   }
 
   /** The keys, or the name of the log or queue, that the call is about. */
   get keys(): string[] {
     return this.#method.parameters.flatMap((parameter, at) => {
       if (parameter === 'steps') return (this.#given[at] as readonly TransactionStep[]).map(({ key }) => key);
+      if (parameter === 'names') return this.#given[at] as string[];
       return parameter === 'name' ? [this.#given[at] as string] : [];
     });
   }
@@ -121,6 +144,7 @@ export class MethodCall {
       | Readonly<Record<string, ((...given: readonly unknown[]) => unknown) | undefined>>
       | undefined;
     if (owner?.[name] === undefined || name in Object.prototype) return undefined;
+    for (const call of this.#before) await call.on(connection);
     return this.#method.answer(owner[name](...this.#given), this.name, this.#given);
   }
 }
@@ -135,6 +159,8 @@ function methodNamed(name: string): Method {
 }
 
 function isArgument(parameter: Parameter, given: unknown): boolean {
+  if (parameter === 'amount') return Number.isSafeInteger(given);
+  if (parameter === 'names') return Array.isArray(given) && given.every((name) => typeof name === 'string');
   return parameter === 'steps' ? Array.isArray(given) && given.every(isStep) : typeof given === 'string';
 }
 

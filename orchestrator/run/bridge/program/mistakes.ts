@@ -20,6 +20,9 @@ const FUNCTIONS = [
   'append',
   'readLog',
   'take',
+  'openAccount',
+  'transfer',
+  'readBalances',
   'state',
   'role',
   'shards',
@@ -68,11 +71,13 @@ export function checkedConnection(answer: unknown): Connection {
     throw wrong('`connect`', answer, 'an object with `write` and `readAll`');
   const given = answer as Readonly<Record<string, unknown>>;
   // A node behind a router only says which shards it holds.
-  const hasEntries = given.write !== undefined || (given.transaction ?? given.append ?? given.shards) === undefined;
-  const missing = hasEntries ? ['write', 'readAll'].filter((name) => given[name] === undefined) : [];
+  const hasEntries =
+    given.write !== undefined || (given.transaction ?? given.append ?? given.transfer ?? given.shards) === undefined;
+  const ofBank = given.transfer === undefined ? [] : ['openAccount', 'readBalances'];
+  const missing = (hasEntries ? ['write', 'readAll'] : ofBank).filter((name) => given[name] === undefined);
   if (missing.length > 0) {
     const names = missing.map((name) => `\`${name}\``).join(' and ');
-    const others = given.write === undefined ? ', and has neither `transaction` nor `append`' : '';
+    const others = hasEntries && given.write === undefined ? ', and has no `transaction`, `append` or `transfer`' : '';
     throw new Mistake(`the connection that \`connect\` returns lacks ${names}${others}: see docs/guides/connect.md`);
   }
   const methods = FUNCTIONS.map((name) => [name, given[name]] as const);

@@ -18,5 +18,5 @@ export const PROBE_NAMES: ProbeNames = { key: probeKey, log: PROBE_LOG };
 
 /** Returns the method by which a probe writes. Only a connection behind a router has none. */
 export function writeMethod({ calls }: ConnectionMethods): string | undefined {
-  return ['write', 'append', 'transaction'].find((name) => calls.includes(name));
+  return ['write', 'append', 'transaction', 'openAccount'].find((name) => calls.includes(name));
 }

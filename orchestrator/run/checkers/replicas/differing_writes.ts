@@ -13,7 +13,7 @@ interface Difference {
 }
 
 /**
- * Returns undefined if the entries point to no write. The sum of a counter never does.
+ * Returns undefined if the entries point to no write. The sum of a counter or an account never does.
  * @param odd the nodes that differ from the leader or the majority; what they lack takes precedence
  */
 export function findDifferingWrites(
@@ -23,7 +23,7 @@ export function findDifferingWrites(
   odd: readonly number[],
   mark: Mark,
 ): DifferingWrites | undefined {
-  if (model === 'counter' || model === 'log' || model === 'queue') return undefined;
+  if (model === 'counter' || model === 'log' || model === 'queue' || model === 'bank') return undefined;
   // A write that every node lacks is lost, and is no difference.
   const isPartial = ({ nodes }: Difference) => nodes.length > 0 && nodes.length < replicas.length;
   const unshared = (model === 'list-append' ? appends : storedValues)(history, replicas).filter(isPartial);
