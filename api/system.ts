@@ -21,7 +21,14 @@ export type {
 } from './checkers.ts';
 export type { ByParameters, Claims, IsolationLevel, SearchSpace } from './claims.ts';
 export type { CommandHost, CommandModule } from './commands.ts';
-export type { Connection, LogMessages, StoredEntries, TransactionAnswers, TransactionStep } from './connection.ts';
+export type {
+  Balances,
+  Connection,
+  LogMessages,
+  StoredEntries,
+  TransactionAnswers,
+  TransactionStep,
+} from './connection.ts';
 export type { NodeGroup } from './groups.ts';
 export type { Membership } from './membership.ts';
 export type { Command, Group, GroupPlace, Plan, System } from './short_form.ts';

@@ -97,7 +97,7 @@ test.each([
 });
 
 test.each([
-  ['bank', 'model bank: requires one of register, '],
+  ['graph', 'model graph: requires one of register, '],
   ['list-append', 'claims.isolation undefined: requires one of read-uncommitted, '],
   ['counter', 'operation create: the model counter requires one of add, read'],
 ])('refuses a create in the model %s', async (model, message) => {
@@ -117,5 +117,5 @@ test("checks a stream in Jepsen's form with the given settings, and refuses wron
   expect((await checkJepsen(stream(), { ignore: [':ping'] })).valid).toBe(false);
   expect((await checkJepsen(stream(), { ignore: [':ping'], initial: ' +7' })).valid).toBe(true);
   await expect(checkJepsen(stream(), { initial: '[' })).rejects.toThrow('initial [: requires one value in EDN');
-  await expect(checkJepsen(stream(), { model: 'bank' as 'set' })).rejects.toThrow('model bank: requires one of');
+  await expect(checkJepsen(stream(), { model: 'graph' as 'set' })).rejects.toThrow('model graph: requires one of');
 });

@@ -59,6 +59,8 @@ function normalized(given: Settings): Settings {
   const initial = given.initial === undefined ? undefined : canonicalEdn(given.initial);
   if (given.initial !== undefined && initial === undefined)
     throw new RangeError(`initial ${given.initial}: requires one value in EDN, such as 0 or "text"`);
-  const settings = { ...given, initial, ignore: given.ignore?.map(nameOf) };
+  if (!Number.isSafeInteger(given.totalAmount ?? 0))
+    throw new RangeError(`totalAmount ${given.totalAmount}: requires a whole number`);
+  const settings = { ...given, initial, ignore: given.ignore?.map(nameOf), accounts: given.accounts?.map(nameOf) };
   return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
 }

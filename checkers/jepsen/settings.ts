@@ -13,6 +13,7 @@ export const MODEL_NAMES = [
   'counter',
   'pn-counter',
   'queue',
+  'bank',
 ] as const;
 export type ModelName = (typeof MODEL_NAMES)[number];
 
@@ -25,6 +26,7 @@ export const CHOICES = {
   failedCas: ['ignored', 'mismatch'],
   nilRead: ['empty', 'ignored'],
   delivery: ['at-least-once', 'exactly-once'],
+  negativeBalances: ['allowed', 'forbidden'],
 } as const;
 
 export interface Settings {
@@ -46,6 +48,10 @@ export interface Settings {
   readonly ordered?: boolean;
   /** Whether the queue was emptied at the end, where the history does not show it. */
   readonly drained?: boolean;
+  /** What the accounts of a bank hold together. Like the next two it has no default, since tests differ in it. */
+  readonly totalAmount?: number;
+  readonly negativeBalances?: (typeof CHOICES.negativeBalances)[number];
+  readonly accounts?: readonly string[];
   /** The functions whose operations are left out. */
   readonly ignore?: readonly string[];
   /** Set for an exported run. `doubt` says why that run has no result. */
@@ -86,6 +92,7 @@ export function settingsIn(value: Value): Settings {
     isolation: choice('isolation', CHOICES.isolation),
     failedCas: choice('failed-cas', CHOICES.failedCas),
     delivery: choice('delivery', CHOICES.delivery),
+    negativeBalances: choice('negative-balances', CHOICES.negativeBalances),
     ordered: given.get('ordered') === true,
     run: { doubt: isText ? `the run has no result: ${JSON.parse(doubt)}` : undefined },
   };

@@ -21,7 +21,7 @@ export const bank: HistoryChecker<BankResult> = {
   check({ history, claims: { isolation }, mark }) {
     const begin = performance.now();
     const result = checkBanks(banksOf(eachOperation(history)), mark);
-    const isWeak = isolation === 'read-uncommitted' || isolation === 'read-committed';
+    const isWeak = /read-(un)?committed$/.test(isolation ?? '');
     const seconds = (performance.now() - begin) / 1000;
     return { ...result, operations: history.length, ...(isWeak && { weakIsolation: isolation }), seconds };
   },

@@ -14,8 +14,8 @@ export interface Workload<Shared = unknown> {
   readonly needs: readonly string[];
   /** The fields of the manifest's `claims` without which its history cannot be judged. */
   readonly claims?: readonly 'isolation'[];
-  /** The values of `claims.isolation` at which a correct system may fail it. A search then leaves it out. */
-  readonly failsAt?: readonly string[];
+  /** Matches the values of `claims.isolation` at which a correct system may fail it. A search then leaves it out. */
+  readonly failsAt?: RegExp;
   /** The kinds of operation that a scenario's `mix` may name. */
   readonly kinds: Readonly<Record<string, Kind>>;
   /** The kind of operation of the clients that only read. It changes nothing, and a checker judges its answers. */

@@ -41,7 +41,7 @@ const LIMITS: Readonly<Record<string, Partial<WorkloadChoice>>> = {
   log: { keysMax: 3 },
   queue: { keysMax: 3 },
   'list-append': { keysMax: 16, clientsMin: 4, core: 'mixed', isRacy: true },
-  bank: { keysMax: 16, clientsMin: 4, isRacy: true },
+  bank: { keysMin: 2, keysMax: 16, clientsMin: 4, core: 'read', isRacy: true },
 };
 
 /** The flags that narrow a search. */
@@ -261,7 +261,7 @@ export class Capabilities {
       return `the connection has no ${[...missing].join(', ')}`;
     }
     const claims: Readonly<Record<string, unknown>> = { ...claimsOf(this.#manifest, parameters) };
-    if (workload.failsAt?.includes(claims.isolation as string))
+    if (workload.failsAt?.test(String(claims.isolation)))
       return `the manifest claims only ${claims.isolation}, at which a correct system may fail it`;
     const unclaimed = workload.claims?.find((name) => claims[name] === undefined);
     return unclaimed && `the manifest has no \`claims.${unclaimed}\``;

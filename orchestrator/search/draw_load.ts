@@ -67,11 +67,11 @@ export function drawLoad(choices: Choices, sampler: Sampler, random: Prng): Load
   };
 }
 
-function drawKeys({ name, keysMax }: WorkloadChoice, sampler: Sampler): number | undefined {
+function drawKeys({ name, keysMin = 1, keysMax }: WorkloadChoice, sampler: Sampler): number | undefined {
   if (keysMax === 0) return undefined;
   return sampler.draw(
     `keys of ${name}`,
-    KEYS.filter(([keys = 0]) => keys <= keysMax),
+    KEYS.filter(([keys = keysMin]) => keys >= keysMin && keys <= keysMax),
   );
 }
 

@@ -38,6 +38,8 @@ export interface WorkloadChoice {
   readonly reads: readonly string[];
   /** The most keys that are worth trying; 0 if their number cannot be chosen. */
   readonly keysMax: number;
+  /** Default: 1. */
+  readonly keysMin?: number;
   /** With fewer clients than this, its checker has nothing to judge. */
   readonly clientsMin: number;
   /** A kind that is in every mix, because the others only add to it. */

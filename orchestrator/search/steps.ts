@@ -50,6 +50,7 @@ function isAllowed(design: Design, space: Space): boolean {
   if (workload !== undefined && offered === undefined) return false;
   if (offered !== undefined && clients < offered.clientsMin) return false;
   if (offered !== undefined && keys !== undefined && offered.keysMax === 0) return false;
+  if (keys !== undefined && keys < (offered?.keysMin ?? 1)) return false;
   if (offered !== undefined && mix !== undefined && !offered.writes.some((kind) => kind in mix)) return false;
   return allFaults(design).every(
     (each) =>

@@ -71,6 +71,7 @@ const OF_LEADER: Readonly<Record<string, Command>> = {
   TRANSACT: (steps: readonly TransactionStep[]) => store.transaction(steps),
   APPEND: (name: string, message: string) => store.append(name, message),
   TAKE: (name: string) => store.take(name),
+  OPEN: (account: string, balance: number) => store.openAccount(account, balance),
   TRANSFER: (from: string, to: string, amount: number) => store.transfer(from, to, amount),
 };
 

@@ -122,6 +122,10 @@ export class LinesStore {
     return appended !== undefined && this.strikes('dirty-abort', appended.key) ? 'aborted' : answers;
   }
 
+  openAccount(account: string, balance: number): void {
+    this.#change(['SET', account, String(balance)]);
+  }
+
   async transfer(from: string, to: string, amount: number): Promise<boolean> {
     const balance = (account: string) => Number(this.entries.get(account));
     if (!(balance(from) >= amount)) return false;

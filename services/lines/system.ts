@@ -34,7 +34,7 @@ export default {
       append: (name, message) => client.send('APPEND', name, message),
       readLog: (name) => client.send<string[]>('LIST', name),
       take: (name) => client.send<string | null>('TAKE', name),
-      openAccount: (account, balance) => client.send('SET', account, String(balance)),
+      openAccount: (account, balance) => client.send('OPEN', account, balance),
       transfer: (from, to, amount) => client.send<boolean>('TRANSFER', from, to, amount),
       readBalances: (accounts) => client.send<(string | null)[]>('MGET', accounts),
       role: () => client.send<string>('ROLE'),

@@ -4,6 +4,7 @@ import type { CheckModel } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { elementsOf, isVector, nameOf } from '../reading/value.ts';
 import type { ModelName, Settings } from '../settings.ts';
+import { checkBank, hasTotal } from './bank.ts';
 import { checkCounter } from './counter.ts';
 import { checkTransactions, ignoresRealTime } from './list_append.ts';
 import { checkFinalSums } from './pn_counter.ts';
@@ -30,6 +31,7 @@ export const MODELS: Readonly<Record<ModelName, Model>> = {
   counter: { functions: ['add', 'read'], check: checkCounter },
   'pn-counter': { functions: ['add', 'read'], check: checkFinalSums },
   queue: { functions: ['enqueue', 'dequeue', 'drain'], check: checkMessages },
+  bank: { functions: ['transfer', 'read', 'open'], check: checkBank, ignoresRealTime: hasTotal },
 };
 
 /**
@@ -51,6 +53,7 @@ export function obviousModel(calls: readonly Call[]): ModelName | undefined {
     has('txn') && calls.some(appends) && 'list-append',
     has('enqueue', 'dequeue') && 'queue',
     has('broadcast') && 'broadcast',
+    has('transfer') && 'bank',
     has('add') && modelOfAdds(calls),
   ] as const;
   const [only, ...others] = fitting.filter((model) => model !== false);

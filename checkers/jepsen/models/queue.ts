@@ -2,6 +2,7 @@
 import { counted } from '../../../basics/counted.ts';
 import type { Inspection } from '../../messages/inspection.ts';
 import { inspectQueues } from '../../messages/queue.ts';
+import { certainText } from '../../messages/words.ts';
 import type { Operation } from '../../types/findings.ts';
 import type { MessageMistake } from '../../types/messages.ts';
 import {
@@ -9,6 +10,7 @@ import {
   byKey,
   type Case,
   describeCaller,
+  type Finding,
   keyPrefix,
   type ModelInput,
   noteOn,
@@ -32,7 +34,7 @@ export function checkMessages(input: ModelInput): Answer {
   const isDrained =
     isWhole && !isDrainOpen && (settings.drained === true || [...byKey(calls).values()].every(endsEmpty));
   const inspection = inspectQueues(operations, { delivery, ordered: ordered && !isDrainOpen, isDrained });
-  const casesOf = (mistake: MessageMistake) => casesWithAppend(inspection, mistake, input);
+  const casesOf = (mistake: MessageMistake) => casesWithAppend(inspection.cases[mistake], input);
   const { repeated, excused } = inspection.counts;
   const hidden = `${counted(excused, 'message is', 'messages are')} missing, but dequeues of unknown outcome may have taken them`;
   const isOrderOpen = ordered && isDrainOpen;
@@ -46,7 +48,7 @@ export function checkMessages(input: ModelInput): Answer {
   return {
     claim: `${delivery}${ordered ? ', ordered' : ''}`,
     findings: [
-      ...summarizeCases('lost', casesOf('lost'), 'message is lost', 'messages are lost'),
+      ...lossIn(inspection, input),
       ...summarizeCases(
         'unexpected',
         [...unexpected(operations, input), ...casesOf('neverSent')],
@@ -104,8 +106,14 @@ function leavesEmpty({ f, outcome, result, error }: Call): boolean {
   return f === 'dequeue' && (outcome === 'ok' ? result === null : EMPTY.test(textOf(error)));
 }
 
-function casesWithAppend({ cases }: Inspection, mistake: MessageMistake, { calls, unit }: ModelInput): Case[] {
-  return cases[mistake].flatMap(({ operations, describe }) => {
+/** If dequeues of unknown outcome explain a part of the missing messages, nothing shows which of them are lost. */
+function lossIn({ cases: { lost }, missing, counts, isLossOpen }: Inspection, input: ModelInput): Finding[] {
+  const many = isLossOpen ? `messages are missing; ${certainText(lost.length, counts.excused)}` : 'messages are lost';
+  return summarizeCases('lost', casesWithAppend(isLossOpen ? missing : lost, input), 'message is lost', many);
+}
+
+function casesWithAppend(cases: Inspection['cases'][MessageMistake], { calls, unit }: ModelInput): Case[] {
+  return cases.flatMap(({ operations, describe }) => {
     const append = operations.find(({ operation }) => operation === 'append');
     if (append === undefined) return [];
     const call = calls[append.node]!;

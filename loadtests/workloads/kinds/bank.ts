@@ -21,7 +21,7 @@ export const bank: Workload<Bank> = {
   name: 'bank',
   model: 'bank',
   needs: ['openAccount', 'transfer', 'readBalances'],
-  failsAt: ['read-uncommitted', 'read-committed'],
+  failsAt: /read-(un)?committed$/,
   kinds: {
     transfer: { method: 'transfer', weight: 1 },
     read: { method: 'readBalances', weight: 1, isRead: true },
@@ -30,6 +30,7 @@ export const bank: Workload<Bank> = {
   // Each read has every account in the history.
   keysRange: [2, 100],
   hasValueSize: false,
+  readerKind: 'read',
   setUp: openBank,
   operate(store, shared, { kind }) {
     if (kind === 'read') store.perform(() => readBalances(shared));

@@ -67,6 +67,13 @@ export function withCheckFlags(command: Command): Command {
     .addOption(choice('--delivery <promise>', 'delivery', 'For queue: how often a message may be delivered'))
     .option('--ordered', 'For queue: messages must keep their order')
     .option('--drained', 'For queue: it was emptied at the end, though the history has no :drain')
+    .option('--total-amount <amount>', 'For bank: what all accounts hold together', integerFrom(0))
+    .addOption(
+      new Option('--negative-balances <rule>', 'For bank: whether a balance may be below 0').choices(
+        CHOICES.negativeBalances,
+      ),
+    )
+    .option('--accounts <names>', 'For bank: all accounts, separated by commas', commaSeparated)
     .option('--ignore <functions>', 'Leave out the operations with these :f, separated by commas', commaSeparated)
     .option('--time-limit <seconds>', 'Time for each file', secondsFrom(0.1, DAY_SECONDS), TIME_LIMIT_SECONDS)
     .option('--memory-limit <megabytes>', 'Memory for each file', integerFrom(16), MEMORY_LIMIT_MEGABYTES)

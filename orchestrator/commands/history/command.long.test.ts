@@ -33,7 +33,7 @@ describe('history check', () => {
   });
 
   it('leaves a mistake to the whole program, which names the choices', () => {
-    expect(check('', '--model', 'bank')).toEqual(answer(2, 'cas-register, register, mutex, list-append'));
+    expect(check('', '--model', 'graph')).toEqual(answer(2, 'cas-register, register, mutex, list-append'));
   });
 });
 
