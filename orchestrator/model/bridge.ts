@@ -90,12 +90,22 @@ export interface ConnectionMethods {
   readonly operations: readonly string[];
 }
 
+/** A time in which the bridge held calls up, and what its thread did meanwhile. */
+export interface StrainSpan extends Span {
+  /** For how long it ran on a processor. */
+  readonly runningMs?: number;
+  /** For how long it waited for one. Absent where the system does not say. */
+  readonly starvedMs?: number | undefined;
+  /** How many connections the driver began to open. */
+  readonly openings?: number;
+}
+
 /** The times at which the bridge held calls up, in epoch milliseconds: the answer to `GET /strain`. */
 export interface Strain {
   /** The times at which the bridge's event loop was blocked. */
-  readonly stalls: readonly Span[];
+  readonly stalls: readonly StrainSpan[];
   /** The times at which the bridge's event loop was never idle. */
-  readonly busy: readonly Span[];
+  readonly busy: readonly StrainSpan[];
   /** The times at which calls waited for a free connection, although the node kept answering. */
   readonly crowded: readonly Span[];
   /** The limit of connections to each node. */

@@ -19,6 +19,7 @@ export {
   READER_HEADER,
   rivalsText,
   type Strain,
+  type StrainSpan,
   TIMEOUT_HEADER,
   VALUE_SIZE_HEADER,
 } from './bridge.ts';

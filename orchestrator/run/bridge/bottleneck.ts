@@ -1,6 +1,7 @@
 /** Decides whether the bridge, and not the system, limited a load. Pure. */
 
-import type { Span } from '../../model/index.ts';
+import { counted } from '../../../basics/counted.ts';
+import type { Span, StrainSpan } from '../../model/index.ts';
 import { CONNECTIONS_VARIABLE, formatDuration, type Strain } from '../../model/index.ts';
 
 /** Probes and role checks give up after this time, so a longer stall looks like an outage. */
@@ -10,15 +11,19 @@ const LASTING_MS = 3000;
 /** The bridge explains a missed latency objective if it held up this share of the calls for half the objective. */
 const HELD_SHARE_MAX = 0.01;
 
+/** What took this share of a span is its cause. */
+const CAUSE_SHARE = 0.5;
+
 const BLOCKED = 'a call of the driver blocks it, or the machine is too busy';
 
 /** Returns why the bridge kept clients from being served within `window`, or undefined if it did not. */
 export function bottleneckOf(strain: Strain, window: Span): string | undefined {
   const stallMs = longestIn(strain.stalls, window);
-  if (stallMs >= STALL_MS_MAX) return `the bridge's event loop stood still for ${formatDuration(stallMs)}: ${BLOCKED}`;
+  if (stallMs >= STALL_MS_MAX)
+    return `the bridge's event loop stood still for ${formatDuration(stallMs)}: ${causeOf(longest(strain.stalls, window)) ?? BLOCKED}`;
   const busyMs = longestIn(strain.busy, window);
   if (busyMs >= LASTING_MS)
-    return `the bridge was fully busy for ${formatDuration(busyMs)}: lower the rate, or use a quieter machine`;
+    return `the bridge was fully busy for ${formatDuration(busyMs)}: ${causeOf(longest(strain.busy, window)) ?? 'lower the rate, or use a quieter machine'}`;
   const crowdedMs = longestIn(strain.crowded, window);
   if (crowdedMs < LASTING_MS) return undefined;
   const remedy = `lower the rate, or raise ${CONNECTIONS_VARIABLE} (now ${strain.connections}) and the node's own limit`;
@@ -37,7 +42,31 @@ export function delayOf({ stalls }: Strain, window: Span, limitMs: number): stri
   const share = heldMs / (window.to - window.from);
   if (!(share > HELD_SHARE_MAX)) return undefined;
   const held = `${Math.round(share * 100)} % of the calls for more than ${formatDuration(limitMs / 2)}`;
-  return `the bridge's event loop held up ${held}: ${BLOCKED}`;
+  const lengths = lengthsIn(stalls, window);
+  const long = stalls.filter((_, place) => lengths[place]! > limitMs / 2);
+  return `the bridge's event loop held up ${held}: ${causeOf(long) ?? BLOCKED}`;
+}
+
+/** Says what took the time of these spans, with the next step. Undefined if that is not known. */
+function causeOf(spans: readonly StrainSpan[]): string | undefined {
+  if (spans.some(({ runningMs }) => runningMs === undefined)) return undefined;
+  const total = (of: (span: StrainSpan) => number | undefined) => spans.reduce((sum, span) => sum + (of(span) ?? 0), 0);
+  const allMs = total(({ from, to }) => to - from);
+  const runningMs = total((span) => span.runningMs);
+  const starvedMs = total((span) => span.starvedMs);
+  const openings = total((span) => span.openings);
+  const opening = openings === 0 ? '' : `, while the driver opened ${counted(openings, 'connection')}`;
+  const worked = `it worked for ${formatDuration(runningMs)}${opening}`;
+  if (starvedMs >= CAUSE_SHARE * allMs)
+    return `the machine kept it waiting for a processor for ${formatDuration(starvedMs)}, and ${worked}. Use a quieter machine`;
+  if (runningMs >= CAUSE_SHARE * allMs) return `${worked}. Lower the rate, or use a lighter driver`;
+  if (spans.some((span) => span.starvedMs === undefined)) return undefined;
+  return 'it neither worked nor waited for a processor, so a call of the driver blocks it, or the whole machine stood still';
+}
+
+/** Returns a list of the span that has the most time within the window. */
+function longest(spans: readonly StrainSpan[], window: Span): StrainSpan[] {
+  return [spans[lengthsIn(spans, window).indexOf(longestIn(spans, window))]!];
 }
 
 function longestIn(spans: readonly Span[], window: Span): number {

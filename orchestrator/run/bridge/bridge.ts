@@ -27,8 +27,10 @@ const START_MS = 60_000;
 const START_POLL_MS = 20;
 const WATCH_MS = 250;
 const ANSWER_MS = 1000;
-/** The bridge counts as failed after it has missed this many requests in a row, which takes about 30 s. */
-const MISSES_MAX = 13;
+/** After a miss, a request waits this long: a bridge that is only slow would miss every short one. */
+const SLOW_ANSWER_MS = 5000;
+/** The bridge counts as failed after it has missed all requests for this long. */
+const SILENT_MS_MAX = 28_000;
 /**
  * If this process's own event loop was busier than this during a request, as with the checkers, a missed answer may be its own
  * fault.
@@ -187,19 +189,21 @@ export class Bridge {
 
   /** Asks for the bridge's state until it answers or has failed. */
   async #look(): Promise<void> {
-    for (let misses = 0; this.#isWatched && !this.#failure.signal.aborted; ) {
+    for (let silentMs = 0; this.#isWatched && !this.#failure.signal.aborted; ) {
       const before = performance.eventLoopUtilization();
-      const answer = await askBridge(this.url + this.#statePath, { timeoutMs: ANSWER_MS }).catch(() => undefined);
+      const timeoutMs = silentMs === 0 ? ANSWER_MS : SLOW_ANSWER_MS;
+      const answer = await askBridge(this.url + this.#statePath, { timeoutMs }).catch(() => undefined);
       if (answer !== undefined) return this.#note(JSON.parse(answer) as BridgeState);
-      if (performance.eventLoopUtilization(before).utilization < OWN_BUSY_SHARE) {
-        misses += 1;
+      const { utilization, active, idle } = performance.eventLoopUtilization(before);
+      if (utilization < OWN_BUSY_SHARE) {
+        silentMs += active + idle + WATCH_MS;
         this.#roles = [];
         this.#serverRoles = undefined;
       }
       await delay(WATCH_MS);
       const { status } = this.#process;
       if (status !== undefined) this.#ended(status);
-      else if (misses >= MISSES_MAX)
+      else if (silentMs >= SILENT_MS_MAX)
         this.#fail(
           'no longer answers',
           'either a call of the driver blocks the event loop, or the machine is overloaded',

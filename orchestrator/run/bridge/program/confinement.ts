@@ -3,7 +3,7 @@
  * data may run on this machine.
  */
 import { resolve, sep } from 'node:path';
-import type { ClusterPlan } from '../../../../api/system.ts';
+import type { ClusterPlan, NodePlace } from '../../../../api/system.ts';
 import { Mistake } from './mistakes.ts';
 import type { Address } from './sockets.ts';
 
@@ -16,6 +16,12 @@ export function strayDial(address: Address, plan: ClusterPlan, field = 'connect'
   return new Mistake(
     `\`${field}\` dials ${shown}, which is not a node of this cluster, and Gameday has stopped it: give the driver \`node.host\` and a port of \`node.ports\``,
   );
+}
+
+/** Whether the address is that of a member other than this one. */
+export function isOfOther(address: Address, place: NodePlace, plan: ClusterPlan): boolean {
+  const others = [...plan.nodes, ...(plan.backing ?? [])].filter((other) => other !== place);
+  return !('path' in address) && isOfCluster(address, { ...plan, nodes: others, backing: [] });
 }
 
 function isOfCluster(address: Address, { nodes, backing = [], sharedDirectory }: ClusterPlan): boolean {

@@ -19,8 +19,8 @@ const ROLE_MS = 1000;
 const ASKED_MS = 5000;
 /** One connection is enough for roles: waiting for the poll in progress is quicker than opening a second one. */
 const ROLE_CONNECTIONS = 1;
-/** The connections that are opened before the load. */
-const PREPARED_CONNECTIONS = 1;
+/** The connections of the load that are opened before it. With two, calls that happen to meet need no new one. */
+const PREPARED_CONNECTIONS = 2;
 const PROBE_CONNECTIONS = 4;
 const OPERATOR_CONNECTIONS = 4;
 /** This limit is only a fallback. The caller of `readAll` sets its own, and then closes its request. */
@@ -34,6 +34,7 @@ export interface DrivenNodeOptions {
   readonly connections: number;
   /** All nodes share this budget. */
   readonly budget: OpeningBudget;
+  readonly stalledMs?: () => number;
   readonly onCrowded: () => void;
   readonly onMistake: (message: string) => void;
   readonly onFailure: (message: string) => void;
@@ -56,24 +57,25 @@ export class DrivenNode {
   #polled: Promise<void> | undefined;
 
   constructor(options: DrivenNodeOptions) {
-    const { connections, budget, onCrowded } = options;
+    const { connections, budget, stalledMs, onCrowded } = options;
     const open = paced(async () => {
       const session = await budget.spend(options.open);
       this.#methods = methodsOf(session.connection);
       return session;
     });
     this.#options = options;
-    this.#load = new Pool({ open, size: connections, refusesStale: true, budget, onCrowded });
+    this.#load = new Pool({ open, size: connections, refusesStale: true, budget, stalledMs, onCrowded });
     this.#reader = new ReaderPool(open);
-    this.#roles = new Pool({ open, size: ROLE_CONNECTIONS });
-    this.#probes = new Pool({ open, size: PROBE_CONNECTIONS });
+    this.#roles = new Pool({ open, size: ROLE_CONNECTIONS, stalledMs });
+    this.#probes = new Pool({ open, size: PROBE_CONNECTIONS, stalledMs });
     this.#operator = new Pool({ open, size: OPERATOR_CONNECTIONS });
   }
 
-  /** Opens the first connections of the load, and those of the reader, as far as the node takes them. */
+  /** Opens the first connections of the reader, the load and the probes, as far as the node takes them. */
   async prepare(hasReader: boolean): Promise<void> {
     if (hasReader) await this.#reader.prepare();
     await this.#load.prepare(PREPARED_CONNECTIONS);
+    await this.#probes.prepare(1);
   }
 
   /** Makes a call for the load, or for the node's reader. Throws Unsupported or CallError. */

@@ -8,16 +8,18 @@ import { replaceFile } from '../../../files/index.ts';
 import { connectTo, importUserModule, userPlan } from '../../../inputs/index.ts';
 import type { BridgeOrder } from '../../../model/index.ts';
 import { withoutSecrets } from '../../../model/index.ts';
-import { strayDial } from './confinement.ts';
+import { isOfOther, strayDial } from './confinement.ts';
 import { DrivenNode } from './driven_node.ts';
 import { ErrorLog } from './error_log.ts';
 import { checkedRoleConnection, reasonOf } from './mistakes.ts';
 import { OpeningBudget } from './pacing.ts';
+import { unlessRefused } from './refusals.ts';
 import { bridgeRoutes } from './routes.ts';
 import { openSession } from './session.ts';
 import { fitToShards, shardingOf } from './shards/sharding.ts';
 import { watchSockets } from './sockets.ts';
 import { StrainWatch } from './strain_watch.ts';
+import { OpeningTurns } from './turns.ts';
 
 /** The backlog must hold the connections of all of k6's clients at once. */
 const BACKLOG = 4096;
@@ -37,11 +39,23 @@ const watch = watchSockets((address) => {
 });
 const strainWatch = new StrainWatch(connections);
 const budget = new OpeningBudget();
+const turns = new OpeningTurns();
+const opener = (place: NodePlace, check?: typeof checkedRoleConnection) => {
+  const inTurn = turns.ofNode();
+  const connect = async () => {
+    strainWatch.noteOpening();
+    return fitToShards(manifest, await connectTo(manifest, place, plan));
+  };
+  return unlessRefused(watch, (watchAttempt) =>
+    inTurn(() => openSession(connect, watchAttempt, check, (address) => isOfOther(address, place, plan))),
+  );
+};
 const drive = (place: NodePlace, name: string, check?: typeof checkedRoleConnection) =>
   new DrivenNode({
-    open: () => openSession(async () => fitToShards(manifest, await connectTo(manifest, place, plan)), watch, check),
+    open: opener(place, check),
     connections,
     budget,
+    stalledMs: () => strainWatch.stalledMs,
     onCrowded: () => strainWatch.noteCrowded(),
     onFailure: (message) => log.add(name, message),
     onMistake: (message) => {

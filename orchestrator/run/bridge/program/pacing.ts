@@ -9,6 +9,7 @@ const WORK_FACTOR = { opened: 2, failed: 4 };
 const FAILED_MS_MIN = 100;
 const PAUSE_MS_MAX = 500;
 const BUDGET_MS_MAX = 3000;
+const COST_DECAY = 0.75;
 
 export interface PacingClock {
   now(): number;
@@ -61,6 +62,7 @@ export function paced<T>(open: () => Promise<T>, clock = systemClock): () => Pro
 export class OpeningBudget {
   readonly #clock: Pick<PacingClock, 'now' | 'workMs'>;
   #notBefore = 0;
+  #costMs = 0;
 
   constructor(clock: Pick<PacingClock, 'now' | 'workMs'> = systemClock) {
     this.#clock = clock;
@@ -71,11 +73,17 @@ export class OpeningBudget {
     return Math.max(0, this.#notBefore - this.#clock.now());
   }
 
+  /** What a connection has cost of late, in the time of the event loop. A driver's cheap ones lower it only slowly. */
+  get costMs(): number {
+    return this.#costMs;
+  }
+
   /** Runs `open`, and counts the work of the process meanwhile. A failure is not counted: it may have hung for seconds. */
   async spend<T>(open: () => Promise<T>): Promise<T> {
     const workBefore = this.#clock.workMs();
     const opened = await open();
     const pauseMs = Math.min(this.#clock.workMs() - workBefore, BUDGET_MS_MAX);
+    this.#costMs = Math.max(pauseMs, COST_DECAY * this.#costMs);
     this.#notBefore = Math.max(this.#notBefore, this.#clock.now() + pauseMs);
     return opened;
   }

@@ -3,6 +3,7 @@
  * hangs is closed. One whose call was rejected is kept for a while, since the node may only have refused that call.
  */
 import type { Connection } from '../../../../api/system.ts';
+import { fairTimer } from './fair_timer.ts';
 import { reasonOf } from './mistakes.ts';
 import type { Session } from './session.ts';
 
@@ -13,8 +14,15 @@ import type { Session } from './session.ts';
 const HOLD_MS_MIN = 2000;
 /** After this many rejections in a row the connection itself may be broken, as by an aborted transaction. */
 const REJECTIONS_MAX = 3;
-/** At most one such connection is replaced in this time: a node that rejects every call must not cause a storm of new ones. */
-const REPLACE_EVERY_MS = 500;
+/**
+ * The time between two replacements of such connections, as a multiple of what one costs: a node that rejects every call, as a
+ * follower does with writes, must not cause a storm of new ones.
+ */
+const REPLACE_EVERY = { costs: 40, msMin: 500, msMax: 10_000 };
+/** The same for connections that have lost a socket. Those are likely to be the cause of their rejections. */
+const RENEW_EVERY = { costs: 4, msMin: 500, msMax: 2000 };
+/** A call waits for a busy connection as long as a new one would cost, and at most this long, before one is opened. */
+const PATIENCE_MS_MAX = 500;
 /** After the node has refused a connection, no further one is opened for this long. */
 const REFUSED_MS = 250;
 
@@ -42,7 +50,9 @@ export interface PoolOptions {
    * While `waitMs` is positive, a pool that has a connection opens no further one, and does not replace one because of rejected
    * calls.
    */
-  readonly budget?: { readonly waitMs: number };
+  readonly budget?: { readonly waitMs: number; readonly costMs?: number };
+  /** Returns for how long the bridge has stood still so far. That time is not held against a connection. */
+  readonly stalledMs?: () => number;
   /** Called when a call succeeds while others wait because no further connection can be had. */
   readonly onCrowded?: () => void;
 }
@@ -67,8 +77,8 @@ export class Pool {
   #abandoned = 0;
   readonly #rejections = new WeakMap<Session, number>();
   #isOpening = false;
-  #budgetTimer: NodeJS.Timeout | undefined;
-  #replaceAt = 0;
+  #isWaitingToOpen = false;
+  #replacedAt = Number.NEGATIVE_INFINITY;
   #refusedUntil = 0;
 
   constructor(options: PoolOptions) {
@@ -125,11 +135,11 @@ export class Pool {
   #hold(session: Session, limitMs: number): (ending: Ending) => void {
     let isHeld = true;
     const release = (ending: Ending) => {
-      clearTimeout(timer);
+      cancel();
       if (isHeld) this.#release(session, ending);
       isHeld = false;
     };
-    const timer = setTimeout(release, limitMs, 'late');
+    const cancel = this.#after(limitMs, () => release('late'));
     this.#busy += 1;
     return release;
   }
@@ -155,15 +165,44 @@ export class Pool {
 
   #outlivesRejection(session: Session): boolean {
     if (!session.isSeenOpen()) return false;
+    // It may still reach the other nodes, and a new one may be impossible while one is down. So it stays until there is one.
+    if (session.isDamaged()) {
+      if (!this.#isOpening && this.#mayReplace(RENEW_EVERY)) void this.#renew();
+      return true;
+    }
     const rejections = (this.#rejections.get(session) ?? 0) + 1;
     this.#rejections.set(session, rejections);
-    if (rejections < REJECTIONS_MAX || performance.now() < this.#replaceAt || this.#options.budget?.waitMs) return true;
-    this.#replaceAt = performance.now() + REPLACE_EVERY_MS;
-    return false;
+    return rejections < REJECTIONS_MAX || !this.#mayReplace(REPLACE_EVERY);
+  }
+
+  /** Whether a replacement is due. If so, it counts as made. */
+  #mayReplace({ costs, msMin, msMax }: typeof REPLACE_EVERY): boolean {
+    const { waitMs = 0, costMs = 0 } = this.#options.budget ?? {};
+    const everyMs = Math.min(Math.max(costs * costMs, msMin), msMax);
+    if (waitMs > 0 || performance.now() < this.#replacedAt + everyMs) return false;
+    this.#replacedAt = performance.now();
+    return true;
+  }
+
+  /** Opens a connection in the place of all idle ones that are damaged. */
+  async #renew(): Promise<void> {
+    this.#isOpening = true;
+    const session = await this.#options.open().catch(() => undefined);
+    this.#isOpening = false;
+    if (session !== undefined) {
+      for (const old of this.#idle.splice(0)) {
+        if (old.isDamaged()) old.close();
+        else this.#idle.push(old);
+      }
+      // One that is in use is left to its next rejection, so the pool may be full.
+      if (this.#idle.length + this.#busy < this.#options.size) this.#idle.push(session);
+      else session.close();
+    }
+    this.#serve();
   }
 
   /** Gives idle connections to waiting calls, and opens one more if calls remain. */
-  #serve(): void {
+  #serve(hasWaited = false): void {
     while (this.#waiting.size > 0 && this.#idle.length > 0) {
       const [waiter] = this.#waiting;
       if (this.#options.refusesStale && isStale(waiter!)) {
@@ -181,12 +220,21 @@ export class Pool {
     const hasRoom = this.#busy < Math.max(1, this.#options.size - this.#abandoned);
     const mayOpen = !this.#isOpening && !this.#isRefusing() && hasRoom;
     if (!mayOpen || this.#waiting.size === 0) return;
-    const waitMs = this.#busy === 0 ? 0 : (this.#options.budget?.waitMs ?? 0);
-    if (waitMs === 0) return void this.#open();
-    this.#budgetTimer ??= setTimeout(() => {
-      this.#budgetTimer = undefined;
-      this.#serve();
-    }, waitMs);
+    const { waitMs = 0, costMs = 0 } = this.#options.budget ?? {};
+    // The calls that a stall has held up arrive together. A connection for each of them would cause the next stall.
+    const patienceMs = hasWaited ? 0 : Math.min(Math.floor(costMs), PATIENCE_MS_MAX);
+    const laterMs = this.#busy === 0 ? 0 : Math.max(waitMs, patienceMs);
+    if (laterMs === 0) return void this.#open();
+    if (this.#isWaitingToOpen) return;
+    this.#isWaitingToOpen = true;
+    this.#after(laterMs, () => {
+      this.#isWaitingToOpen = false;
+      this.#serve(true);
+    });
+  }
+
+  #after(ms: number, work: () => void): () => void {
+    return fairTimer(ms, this.#options.stalledMs ?? (() => 0), work);
   }
 
   /** Whether the node serves the open connections but takes no more, as at its own limit. */

@@ -125,5 +125,5 @@ export class ReaderPool {
 
 /** A connection with a closed socket may still work: the driver may have several, or share them with other connections. */
 function isSuspect({ session, state, rejections }: Held): boolean {
-  return state === 'hanging' || rejections >= REJECTIONS_MAX || !session.isAlive();
+  return state === 'hanging' || rejections >= (session.isDamaged() ? 1 : REJECTIONS_MAX) || !session.isAlive();
 }

@@ -7,19 +7,22 @@ import { Socket } from 'node:net';
 
 export type Address = { readonly host: string; readonly port: number } | { readonly path: string };
 
+type OnSocket = (socket: Socket, address: Address) => void;
+
 /** Runs `open`, and reports each socket that it connects, also later, as a driver does that reconnects by itself. */
-export type WatchSockets = <T>(onSocket: (socket: Socket) => void, open: () => T) => T;
+export type WatchSockets = <T>(onSocket: OnSocket, open: () => T) => T;
 
 /**
  * Changes `Socket` for the whole process. Node 20 has no diagnostics channel for `new Socket().connect()`.
  * @param beforeDial may throw to prevent the connection
  */
 export function watchSockets(beforeDial: (address: Address) => void): WatchSockets {
-  const listeners = new AsyncLocalStorage<(socket: Socket) => void>();
+  const listeners = new AsyncLocalStorage<OnSocket>();
   const { connect } = Socket.prototype;
   Socket.prototype.connect = function (this: Socket, ...words: unknown[]) {
-    beforeDial(addressIn(words));
-    listeners.getStore()?.(this);
+    const address = addressIn(words);
+    beforeDial(address);
+    listeners.getStore()?.(this, address);
     return Reflect.apply(connect, this, words) as Socket;
   };
   return (onSocket, open) => listeners.run(onSocket, open);
