@@ -1,10 +1,12 @@
-/** Judges the reads of banks, and their balances after the load. The time is linear. */
+/** Judges the reads of banks, and their balances after the load. */
 import { FINAL_READER, processName } from '../history/final_reads.ts';
+import { atNode } from '../history/nodes.ts';
 import { occurrencesOf } from '../history/occurrences.ts';
 import { BANK_MISTAKES, type BankFindings, type BankMistake, type BankResult } from '../types/bank.ts';
 import type { Mark, Operation } from '../types/findings.ts';
-import { accountsWith, balancesText, isMissing, isNegative, totalOf, wrongFinalBalances } from './balances.ts';
-import { type Bank, balancesRead, rangesOf } from './recorded.ts';
+import { accountsWith, balancesText, isMissing, isNegative, totalOf } from './balances.ts';
+import { wrongFinalBalances } from './final_balances.ts';
+import { type Bank, balancesRead, booksOf } from './recorded.ts';
 
 const DESCRIBED_MAX = 20;
 
@@ -44,7 +46,7 @@ function wrongReads({ opening, reads }: Bank): Case[] {
       // The balances are read again, so that a million cases do not hold them.
       const shown = balancesRead(read, opening);
       const text = balancesText(shown, meets && accountsWith(shown, meets));
-      return `${processName(read.process)} read ${what} at node ${read.node}: ${text}`;
+      return `${processName(read.process)} read ${what}${atNode(read.node)}: ${text}`;
     };
     if (accountsWith(balances, isMissing).length > 0)
       return { mistake: 'missingBalance', read, describe: says('an account without a balance', isMissing) };
@@ -54,20 +56,19 @@ function wrongReads({ opening, reads }: Bank): Case[] {
         mistake: 'wrongTotal',
         read,
         offBy: total - right,
-        describe: says(`a total of ${total}, not ${right},`),
+        describe: says(`a total of ${total} instead of ${right}`),
       };
     if (accountsWith(balances, isNegative).length === 0) return [];
     return { mistake: 'negativeBalance', read, describe: says('a negative balance', isNegative) };
   });
 }
 
-/** A whole transfer that is lost, or made twice, keeps the total. Only the single balances show it. */
 function wrongAccounts(bank: Bank): Case[] {
-  const ranges = rangesOf(bank);
+  const books = booksOf(bank);
   return bank.reads
     .filter(({ process }) => process === FINAL_READER)
     .flatMap((read) =>
-      wrongFinalBalances(balancesRead(read, bank.opening), ranges).map(
+      wrongFinalBalances(balancesRead(read, bank.opening), books).map(
         (text): Case => ({ mistake: 'wrongFinalBalance', read, describe: () => text }),
       ),
     );

@@ -2,8 +2,9 @@
 import { FINAL_READER } from '../history/final_reads.ts';
 import { eachOperation, type History } from '../history/history.ts';
 import type { NodeEntries, Operation } from '../types/findings.ts';
-import { accountsWith, type Balances, isMissing, wrongFinalBalances } from './balances.ts';
-import { banksOf, rangesOf } from './recorded.ts';
+import { accountsWith, type Balances, isMissing } from './balances.ts';
+import { wrongFinalBalances } from './final_balances.ts';
+import { banksOf, booksOf } from './recorded.ts';
 
 /** One bank after the load. The entries of a node are its balances, as texts. */
 export interface ExpectedBank {
@@ -18,14 +19,14 @@ export function expectedBanks(history: History): ExpectedBank[] {
   const opened = banksOf(eachOperation(history)).filter(({ opening }) => opening.size > 0);
   return opened.map((bank) => {
     const accounts = [...bank.opening.keys()];
-    const ranges = rangesOf(bank);
+    const books = booksOf(bank);
     const balancesAt = ({ entries }: NodeEntries): Balances =>
       new Map(accounts.map((account) => [account, entries.has(account) ? Number(entries.get(account)) : null]));
     return {
       accounts,
       countWrong(state) {
         const balances = balancesAt(state);
-        return accountsWith(balances, isMissing).length + wrongFinalBalances(balances, ranges).length;
+        return accountsWith(balances, isMissing).length + wrongFinalBalances(balances, books).length;
       },
       toRead(state) {
         const { start, end, node } = state;

@@ -5,7 +5,8 @@
 import { groupBy } from '../../basics/group_by.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import type { Operation } from '../types/findings.ts';
-import { type Balances, finalRanges, type Range, type Transfer } from './balances.ts';
+import type { Balances, Transfer } from './balances.ts';
+import type { Books } from './final_balances.ts';
 
 export interface RecordedTransfer extends Transfer {
   readonly operation: Operation;
@@ -40,9 +41,9 @@ export function balancesRead(read: Operation, opening: Balances): Balances {
   return new Map([...opening.keys()].map((account) => [account, shown.get(account) ?? null]));
 }
 
-export function rangesOf({ opening, transfers }: Bank): Map<string, Range> {
+export function booksOf({ opening, transfers }: Bank): Books {
   const having = (outcome: Operation['outcome']) => transfers.filter(({ operation }) => operation.outcome === outcome);
-  return finalRanges(opening, having('ok'), having('unknown'));
+  return { opening, committed: having('ok'), unknown: having('unknown') };
 }
 
 /**

@@ -38,6 +38,11 @@ const HISTORIES: readonly (readonly [string, Operation[], string | null])[] = [
     [...sound, transfer('b', 'c', 9, 5000, { outcome: 'refused' }), finalRead([40, 121, 139])],
     '2 final balances do not fit the transfers',
   ],
+  [
+    'a part of an unknown transfer is there',
+    [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead([40, 126, 134])],
+    '1 final balance does not fit the transfers',
+  ],
   ['an unknown transfer is missing', [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead(LEFT)], null],
   ['an unknown transfer is there', [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead([40, 121, 139])], null],
   [
@@ -114,7 +119,7 @@ test('a wrong read is marked, dated and described, and a weak claim is mentioned
     finalStates: [],
     mark: (_what, _operation, reason) => marks.push(reason()),
   });
-  expect(marks).toEqual(['process 5000 read a total of 295, not 300, at node 0: a 35, b 130, c 130']);
+  expect(marks).toEqual(['process 5000 read a total of 295 instead of 300 at node 0: a 35, b 130, c 130']);
   expect(bank.finding(result)).toMatchObject({
     text: expect.stringContaining('the claim is only read-committed'),
     dated: { occurrences: { from: 5000 } },

@@ -64,7 +64,7 @@ function mistakesIn(result: BankResult): BankMistake[] {
 }
 
 function cleanText({ reads, unknown }: BankResult): string {
-  const margin = unknown === 0 ? '' : ', within the amounts of the unknown ones';
+  const margin = unknown === 0 ? '' : ', as far as the unknown ones let that be told';
   return `all ${counted(reads, 'read')} have the right total, and the final balances fit the transfers${margin}`;
 }
 

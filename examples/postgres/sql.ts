@@ -45,6 +45,8 @@ export function transact(rows: Query, isolation: string, steps: readonly Transac
 
 /** The methods of the workload `bank`. They take no locks, so only the isolation level keeps the balances right. */
 export function bank(rows: Query, isolation: string): Connection {
+  // A standby refuses SERIALIZABLE, and a snapshot is all that a read needs.
+  const ofReads = isolation.replace('serializable', 'repeatable-read');
   async function balances(accounts: readonly string[]) {
     const found = [];
     for (const account of accounts) found.push((await rows(SELECT, account))[0]?.value);
@@ -52,7 +54,7 @@ export function bank(rows: Query, isolation: string): Connection {
   }
   return {
     openAccount: (account, balance) => rows(UPSERT, account, `${balance}`),
-    readBalances: (accounts) => inTransaction(rows, isolation, () => balances(accounts)),
+    readBalances: (accounts) => inTransaction(rows, ofReads, () => balances(accounts)),
     transfer: (from, to, amount) =>
       inTransaction(rows, isolation, async () => {
         const [debited, credited] = await balances([from, to]);

@@ -7,13 +7,12 @@ import {
   accountsWith,
   type Balances,
   balancesText,
-  finalRanges,
   isMissing,
   isNegative,
   type Transfer,
   totalOf,
-  wrongFinalBalances,
 } from '../../bank/balances.ts';
+import { wrongFinalBalances } from '../../bank/final_balances.ts';
 import { FINAL_READER } from '../../history/final_reads.ts';
 import {
   type Answer,
@@ -168,11 +167,11 @@ class Audit {
     if (this.#opening.size === 0) return [];
     const having = (outcome: Call['outcome']) =>
       this.#transfers.filter((call) => call.outcome === outcome).map(toTransfer);
-    const ranges = finalRanges(this.#opening, having('ok'), having('info'));
+    const books = { opening: this.#opening, committed: having('ok'), unknown: having('info') };
     return this.#reads
       .filter(({ call }) => call.client === FINAL_READER)
       .flatMap(({ call, balances }) =>
-        wrongFinalBalances(balances, ranges).map(
+        wrongFinalBalances(balances, books).map(
           (text): Mistake => ({ type: 'wrong-final-balance', calls: [call], describe: () => this.#prefix + text }),
         ),
       );

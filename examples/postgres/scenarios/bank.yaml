@@ -4,6 +4,5 @@ version: 2
 id: postgres-bank
 title: Transfers keep the total of the accounts
 system: postgres
-judge: safety
 
 load: { workload: bank, concurrency: 10, duration: 15s }
