@@ -41,9 +41,7 @@ export class WorkloadUser extends VirtualUser implements Store {
     this.keys = input.keys ?? 0;
     this.client = number;
     this.#operations = number > 0 ? this.newOperations() : this.newOperations(() => {});
-    // A node that has not joined yet may say that it leads.
-    const roles = () =>
-      askRoles(input.targets[0]!).map((role, node) => (this.isMember?.(node) === false ? null : role));
+    const roles = () => askRoles(input.targets[0]!);
     this.#route = leaders && new LeaderRoute({ roles, now: () => Date.now() / 1000, random: this.random }, leaders);
   }
 

@@ -142,6 +142,7 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
   const cluster = new ProcessCluster({ ...options, onUnexpectedExit }, plan, bridge);
   try {
     await forEachDisk(cluster.all, (disk) => disk.prepare());
+    for (const position of options.added ?? []) await cluster.all[position]!.membership!.setOutside(true);
     const { onMissing: _, ...strict } = guarded;
     const silent = { ...strict, onReady: () => undefined };
     const setUp = new ClusterSetUp(cluster.all, cluster.roster.planFor(), guarded);
@@ -229,7 +230,7 @@ function makeNodes(
       earlier: group.takesLoad ? earlier : undefined,
       bridgeUrl: group.connect && bridge?.urlOf(position),
       logFile: join(logDirectory, `${fileNameOf(member)}.log`),
-      membership: (node) => new ProcessMembership(node, { ...options, member, roster, all: () => all }),
+      membership: (node) => new ProcessMembership(node, { ...options, member, roster, bridge, all: () => all }),
     });
   });
   return all;

@@ -3,7 +3,7 @@ import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeCommand } from '../../../api/system.ts';
 import { GamedayError, type HookAnswer, type Member, stopTimeoutMs } from '../../model/index.ts';
-import type { ClusterOptions, MembershipStep, NodeMembership } from '../../run/index.ts';
+import type { Bridge, ClusterOptions, MembershipStep, NodeMembership } from '../../run/index.ts';
 import { callHook, readyTimeoutMs } from '../../run/index.ts';
 import { launcher } from './launcher.ts';
 import type { ProcessNode } from './node.ts';
@@ -18,6 +18,7 @@ export interface MembershipOptions
   extends Pick<ClusterOptions, 'manifest' | 'registry' | 'network' | 'home' | 'dataDirectory' | 'logDirectory'> {
   readonly member: Member;
   readonly roster: Roster;
+  readonly bridge: Bridge | undefined;
   /** Returns the nodes at all places. */
   readonly all: () => readonly ProcessNode[];
 }
@@ -62,8 +63,11 @@ export class ProcessMembership implements NodeMembership {
     return value;
   }
 
-  setOutside(isOutside: boolean): void {
-    this.#options.roster.setOutside(this.#node.index, isOutside);
+  async setOutside(isOutside: boolean): Promise<void> {
+    const { roster, bridge } = this.#options;
+    const { index, bridgeUrl } = this.#node;
+    roster.setOutside(index, isOutside);
+    if (bridgeUrl !== undefined) await bridge!.setOutside(index, isOutside);
   }
 
   allowExit(isAllowed: boolean): void {

@@ -124,6 +124,11 @@ export class Bridge {
     return bridgeUrlOf(this.url, index);
   }
 
+  /** Tells the bridge whether the node at that position is no member of the cluster. */
+  async setOutside(index: number, isOutside: boolean): Promise<void> {
+    await askBridge(`${this.urlOf(index)}/outside`, { method: 'POST', body: String(isOutside), timeoutMs: STRAIN_MS });
+  }
+
   /** Makes the bridge poll the nodes' roles and note its own strain from now on. */
   async observe(): Promise<void> {
     this.#statePath = '/state?watch';

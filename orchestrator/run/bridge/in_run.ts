@@ -29,7 +29,7 @@ import { lacksOfLoad, methodsOfLoad } from './workload_needs.ts';
 const ROLE_TARGETS = [LEADER, 'follower', 'followers'];
 
 /** Exports the roles, and records the bridge's address. Does nothing without a bridge. */
-export async function watchBridge({ bridge, nodes }: Cluster, metrics: Metrics, journal: Journal): Promise<void> {
+export async function watchBridge({ bridge }: Cluster, metrics: Metrics, journal: Journal): Promise<void> {
   if (bridge === undefined) return;
   journal.update({ bridge: { url: bridge.url } });
   await bridge.observe();
@@ -41,7 +41,7 @@ export async function watchBridge({ bridge, nodes }: Cluster, metrics: Metrics, 
     collect: (gauge) => {
       gauge.reset();
       for (const { leads, ...labels } of leaderSeries(bridge))
-        gauge.set(labels, Number(leads && !nodes[labels.index]?.isOutside));
+        gauge.set(labels, Number(leads));
     },
   });
 }

@@ -22,7 +22,7 @@ export interface NodeMembership {
   /** Runs the hook and the commands that it returns. Does nothing if the manifest lacks it. */
   run(step: MembershipStep, signal: AbortSignal): Promise<void>;
   isMember(signal: AbortSignal): Promise<boolean>;
-  setOutside(isOutside: boolean): void;
+  setOutside(isOutside: boolean): Promise<void>;
   /** Says whether the node's processes may end by themselves. */
   allowExit(isAllowed: boolean): void;
   /** Moves the data of the stopped node aside. Its next start is that of a new member. */
@@ -49,11 +49,16 @@ export class MemberChange {
     this.#onMembers = onMembers;
   }
 
+  /** Refuses a change that no other member would see. */
+  assertOthers(): void {
+    const { name, isOutside } = this.#node;
+    if (!this.#own.hasOthers())
+      throw failure(isOutside ? `no member runs that ${name} could join` : `${name} is the last member that runs`);
+  }
+
   /** Refuses a change that cannot work, or that `isMember` could not show. Changes nothing. */
   async verifyStart(isMember: boolean): Promise<void> {
-    const { name } = this.#node;
-    if (!this.#own.hasOthers())
-      throw failure(isMember ? `${name} is the last member that runs` : `no member runs that ${name} could join`);
+    this.assertOthers();
     await this.#untilListed(isMember, 'before the change');
   }
 
@@ -85,9 +90,9 @@ export class MemberChange {
     own.allowExit(true);
     try {
       if (isDead && node.state !== 'stopped') await node.kill();
-      if (isDead) this.#setOutside(true);
+      if (isDead) await this.#setOutside(true);
       await own.run('leave', this.#signal);
-      this.#setOutside(true);
+      await this.#setOutside(true);
       const status = node.exitStatus;
       const ending = await node.terminate(own.stopTimeoutMs, this.#signal);
       await node.outOfService(this.#signal);
@@ -96,7 +101,7 @@ export class MemberChange {
       return `left and was ${ending === 'killed' ? 'killed, since it did not stop' : 'stopped'}`;
     } finally {
       // A hook may fail after the node has left and ended.
-      if (node.state === 'stopped') this.#setOutside(true);
+      if (node.state === 'stopped') await this.#setOutside(true);
       own.allowExit(false);
     }
   }
@@ -116,13 +121,13 @@ export class MemberChange {
       await node.terminate(0);
       throw error;
     }
-    this.#setOutside(false);
+    await this.#setOutside(false);
     return `started empty and became ready${own.has('isMember') ? ', and the other members count it' : ''}`;
   }
 
-  #setOutside(isOutside: boolean): void {
+  async #setOutside(isOutside: boolean): Promise<void> {
     if (this.#node.isOutside === isOutside) return;
-    this.#own.setOutside(isOutside);
+    await this.#own.setOutside(isOutside);
     this.#onMembers();
   }
 

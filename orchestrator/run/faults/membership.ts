@@ -20,12 +20,13 @@ export function membershipFaults(options: MembershipOptions = {}): Readonly<Reco
   const inject = async (kind: MembershipFaultKind, strike: Strike) => {
     const signal = AbortSignal.any([strike.signal, ...(cutShort ? [cutShort] : [])]);
     const change = new MemberChange(strike.nodes[0]!, signal, onMembers);
+    change.assertOthers();
+    strike.struck();
     const release = await turns.take(['members']);
     try {
       if (unfinished !== undefined) throw new Error(`the change "${unfinished}" before it has failed`);
       await change.verifyStart(kind !== 'add');
       unfinished = strike.name;
-      strike.struck();
       strike.note({ effect: await change[kind](strike.parameters.as === 'dead') });
       unfinished = undefined;
       return async () => {};

@@ -1,6 +1,6 @@
 /** Evidence that the members changed under load, and that the data of each new node were looked at. */
 import type { FaultRecord, Finding, RunRecord } from '../../model/index.ts';
-import { changesMembers, injectionName, lostNodes, unfinishedChanges } from '../../model/index.ts';
+import { holdersOf, knowsHolders, changesMembers, injectionName, lostNodes, unfinishedChanges } from '../../model/index.ts';
 import { missing, shown } from './inputs.ts';
 
 export function membershipFindings(record: RunRecord): Finding[] {
@@ -34,15 +34,27 @@ function afterLoad(done: readonly FaultRecord[], { load }: RunRecord): Finding[]
     );
 }
 
-function comparison(node: number, { checkers }: RunRecord): Finding[] {
-  // The final reads of logs need the copy of every node.
-  if (checkers?.model === 'log') return [];
+function comparison(node: number, record: RunRecord): Finding[] {
+  const { checkers } = record;
+  // The final reads of logs ask every node for its copy, and say which could not be read.
+  if (checkers?.model === 'log' && checkers.finalReads?.includes(`node ${node} could not be read`) !== true) return [];
   const subject = `the data of the new node ${node}`;
   if (checkers === undefined) return [shown(`${subject} were not read, like those of all nodes`)];
-  const { convergence, states, problems, claims, model } = checkers;
+  const { convergence, states, problems, finalReads } = checkers;
   const compared = [...(convergence?.nodes ?? []), ...(states?.states.map((state) => state.node) ?? [])];
   if (compared.includes(node)) return [shown(`${subject} were compared with those of the others`)];
-  const why = problems.convergence ?? convergence?.reason ?? 'no checker compares the nodes';
-  const isNeverCompared = claims?.convergesWithinSeconds === 'never' || (model === 'queue' && compared.length === 0);
-  return [(isNeverCompared ? shown : missing)(`${subject} were not compared with those of the others: ${why}`)];
+  const exemption = whyNoReplica(node, record);
+  const why = exemption ?? problems.convergence ?? convergence?.reason ?? finalReads ?? 'no checker compares the nodes';
+  return [(exemption === undefined ? missing : shown)(`${subject} were not compared with those of the others: ${why}`)];
+}
+
+/** Says why no node like this one is ever compared with others. */
+function whyNoReplica(node: number, { checkers, shards }: RunRecord): string | undefined {
+  const { claims, model, convergence } = checkers!;
+  if (claims?.convergesWithinSeconds === 'never') return 'the manifest does not claim that they converge';
+  if (model === 'queue' && !convergence) return 'a queue shows no copy of a node without `state()`';
+  if (shards === undefined) return undefined;
+  if (!knowsHolders(shards)) return 'without `shardOf` and `shards()` it is not known which nodes are replicas';
+  const used = Object.keys(shards.nodes[node]?.shards ?? {}).filter((shard) => Object.hasOwn(shards.used, shard));
+  return used.some((shard) => holdersOf(shards, shard).length > 1) ? undefined : 'it shares no shard of the load with another node';
 }

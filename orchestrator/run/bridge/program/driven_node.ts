@@ -52,6 +52,7 @@ export class DrivenNode {
   #methods: ConnectionMethods | undefined;
   #hasRole = false;
   #role: string | null = null;
+  #isOutside = false;
   #askedAt = 0;
   /** Resolves with the first answer since polling began; undefined while the role is not polled. */
   #polled: Promise<void> | undefined;
@@ -137,7 +138,10 @@ export class DrivenNode {
   askRole(timeoutMs: number): Promise<string | undefined> {
     return this.#call(this.#roles, 'role', timeoutMs, async (connection) => {
       this.#hasRole = (connection.role ?? connection.shards) !== undefined;
-      if (connection.shards !== undefined) return this.holdings.note(await connection.shards());
+      if (connection.shards !== undefined) {
+        const shards = await connection.shards();
+        return (this.#isOutside ? new Holdings() : this.holdings).note(shards);
+      }
       if (connection.role !== undefined) return checkedRole(await connection.role());
       if (connection.read !== undefined) await connection.read(`${PROBE_PREFIX}0`);
       else await MethodCall.probe(writeMethod(methodsOf(connection))!, probeKey()).on(connection);
@@ -149,6 +153,14 @@ export class DrivenNode {
   async role(): Promise<string | null> {
     await this.#keepPolling();
     return this.#role;
+  }
+
+  /** A node that is no member has no role and holds no shard, whatever it says. */
+  setOutside(isOutside: boolean): void {
+    this.#isOutside = isOutside;
+    if (!isOutside) return;
+    this.#role = null;
+    if (this.holdings.shards !== undefined) this.holdings.note({});
   }
 
   /** Like `role`, but it never waits. */
@@ -200,10 +212,12 @@ export class DrivenNode {
   }
 
   async #poll(): Promise<void> {
-    this.#role = await this.askRole(ROLE_MS).then(
-      (role = LEADER) => role,
+    if (this.#isOutside) return;
+    const role = await this.askRole(ROLE_MS).then(
+      (said = LEADER) => said,
       () => null,
     );
+    this.#role = this.#isOutside ? null : role;
   }
 
   async #perform(pool: Calling, call: MethodCall, timeoutMs: number): Promise<unknown> {

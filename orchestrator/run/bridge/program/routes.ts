@@ -118,6 +118,9 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
     case 'POST connections':
       await node!.prepare(query === 'readers');
       return answer(response, '');
+    case 'POST outside':
+      node!.setOutside((await readBody(request)) === 'true');
+      return answer(response, '');
     case 'POST probe':
       await (sharding?.probes.trial(node!, timeoutMs, []) ?? node!.probe(timeoutMs));
       return answer(response, '');
