@@ -45,7 +45,7 @@ function standingAlone(text: string, example: string): string {
     .replaceAll('../../loadtests/lib/', `${K6_LIBRARY}/`)
     .replace(/\[([^\]]+)\]\((?:\.\.\/){2,}(docs\/[^)#]+)[^)]*\)/g, "$1 (Gameday's `$2`)")
     .replace(new RegExp(` --system (?:\\./)?examples/${example}/system\\.ts`, 'g'), '')
-    .replaceAll(`}}examples/${example}/`, '}}');
+    .replace(new RegExp(`(}}|runbook_url: )examples/${example}/`, 'g'), '$1');
 }
 
 /** Returns the packages that an example imports, as arguments for `npm install`. */

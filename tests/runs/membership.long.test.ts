@@ -15,14 +15,18 @@ beforeEach(() => {
 afterEach(() => playground.remove());
 
 const loadOf = (seconds: number) => `load: { workload: set, rate: 10/s, duration: ${seconds}s, send_to: any }`;
-const safely = (seconds: number, ...faults: string[]) => `judge: safety\n${loadOf(seconds)}\nfaults: [${faults.join(', ')}]`;
-const system = (lines: string, fields?: string) => ['--system', clubHome(join(playground.directory, 'home'), lines, fields)];
+const safely = (seconds: number, ...faults: string[]) =>
+  `judge: safety\n${loadOf(seconds)}\nfaults: [${faults.join(', ')}]`;
+const system = (lines: string, fields?: string) => [
+  '--system',
+  clubHome(join(playground.directory, 'home'), lines, fields),
+];
 const withHooks = (hooks: string) => `...servers, connect, membership: { ...membership, ${hooks} }`;
 const logOf = (name: string) => readFileSync(join(playground.runDirectory, 'logs', `${name}.log`), 'utf8');
 const reasons = () => playground.record().verdict!.reasons.join('\n');
 
 test('nodes come and go under load: none is missed, and only members are written to and read', async () => {
-  const lines = `${loadOf(45)}
+  const lines = `${loadOf(100)}
 faults:
   - { name: grows, at: 2s, add: node }
   - { name: shrinks, after: grows, remove: node:0 }
@@ -44,7 +48,10 @@ criteria: [{ alert: TargetMissing, expect: silent }]`;
 });
 
 test.each(['add: node', 'replace: any'])('%s fails the run if the new node lacks the data', async (change) => {
-  const flags = system(safely(20, `{ name: joins, at: 3s, ${change} }`), '...servers, connect, claims: { convergesWithinSeconds: 3 }');
+  const flags = system(
+    safely(40, `{ name: joins, at: 3s, ${change} }`),
+    '...servers, connect, claims: { convergesWithinSeconds: 3 }',
+  );
   const { code } = await playground.run('run', 'only', ...flags, '--set', 'forgetful=yes');
   const { checkers, faults } = playground.record();
   expect([code, checkers!.convergence]).toMatchObject([1, { converged: false, odd: [faults[0]!.node] }]);
@@ -52,7 +59,7 @@ test.each(['add: node', 'replace: any'])('%s fails the run if the new node lacks
 
 test('a new node that cannot be read keeps the run from passing', async () => {
   const unreadable = `connect: (node) => ({ ...connect(node), ...(node.index === 3 && { readAll: () => Promise.reject(new Error('no')) }) })`;
-  const flags = system(safely(20, '{ name: grows, at: 2s, add: node }'), `...servers, ${unreadable}`);
+  const flags = system(safely(40, '{ name: grows, at: 2s, add: node }'), `...servers, ${unreadable}`);
   expect(await playground.run('run', 'only', ...flags)).toMatchObject({ code: 3 });
   expect(reasons()).toContain('the data of the new node 3 were not compared');
 });
@@ -62,8 +69,12 @@ test('the servers of a group change by commands, in namespaces', async () => {
     `(node, _, [other]) => [[process.execPath, '-e', 'fetch(process.argv[1])', 'http://' + addressOf(other) + '/${name}/' + addressOf(node)]]`;
   const clerks = `{ ...servers, nodes: 2, membership: { ...membership, join: ${call('add')}, leave: ${call('remove')} } }`;
   const fields = `network: 'isolated', groups: { clerk: ${clerks}, store: { ...servers, nodes: 2, connect } }`;
-  const faults = ['{ name: grows, at: 1s, add: clerk }', '{ name: shrinks, after: grows, remove: clerk:0 }', '{ name: more, after: shrinks, add: store }'];
-  const { code } = await playground.runScenario('only', ...system(safely(45, ...faults), fields));
+  const faults = [
+    '{ name: grows, at: 1s, add: clerk }',
+    '{ name: shrinks, after: grows, remove: clerk:0 }',
+    '{ name: more, after: shrinks, add: store }',
+  ];
+  const { code } = await playground.runScenario('only', ...system(safely(100, ...faults), fields));
   const { verdict, faults: records, checkers } = playground.record();
   expect([verdict!.reasons, code]).toEqual([[], 0]);
   expect(records.map(({ effect }) => effect)).toEqual([
@@ -76,20 +87,51 @@ test('the servers of a group change by commands, in namespaces', async () => {
 
 describe('a change that fails leaves the run inconclusive, and nothing behind', () => {
   test.each([
-    ['add: node', `join: async () => { throw new Error('it is full'); }`, /`membership.join` failed for node 3: it is full/],
-    ['add: node', `beforeJoin: () => [['false']]`, /`membership.beforeJoin` failed for node 3: false exited with code 1/],
-    ['remove: node:1', 'withinSeconds: 8, leave: () => new Promise(() => {})', /`membership.leave` failed for node 1: it did not end within 8 s/],
-    ['replace: node:1', `withinSeconds: 8, join: () => [['sleep', '600']]`, /`membership.join` failed for node 1: sleep did not end within 8 s/],
-    ['remove: node:1', 'withinSeconds: 8, leave: async () => {}', /`membership.isMember` did not say false of node 1 after it had left/],
-    ['add: node', 'withinSeconds: 8, isMember: async () => true', /`membership.isMember` did not say false of node 3 before the change/],
+    [
+      'add: node',
+      `join: async () => { throw new Error('it is full'); }`,
+      /`membership.join` failed for node 3: it is full/,
+    ],
+    [
+      'add: node',
+      `beforeJoin: () => [['false']]`,
+      /`membership.beforeJoin` failed for node 3: false exited with code 1/,
+    ],
+    [
+      'remove: node:1',
+      'withinSeconds: 8, leave: () => new Promise(() => {})',
+      /`membership.leave` failed for node 1: it did not end within 8 s/,
+    ],
+    [
+      'replace: node:1',
+      `withinSeconds: 8, join: () => [['sleep', '600']]`,
+      /`membership.join` failed for node 1: sleep did not end within 8 s/,
+    ],
+    [
+      'remove: node:1',
+      'withinSeconds: 8, leave: async () => {}',
+      /`membership.isMember` did not say false of node 1 after it had left/,
+    ],
+    [
+      'add: node',
+      'withinSeconds: 8, isMember: async () => true',
+      /`membership.isMember` did not say false of node 3 before the change/,
+    ],
   ])('%s with %s', async (change, hooks, message) => {
-    const { code } = await playground.run('run', 'only', ...system(safely(6, `{ name: x, at: 1s, ${change} }`), withHooks(hooks)));
+    const { code } = await playground.run(
+      'run',
+      'only',
+      ...system(safely(6, `{ name: x, at: 1s, ${change} }`), withHooks(hooks)),
+    );
     expect(reasons()).toMatch(message);
     expect([code, playground.processes()]).toEqual([3, []]);
   });
 
   test('the last member that runs is not removed', async () => {
-    const faults = ['{ name: dies, at: 1s, kill: node:0, heal_after: never }', '{ name: x, after: dies, remove: node:1 }'];
+    const faults = [
+      '{ name: dies, at: 1s, kill: node:0, heal_after: never }',
+      '{ name: x, after: dies, remove: node:1 }',
+    ];
     const { code } = await playground.run('run', 'only', ...system(`nodes: 2\n${safely(6, ...faults)}`));
     expect(reasons()).toContain('node 1 is the last member that runs');
     expect([code, playground.record().nodes[1]!.isOutside, playground.processes()]).toEqual([3, undefined, []]);
@@ -102,7 +144,11 @@ test.each([
   ['replace: any', 'beforeJoin'],
 ])('Ctrl-C during %s ends its `%s`, and leaves nothing behind', async (change, hook) => {
   const hooks = `withinSeconds: 3600, ${hook}: () => { console.log('hanging'); return new Promise(() => {}); }`;
-  const run = playground.start('run', 'only', ...system(safely(600, `{ name: x, at: 1s, ${change} }`), withHooks(hooks)));
+  const run = playground.start(
+    'run',
+    'only',
+    ...system(safely(600, `{ name: x, at: 1s, ${change} }`), withHooks(hooks)),
+  );
   await run.says('x: ', 120_000);
   await until(() => logOf('membership').includes('hanging'), { withinMs: 120_000 });
   run.signal('SIGINT');

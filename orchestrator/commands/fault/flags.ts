@@ -79,7 +79,7 @@ const PARAMETERS: Readonly<Record<ParameterName, Option>> = {
   ),
   as: new Option(
     '--as <name>',
-    'For misbehave, operate, lying_fsync and corrupt_file: the variant; a wrong name lists them',
+    'For misbehave, operate, replace, lying_fsync and corrupt_file: the variant; a wrong name lists them',
   ),
   share: new Option('--share <percent>', 'For misbehave: how many of the nodes in a process, e.g. 20%').argParser(
     PERCENT,

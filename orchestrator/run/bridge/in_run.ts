@@ -40,8 +40,7 @@ export async function watchBridge({ bridge }: Cluster, metrics: Metrics, journal
     labels: ['index', 'shard'],
     collect: (gauge) => {
       gauge.reset();
-      for (const { leads, ...labels } of leaderSeries(bridge))
-        gauge.set(labels, Number(leads));
+      for (const { leads, ...labels } of leaderSeries(bridge)) gauge.set(labels, Number(leads));
     },
   });
 }

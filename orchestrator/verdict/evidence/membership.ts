@@ -1,6 +1,13 @@
 /** Evidence that the members changed under load, and that the data of each new node were looked at. */
 import type { FaultRecord, Finding, RunRecord } from '../../model/index.ts';
-import { holdersOf, knowsHolders, changesMembers, injectionName, lostNodes, unfinishedChanges } from '../../model/index.ts';
+import {
+  changesMembers,
+  holdersOf,
+  injectionName,
+  knowsHolders,
+  lostNodes,
+  unfinishedChanges,
+} from '../../model/index.ts';
 import { missing, shown } from './inputs.ts';
 
 export function membershipFindings(record: RunRecord): Finding[] {
@@ -56,5 +63,7 @@ function whyNoReplica(node: number, { checkers, shards }: RunRecord): string | u
   if (shards === undefined) return undefined;
   if (!knowsHolders(shards)) return 'without `shardOf` and `shards()` it is not known which nodes are replicas';
   const used = Object.keys(shards.nodes[node]?.shards ?? {}).filter((shard) => Object.hasOwn(shards.used, shard));
-  return used.some((shard) => holdersOf(shards, shard).length > 1) ? undefined : 'it shares no shard of the load with another node';
+  return used.some((shard) => holdersOf(shards, shard).length > 1)
+    ? undefined
+    : 'it shares no shard of the load with another node';
 }
