@@ -1,0 +1,9 @@
+version: 2
+id: shards-register
+title: The leader of a shard is paused
+system: shards
+judge: safety
+load: { workload: register, rate: 20/s, duration: 6s }
+settle: 20s
+faults:
+  - { name: hit, at: 2s, pause: leader, heal_after: 2s }
