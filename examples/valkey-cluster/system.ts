@@ -46,7 +46,13 @@ export default {
   },
   shardOf: (key) => shardOfSlot(slotOf(key)),
   async connect({ host, ports }, { parameters: { wait }, secret }) {
-    const client = new Valkey({ host, port: ports.client!, password: secret, lazyConnect: true, retryStrategy: null });
+    const client = new Valkey({
+      host,
+      port: ports.client!,
+      password: secret,
+      lazyConnect: true,
+      retryStrategy: () => null,
+    });
     await client.connect();
     await client.readonly(); // A replica then answers reads of its own copy.
     return {

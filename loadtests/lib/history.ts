@@ -105,6 +105,7 @@ export class History {
   readonly #options: HistoryOptions;
   #isLastUnknown = false;
   #lastNode: number | undefined;
+  #lastShard: string | undefined;
   /** Wall minus monotonic lies within these bounds; null before the first look. */
   #offset: { readonly from: number; readonly to: number; readonly at: number } | null = null;
 
@@ -173,13 +174,19 @@ export class History {
     this.#isLastUnknown = true;
   }
 
+  /** Notes the shard of the operation that has just ended, so that each shard's outages can be told. */
+  noteShard(shard: string | undefined): void {
+    this.#lastShard = shard;
+  }
+
   /** The `timed` line of the operation that has just ended. `unknown` is a write that failed, and may still happen. */
   timed(kind: 'write' | 'read', ok: boolean, seconds: number): string {
     const start = Math.round(this.#options.clocks.wall() - seconds * 1000);
     const ms = Math.round(seconds * 1e6) / 1000;
     const failure = this.#isLastUnknown ? 'unknown' : 'failed';
     const node = this.#lastNode === undefined ? '' : `,"node":${this.#lastNode}`;
-    return `{"timed":"${kind}","start":${start},"ms":${ms},"outcome":"${ok ? 'ok' : failure}","process":${this.#options.process}${node}}`;
+    const shard = this.#lastShard === undefined ? '' : `,"shard":${JSON.stringify(this.#lastShard)}`;
+    return `{"timed":"${kind}","start":${start},"ms":${ms},"outcome":"${ok ? 'ok' : failure}","process":${this.#options.process}${node}${shard}}`;
   }
 
   /** The `timed` line of a request that has just failed. */

@@ -21,6 +21,8 @@ export interface CallReply extends Reply {
   readonly answer: unknown;
   /** Whether the bridge has said with the answer that the node leads. */
   readonly leads?: boolean;
+  /** The shard of the call's key, if the manifest has `shardOf`. */
+  readonly shard?: string | undefined;
 }
 
 export interface CallLimits {
@@ -64,6 +66,7 @@ function replyOf({ status, timings, error_code: errorCode, body, headers }: Text
     definite: status === NOT_SENT,
     leads: headers['Gameday-Leads'] !== undefined,
     node: headers['Gameday-Node'] === undefined ? undefined : Number(headers['Gameday-Node']),
+    shard: headers['Gameday-Shard'] && decodeURIComponent(headers['Gameday-Shard']),
     answer: status === 200 && !isCutOff ? JSON.parse(body!) : null,
     error: status >= 400 ? errorIn(body) : undefined,
   };
@@ -87,6 +90,16 @@ function errorIn(body: string | null): string | undefined {
 export function askRoles(url: string): Roles {
   const response = http.get(`${url}/roles`, { timeout: ROLES_TIMEOUT, tags: { name: '/roles' } });
   return response.status === 200 ? (response.json() as (string | null)[]) : [];
+}
+
+/** The shard of each key; none if the bridge does not answer. */
+export function askShards(url: string, keys: readonly unknown[]): readonly string[] {
+  const response = http.post(`${url}/shards`, JSON.stringify(keys), {
+    timeout: ROLES_TIMEOUT,
+    tags: { name: '/shards' },
+    responseType: 'text',
+  });
+  return response.status === 200 ? (response.json() as string[]) : [];
 }
 
 /** The methods of the first node that states them; none if no node does. */

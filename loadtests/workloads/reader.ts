@@ -15,6 +15,10 @@ const STEP_SECONDS = 0.2;
 /** With less time than this left, a read could only time out. */
 const READ_SECONDS_MIN = 0.1;
 
+/** With shards, a reader draws again if its node lacks the key. It believes that for this long, since shards change hands. */
+const ELSEWHERE_SECONDS = 3;
+const DRAWS_MAX = 32;
+
 const now = () => Date.now() / 1000;
 
 export class Reader extends WorkloadUser {
@@ -23,6 +27,9 @@ export class Reader extends WorkloadUser {
   readonly #needsLeader: boolean;
   readonly #endsAt: number;
   #wasLate = false;
+  /** With shards: when each key was last seen to lie on another node. */
+  readonly #elsewhere = new Map<unknown, number>();
+  #hasSkipped = false;
 
   /** @param leaders null with `send_to: any`; otherwise the reader reads only while its node says that it leads */
   constructor(input: LoadInput, node: number, leaders: readonly number[] | null) {
@@ -47,7 +54,8 @@ export class Reader extends WorkloadUser {
         continue;
       }
       dueAt = now() + 1 / perSecond;
-      if (read !== undefined && this.#mayRead()) read();
+      if (read === undefined || !this.#mayRead()) continue;
+      for (let draws = 0; draws < DRAWS_MAX && (draws === 0 || this.#hasSkipped); draws++) read();
     }
   }
 
@@ -57,7 +65,11 @@ export class Reader extends WorkloadUser {
     const limit = this.#wasLate ? deadlineSeconds : attemptTimeoutSeconds;
     const timeoutSeconds = Math.max(READ_SECONDS_MIN, Math.min(limit, this.#endsAt - now()));
     const call = next();
+    const [key] = call.arguments;
+    this.#hasSkipped = now() - (this.#elsewhere.get(key) ?? 0) < ELSEWHERE_SECONDS;
+    if (this.#hasSkipped) return null;
     const reply = this.send({ node: this.#node, timeoutSeconds }, [call])[0]!;
+    if ((reply.node ?? -1) >= 0 && reply.node !== this.#node) this.#elsewhere.set(key, now());
     this.#wasLate = reply.status === LATE;
     return reply.status === 200 ? { call, answer: reply.answer as never } : null;
   }

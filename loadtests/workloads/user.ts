@@ -4,7 +4,7 @@ import type { LoadInput } from '../lib/environment.ts';
 import type { Observation } from '../lib/history.ts';
 import { type Attempt, isUncertain, type OperationResult, type Operations } from '../lib/operation.ts';
 import { VirtualUser } from '../lib/virtual_user.ts';
-import { askCalls, askRoles, type CallReply, failureOf, NOT_SENT } from './bridge.ts';
+import { askCalls, askRoles, askShards, type CallReply, failureOf, NOT_SENT } from './bridge.ts';
 import { LeaderRoute } from './leader_route.ts';
 import type { Answered, Call, Store } from './workload.ts';
 
@@ -20,6 +20,9 @@ const NO_LEADER: CallReply = {
   answer: null,
   error: 'not sent: no node says that it is the leader',
 };
+/** So many new keys are made at a time, and so often, to find one of a given shard. */
+const CANDIDATES = 16;
+const CANDIDATE_ROUNDS = 16;
 /** The operations that `performMany` sends at once. */
 export const AT_ONCE = 16;
 
@@ -56,11 +59,15 @@ export class WorkloadUser extends VirtualUser implements Store {
   perform<C extends Call<never>>(next: () => C, { isPreparation } = { isPreparation: false }): Answered<C> | null {
     let call = next();
     let isSent = false;
+    let shard: string | undefined;
     const { ok, reply, seconds, uncertain } = this.#run((attempt) => {
-      if (isSent) call = next();
+      if (isSent) call = this.#again(call, next, shard);
       isSent = true;
-      return this.send(attempt, [call])[0]!;
+      const reply = this.send(attempt, [call])[0]!;
+      shard ??= reply.shard;
+      return reply;
     });
+    this.history?.noteShard(shard);
     const answer = reply.answer as never;
     if (uncertain && call.unanswered !== null) this.history?.noteUnknown();
     if (this.client > 0) {
@@ -89,6 +96,22 @@ export class WorkloadUser extends VirtualUser implements Store {
       if (answered.length === before) break;
     }
     return answered;
+  }
+
+  /** Makes the call of a further attempt. A new key stays in the shard, or the other shards would hide its outage. */
+  #again<C extends Call<never>>(before: C, next: () => C, shard: string | undefined): C {
+    const first = next();
+    if (shard === undefined || typeof first.arguments[0] !== 'string' || first.arguments[0] === before.arguments[0])
+      return first;
+    for (let round = 0; round < CANDIDATE_ROUNDS; round++) {
+      const calls = Array.from({ length: CANDIDATES }, next);
+      const shards = askShards(
+        this.input.targets[0]!,
+        calls.map((call) => call.arguments[0]),
+      );
+      if (shards.includes(shard)) return calls[shards.indexOf(shard)]!;
+    }
+    return first;
   }
 
   #run(send: (attempt: Attempt) => CallReply): OperationResult<CallReply> {

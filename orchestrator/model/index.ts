@@ -240,6 +240,7 @@ export {
   rivalsIn,
   rolesIn,
   SEND_TO_HEADER,
+  SHARD_HEADER,
   type ShardMap,
   type ShardRoles,
   shardNames,

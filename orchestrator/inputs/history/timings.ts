@@ -15,6 +15,8 @@ export interface Timing {
   /** The client, and the node that it asked last. Absent in older histories. */
   readonly process?: number | undefined;
   readonly node?: number | undefined;
+  /** The shard of its key, if the manifest has `shardOf`. */
+  readonly shard?: string | undefined;
   /** What was asked and answered. Absent if the history has no such line, as for a definite failure. */
   readonly operation?: Operation;
 }
@@ -108,9 +110,9 @@ function detectCoverage(lines: readonly string[]): Coverage | null {
 
 export function parseTimedLine(line: string): Timing | undefined {
   if (!isTimedLine(line)) return undefined;
-  const { timed, start, ms, outcome, process, node } = parsed<Timing & { timed: Timing['kind'] }>(line);
+  const { timed, start, ms, outcome, process, node, shard } = parsed<Timing & { timed: Timing['kind'] }>(line);
   if (typeof start !== 'number' || !Number.isFinite(ms) || outcome === undefined) return undefined;
-  return { kind: timed === 'read' ? 'read' : 'write', start, ms: ms!, outcome, process, node };
+  return { kind: timed === 'read' ? 'read' : 'write', start, ms: ms!, outcome, process, node, shard };
 }
 
 export function parseAttemptLine(line: string): FailedAttempt | undefined {

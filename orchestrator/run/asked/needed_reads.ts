@@ -3,7 +3,7 @@ import { ownMix, type Workload, workloadNamed } from '../../../loadtests/workloa
 import type { FaultRecord, LoadPlan, MemberState, RunRecord, Span } from '../../model/index.ts';
 import { FAULTS, intersect, LEADER, union } from '../../model/index.ts';
 
-type Recorded = Pick<RunRecord, 'scenario' | 'checkers' | 'members'>;
+type Recorded = Pick<RunRecord, 'scenario' | 'checkers' | 'members' | 'shards'>;
 
 /** Of the faults that nodes inject themselves, these let a running node fall behind, or misjudge a lease. */
 const LAGGING_KINDS: readonly string[] = ['message_loss', 'clock_skew'];
@@ -14,6 +14,10 @@ const REAL_TIME_LEVEL = /^(strict|strong)-(?!session)/;
 export function neededReads(record: Recorded, { kind }: FaultRecord, node: number, span: Span): Span[] {
   const mayLag = ['link', 'network'].includes(FAULTS[kind].family) || LAGGING_KINDS.includes(kind);
   if (!mayLag || !claimsFreshReads(record)) return [];
+  const { shards } = record;
+  // No read goes to a node whose shards the load does not use.
+  if (shards && !Object.keys(shards.nodes[node]?.held ?? {}).some((shard) => Object.hasOwn(shards.used, shard)))
+    return [];
   const toLeader = record.scenario.load.sendTo === 'leader';
   const states = record.members?.[node]?.states;
   if (states === undefined) return toLeader ? [] : [span];

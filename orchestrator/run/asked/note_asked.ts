@@ -15,7 +15,7 @@ export async function noteAsked(journal: Journal): Promise<void> {
   let knowsNodes = true;
   const hasHistory = await readNodeCalls(directory.path, record.scenario.load.workload !== undefined, (call) => {
     // A driver that routes by itself does not say which node it asked.
-    if (call.node < 0) knowsNodes = false;
+    if (call.node < 0 && call.outcome === 'answered') knowsNodes = false;
     for (const tally of byNode.get(call.node) ?? []) tally.add(call);
   });
   if (!hasHistory || !knowsNodes) return;

@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { messageOf } from '../../../basics/message_of.ts';
 import { isProbed } from '../../inputs/index.ts';
-import { CALM_MS, type FaultRecord, type Impact, injectionName, sendingEnd } from '../../model/index.ts';
+import { CALM_MS, type FaultRecord, type Impact, injectionName, isSharded, sendingEnd } from '../../model/index.ts';
 import type { RunContext } from '../backend.ts';
 import { outagesOfFault, RELAPSE_MS } from './blame.ts';
 import type { LoadFeed, Seen } from './load_feed.ts';
@@ -143,6 +143,8 @@ export class ImpactWatch {
     // Requests that waited are known only some time after they have ended.
     const isKnown = this.#stopped.signal.aborted || finder.lastAt > to + SERVED_MS;
     if (!isKnown || to - from <= CALM_MS || this.#terms(fault).countsFromHeal) return false;
+    // Other shards serve while one is down.
+    if (isSharded(this.#context.options.loaded.manifest)) return true;
     if (finder.hasServed({ from: from + SERVED_MS, to: to - SERVED_MS })) this.#overruled.add(injectionName(fault));
     return !this.#overruled.has(injectionName(fault));
   }

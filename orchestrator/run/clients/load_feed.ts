@@ -47,8 +47,9 @@ export class LoadFeed {
   #addLine(line: string): void {
     const timing = parseTimedLine(line);
     if (timing === undefined) return;
-    const { kind, start, ms, outcome } = timing;
+    const { kind, start, ms, outcome, shard } = timing;
+    const name = shard === undefined ? `${kind}s` : `shard ${shard}`;
     const good = Number(outcome === 'ok');
-    this.#ofHistory.add({ name: `${kind}s`, from: start, at: Math.round(start + ms!), good, bad: 1 - good });
+    this.#ofHistory.add({ name, from: start, at: Math.round(start + ms!), good, bad: 1 - good });
   }
 }

@@ -12,7 +12,10 @@ type Lists = Record<string, string[]>;
 const [host, port, directory, defect, given] = process.argv.slice(2) as [string, string, string, string, string];
 const leaders = JSON.parse(given) as Record<string, string | null>;
 const file = join(directory, 'shards.json');
-const stored = (existsSync(file) && defect !== 'forgets' ? JSON.parse(readFileSync(file, 'utf8')) : {}) as Record<string, Lists>;
+const stored = (existsSync(file) && defect !== 'forgets' ? JSON.parse(readFileSync(file, 'utf8')) : {}) as Record<
+  string,
+  Lists
+>;
 const shards = Object.fromEntries(Object.keys(leaders).map((shard) => [shard, stored[shard] ?? {}]));
 
 function change<T>(shard: string, key: string, work: (list: string[]) => T): T {
@@ -43,7 +46,9 @@ createServer(({ url = '' }, response) => {
 
 async function follow(shard: string, leader: string): Promise<void> {
   while (defect !== `stuck-${shard}` || Object.keys(shards[shard]!).length < 10) {
-    const copy = await fetch(`${leader}/copy/${shard}`, { signal: AbortSignal.timeout(1000) }).then((response) => response.json()).catch(() => undefined);
+    const copy = await fetch(`${leader}/copy/${shard}`, { signal: AbortSignal.timeout(1000) })
+      .then((response) => response.json())
+      .catch(() => undefined);
     shards[shard] = (copy as Lists | undefined) ?? shards[shard]!;
     await delay(100);
   }

@@ -14,7 +14,8 @@ const LAYOUTS: Record<string, Record<string, number[]>> = {
 };
 const layoutOf = ({ parameters }: Plan) => LAYOUTS[parameters.layout!]!;
 const storesOf = ({ groups, nodes }: Plan) => groups.store ?? nodes;
-const heldBy = ({ index }: NodePlace, plan: Plan) => Object.entries(layoutOf(plan)).filter(([, nodes]) => nodes.includes(index));
+const heldBy = ({ index }: NodePlace, plan: Plan) =>
+  Object.entries(layoutOf(plan)).filter(([, nodes]) => nodes.includes(index));
 
 /** With `keys=a`, all keys fall into that shard, as they may where shards are ranges. */
 function trueShardOf(key: string, plan: Plan): string {
@@ -29,7 +30,7 @@ function shardOf(key: string, plan: Plan): string {
   const isOfLoad = !key.startsWith('gameday-probe');
   if (mistake === 'throws') throw new Error('no table of slots');
   if (mistake === 'unowned' || (mistake === 'unowned-later' && isOfLoad)) return 'z';
-  if (mistake === 'moves' && isOfLoad) return asked++ < 20 ? 'a' : 'b';
+  if (mistake === 'moves' && isOfLoad) return asked++ < 40 ? 'a' : 'b';
   if (mistake === 'swapped') return trueShardOf(key, plan) === 'a' ? 'b' : 'a';
   return trueShardOf(key, plan);
 }
@@ -42,7 +43,9 @@ async function ask<T>(node: NodePlace, ...path: string[]): Promise<T> {
 
 async function entriesOf(nodes: readonly NodePlace[]): Promise<Record<string, string>> {
   const all = await Promise.all(nodes.map((node) => ask<Record<string, string[]>>(node, 'all')));
-  return Object.fromEntries(all.flatMap(Object.entries).flatMap(([key, list]) => (list.length > 0 ? [[key, list.at(-1)]] : [])));
+  return Object.fromEntries(
+    all.flatMap(Object.entries).flatMap(([key, list]) => (list.length > 0 ? [[key, list.at(-1)]] : [])),
+  );
 }
 
 /** @param nodeOf chooses the node for a shard */
@@ -63,7 +66,9 @@ const routed = (plan: Plan) => calls(plan, (shard) => storesOf(plan)[layoutOf(pl
 const whole = (plan: Plan): Connection => ({ ...routed(plan), readAll: () => entriesOf(leadersOf(plan)) });
 
 function own(node: NodePlace, plan: Plan) {
-  const roles = heldBy(node, plan).map(([shard, [leader]]) => [shard, leader === node.index ? 'leader' : 'follower'] as const);
+  const roles = heldBy(node, plan).map(
+    ([shard, [leader]]) => [shard, leader === node.index ? 'leader' : 'follower'] as const,
+  );
   return {
     readAll: () => entriesOf([node]),
     readLog: calls(plan, () => node).readLog,
@@ -75,9 +80,18 @@ const store = {
   nodes: 4,
   ports: ['http'],
   start(node: NodePlace, plan: Plan) {
-    const leaders = heldBy(node, plan).map(([shard, [leader]]) => [shard, leader === node.index ? null : urlOf(storesOf(plan)[leader!]!)]);
+    const leaders = heldBy(node, plan).map(([shard, [leader]]) => [
+      shard,
+      leader === node.index ? null : urlOf(storesOf(plan)[leader!]!),
+    ]);
     const place = [node.host, node.ports.http, node.dataDirectory];
-    return [process.execPath, 'server.ts', ...place, plan.parameters.defect, JSON.stringify(Object.fromEntries(leaders))];
+    return [
+      process.execPath,
+      'server.ts',
+      ...place,
+      plan.parameters.defect,
+      JSON.stringify(Object.fromEntries(leaders)),
+    ];
   },
 };
 
@@ -101,12 +115,23 @@ const WAYS: Record<string, Partial<System>> = {
       router: {
         nodes: 2,
         ports: ['http'],
-        start: ({ host, ports, dataDirectory }) => [process.execPath, 'server.ts', host, ports.http, dataDirectory, 'none', '{}'],
+        start: ({ host, ports, dataDirectory }) => [
+          process.execPath,
+          'server.ts',
+          host,
+          ports.http,
+          dataDirectory,
+          'none',
+          '{}',
+        ],
         connect: (node, plan) => ({ ...whole(plan), role: () => ask(node, 'ping').then(() => 'router') }),
       },
     },
   },
-  undeclared: { ...store, connect: (node, plan) => ({ ...routed(plan), readAll: own(node, plan).readAll, readLog: own(node, plan).readLog }) },
+  undeclared: {
+    ...store,
+    connect: (node, plan) => ({ ...routed(plan), readAll: own(node, plan).readAll, readLog: own(node, plan).readLog }),
+  },
 };
 
 export default {

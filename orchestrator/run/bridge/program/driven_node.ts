@@ -136,7 +136,8 @@ export class DrivenNode {
 
   /** Asks the node for its role now. Without `role`, it must answer a read, or else a write, and the result is undefined. */
   askRole(timeoutMs: number): Promise<string | undefined> {
-    return this.#call(this.#roles, 'role', timeoutMs, async (connection) => {
+    const method = this.holdings.shards === undefined ? 'role' : 'shards';
+    return this.#call(this.#roles, method, timeoutMs, async (connection) => {
       this.#hasRole = (connection.role ?? connection.shards) !== undefined;
       if (connection.shards !== undefined) {
         const shards = await connection.shards();

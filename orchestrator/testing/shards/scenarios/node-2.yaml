@@ -6,4 +6,4 @@ judge: safety
 load: { workload: set, rate: 20/s, duration: 6s }
 settle: 20s
 faults:
-  - { name: hit, at: 2s, kill: 'node:2', heal_after: 1s }
+  - { name: hit, at: 2s, kill: "node:2", heal_after: 1s }

@@ -57,16 +57,17 @@ export class ShardRouter<Node extends ShardNode = DrivenNode> {
 
   /**
    * Chooses the node for a call that was addressed to `asked`.
+   * @param shards those of its keys
    * @throws CallError if no node can take it now, or Mistake
    */
   async route(
     asked: Node,
     call: Pick<MethodCall, 'name' | 'keys'>,
+    shards: readonly string[],
     { toLeader, isReader }: Client,
   ): Promise<Routed<Node>> {
     const { nodes, routes } = this.#options;
     await this.#polled();
-    const shards = [...new Set(this.shardsOf(call.keys))];
     for (const shard of shards) this.#noteUse(shard);
     if (routes) return { node: this.#offering(call.name, asked), index: NO_NODE };
     const [shard] = shards;
@@ -174,8 +175,10 @@ export class ShardRouter<Node extends ShardNode = DrivenNode> {
     const { nodes } = this.#options;
     const holders = nodes.filter(({ holdings }) => holdings.roleIn(shard) !== undefined);
     if (holders.length === 0) throw new CallError('unsent', `not sent: no node holds shard ${shard} now`);
-    // A client that tries again asks the next node, and so gets to the next holder.
-    return holders.includes(asked) ? asked : holders[nodes.indexOf(asked) % holders.length]!;
+    if (holders.includes(asked)) return asked;
+    const answering = holders.filter((node) => node.lastRole() !== null);
+    const choices = answering.length > 0 ? answering : holders;
+    return choices[nodes.indexOf(asked) % choices.length]!;
   }
 
   #offering(method: string, asked: Node): Node {

@@ -3,7 +3,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Plan, System } from '../../../../../api/system.ts';
 import { NO_NODE } from '../../../../../checkers/index.ts';
-import { LEADER, NODE_HEADER, READER_HEADER, SEND_TO_HEADER } from '../../../../model/index.ts';
+import { LEADER, NODE_HEADER, READER_HEADER, SEND_TO_HEADER, SHARD_HEADER } from '../../../../model/index.ts';
 import type { DrivenNode } from '../driven_node.ts';
 import type { MethodCall } from '../methods.ts';
 import { Mistake } from '../mistakes.ts';
@@ -52,7 +52,9 @@ export async function callInShard<T>(
   const { router } = sharding;
   const { headers } = request;
   response.setHeader(NODE_HEADER, NO_NODE);
-  const { node, index } = await router.route(asked, call, {
+  const shards = [...new Set(router.shardsOf(call.keys))];
+  if (shards.length === 1) response.setHeader(SHARD_HEADER, encodeURIComponent(shards[0]!));
+  const { node, index } = await router.route(asked, call, shards, {
     toLeader: headers[SEND_TO_HEADER] === LEADER,
     isReader: headers[READER_HEADER] !== undefined,
   });
