@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { Playground, root } from '../../orchestrator/testing/cli.ts';
-import { testWithNamespaces } from '../../orchestrator/testing/namespaces.ts';
+import { describeWithNamespaces } from '../../orchestrator/testing/namespaces.ts';
 
 const SYSTEM = join(root, 'orchestrator/testing/shards/system.ts');
 const RUN_MS = 300_000;
@@ -43,8 +43,10 @@ describe('a sound store passes', () => {
     },
     RUN_MS,
   );
+});
 
-  testWithNamespaces(
+describeWithNamespaces('in namespaces', () => {
+  test(
     'reads reach the leader of a shard while it is cut off',
     async () => {
       const { code, reasons, record } = await run('direct', 'register', 'layout=ring');
