@@ -18,7 +18,9 @@ const waitsFor = (expr: string, checker: string) => expr.includes(`checker="${ch
 export function withCheckerReasons(record: RunRecord, criteria: readonly CriterionResult[]): CriterionResult[] {
   return criteria.map((criterion) => {
     const checkers = CHECKERS.filter(({ name }) => waitsFor(criterion.expr, name));
-    if (criterion.result === 'inconclusive') return withProblems(record, criterion, checkers);
+    const missing = CHECKERS.filter(({ name }) => criterion.firing.some(({ labels }) => labels.checker === name));
+    if (criterion.result === 'inconclusive')
+      return withProblems(record, criterion, checkers.length > 0 ? checkers : missing);
     const found =
       criterion.firing.length === 0 ? [] : checkers.flatMap((checker) => recordedFinding(record, checker) ?? []);
     return found[0] === undefined ? criterion : withFinding(record, criterion, found[0]);

@@ -114,8 +114,11 @@ test.each([
 test.each(['calm', 'calm-log'])(
   'a store that does not declare its shards is said to look sharded: %s',
   async (scenario) => {
-    const { code, said } = await run('undeclared', scenario);
-    expect([code, said]).toEqual([INCONCLUSIVE, expect.stringMatching(/looks sharded.*`shardOf`.*`routes: true`/)]);
+    const { code, reasons } = await run('undeclared', scenario);
+    expect([code, reasons!.join()]).toEqual([
+      INCONCLUSIVE,
+      expect.stringMatching(/looks sharded.*`shardOf`.*`routes: true`/),
+    ]);
   },
   RUN_MS,
 );
