@@ -2,7 +2,7 @@
 import { listText } from '../../basics/list_text.ts';
 import { BACKENDS } from '../../orchestrator/backends/list.ts';
 import { FAULT_KINDS, FAULTS, type FaultFamily, type FaultKind } from '../../orchestrator/model/fault_kinds.ts';
-import { isFilterFault } from '../../orchestrator/model/isolation.ts';
+import { NAMESPACE_FAULTS } from '../../orchestrator/model/isolation.ts';
 import { type Backend, FEATURES, type Feature } from '../../orchestrator/run/backend.ts';
 import { code, list, page, table } from './markdown.ts';
 
@@ -79,7 +79,7 @@ export function faultsPage(): string {
 }
 
 function manifestNeeds(kind: FaultKind): string {
-  return isFilterFault(kind)
+  return NAMESPACE_FAULTS.includes(kind)
     ? '`start` on [Linux](../guides/network.md), or `links`'
     : MANIFEST_NEEDS[FAULTS[kind].family];
 }

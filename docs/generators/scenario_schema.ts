@@ -13,7 +13,9 @@ export function scenarioSchema(): string {
     return `"${kind}": ${JSON.stringify({ description, $ref: `#/$defs/${takesGroups ? 'targetOrGroups' : 'target'}` })},\n`;
   });
   const oneOf = FAULT_KINDS.map((kind) => `{ "required": ["${kind}"] }`);
-  const unhealed = FAULT_KINDS.filter((kind) => FAULTS[kind].needsNoHeal).map((kind) => ({ required: [kind] }));
+  const unhealed = FAULT_KINDS.filter((kind) => FAULTS[kind].needsNoHeal ?? FAULTS[kind].mayHealAtOnce).map((kind) => ({
+    required: [kind],
+  }));
   const names = `${FAULT_KINDS.slice(0, -1).join(', ')} or ${FAULT_KINDS.at(-1)}`;
   const input = readFileSync(join(PROJECT_ROOT, SCENARIO_SCHEMA), 'utf8')
     .replace(/"kill": \{.*?(?="direction": \{)/s, () => properties.join(''))

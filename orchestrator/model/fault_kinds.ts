@@ -15,6 +15,8 @@ export const PARAMETER_NAMES = [
   'as',
   'share',
   'file',
+  'to',
+  'one_at_a_time',
 ] as const;
 export type ParameterName = (typeof PARAMETER_NAMES)[number];
 
@@ -79,6 +81,8 @@ export interface FaultSpec {
   readonly unhealed?: 'stopped' | 'useless' | 'serving';
   /** The fault is over once it is injected, so a scenario gives it no `heal_after`. */
   readonly needsNoHeal?: true;
+  /** Without `heal_after`, it is healed as soon as it is in force. */
+  readonly mayHealAtOnce?: true;
   /** `gameday resume` can undo the fault without the orchestrator that injected it. */
   readonly isResumable?: true;
   /** `gameday fault inject` can inject the fault: until it is healed, or only while that command runs. */
@@ -120,7 +124,11 @@ const TABLE = {
   },
   upgrade: {
     family: 'process',
-    description: 'SIGTERM. Healing starts the current version on the same data. Needs `start_from: previous`.',
+    description:
+      'Stops one target after the other with SIGTERM, and starts it on the same data with the values of parameters in `to`. Needs no `heal_after`.',
+    takes: ['to', 'one_at_a_time'],
+    mayHealAtOnce: true,
+    takesServers: true,
     restartsNode: true,
   },
   partition: {

@@ -119,12 +119,11 @@ export { INTERRUPTIONS, type InterruptionSignal, interruptedBy, interruption } f
 export {
   assertFitsLoopback,
   canBeIsolated,
-  FILTER_FAULTS,
   type FilterFaultKind,
   isAlwaysIsolated,
-  isFilterFault,
   isolationOf,
   losesPacketsOnlyIfIsolated,
+  NAMESPACE_FAULTS,
 } from './isolation.ts';
 export { anyOf, jobMatcher } from './jobs.ts';
 export { parseThreshold, type ScriptThreshold, selectionText, tagsOfMetric, withBareUrls } from './k6_thresholds.ts';
@@ -272,6 +271,15 @@ export { ADDRESS_TAG, IS_SERVED, OUTSIDE_LOAD, PATH_TAG, type Tags } from './tra
 export type { Objection, TrialResult } from './trial.ts';
 export { TRIAL_FAULTS } from './trial_faults.ts';
 export { durationLiteral, parseDataRate, parseObjective, parseOffset, parsePercent, parseRate } from './units.ts';
+export {
+  hasValues,
+  type NodeVersion,
+  plannedUpgrades,
+  ROLL_REST_MS,
+  rollsInOrder,
+  type UpgradedNode,
+  upgradedValues,
+} from './upgrades.ts';
 export {
   type AlertIfFaultLasted,
   type AlertLeftOut,

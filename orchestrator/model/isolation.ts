@@ -1,16 +1,19 @@
-/** Decides whether the nodes of a run get network namespaces, in which nftables injects the faults of the network. */
+/** Decides whether the nodes of a run get network namespaces, in which Gameday injects the faults of the network. */
 import type { SystemManifest } from '../../api/system.ts';
 import { GamedayError } from './error.ts';
 import { FAULTS, type FaultKind } from './fault_kinds.ts';
 import { hasLinks } from './links.ts';
 
-/** The kinds that nftables injects. It cannot delay a packet, so `latency` and `stall` need proxies. */
-export const FILTER_FAULTS = ['partition', 'packet_loss', 'bandwidth', 'reset'] as const satisfies FaultKind[];
+/** The kinds that nftables injects. It cannot delay a packet, so a link filter injects `latency`, and `stall` needs proxies. */
+const FILTER_FAULTS = ['partition', 'packet_loss', 'bandwidth', 'reset'] as const satisfies FaultKind[];
 export type FilterFaultKind = (typeof FILTER_FAULTS)[number];
 
-export function isFilterFault(kind: FaultKind): kind is FilterFaultKind {
+function isFilterFault(kind: FaultKind): kind is FilterFaultKind {
   return FILTER_FAULTS.some((each) => each === kind);
 }
+
+/** The kinds that nodes in namespaces can have without proxies. */
+export const NAMESPACE_FAULTS: readonly FaultKind[] = [...FILTER_FAULTS, 'latency'];
 
 /** Whether some run of the system may have namespaces. A manifest with `links` has to ask for them. */
 export function canBeIsolated(manifest: SystemManifest): boolean {
@@ -51,7 +54,7 @@ export function isolationOf(
   if (losesPacketsOnlyIfIsolated(manifest) && faults.some(({ kind }) => kind === 'packet_loss')) return 'needed';
   if (!canBeIsolated(manifest)) return 'none';
   if (!hasLinks(manifest))
-    return isAlwaysIsolated(manifest) || faults.some(({ kind }) => isFilterFault(kind)) ? 'needed' : 'none';
+    return isAlwaysIsolated(manifest) || faults.some(({ kind }) => NAMESPACE_FAULTS.includes(kind)) ? 'needed' : 'none';
   const needsProxies = faults.some(({ kind }) => FAULTS[kind].family === 'link' && !isFilterFault(kind));
   return needsProxies ? 'none' : 'preferred';
 }

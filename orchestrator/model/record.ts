@@ -20,6 +20,7 @@ import type { FaultParameters, FaultPlan, Scenario } from './scenario.ts';
 import { describeParameters } from './scenario.ts';
 import type { UnscrapedTarget } from './scrape_targets.ts';
 import type { ShardMap } from './shards.ts';
+import type { NodeVersion, UpgradedNode } from './upgrades.ts';
 import type { EpochMs, Span, Verdict } from './verdict.ts';
 
 /** Files of a run directory, by their path relative to it. */
@@ -178,6 +179,8 @@ export interface RunRecord {
   readonly tools: Readonly<Record<string, string>>;
   /** The manifest's `programs`, with the versions that were found; absent if there are none. */
   readonly programs?: readonly Program[];
+  /** The values that the scenario's upgrades may give a node, with their programs; absent if it has no `to`. */
+  readonly upgrades?: readonly NodeVersion[];
   readonly runtime: {
     readonly node: string;
     readonly platform: string;
@@ -300,7 +303,7 @@ export interface NodeRecord {
 export interface FaultRecord {
   /** The fault's name in the scenario. All injections of a fault share it. */
   readonly name: string;
-  /** The number of the injection, from 1; present only for a fault that repeats. */
+  /** The number of the injection, from 1; present only for a fault that repeats, or an upgrade of one node after the other. */
   readonly injection?: number;
   readonly kind: FaultKind;
   /** The target as the scenario writes it, such as `leader`. */
@@ -350,6 +353,8 @@ export interface FaultRecord {
   readonly error?: string;
   /** The effect that was seen: `its 7 processes stayed stopped`. Absent in the records of older versions. */
   readonly effect?: string;
+  /** For a step of an upgrade: its nodes, once they are back and were seen to run something else. */
+  readonly upgraded?: readonly UpgradedNode[];
   /** Why the injected fault had no effect, and the next step. */
   readonly noEffect?: string;
   /** How the injection differed from the scenario, such as a kill instead of a graceful stop. */
@@ -392,14 +397,16 @@ export function describeFaultRecord(fault: FaultRecord): string {
   return `${kind} ${target}${how && `, ${how}`}${where}${isPermanent ? ', never healed' : ''}`;
 }
 
-/** Returns an initial record for each planned injection of a fault. */
-export function plannedInjections({ name, kind, target, parameters, repeat, isPermanent }: FaultPlan): FaultRecord[] {
+/** Returns an initial record for each planned injection of a fault. A roll adds those of its later steps itself. */
+export function plannedInjections(plan: FaultPlan): FaultRecord[] {
+  const { name, kind, target, parameters, repeat, roll, isPermanent } = plan;
   const common = {
     kind,
     target,
     ...(Object.keys(parameters).length > 0 ? { parameters } : {}),
     ...(isPermanent && { isPermanent }),
   };
+  if (roll?.isOneByOne) return [{ name, injection: 1, ...common }];
   if (repeat === undefined) return [{ name, ...common }];
   return Array.from({ length: repeat.count }, (_, place) => ({ name, injection: place + 1, ...common }));
 }

@@ -4,6 +4,7 @@
  */
 import type { ParameterValues } from '../../api/system.ts';
 import type { FaultKind } from './fault_kinds.ts';
+import { describeValues } from './parameters.ts';
 
 export interface Scenario {
   /** The version of the scenario file's format. */
@@ -219,6 +220,11 @@ export interface FaultPlan {
   readonly isPermanent?: true;
   /** For a repeated fault: the time between the starts of two injections, and the total number of injections. */
   readonly repeat?: { readonly everyMs: number; readonly count: number };
+  /**
+   * For an upgrade with `to` or `one_at_a_time`: whether each node has a step of its own, the least time between the starts of two
+   * steps, and the number of steps as far as it is known before the run. A fault with `after` counts from the end of the last step.
+   */
+  readonly roll?: { readonly isOneByOne: boolean; readonly everyMs: number; readonly count: number };
 }
 
 /** Either a share of the nodes in [0, 1] with the resulting count (the seed picks the nodes), or a list of nodes. */
@@ -242,6 +248,8 @@ export interface FaultParameters {
   readonly share?: number;
   /** A glob pattern, relative to the node's data directory. */
   readonly file?: string;
+  /** The values of the manifest's parameters that an upgrade gives its targets. */
+  readonly to?: ParameterValues;
 }
 
 export interface OtherAlerts {
@@ -280,6 +288,7 @@ export interface Criterion {
 export function describeParameters(parameters: FaultParameters): string {
   const { direction, delayMs, jitterMs, bytesPerSecond, probability, offsetMs, rate, as, share, file } = parameters;
   return [
+    parameters.to && `to ${describeValues(parameters.to)}`,
     as,
     file,
     share !== undefined && `${percent(share)} of the nodes`,

@@ -64,6 +64,7 @@ export {
   totalOf,
   usesLibrary,
 } from './k6/totals.ts';
+export { LinkFilter, type LinkRule } from './link_filter.ts';
 export { refusalOf } from './loopback.ts';
 export { type Machine, namespaceAvailable, THIS_MACHINE } from './namespaces/availability.ts';
 export { GATEWAY, NodeNetwork } from './namespaces/node_network.ts';

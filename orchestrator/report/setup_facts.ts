@@ -1,5 +1,6 @@
 /** The parameters and programs of a run, as rows for the report and for the comparison of two runs. */
 
+import type { Program } from '../../tools/programs/types.ts';
 import type { RunRecord } from '../model/index.ts';
 import { formatValue } from '../model/index.ts';
 
@@ -10,13 +11,18 @@ const SOURCES = {
   path: 'from the PATH',
 };
 
-export function setupFacts({ scenario, programs = [] }: RunRecord): (readonly [string, string])[] {
+export function setupFacts({ scenario, programs = [], upgrades = [] }: RunRecord): (readonly [string, string])[] {
+  const isNew = ({ folder }: Program) => !programs.some((first) => first.folder === folder);
+  const later = new Set(
+    upgrades.flatMap((each) => each.programs.filter(isNew).map(({ name, version }) => `${name} ${version}`)),
+  );
   return [
     ...Object.entries(scenario.parameters ?? {}).map(([name, value]) => [`Parameter ${name}`, value] as const),
     ...programs.map(
       ({ name, version = 'unknown version', source, java }) =>
         [`Program ${name}`, `${version}, ${SOURCES[source]}${java ? `, on Java ${java.version}` : ''}`] as const,
     ),
+    ...(later.size === 0 ? [] : [['Programs of upgrades', [...later].join(', ')] as const]),
   ];
 }
 

@@ -3,6 +3,7 @@
 import type { Option } from 'commander';
 import type { SystemManifest } from '../../api/system.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
+import type { ObtainOptions } from '../../tools/obtain.ts';
 import type { LoadedScenario, ScenarioOptions, Systems } from '../inputs/index.ts';
 import type { FaultKind, RunRecord } from '../model/index.ts';
 import type { Namespace, ProcessRegistry } from '../programs/index.ts';
@@ -101,6 +102,8 @@ export interface Source {
   readonly tools: readonly ToolName[];
   /** The namespaces that `gather` needs for itself. `run` and `drill` then start themselves again inside them. */
   readonly namespaces?: readonly Namespace[];
+  /** Obtains what `gather` needs besides `tools` into the cache. It is called outside the namespaces, where downloads work. */
+  obtain?(options: ObtainOptions): Promise<unknown>;
   /** Writes rules, series and `run.json` to the run directory, and removes everything else that it created. */
   gather(run: RunContext): Promise<void>;
   /** Calls `use` with the driver of the nodes, and then removes what it created for them. Only a source with this can run trials. */

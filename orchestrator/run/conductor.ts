@@ -10,7 +10,7 @@ import { type ObtainOptions, obtain } from '../../tools/obtain.ts';
 import { obtainPrograms } from '../../tools/programs/obtain.ts';
 import type { LoadedScenario, Systems } from '../inputs/index.ts';
 import { keepOwnFiles, limitsOfSystem, programsOf, projectVersion, rulesOf } from '../inputs/index.ts';
-import { errorRecord, interruptedBy, lackOfCores, RUN_FILES } from '../model/index.ts';
+import { errorRecord, interruptedBy, lackOfCores, RUN_FILES, upgradedValues } from '../model/index.ts';
 import type { RegisteredProcess } from '../programs/index.ts';
 import { ProcessRegistry } from '../programs/index.ts';
 import { LiveView, reportRun } from '../report/index.ts';
@@ -160,8 +160,13 @@ export async function obtainRunTools(
   };
   const { manifest, scenario } = options.loaded;
   // The programs come first, because a wrong version should not show only after Prometheus was built.
-  const wanted = backend.features.includes('realNodes') ? programsOf(manifest, scenario.parameters) : [];
+  const hasNodes = backend.features.includes('realNodes');
+  const wanted = hasNodes ? programsOf(manifest, scenario.parameters) : [];
   if (wanted.length > 0) journal.update({ programs: await obtainPrograms(wanted, obtaining) });
+  for (const parameters of hasNodes ? upgradedValues(scenario) : []) {
+    const programs = await obtainPrograms(programsOf(manifest, parameters), obtaining);
+    journal.update({ upgrades: [...(journal.record.upgrades ?? []), { parameters, programs }] });
+  }
   const tools = await obtain([...names], obtaining);
   journal.update({ tools: Object.fromEntries([...tools.values()].map(({ name, version }) => [name, version])) });
   return tools;

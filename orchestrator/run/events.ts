@@ -46,12 +46,20 @@ export type RunEvent =
   | { readonly type: 'judging'; readonly what: string }
   | { readonly type: 'warning'; readonly message: string };
 
-export type FaultStep = 'injected' | 'service-recovered' | 'healed' | 'rival-leaders' | 'recovered' | 'failed';
+export type FaultStep =
+  | 'injected'
+  | 'service-recovered'
+  | 'healed'
+  | 'rival-leaders'
+  | 'recovered'
+  | 'upgraded'
+  | 'failed';
 
 /** Returns the step that lies between two states of a fault's record, or undefined if the change is not worth showing. */
 export function faultStep(before: FaultRecord | undefined, after: FaultRecord): FaultStep | undefined {
   if (after.error !== before?.error) return 'failed';
   if (after.recoveredAt !== before?.recoveredAt) return 'recovered';
+  if (after.upgraded !== before?.upgraded) return 'upgraded';
   if (after.rivalLeaders !== before?.rivalLeaders) return 'rival-leaders';
   if (after.healedAt !== before?.healedAt) return 'healed';
   if (after.impact === undefined && after.serviceRecoveredAt !== before?.serviceRecoveredAt) return 'service-recovered';

@@ -369,6 +369,7 @@ export class Experiment {
     const { loaded, signal, emit } = options;
     const { manifest, home } = loaded;
     const { path } = journal.directory;
+    const { programs = [], upgrades } = journal.record;
     const otlpEndpoint = this.#watcher.otlpEndpoint?.();
     return {
       manifest,
@@ -376,7 +377,8 @@ export class Experiment {
       onReady: (ready, total) => emit({ type: 'nodes', ready, total }),
       tools: toolPaths(manifest, tools),
       parameters: loaded.scenario.parameters,
-      programFolders: programFolders(journal.record.programs),
+      programFolders: programFolders(programs),
+      versions: upgrades && [{ parameters: loaded.scenario.parameters!, programs }, ...upgrades],
       ...sizeOfScenario(loaded.scenario),
       hostNodes: loaded.scenario.hostNodes,
       added: loaded.scenario.faults.flatMap(({ added = [] }) => added),

@@ -29,6 +29,8 @@ export {
   staysInForeground,
   waitUntilReady,
 } from './cluster/readiness.ts';
+export { releaseOf } from './cluster/releases.ts';
+export type { NodeUpgrades, RunningVersion } from './cluster/running_version.ts';
 export type {
   Cluster,
   ClusterNode,
@@ -52,6 +54,7 @@ export {
 } from './directory.ts';
 export { faultStep, type RunEvent } from './events.ts';
 export type { Clock } from './faults/clock.ts';
+export { Delays } from './faults/delays.ts';
 export { createFaults } from './faults/injectors.ts';
 export { filterFaults } from './faults/nftables.ts';
 export { NodeFaultState } from './faults/node_faults.ts';

@@ -40,7 +40,9 @@ export class Journal {
   fault(outcome: FaultRecord): FaultRecord | undefined {
     const { faults } = this.#record;
     const before = faults.find((fault) => injectionName(fault) === injectionName(outcome));
-    this.update({ faults: faults.map((fault) => (fault === before ? outcome : fault)) });
+    // A later step of a roll is new, and follows the earlier ones.
+    const place = before ? faults.indexOf(before) : faults.findLastIndex(({ name }) => name === outcome.name) + 1;
+    this.update({ faults: faults.toSpliced(place, before ? 1 : 0, outcome) });
     return before;
   }
 

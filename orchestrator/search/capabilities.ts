@@ -13,6 +13,7 @@ import {
   familyOf,
   GamedayError,
   groupsOf,
+  hasLinks,
   LEADER,
   parameterValues,
   TRIAL_FAULTS,
@@ -113,6 +114,15 @@ export class Capabilities {
       varied: this.#varied,
       choices: (parameters) => this.#choices(parameters),
     };
+  }
+
+  /** The kinds that trials may have, also with other values of the parameters. */
+  kindsOfFaults(): FaultKind[] {
+    const { parameters, varied } = this.space();
+    const others = Object.entries(varied).flatMap(([name, all]) =>
+      all.map((value) => ({ ...parameters, [name]: value })),
+    );
+    return [...new Set([parameters, ...others].flatMap((values) => this.#wantedFaults(values)))];
   }
 
   /** Whether any fault can be tried. */
@@ -220,8 +230,8 @@ export class Capabilities {
     const named = this.#namedFaults(parameters);
     // Without namespaces, losing packets takes a rule on the loopback that the whole machine uses.
     const sharesLoopback = this.#manifest.start !== undefined && !canBeIsolated(this.#manifest);
-    // Between containers, latency takes Go and further permissions of Docker.
-    const needsFilters = this.#manifest.containers !== undefined;
+    // Without proxies, latency takes Go, and between containers further permissions of Docker.
+    const needsFilters = !hasLinks(this.#manifest);
     const isUsual = (kind: FaultKind) =>
       !ONLY_IF_NAMED.includes(kind) &&
       !(kind === 'packet_loss' && sharesLoopback) &&

@@ -49,7 +49,8 @@ export async function searchSystem(
   if (!isInNamespaces())
     for (const parameters of parametersByPrograms(manifest, capabilities.space()))
       await launcher.obtainPrograms(manifest, parameters);
-  const entered = await enterTrialNamespaces(launcher, plain, (loaded) => host.plan(loaded));
+  const wanted = capabilities.kindsOfFaults();
+  const entered = await enterTrialNamespaces(launcher, plain, (loaded) => host.plan(loaded), wanted);
   if ('exitCode' in entered) return entered.exitCode;
   capabilities.exclude(entered.unavailable);
 

@@ -1,4 +1,4 @@
-// The filter's calls to Linux: the TUN device, its routes (see rtnetlink(7)), and the raw sockets by which packets leave.
+// The filter's calls to Linux: the routes into its device (see rtnetlink(7)), and the raw sockets by which packets leave.
 package main
 
 import (
@@ -7,7 +7,6 @@ import (
 	"net"
 	"net/netip"
 	"syscall"
-	"unsafe"
 )
 
 // These constants of Linux are missing in the package syscall.
@@ -18,52 +17,7 @@ const (
 	ipNodefrag      = 22
 )
 
-const deviceName = "gameday0"
-
-// The device holds this many packets until the filter reads them. The default of 500 would lose a part of each burst.
-const deviceQueueLength = 16384
-
-type device struct {
-	file, index int
-	buffer      [65536]byte
-}
-
-func openDevice() *device {
-	file, err := syscall.Open("/dev/net/tun", syscall.O_RDWR, 0)
-	must("open /dev/net/tun", err)
-	var request struct {
-		name  [syscall.IFNAMSIZ]byte
-		flags uint16
-		_     [22]byte
-	}
-	copy(request.name[:], deviceName)
-	request.flags = syscall.IFF_TUN | syscall.IFF_NO_PI
-	_, _, errno := syscall.Syscall(syscall.SYS_IOCTL, uintptr(file), syscall.TUNSETIFF, uintptr(unsafe.Pointer(&request)))
-	if errno != 0 {
-		must("create a TUN device", errno)
-	}
-	created, err := net.InterfaceByName(deviceName)
-	must("find the TUN device", err)
-	up := syscall.IfInfomsg{Index: int32(created.Index), Flags: syscall.IFF_UP, Change: syscall.IFF_UP}
-	must("start the TUN device", ask(syscall.RTM_SETLINK, 0, up, attribute(syscall.IFLA_TXQLEN, uint32(deviceQueueLength))))
-	return &device{file: file, index: created.Index}
-}
-
-// read waits for a packet of IPv4, and returns it with its destination. The kernel also sends packets of IPv6 into a new device.
-func (d *device) read() ([]byte, netip.Addr) {
-	for {
-		length, err := syscall.Read(d.file, d.buffer[:])
-		if err == syscall.EINTR {
-			continue
-		}
-		must("read a packet", err)
-		if version := d.buffer[0] >> 4; version == 4 {
-			return bytes.Clone(d.buffer[:length]), netip.AddrFrom4([4]byte(d.buffer[16:20]))
-		}
-	}
-}
-
-// divert leads the packets for an address into the device, unless the container is not on the network of that address.
+// divert leads the packets for an address into the device, unless the namespace is not on the network of that address.
 func (d *device) divert(address netip.Addr, by *exit) {
 	link, source := linkTo(address)
 	if link == nil {
@@ -97,7 +51,7 @@ func (d *device) route(address netip.Addr) []byte {
 	return encode(header, attribute(syscall.RTA_DST, address.AsSlice()), attribute(syscall.RTA_OIF, uint32(d.index)))
 }
 
-// linkTo returns the interface on whose network the address lies, and the container's own address there.
+// linkTo returns the interface on whose network the address lies, and the namespace's own address there.
 func linkTo(address netip.Addr) (*net.Interface, netip.Addr) {
 	links, err := net.Interfaces()
 	must("list the interfaces", err)
@@ -113,7 +67,7 @@ func linkTo(address netip.Addr) (*net.Interface, netip.Addr) {
 	return nil, netip.Addr{}
 }
 
-// An exit is a raw socket. It is bound to the container's own interface, so its packets do not take the route into the device.
+// An exit is a raw socket. It is bound to the namespace's own interface, so its packets do not take the route into the device.
 type exit struct {
 	socket int
 	to     syscall.Sockaddr
@@ -150,10 +104,10 @@ func ask(kind, flags uint16, parts ...any) error {
 	return nil
 }
 
-// attribute encodes an attribute of netlink. All values here are multiples of four bytes long, so none needs padding.
+// attribute encodes an attribute of netlink, padded to a multiple of four bytes.
 func attribute(kind uint16, value any) []byte {
 	body := encode(value)
-	return encode(syscall.RtAttr{Len: uint16(syscall.SizeofRtAttr + len(body)), Type: kind}, body)
+	return encode(syscall.RtAttr{Len: uint16(syscall.SizeofRtAttr + len(body)), Type: kind}, body, make([]byte, -len(body)&3))
 }
 
 func encode(parts ...any) []byte {

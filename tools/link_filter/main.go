@@ -1,18 +1,18 @@
-// The link filter runs in the network namespace of a container, and drops or delays the packets that the container sends to
-// given addresses of IPv4. A route leads those packets into a TUN device, so it needs no netem, and it strikes open connections.
+// The link filter runs in the network namespace of a container or a node, and drops or delays the packets that are sent from there to
+// given addresses of IPv4. A route leads those packets into a device that it reads, so it needs no netem, and it strikes open connections.
 //
 // Each line on stdin is a JSON list of the rules that hold from now on. Once they hold, a line on stdout says how many packets
-// each rule has met so far. The filter ends with its stdin, and the kernel then removes the device and its routes.
+// each rule has met so far. The filter ends with its stdin, and removes the device and its routes.
 package main
 
 import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"math/rand"
 	"net/netip"
 	"os"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -35,8 +35,10 @@ type heldPacket struct {
 // A peer is an address that a rule names, or has named.
 type peer struct {
 	rules []rule
-	exit  *exit
-	queue chan heldPacket
+	// The jitter of each rule, by its name.
+	drifts map[string]*drift
+	exit   *exit
+	queue  chan heldPacket
 	// Closing this channel releases the packets that are held.
 	released chan struct{}
 }
@@ -56,6 +58,7 @@ func main() {
 		var rules []rule
 		err := input.Decode(&rules)
 		if err == io.EOF {
+			removeDevice()
 			return
 		}
 		must("read the rules", err)
@@ -74,6 +77,9 @@ func must(action string, err error) {
 func (f *filter) apply(rules []rule) {
 	f.lock.Lock()
 	defer f.lock.Unlock()
+	if f.device.isGone.Load() {
+		must("read packets", syscall.ENETDOWN)
+	}
 	wanted := map[netip.Addr][]rule{}
 	for _, each := range rules {
 		for _, address := range each.To {
@@ -90,7 +96,7 @@ func (f *filter) apply(rules []rule) {
 	}
 	for address, own := range wanted {
 		if f.peers[address] == nil {
-			added := &peer{exit: openExit(address), queue: make(chan heldPacket, packetsMax), released: make(chan struct{})}
+			added := &peer{drifts: map[string]*drift{}, exit: openExit(address), queue: make(chan heldPacket, packetsMax), released: make(chan struct{})}
 			f.peers[address] = added
 			go f.forward(added)
 		}
@@ -106,9 +112,10 @@ func (f *filter) receive() {
 		bytes, address := f.device.read()
 		f.lock.Lock()
 		if to := f.peers[address]; to != nil {
-			if delay, passes := f.treat(to.rules); passes {
+			now := time.Now()
+			if delay, passes := f.treat(to, now); passes {
 				select {
-				case to.queue <- heldPacket{bytes, time.Now().Add(delay)}:
+				case to.queue <- heldPacket{bytes, now.Add(delay)}:
 				default:
 				}
 			}
@@ -118,18 +125,25 @@ func (f *filter) receive() {
 }
 
 // treat counts a packet. The first rule that drops it hides it from all others, and delays add up.
-func (f *filter) treat(rules []rule) (delay time.Duration, passes bool) {
-	for _, each := range rules {
+func (f *filter) treat(to *peer, now time.Time) (delay time.Duration, passes bool) {
+	for _, each := range to.rules {
 		if each.Drops {
 			f.met[each.Name]++
 			return 0, false
 		}
 	}
-	for _, each := range rules {
+	for _, each := range to.rules {
 		f.met[each.Name]++
-		delay += time.Duration((each.DelayMs + each.JitterMs*(2*rand.Float64()-1)) * float64(time.Millisecond))
+		if to.drifts[each.Name] == nil {
+			to.drifts[each.Name] = &drift{}
+		}
+		delay += duration(each.DelayMs) + to.drifts[each.Name].next(now, duration(each.JitterMs))
 	}
 	return delay, true
+}
+
+func duration(ms float64) time.Duration {
+	return time.Duration(ms * float64(time.Millisecond))
 }
 
 // forward sends a peer's packets when they are due. It keeps their order, because TCP takes a change of order for a loss.

@@ -1,4 +1,4 @@
-/** Builds the program in `tools/link_filter/`, which runs next to containers, once for each version of its source. */
+/** Builds the program in `tools/link_filter/`, which runs next to containers or nodes, once for each version of its source. */
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -15,8 +15,12 @@ const SOURCE = join(import.meta.dirname, '../link_filter');
 /** The package of conda-forge that has Go without a C compiler. */
 const CONDA_GO = { from: 'conda', name: 'go-nocgo', version: '1' } as const;
 
-/** @param architecture that of the Linux on which Docker runs containers, as Go and Docker name it: `amd64`, `arm64` */
-export async function buildLinkFilter(architecture: string, context: InstallContext): Promise<Program> {
+/** Go's names of the architectures that Node names otherwise. */
+const GO_ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', ia32: '386', ppc64: 'ppc64le' };
+
+/** @param wanted the architecture of the Linux that runs it, as Go and Docker name it (`amd64`); this machine's if undefined */
+export async function buildLinkFilter(wanted: string | undefined, context: InstallContext): Promise<Program> {
+  const architecture = wanted ?? GO_ARCHITECTURES[process.arch] ?? process.arch;
   const files = (await readdir(SOURCE)).sort();
   const texts = await Promise.all(files.map((file) => readFile(join(SOURCE, file), 'utf8')));
   const version = createHash('sha256').update(texts.join('')).digest('hex').slice(0, 8);

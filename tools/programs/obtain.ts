@@ -60,9 +60,9 @@ async function obtainClassPath(
   return [main, ...others.map(({ name, version }) => ({ ...main, name, version }))];
 }
 
-/** Obtains the program that drops and delays packets between containers. Throws as `obtainPrograms` does. */
-export function obtainLinkFilter(architecture: string, options: ObtainOptions): Promise<Program> {
-  const text = 'the filter for faults between containers';
+/** Obtains the program that drops and delays packets. Throws as `obtainPrograms` does. */
+export function obtainLinkFilter(architecture: string | undefined, options: ObtainOptions): Promise<Program> {
+  const text = 'the filter that drops and delays packets';
   return obtainOne({ text, label: LINK_FILTER }, (context) => buildLinkFilter(architecture, context), options);
 }
 

@@ -226,6 +226,7 @@ function makeNodes(
     return new ProcessNode({
       ...common,
       member,
+      versions: options.versions,
       place: places[position]!,
       earlier: group.takesLoad ? earlier : undefined,
       bridgeUrl: group.connect && bridge?.urlOf(position),

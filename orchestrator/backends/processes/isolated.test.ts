@@ -41,6 +41,8 @@ test.each<[Name, FaultKind, boolean]>([
   ['links', 'packet_loss', false],
   ['isolated', 'kill', true],
   ['both', 'partition', true],
+  ['plain', 'latency', true],
+  ['links', 'latency', false],
   ['both', 'latency', false],
   ['both', 'stall', false],
 ])('the manifest "%s" with the fault %s gets namespaces: %s', (name, kind, expected) => {
@@ -60,9 +62,9 @@ test('without namespaces and `links`, the refusal says what needs them, why they
   expect(isolationObstacle(subject('isolated', 'kill'), MAC)).toContain("`network: 'isolated'` needs a network");
 });
 
-test('only proxies delay traffic', () => {
+test('only `stall` needs proxies', () => {
   const kinds = ['partition', 'packet_loss', 'latency', 'stall'] as const;
-  expect(kinds.map((kind) => missingFor(kind, bare))).toEqual([undefined, undefined, '`links`', '`links`']);
+  expect(kinds.map((kind) => missingFor(kind, bare))).toEqual([undefined, undefined, undefined, '`links`']);
 });
 
 test('nodes that expect a network of their own are not started on loopback', () => {

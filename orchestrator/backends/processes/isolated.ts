@@ -1,4 +1,8 @@
 /** The nodes of a run in network namespaces: when they get them, and how they start there. */
+import { join } from 'node:path';
+import type { ObtainOptions } from '../../../tools/obtain.ts';
+import { LINK_FILTER } from '../../../tools/programs/link_filter.ts';
+import { obtainLinkFilter } from '../../../tools/programs/obtain.ts';
 import { GamedayError, isolationOf, membersOf } from '../../model/index.ts';
 import {
   type Entrance,
@@ -10,7 +14,7 @@ import {
   THIS_MACHINE,
 } from '../../programs/index.ts';
 import type { Cluster, ClusterDriver, ClusterOptions, RunContext } from '../../run/index.ts';
-import { filterFaults } from '../../run/index.ts';
+import { Delays, filterFaults } from '../../run/index.ts';
 import { LoopbackWatch } from './loopback_watch.ts';
 import type { Subject } from './obstacles.ts';
 import { isolationObstacle, networkAvailable } from './obstacles.ts';
@@ -27,7 +31,13 @@ export function isIsolated(subject: Subject, machine = THIS_MACHINE): boolean {
   return isolation === 'needed' || (isolation === 'preferred' && networkAvailable(machine) === true);
 }
 
-/** Calls `use` with a driver that starts the nodes of `driver` in namespaces, and injects network faults with nftables. */
+/** Returns the path of the program that delays packets, or undefined if the scenario has no `latency`. */
+export async function obtainFilter({ scenario }: Subject, options: ObtainOptions): Promise<string | undefined> {
+  if (!scenario.faults.some(({ kind }) => kind === 'latency')) return undefined;
+  return join((await obtainLinkFilter(undefined, options)).folder, LINK_FILTER);
+}
+
+/** Calls `use` with a driver that starts the nodes of `driver` in namespaces, and injects the faults of their network. */
 export async function inNamespaces(
   run: RunContext,
   driver: ClusterDriver,
@@ -40,10 +50,13 @@ export async function inNamespaces(
     );
   let network: NodeNetwork | undefined;
   let spans: Entrance | undefined;
+  let delays: Delays | undefined;
   const warn = (message: string) => run.options.emit({ type: 'warning', message });
   const start = async (options: ClusterOptions): Promise<Cluster> => {
     const members = withPorts(options);
     network = await NodeNetwork.create(members.length);
+    const filter = await obtainFilter(run.options.loaded, { signal: options.signal });
+    if (filter !== undefined) delays = await Delays.start(network, filter);
     if (options.otlpEndpoint !== undefined) {
       const port = Number(new URL(options.otlpEndpoint).port);
       spans = await openEntrance(GATEWAY, 0, (socket) => relayTo(port, socket));
@@ -59,10 +72,15 @@ export async function inNamespaces(
     const otlpEndpoint = spans && `http://${GATEWAY}:${spans.port}`;
     return watch.during(driver.start({ ...options, network, ports, otlpEndpoint, openLinks: undefined }, run));
   };
+  const faults: ClusterDriver['faults'] = (nodes) => {
+    const filters = filterFaults(network!);
+    return { ...driver.faults?.(nodes), ...filters, ...delays?.faults(filters.partition) };
+  };
   try {
-    await use({ start, faults: (nodes) => ({ ...driver.faults?.(nodes), ...filterFaults(network!) }) });
+    await use({ start, faults });
   } finally {
     spans?.close();
+    await delays?.stop();
     await network?.close();
   }
 }

@@ -15,6 +15,8 @@ import { holdsSecret, refuseSecretInWords } from './secret_use.ts';
 export interface LauncherOptions {
   readonly place: NodePlace;
   readonly plan: ClusterPlan;
+  /** Returns what an upgrade has changed in the plan for this node. */
+  readonly ownValues?: () => Partial<ClusterPlan>;
   readonly registry: ProcessRegistry;
   readonly workingDirectory: string;
   /** Puts a command line into the node's network namespace. */
@@ -26,7 +28,8 @@ export type Launch = (name: string, command: NodeCommand, logFile: string) => Pr
 
 export function launcher({
   place,
-  plan,
+  plan: common,
+  ownValues,
   registry,
   workingDirectory,
   wrap = (words) => words,
@@ -34,6 +37,7 @@ export function launcher({
   // Accounts are cached, because a look-up blocks and would delay the restart after a fault.
   const accounts = new Map<string | undefined, Account | undefined>();
   return async (name, command, logFile) => {
+    const plan = { ...common, ...ownValues?.() };
     refuseForeignData(name, command, { home: workingDirectory, dataDirectory: place.dataDirectory });
     refuseSecretInWords(name, command);
     if (!accounts.has(command.user)) accounts.set(command.user, accountOf(command.user));

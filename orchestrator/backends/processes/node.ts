@@ -1,7 +1,7 @@
 /** A node that runs as processes of this machine. */
 
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ClusterPlan, NodeCommand, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
+import type { ClusterPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
 import { portOwner } from '../../../basics/port_owner.ts';
 import type { GamedayError, Member } from '../../model/index.ts';
 import { hasSecret, manifestOfGroup, REMAINS_GRACE_MS, readyPath, urlOfPlace } from '../../model/index.ts';
@@ -11,6 +11,7 @@ import type { ClusterNode, ClusterOptions, NodeMembership, NodeNetwork, NodeStat
 import { LOG_LINES, NodeClient, untilOutOfService } from '../../run/index.ts';
 import { type Launch, launcher } from './launcher.ts';
 import { listeningPorts } from './listening.ts';
+import { type Commands, commandsOf, lastingOf } from './node_commands.ts';
 import { NodeData } from './node_data.ts';
 import { type StrayPort, whyPortIsNotHeld } from './own_port.ts';
 import { untilPidFilesAreStale } from './pid_files.ts';
@@ -19,12 +20,14 @@ import { Roster } from './roster.ts';
 import { holdsSecret } from './secret_use.ts';
 import { runSetUp } from './set_up.ts';
 import { Sidecars } from './sidecars.ts';
+import { ProcessUpgrades } from './upgrades.ts';
 
 export interface NodeOptions {
   readonly manifest: SystemManifest;
   readonly member: Member;
   /** The manifest of an earlier version, which starts the node until `upgrade` is called. */
   readonly earlier?: SystemManifest;
+  readonly versions?: ClusterOptions['versions'];
   readonly place: NodePlace;
   readonly plan: ClusterPlan;
   /** Without it, every place of the plan holds a member. */
@@ -37,12 +40,6 @@ export interface NodeOptions {
   readonly diskBytes?: number | undefined;
   readonly bridgeUrl?: string | undefined;
   readonly onUnexpectedExit: ClusterOptions['onUnexpectedExit'];
-}
-
-interface Commands {
-  readonly setUp: readonly NodeCommand[];
-  readonly server: NodeCommand;
-  readonly sidecars: ReadonlyMap<string, NodeCommand>;
 }
 
 /** A running node answers within this time, so a paused one is not waited for longer. */
@@ -63,6 +60,7 @@ export class ProcessNode implements ClusterNode {
   readonly #launch: Launch;
   readonly #data: NodeData;
   readonly #sidecars: Sidecars;
+  readonly upgrades: ProcessUpgrades;
   /** True between a set-up and the start that follows it. A set-up may leave the directory empty. */
   #isSetUp = false;
   /** Whether this process has filled the data directory by a set-up or with files. */
@@ -101,12 +99,21 @@ export class ProcessNode implements ClusterNode {
     this.bridgeUrl = options.bridgeUrl;
     this.#client = new NodeClient(manifest, this.url, this.bridgeUrl);
     const { network, registry, logFile, onUnexpectedExit } = options;
-    this.#launch = launcher({ ...options, wrap: network && ((words) => network.wrap(this.index, words)) });
+    const wrap = network && ((words: readonly string[]) => network.wrap(this.index, words));
+    this.#launch = launcher({ ...options, wrap, ownValues: () => this.upgrades.values });
     const servers = [...options.plan.nodes, ...(options.plan.backing ?? [])];
     this.#data = new NodeData(
       place.dataDirectory,
       servers.map(({ dataDirectory }) => dataDirectory),
     );
+    this.upgrades = new ProcessUpgrades({
+      node: this,
+      first: options.plan,
+      versions: options.versions,
+      release: member.group.takesLoad ? manifest.release : undefined,
+      data: this.#data,
+      commandsWith: (values) => lastingOf(this.#askManifest(values)),
+    });
     this.#sidecars = new Sidecars({
       node: this.name,
       names: Object.keys(manifest.sidecars ?? {}),
@@ -236,24 +243,18 @@ export class ProcessNode implements ClusterNode {
     return this.#next;
   }
 
-  /** A node that rejoins is meant to begin with an empty directory, so it has no set-up. */
-  #askManifest(): Commands {
+  #askManifest(values = this.upgrades.values): Commands {
     const { manifest, earlier, roster } = this.#options;
-    const [place, plan] = [roster.placeAt(this.index), roster.planFor(this.index)];
-    const starter = this.#upgraded ? manifest : (earlier ?? manifest);
-    // An earlier release may lack what it needs to trace.
-    const given = starter === manifest ? plan : { ...plan, otlpEndpoint: undefined };
-    const sidecars = new Map(Object.entries(manifest.sidecars ?? {}).map(([name, make]) => [name, make(place, plan)]));
-    if (this.#rejoinedAs !== undefined)
-      return { server: manifest.rejoin!(place, plan, this.#rejoinedAs), setUp: [], sidecars };
-    return { server: starter.start!(place, given), setUp: starter.setUp?.(place, given) ?? [], sidecars };
+    const starts = { manifest, earlier: this.#upgraded ? undefined : earlier, rejoinedAs: this.#rejoinedAs };
+    return commandsOf(roster.placeAt(this.index), { ...roster.planFor(this.index), ...values }, starts);
   }
 
   /** If the data directory is blank, runs the set-up and then writes the files of the server and the sidecars. */
-  async #prepare({ server, setUp, sidecars }: Commands, interruption?: AbortSignal): Promise<void> {
+  async #prepare(commands: Commands, interruption?: AbortSignal): Promise<void> {
+    const { server, setUp } = commands;
     const data = this.#data;
     if (this.#isSetUp) return;
-    const lasting = [server, ...sidecars.values()];
+    const lasting = lastingOf(commands);
     const storesSecret =
       setUp.some(holdsSecret) || lasting.some(({ files = {} }) => Object.values(files).some(hasSecret));
     if (!data.isBlank) {

@@ -132,6 +132,12 @@ export class NodeData {
     }
   }
 
+  /** Removes a file that `writeFiles` has written. */
+  removeFile(name: string): void {
+    this.#refuseLink();
+    rmSync(this.#makeFolders(name, undefined), { force: true });
+  }
+
   get #isUnfinished(): boolean {
     return lstatSync(this.#unfinishedMark, { throwIfNoEntry: false }) !== undefined;
   }

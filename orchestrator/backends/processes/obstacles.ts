@@ -1,6 +1,6 @@
 /** What this machine may lack for a scenario: namespaces, and disks of their own for the nodes. */
 import type { LoadedScenario } from '../../inputs/index.ts';
-import { faultOfOwnDisks, isAlwaysIsolated, isFilterFault, isolationOf } from '../../model/index.ts';
+import { faultOfOwnDisks, isAlwaysIsolated, isolationOf, NAMESPACE_FAULTS } from '../../model/index.ts';
 import { isInOwn, type Machine, namespaceAvailable, THIS_MACHINE, whyNoOwnDisks } from '../../programs/index.ts';
 
 export type Subject = Pick<LoadedScenario, 'manifest' | 'scenario'>;
@@ -13,7 +13,7 @@ export function isolationObstacle({ manifest, scenario }: Subject, machine = THI
   const obstacle = (asker: string) =>
     `${scenario.id} cannot run here: ${asker} needs a network namespace for each node, but ${available}`;
   if (isAlwaysIsolated(manifest)) return obstacle("`network: 'isolated'`");
-  const { name, kind } = scenario.faults.find((fault) => isFilterFault(fault.kind))!;
+  const { name, kind } = scenario.faults.find((fault) => NAMESPACE_FAULTS.includes(fault.kind))!;
   const proxies = kind === 'packet_loss' ? '' : '. With `links` in the manifest, proxies inject it on any machine';
   return obstacle(`the fault "${name}" (${kind})`) + proxies;
 }

@@ -5,7 +5,7 @@ import { systemTools } from '../../inputs/index.ts';
 import type { ClusterDriver, RunContext, Source } from '../../run/index.ts';
 import { liveSource, needsLinks, runLive } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
-import { inNamespaces, isIsolated } from './isolated.ts';
+import { inNamespaces, isIsolated, obtainFilter } from './isolated.ts';
 import { assertOwnMounts, ownDiskBytes } from './own_disks.ts';
 import { watchable } from './watchable.ts';
 
@@ -21,7 +21,8 @@ export function processSource(loaded: LoadedScenario): Source {
     },
   };
   const live = liveSource(driver);
-  const isolated: Pick<Source, 'gather' | 'drive'> = {
+  const isolated: Pick<Source, 'obtain' | 'gather' | 'drive'> = {
+    obtain: (options) => obtainFilter(loaded, options),
     gather: (run) => inNamespaces(run, driver, (inside) => watchable(run, inside, (watched) => runLive(run, watched))),
     drive: (run, use) => inNamespaces(run, driver, use),
   };

@@ -58,7 +58,7 @@ export async function obtainProgramFolders(
   return programFolders(await withProgress(context, (options) => obtainPrograms(names, options)));
 }
 
-async function withProgress<T>(
+export async function withProgress<T>(
   { terminal, signals }: Context,
   work: (options: ObtainOptions) => Promise<T>,
 ): Promise<T> {

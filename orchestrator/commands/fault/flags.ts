@@ -61,7 +61,8 @@ const RATE = text(
   'a data rate such as 100KB/s, or for clock_skew a factor such as 1.5',
 );
 
-const PARAMETERS: Readonly<Record<ParameterName, Option>> = {
+/** An upgrade cannot be injected by hand, so its parameters have no flags. */
+const PARAMETERS: Readonly<Record<Exclude<ParameterName, 'to' | 'one_at_a_time'>, Option>> = {
   direction: new Option('--direction <direction>', 'For network faults: the traffic of the target to disturb').choices([
     'in',
     'out',

@@ -145,8 +145,8 @@ export class RunProgress {
     const rate = load.ratePerSecond > 0 ? `${load.ratePerSecond} operations/s` : 'operations';
     const time = load.durationMs > 0 ? ` for ${durationLiteral(load.durationMs)}` : '';
     this.#line('next', `k6 sends ${rate} to ${nodes} nodes${time}`);
-    for (const { atMs, kind, target, healAfterMs, isPermanent, repeat } of faults) {
-      const again = repeat ? `, ${repeat.count} times` : '';
+    for (const { atMs, kind, target, healAfterMs, isPermanent, repeat, roll } of faults) {
+      const again = repeat ? `, ${repeat.count} times` : roll?.isOneByOne ? ', one node at a time' : '';
       const heal = healAfterMs === 0 ? '' : `, healed after ${durationLiteral(healAfterMs)}`;
       const fault = `${kind} ${target}${isPermanent ? ', never healed' : heal}${again}`;
       this.#line('next', `${durationLiteral(atMs)} into the load: ${fault}`);
@@ -299,7 +299,10 @@ function describeFault(
       return `clients are served again${after(from, to)}${of === undefined ? '' : ` (outage of ${of})`}`;
     }
     case 'healed':
+      if (outcome.kind === 'upgrade') return `started again${after(injectedAt, healedAt)}`;
       return `${FAULTS[outcome.kind].needsNoHeal ? 'over' : 'healed'}${after(injectedAt, healedAt)}`;
+    case 'upgraded':
+      return outcome.effect!;
     case 'rival-leaders':
       return `not recovered: ${rivalsText(rivalLeaders!)}`;
     case 'recovered': {

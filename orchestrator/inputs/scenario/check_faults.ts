@@ -33,6 +33,7 @@ import { serviceLinks } from './check_links.ts';
 import { membershipProblems } from './check_membership.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
 import { serviceMistake, serviceTargets, shadowedService } from './check_services.ts';
+import { UPGRADE_CHECKS } from './check_upgrades.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
 import { missingFor, supportedFaults } from './fault_support.ts';
 import { injectionCount, lastHealMs } from './planned_faults.ts';
@@ -42,6 +43,7 @@ const RECOVERY_OBJECTIVE = 'gameday_objective_recovery_seconds';
 export const FAULT_CHECKS: readonly Check[] = [
   names,
   kinds,
+  ...UPGRADE_CHECKS,
   targets,
   shares,
   groups,
@@ -60,9 +62,7 @@ function* names({ scenario, at }: CheckInput): Iterable<Problem> {
     if (first < index) {
       yield at.problem(['faults', index, 'name'], `there is another fault "${fault.name}": each needs its own name`);
     }
-    const repeated = scenario.faults.find(
-      (other) => other.repeat !== undefined && injectionNames(other).includes(fault.name),
-    );
+    const repeated = scenario.faults.find((other) => other !== fault && isInjectionOf(other, fault.name));
     if (repeated !== undefined) {
       yield at.problem(
         ['faults', index, 'name'],
@@ -72,27 +72,17 @@ function* names({ scenario, at }: CheckInput): Iterable<Problem> {
   }
 }
 
-function injectionNames(plan: FaultPlan): string[] {
-  return plannedInjections(plan).map(injectionName);
+function isInjectionOf(plan: FaultPlan, name: string): boolean {
+  if (plan.roll?.isOneByOne) return name.replace(/-\d+$/, '-N') === `${plan.name}-N`;
+  return plan.repeat !== undefined && plannedInjections(plan).map(injectionName).includes(name);
 }
 
 function* kinds({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
   const supported = supportedFaults(manifest);
-  if (scenario.startFrom !== undefined && !scenario.faults.some(({ kind }) => kind === 'upgrade'))
-    yield at.problem(
-      ['start_from'],
-      '`start_from` needs a fault of the kind `upgrade`: without it, the current version would never run',
-    );
   for (const [index, { kind }] of scenario.faults.entries()) {
-    if (kind === 'upgrade' && scenario.startFrom === undefined) {
-      yield at.problemOfName(
-        ['faults', index, kind],
-        '`upgrade` needs `start_from: previous`, which starts the nodes with the previous version',
-      );
-    }
     if (supported.includes(kind)) continue;
-    const isDelay = FAULTS[kind].family === 'link' && canBeIsolated(manifest);
-    const why = isDelay ? ': only proxies delay traffic, network namespaces do not' : '';
+    const needsProxies = FAULTS[kind].family === 'link' && canBeIsolated(manifest);
+    const why = needsProxies ? ': only proxies inject it, network namespaces do not' : '';
     yield at.problemOfName(
       ['faults', index, kind],
       `${manifest.name} does not support the fault "${kind}", which needs ${missingFor(kind, manifest)} in its manifest${why}. It supports ${supported.join(', ')}`,
@@ -302,6 +292,7 @@ function* parameterValues(
 
 function* repetition({ scenario, source, at }: CheckInput): Iterable<Problem> {
   for (const [index, plan] of scenario.faults.entries()) {
+    if (plan.roll !== undefined) continue;
     const { every, count } = timing(source, scenario, index);
     if (every === undefined && count !== undefined)
       yield at.problem(['faults', index, 'count'], '`count` needs `every`, the time from one injection to the next');
@@ -334,7 +325,8 @@ function timing(source: ScenarioSource, scenario: Scenario, index: number): Pick
 function* windows({ scenario, source, at }: CheckInput): Iterable<Problem> {
   for (const [index, fault] of scenario.faults.entries()) {
     const end = lastHealMs(fault);
-    if (fault.healAfterMs === 0 && !fault.isPermanent && !FAULTS[fault.kind].needsNoHeal)
+    const { needsNoHeal, mayHealAtOnce } = FAULTS[fault.kind];
+    if (fault.healAfterMs === 0 && !fault.isPermanent && !needsNoHeal && !mayHealAtOnce)
       yield at.problem(faultPath(source, scenario, index, 'heal_after'), 'the fault lasts 0s: expected more');
     if (end <= scenario.load.durationMs && fault.atMs < scenario.load.durationMs) continue;
     if (scenario.load.durationMs === 0) {

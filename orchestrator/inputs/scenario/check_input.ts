@@ -21,6 +21,8 @@ export interface AlertShape {
 
 export interface CheckContext {
   readonly manifest: SystemManifest;
+  /** Whether the system is none of Gameday's own. */
+  readonly isUsers?: boolean;
   /** The rules of the system and those that all systems share. */
   readonly alerts: ReadonlyMap<string, AlertShape>;
   readonly evaluationIntervalMs: number;

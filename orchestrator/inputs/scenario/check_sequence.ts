@@ -81,7 +81,7 @@ function* sameTargets({ scenario: { faults }, manifest, at }: CheckInput): Itera
     const path = ['faults', index, kind];
     const before = faults.find(({ name }) => name === after?.fault);
     if (after === undefined) yield at.problem(path, 'the target `same` needs `after`, the fault whose nodes it means');
-    else if (before === undefined) continue;
+    else if (before === undefined || before.roll !== undefined) continue;
     else if (before.groups !== undefined || before.kind === 'silence')
       yield at.problem(path, `fault "${before.name}" has no nodes as its target: name the nodes instead of \`same\``);
     else if (before.isPermanent || after.waitMs < before.healAfterMs) {

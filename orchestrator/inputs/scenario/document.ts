@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { DefinedError, ErrorObject, ValidateFunction } from 'ajv/dist/2020.js';
-import { type Document, isAlias, isMap, isNode, isPair, isScalar, type LineCounter, visit } from 'yaml';
+import { type Document, isAlias, isCollection, isMap, isNode, isPair, isScalar, type LineCounter, visit } from 'yaml';
 import type { ParameterValues } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
@@ -88,7 +88,7 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   readonly at?: string;
   readonly after?: string;
   readonly wait?: string;
-  /** A duration, or `never`. Absent only for a kind with `needsNoHeal`. */
+  /** A duration, or `never`. Absent only for a kind with `needsNoHeal` or `mayHealAtOnce`. */
   readonly heal_after?: string;
   readonly every?: string;
   readonly count?: number;
@@ -104,6 +104,8 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   readonly as?: string;
   readonly share?: string;
   readonly file?: string;
+  readonly to?: ParameterValues | 'start';
+  readonly one_at_a_time?: boolean;
   readonly objectives?: Readonly<Record<string, string>>;
 }
 
@@ -202,23 +204,35 @@ export function parseScenario(text: string, file: string): ParsedDocument {
 
 /** Drops top-level fields without a value, so that they count as absent. */
 function withoutEmpty(value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  if (!isMapping(value)) return value;
   return Object.fromEntries(Object.entries(value).filter(([, field]) => field !== null));
 }
 
 /** Gives each parameter the text that was written. YAML would read `16.10` as the number 16.1, and `010` as 10. */
 function withParametersAsText(value: unknown, document: Document): unknown {
-  const { parameters } = (value ?? {}) as { readonly parameters?: unknown };
-  if (typeof parameters !== 'object' || parameters === null || Array.isArray(parameters)) return value;
+  if (!isMapping(value)) return value;
   const resolved = (node: unknown) => (isAlias(node) ? node.resolve(document) : node);
-  const map = resolved(document.get('parameters', true));
-  const texts = Object.entries(parameters).map(([name, read]) => {
-    const node = resolved(isMap(map) ? map.get(name, true) : undefined);
-    if (isScalar(node)) return [name, node.source ?? ''];
-    // The schema refuses a list or a mapping.
-    return [name, typeof read === 'object' && read !== null ? read : String(read ?? '')];
-  });
-  return { ...(value as object), parameters: Object.fromEntries(texts) };
+  const below = (node: unknown, key: string | number) => resolved(isCollection(node) ? node.get(key, true) : undefined);
+  const asTexts = (parameters: object, path: Path) => {
+    const texts = Object.entries(parameters).map(([name, read]) => {
+      const node = [...path, name].reduce<unknown>(below, document.contents);
+      if (isScalar(node)) return [name, node.source ?? ''];
+      // The schema refuses a list or a mapping.
+      return [name, typeof read === 'object' && read !== null ? read : String(read ?? '')];
+    });
+    return Object.fromEntries(texts);
+  };
+  const withTo = (fault: unknown, index: number) =>
+    isMapping(fault) && isMapping(fault.to) ? { ...fault, to: asTexts(fault.to, ['faults', index, 'to']) } : fault;
+  return {
+    ...value,
+    ...(isMapping(value.parameters) && { parameters: asTexts(value.parameters, ['parameters']) }),
+    ...(Array.isArray(value.faults) && { faults: value.faults.map(withTo) }),
+  };
+}
+
+function isMapping(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Reports the first alias without an anchor, or else the error's message at the first alias. */

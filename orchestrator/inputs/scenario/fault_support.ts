@@ -12,8 +12,8 @@ import {
   groupsOf,
   type Hook,
   hasLinks,
-  isFilterFault,
   losesPacketsOnlyIfIsolated,
+  NAMESPACE_FAULTS,
   type WithContainers,
 } from '../../model/index.ts';
 
@@ -39,8 +39,10 @@ function missingFields(kind: FaultKind, manifest: WithContainers): string[] {
     kinds.includes(kind) ? [] : [`"${kind}" in \`${name}\``];
   const own = alsoNeeds === undefined ? [] : field(alsoNeeds);
   const hooks = manifest.start === undefined ? missingHooks(kind, manifest.elsewhere) : [];
-  if (isFilterFault(kind) && canBeIsolated(manifest)) return own;
+  if (NAMESPACE_FAULTS.includes(kind) && canBeIsolated(manifest)) return own;
   if (kind === 'packet_loss' && losesPacketsOnlyIfIsolated(manifest)) return own;
+  // An upgrade is a restart with other values of the parameters.
+  if (kind === 'upgrade' && manifest.faults?.includes('restart')) return field('start');
   if (kind === 'latency' && manifest.containers !== undefined) return own;
   // Proxies and fault endpoints are set up before the nodes start, so those families need `start`.
   switch (familyOf(kind, manifest)) {

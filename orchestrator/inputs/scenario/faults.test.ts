@@ -212,10 +212,10 @@ describe('a mistake in a fault', () => {
 
   test('a fault that the system does not take is named as such', async () => {
     const { links: _, nodeFaults: __, ...plain } = manifest;
-    const source = text([`${AT}, latency: all, delay: 5ms`, `${AT}, torn_write: leader`]);
+    const source = text([`${AT}, stall: all, probability: 5%`, `${AT}, torn_write: leader`]);
     const found = await mistakes(source, {}, plain);
     expect(found).toContain(
-      'x.yaml:7:42: kv does not support the fault "latency", which needs `links` in its manifest: only proxies delay traffic, network namespaces do not. It supports kill, pause, restart',
+      'x.yaml:7:42: kv does not support the fault "stall", which needs `links` in its manifest: only proxies inject it, network namespaces do not. It supports kill, pause, restart',
     );
     expect(found).toContain('x.yaml:8:42: kv does not support the fault "torn_write"');
   });

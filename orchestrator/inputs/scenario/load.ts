@@ -2,6 +2,7 @@
 
 import { isAbsolute, join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
 import type { LoadPlan, Scenario } from '../../model/index.ts';
 import {
@@ -136,6 +137,7 @@ export class ScenarioLoader {
       scenario,
       at,
       manifest,
+      isUsers: this.#surroundings.home !== PROJECT_ROOT,
       alerts,
       evaluationIntervalMs: this.#surroundings.evaluationIntervalMs,
       loadScripts: this.#surroundings.loadScripts(manifest),

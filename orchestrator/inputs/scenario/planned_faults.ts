@@ -1,4 +1,4 @@
-import type { FaultPlan } from '../../model/index.ts';
+import { type FaultPlan, ROLL_REST_MS } from '../../model/index.ts';
 
 /**
  * Places the faults on the load's clock. A fault with `after` gets its earliest start and the repetition of the fault
@@ -39,6 +39,7 @@ function earliestStart(fault: FaultPlan, byName: ReadonlyMap<string, FaultPlan>)
     if (link.after === undefined) return link.atMs + waitedMs;
     waitedMs += link.after.waitMs;
     link = byName.get(link.after.fault);
+    if (link?.roll !== undefined) waitedMs += lastHealMs(link) - link.atMs + ROLL_REST_MS;
   }
   return 0;
 }
@@ -53,7 +54,7 @@ export function excusingWindows(fault: FaultPlan, outside: string): ReturnType<t
 
 /** Returns the planned start and length of each injection of a fault. */
 export function plannedWindows(fault: FaultPlan): { readonly atMs: number; readonly healAfterMs: number }[] {
-  const { atMs, healAfterMs, repeat } = fault;
+  const { atMs, healAfterMs, roll, repeat = roll } = fault;
   return Array.from({ length: injectionCount(fault) }, (_, place) => ({
     atMs: atMs + place * (repeat?.everyMs ?? 0),
     healAfterMs,
@@ -61,10 +62,10 @@ export function plannedWindows(fault: FaultPlan): { readonly atMs: number; reado
 }
 
 export function lastHealMs(fault: FaultPlan): number {
-  return fault.atMs + (injectionCount(fault) - 1) * (fault.repeat?.everyMs ?? 0) + fault.healAfterMs;
+  return fault.atMs + (injectionCount(fault) - 1) * ((fault.repeat ?? fault.roll)?.everyMs ?? 0) + fault.healAfterMs;
 }
 
 /** Returns the number of times that a fault is injected. */
-export function injectionCount(plan: { readonly repeat?: { readonly count: number } }): number {
-  return plan.repeat?.count ?? 1;
+export function injectionCount({ roll, repeat = roll }: Pick<FaultPlan, 'repeat' | 'roll'>): number {
+  return repeat?.count ?? 1;
 }

@@ -31,6 +31,7 @@ import { loadPlan } from './load_plan.ts';
 import { parsed } from './parsed.ts';
 import { onLoadClock } from './planned_faults.ts';
 import { forSafety } from './safety.ts';
+import { withUpgrade } from './upgrades.ts';
 import { inVirtualTime, type SimulatorOptions } from './virtual_time.ts';
 
 export interface ScenarioOptions {
@@ -92,7 +93,7 @@ export function resolveScenario(
   if (options.rate !== undefined) assertTakesRate(source);
   const writtenMs = loadPlan(source.load, overlay.load, options.timeScale).durationMs;
   const load = loadPlan(source.load, { ...overlay.load, rate }, options.timeScale, durationMs);
-  const faults = (source.faults ?? []).map((fault): FaultPlan => {
+  const targeted = (source.faults ?? []).map((fault): FaultPlan => {
     const plan = faultPlan(fault, overlay, scaled, processesOf(size), members);
     if (plan.kind === 'add') return { ...plan, added: added.get(fault) };
     const sides = pairOf(fault[plan.kind]!)?.map((side) => defaults.containersNamed?.(side));
@@ -101,6 +102,18 @@ export function resolveScenario(
     const containers = plan.kind === 'silence' ? undefined : defaults.containersNamed?.(plan.target);
     if (containers !== undefined) return { ...plan, containers };
     return defaults.ownTargets?.includes(plan.target) ? { ...plan, isOwnTarget: true } : plan;
+  });
+  const faults = targeted.map((plan, index) => {
+    const fault = source.faults![index]!;
+    const every = overlay.faults?.find(({ name }) => name === fault.name)?.every ?? fault.every;
+    const everyMs = every === undefined ? undefined : scaled(every);
+    return withUpgrade(plan, fault, {
+      source,
+      parameters: defaults.parameters,
+      processes: processesOf(size),
+      members,
+      everyMs,
+    });
   });
   const fitted = durationMs === undefined ? faults : fitFaults(source.id, faults, writtenMs, durationMs);
   const scenario: Scenario = {

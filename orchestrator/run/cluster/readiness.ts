@@ -112,7 +112,7 @@ export async function notReady(nodes: readonly ClusterNode[], timeoutMs: number,
 }
 
 /** Returns the end of an error message: the cause found in the node's log, and the log's path. */
-function causeFromLog(node: Pick<ClusterNode, 'logFile' | 'logTail'>): string {
+export function causeFromLog(node: Pick<ClusterNode, 'logFile' | 'logTail'>): string {
   const cause = causeIn(node.logTail(LOG_LINES));
   const log = node.logFile === undefined ? '' : `\n  log: ${node.logFile}`;
   return `${cause === undefined ? '' : `: ${cause}`}${log}`;

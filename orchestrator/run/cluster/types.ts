@@ -1,13 +1,14 @@
 /** The interfaces of a cluster and its nodes, which each backend with real nodes implements. */
 
 import type { ClusterPlan, LinkPlan, NodeFaultSet, NodePlace, SystemManifest } from '../../../api/system.ts';
-import type { ClusterSize, DialledLink, ExitRecord, GamedayError } from '../../model/index.ts';
+import type { ClusterSize, DialledLink, ExitRecord, GamedayError, NodeVersion } from '../../model/index.ts';
 import type { Disk, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
 import type { Bridge } from '../bridge/bridge.ts';
 import type { Front } from '../load/front.ts';
 import type { TargetGroup } from '../prometheus/files.ts';
 import type { ScrapedContainers } from '../prometheus/team_scrapes.ts';
 import type { NodeMembership } from './membership.ts';
+import type { NodeUpgrades } from './running_version.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
 
@@ -83,6 +84,7 @@ export interface ClusterNode {
   endsWithin?(timeoutMs: number, signal: AbortSignal): Promise<string | undefined>;
   /** Makes the next start use the version under test instead of the previous release. */
   upgrade?(): void;
+  readonly upgrades?: NodeUpgrades;
   /** Runs the manifest's operation of that name. */
   operate(name: string): Promise<void>;
   /** Moves the node's data aside and starts it as a new member in its own place. */
@@ -140,6 +142,8 @@ export interface ClusterOptions
   readonly manifest: SystemManifest;
   /** The manifest of the previous release, if the nodes start from that release. */
   readonly earlier?: SystemManifest;
+  /** What the nodes start with, and then what upgrades may move them to. */
+  readonly versions?: readonly NodeVersion[] | undefined;
   readonly registry: ProcessRegistry;
   /** The system's home: manifests' commands are relative to it. */
   readonly home: string;

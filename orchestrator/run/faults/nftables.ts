@@ -10,7 +10,7 @@ import { GamedayError } from '../../model/index.ts';
 import type { NodeNetwork } from '../../programs/index.ts';
 import { runProgram, startProgram, systemProgram } from '../../programs/index.ts';
 import { type Chains, dropAtRandom, effectText, packetsIn, priorityOf, tableText } from './nft_rules.ts';
-import { struckLinks } from './struck_links.ts';
+import { linksBetweenAll } from './struck_links.ts';
 import type { Fault, Finding, Heal, Strike } from './types.ts';
 
 type Network = Pick<NodeNetwork, 'count' | 'host' | 'hardwareAddress' | 'wrap'>;
@@ -154,9 +154,7 @@ function describeEffect(packets: number, { verb, remedy }: Filter): Finding {
  * @param rules takes the hardware addresses of the members at which those links begin
  */
 function atReceivers(network: Network, strike: Strike, rules: (senders: string[]) => string[]): Table[] {
-  const all = positions(network);
-  const pairs = all.flatMap((to) => all.slice(0, to).map((from) => ({ from, to })));
-  return [...groupBy(struckLinks(strike, pairs), ({ to }) => to)].map(([member, links]) => ({
+  return [...groupBy(linksBetweenAll(strike, network.count), ({ to }) => to)].map(([member, links]) => ({
     member,
     chains: { prerouting: rules(links.map(({ from }) => network.hardwareAddress(from))) },
   }));

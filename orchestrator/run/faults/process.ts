@@ -68,6 +68,10 @@ export function processFaults(
     strike.note({ effect: effectOn(strike, killed.length === 0 ? 'ended after SIGTERM' : 'ended') });
     return heal;
   };
+  const upgrade = (strike: Strike) => {
+    const { to } = strike.parameters;
+    return restart(strike, (node) => (to === undefined ? node.upgrade!() : node.upgrades!.moveTo(to)));
+  };
   const available = () => true as const;
   return {
     kill: { kind: 'kill', available, inject: kill },
@@ -76,7 +80,11 @@ export function processFaults(
       available: () => (process.platform === 'win32' ? 'Windows has no SIGSTOP' : true),
       inject: pause,
     },
-    upgrade: { kind: 'upgrade', available, inject: (strike) => restart(strike, (node) => node.upgrade!()) },
+    upgrade: {
+      kind: 'upgrade',
+      available,
+      inject: upgrade,
+    },
     restart: { kind: 'restart', available, inject: (strike) => restart(strike) },
   };
 }

@@ -11,6 +11,7 @@ import { type FaultRecord, familyOf, GamedayError, hasFamily, RUN_FILES } from '
 import type { NodeProcess, ProcessRegistry } from '../../programs/index.ts';
 import { Child, readProcessTable, startToxiproxy, type ToxiproxyApi } from '../../programs/index.ts';
 import type { ClusterDriver } from '../backend.ts';
+import { readyTimeoutMs } from '../cluster/readiness.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Tools } from '../options.ts';
 import { systemClock } from './clock.ts';
@@ -124,6 +125,7 @@ export class RunFaults {
       clock: systemClock,
       probed: isProbed(manifest),
       hasLeaders: manifest.roles?.leader !== undefined,
+      readyTimeoutMs: readyTimeoutMs(manifest),
       judge: scenario.judge,
       random: new Prng(seed).fork('faults'),
       onChange,

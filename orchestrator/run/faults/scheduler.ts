@@ -23,15 +23,19 @@ import {
   namesServices,
   plannedInjections,
   quorumOf,
+  ROLL_REST_MS,
   remainingNodes,
+  rollsInOrder,
   roundingOf,
   struckMembers,
   whyUnstrikable,
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
+import { type Aim, lossFields, targetFields } from './aim.ts';
 import { type Clock, untilOrSkipped } from './clock.ts';
 import type { Struck } from './holds.ts';
 import { POLL_MS, RecoveryWatch, type Wait } from './recovery.ts';
+import { Roll, type RollHost } from './roll.ts';
 import { divide, isRunning, sidesOf, targetsOf } from './target.ts';
 import { type Release, Turns } from './turns.ts';
 import type { Faults, Heal, Strike } from './types.ts';
@@ -49,6 +53,8 @@ export interface SchedulerOptions {
   readonly probed: boolean;
   /** Whether the manifest has the role `leader`. */
   readonly hasLeaders?: boolean;
+  /** How long an upgraded node may take to be ready. Without it, only the end of the run limits that. */
+  readonly readyTimeoutMs?: number;
   /** With `safety`, clients get some time between two rounds, and nobody waits for a dead node once the load is over. */
   readonly judge?: Scenario['judge'];
   /** Called whenever an outcome changes. */
@@ -90,13 +96,12 @@ interface Injection {
   readonly inForce: Deferred<number | undefined>;
   /** Resolves when the system has recovered from it, and from the rest of its round. */
   readonly over: Deferred<void>;
+  /** For a step of a roll: its nodes, and whom to tell when they have been started again. */
+  readonly step?: { readonly nodes: readonly ClusterNode[]; onStarted(): void };
 }
 
 /** A strike whose targets are chosen, without the callbacks that the injection adds. */
 type TargetedStrike = Omit<Strike, 'struck' | 'note'>;
-
-/** The nodes that a target means, and the groups that the fault separates, if any. */
-type Aim = Pick<Strike, 'nodes' | 'groups' | 'silenced'>;
 
 interface Injected {
   readonly injectedAt: number;
@@ -186,17 +191,50 @@ export class FaultScheduler {
         const dueAt = await this.#dueAt(injection, schedule);
         signal.throwIfAborted();
         if (schedule.cutShort?.aborted) return;
-        if (dueAt !== undefined)
+        if (dueAt !== undefined && plan.roll) await this.#roll(injection, dueAt, schedule, signal);
+        else if (dueAt !== undefined)
           await this.#runOne(injection, Math.max(dueAt, schedule.notBefore ?? dueAt), schedule, signal);
         // If a round is skipped, only its first fault records the reason.
         else if (!plan.after!.isEachTime)
-          return this.#fail(name, `it follows "${plan.after!.fault}", which was not injected`);
+          return this.#fail(
+            name,
+            `it follows "${plan.after!.fault}", which was not ${this.#before(injection)!.plan.roll ? 'finished' : 'injected'}`,
+          );
       }
       inForce.resolve(undefined);
       const rest = this.#followers(injection).filter((follower) => follower.plan.after!.isEachTime);
       await Promise.all(rest.map((follower) => follower.over.promise));
       over.resolve();
     }
+  }
+
+  /** Runs an upgrade, once the earlier ones are over. It counts as in force when all its targets have moved. */
+  async #roll(first: Injection, dueAt: number, schedule: Schedule, signal: AbortSignal): Promise<void> {
+    const { clock, plans, random, readyTimeoutMs = Number.POSITIVE_INFINITY } = this.#options;
+    const rolls = rollsInOrder(plans);
+    for (const { name } of rolls.slice(0, rolls.indexOf(first.plan)))
+      if ((await this.#injections.get(name)![0]!.inForce.promise) === undefined)
+        return this.#fail(first.name, `the upgrade "${name}" before it was not finished`);
+    const host: RollHost = {
+      clock,
+      readyTimeoutMs,
+      members: () => remainingNodes(this.#expected(), this.outcomes),
+      outsiders: () => this.#options.nodes.filter(({ isOutside }) => isOutside),
+      targets: async () => {
+        const aimed = await this.#aim(first, random.fork(first.name), signal);
+        aimed?.release();
+        return aimed?.aim.nodes;
+      },
+      note: (step, change) => this.#update(injectionName(step), change, step),
+      inject: (step, nodes, onStarted) => {
+        const injection = { ...first, name: injectionName(step), inForce: deferred<number | undefined>() };
+        return this.#runOne({ ...injection, step: { nodes, onStarted } }, clock.now(), schedule, signal);
+      },
+    };
+    const moved = await new Roll(first.plan, host, schedule, signal).run(dueAt);
+    if (moved === undefined) return;
+    this.#targets.set(first.name, moved);
+    first.inForce.resolve(clock.now() + ROLL_REST_MS);
   }
 
   /** Pauses before an overdue round. Otherwise rounds would follow each other with no write in between, so that none could be lost. */
@@ -253,6 +291,7 @@ export class FaultScheduler {
     if (inForceAt > injected.injectedAt && inForceAt + coveredMs > loadEndsAt)
       this.#fail(name, 'it took so long to inject that the load covered less than half of it');
     if (!plan.isPermanent) await this.#healAt(injection, inForceAt + plan.healAfterMs, signal, schedule.cutShort);
+    injection.step?.onStarted();
     if (await injected.service) await this.#recovery.system(wait, () => this.#struck(name));
     else this.#update(name, { healthAfter: await this.#recovery.health() });
   }
@@ -283,7 +322,7 @@ export class FaultScheduler {
     await untilOrSkipped(this.#options.clock, time, signal, skip);
     // The heal waits for followers that are planned to overlap on the same node, so that they also do on a slow machine.
     const meeting = this.#followers(injection).filter(
-      (follower) => meansSame(follower.plan) && follower.plan.after!.waitMs < plan.healAfterMs,
+      (follower) => !plan.roll && meansSame(follower.plan) && follower.plan.after!.waitMs < plan.healAfterMs,
     );
     for (const follower of meeting) await follower.inForce.promise;
     await this.#heal(injection);
@@ -381,9 +420,8 @@ export class FaultScheduler {
       const lost = lostNodes(this.outcomes);
       const isFit = ({ index, state, disk }: ClusterNode) =>
         whyUnstrikable(plan.kind, { state, diskFault: disk?.fault, isLost: lost.has(index) }) === undefined;
-      const targets = meansSame(plan)
-        ? (this.#targets.get(this.#before(injection)!.name) ?? [])
-        : await targetsOf(plan, nodes, random, lost, isFit);
+      const same = meansSame(plan) ? (this.#targets.get(this.#before(injection)!.name) ?? []) : undefined;
+      const targets = injection.step?.nodes ?? same ?? (await targetsOf(plan, nodes, random, lost, isFit));
       const canStrike = targets.length > 0 && targets.every(isFit);
       const release = canStrike ? this.#turns.tryTake(changesNode(plan.kind) ? targets : []) : undefined;
       if (release !== undefined) return { aim: { nodes: targets }, release };
@@ -426,35 +464,11 @@ export class FaultScheduler {
     this.#update(name, { error });
   }
 
-  #update(name: string, change: Partial<FaultRecord>): void {
-    const outcome = { ...this.#outcomes.get(name)!, ...change };
+  /** @param planned the record to begin with, if the injection has none yet */
+  #update(name: string, change: Partial<FaultRecord>, planned?: FaultRecord): FaultRecord {
+    const outcome = { ...(this.#outcomes.get(name) ?? planned!), ...change };
     this.#outcomes.set(name, outcome);
     this.#options.onChange(outcome);
+    return outcome;
   }
-}
-
-/** Returns the fields of a record that name the targeted nodes. */
-function targetFields({ nodes, groups, silenced }: Aim): Partial<FaultRecord> {
-  if (silenced !== undefined) return {};
-  // The target already names the services of a Compose project.
-  const servers = nodes.flatMap(({ service, isOtherContainer, index, name }) =>
-    service === undefined || isOtherContainer ? [] : [{ position: index, name }],
-  );
-  const ofServers = servers.length === 0 ? {} : { servers };
-  if (groups !== undefined) return { groups, ...ofServers };
-  const indices = nodes.filter(({ service }) => service === undefined).map(({ index }) => index);
-  if (indices.length === 0) return ofServers;
-  return { ...(indices.length === 1 ? { node: indices[0] } : { nodes: indices }), ...ofServers };
-}
-
-function lossFields({ kind, peers }: FaultPlan, { nodes, groups }: TargetedStrike): Pick<FaultRecord, 'lost'> {
-  // Both services of a pair keep their other links, so both are still judged.
-  if (peers !== undefined) return { lost: [] };
-  return {
-    lost: lostBy(
-      kind,
-      nodes.map(({ index }) => index),
-      groups,
-    ),
-  };
 }

@@ -17,3 +17,12 @@ export function struckLinks({ nodes, groups, parameters }: Strike, dialled: read
   const all = [...names].map((name) => name.split(' ').map(Number)).map(([from, to]) => ({ from: from!, to: to! }));
   return all.filter(isAffected).sort((a, b) => a.from - b.from || a.to - b.to);
 }
+
+/** As `struckLinks`, where each of `count` members may talk to each other one. */
+export function linksBetweenAll(strike: Strike, count: number): Link[] {
+  const all = Array.from({ length: count }, (_, position) => position);
+  return struckLinks(
+    strike,
+    all.flatMap((to) => all.slice(0, to).map((from) => ({ from, to }))),
+  );
+}

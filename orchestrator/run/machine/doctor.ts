@@ -9,7 +9,7 @@ import { distributionOf, isOptional } from '../../../tools/catalogue.ts';
 import { isSwitchedOff } from '../../../tools/locate.ts';
 import { survey } from '../../../tools/survey.ts';
 import { textOrEmpty } from '../../files/index.ts';
-import { FILTER_FAULTS } from '../../model/index.ts';
+import { NAMESPACE_FAULTS } from '../../model/index.ts';
 import { isPortFree, namespaceAvailable, whyNoOwnDisks } from '../../programs/index.ts';
 import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
 
@@ -125,7 +125,7 @@ function faults(): MachineFinding[] {
     state: network === true ? 'ok' : 'note',
     detail:
       network === true
-        ? `available: ${listText(FILTER_FAULTS)} need no \`links\``
+        ? `available: ${listText(NAMESPACE_FAULTS)} need no \`links\``
         : `${network}. Faults of the network need \`links\` here`,
   };
   return [namespaces, ...kinds];

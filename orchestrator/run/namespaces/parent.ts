@@ -9,8 +9,9 @@ import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
 import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
 import type { ToolName } from '../../../tools/catalogue.ts';
+import type { ObtainOptions } from '../../../tools/obtain.ts';
 import type { ExitCode } from '../../model/index.ts';
-import { GamedayError } from '../../model/index.ts';
+import { GamedayError, upgradedValues } from '../../model/index.ts';
 import type { Endpoint } from '../../programs/index.ts';
 import { answerReading, type Entrance, inOwn, openEntrance, type ReadingRequest } from '../../programs/index.ts';
 import type { PlannedRun } from '../conductor.ts';
@@ -30,6 +31,8 @@ export interface Launcher {
     passOn<T>(send: (signal: NodeJS.Signals) => void, ended: Promise<T>): Promise<T>;
   };
   obtainTools(names: readonly ToolName[]): Promise<unknown>;
+  /** Runs a download or a build, and shows its progress. */
+  withProgress(work: (options: ObtainOptions) => Promise<unknown>): Promise<unknown>;
   obtainPrograms(manifest: SystemManifest, parameters: ParameterValues | undefined): Promise<unknown>;
 }
 
@@ -51,7 +54,9 @@ export async function obtainForChild(
   { loaded, source }: PlannedRun,
   { tools = [] }: ParentOptions,
 ): Promise<void> {
-  await launcher.obtainPrograms(loaded.manifest, loaded.scenario.parameters);
+  for (const parameters of [loaded.scenario.parameters, ...upgradedValues(loaded.scenario)])
+    await launcher.obtainPrograms(loaded.manifest, parameters);
+  if (source.obtain) await launcher.withProgress(source.obtain);
   await launcher.obtainTools([...new Set(['prometheus' as const, ...source.tools, ...tools])]);
 }
 

@@ -23,12 +23,14 @@ export interface TrialFaults {
 /**
  * Call it before the command prints anything, because the command may start again.
  * @param loaded any scenario of the system; its own faults do not matter
+ * @param wanted the kinds that the trials may use; nothing is obtained for the others
  * @returns in the process that makes the trials, the faults that they can have; in its parent, its exit code
  */
 export async function enterTrialNamespaces(
   launcher: Launcher,
   loaded: LoadedScenario,
   planRun: (loaded: LoadedScenario) => Promise<PlannedRun>,
+  wanted: readonly FaultKind[] = TRIAL_FAULTS,
 ): Promise<{ readonly exitCode: ExitCode } | TrialFaults> {
   const plain = await planRun(withFaults(loaded, []));
   assertMakesTrials(plain);
@@ -38,7 +40,9 @@ export async function enterTrialNamespaces(
   // plans are needed.
   const faulty = await planRun(withFaults(loaded, found.faults));
   const namespaces = [...new Set([plain, faulty].flatMap(({ source }) => source.namespaces ?? []))];
-  const plan: PlannedRun = { ...faulty, source: { ...faulty.source, namespaces } };
+  const tried = found.faults.filter((kind) => wanted.includes(kind));
+  const { obtain } = (await planRun(withFaults(loaded, tried))).source;
+  const plan: PlannedRun = { ...faulty, source: { ...faulty.source, namespaces, obtain } };
   if (!needsNamespaces(plan)) return found;
   await obtainForChild(launcher, plan, {});
   const ended = await runInNamespaces(launcher, plan, {});

@@ -10,6 +10,7 @@ import { comebackFindings } from './clients.ts';
 import { exitFindings } from './exits.ts';
 import { type EvidenceInput, missing, shown } from './inputs.ts';
 import { membershipFindings } from './membership.ts';
+import { rollFindings } from './rolls.ts';
 import { safetyFaultFindings } from './safety.ts';
 import { shardFindings } from './shards.ts';
 
@@ -20,8 +21,10 @@ export function faultFindings(input: EvidenceInput): Finding[] {
   const { record } = input;
   const { faults: plans } = record.scenario;
   const exits = exitFindings(record);
-  const findings = (plan: FaultPlan) =>
-    record.scenario.judge === 'safety' ? safetyFaultFindings(plan, record) : effectFindings(plan, input);
+  const findings = (plan: FaultPlan) => {
+    if (plan.roll !== undefined) return rollFindings(plan, record);
+    return record.scenario.judge === 'safety' ? safetyFaultFindings(plan, record) : effectFindings(plan, input);
+  };
   if (plans.length > 0)
     return [
       ...exits,

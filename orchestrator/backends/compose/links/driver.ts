@@ -13,8 +13,7 @@ import { importFilterImage } from './filter.ts';
 import { ContainerNetwork, type Member } from './network.ts';
 
 const START_MS = 120_000;
-const REMEDY =
-  'Docker must let a container have NET_ADMIN, NET_RAW and /dev/net/tun (`sudo modprobe tun`); where it cannot, use `pause` or `kill`';
+const REMEDY = 'Docker must let a container have NET_ADMIN and NET_RAW; where it cannot, use `pause` or `kill`';
 
 export function withLinkFaults(driver: ClusterDriver): ClusterDriver {
   /** The network of each cluster, by its first member. A search starts many clusters with one driver. */

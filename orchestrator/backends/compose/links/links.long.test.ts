@@ -211,18 +211,20 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
       expect(playground.processes()).toEqual([]);
     });
 
-    test('a Docker that gives the filters no TUN device ends the run before the load', async () => {
+    test('a Docker that gives the filters no NET_ADMIN ends the run before the load', async () => {
       const real = execFileSync('sh', ['-c', 'command -v docker'], { env: process.env, encoding: 'utf8' }).trim();
-      const withoutDevice = `#!/bin/sh
-for word; do shift; case $word in --device | /dev/net/tun) ;; *) set -- "$@" "$word" ;; esac; done
+      const withoutCapability = `#!/bin/sh
+for word; do shift; case $word in NET_ADMIN) set -- "$@" NET_RAW ;; *) set -- "$@" "$word" ;; esac; done
 exec '${real}' "$@"
 `;
       const folder = join(playground.directory, 'bin');
       mkdirSync(folder);
-      writeFileSync(join(folder, 'docker'), withoutDevice, { mode: 0o755 });
+      writeFileSync(join(folder, 'docker'), withoutCapability, { mode: 0o755 });
       playground.environment.PATH = folder + delimiter + process.env.PATH;
       const { code, stdout, stderr } = await playground.run(...run);
-      expect(stdout + stderr).toMatch(/the fault "pair" \(latency\) needs filters .* cannot open \/dev\/net\/tun/);
+      expect(stdout + stderr).toMatch(
+        /the fault "pair" \(latency\) needs filters .* veth device: operation not permitted/,
+      );
       expect(stdout + stderr).toContain('use `pause` or `kill`');
       expect(code).toBe(4);
       expect(playground.record().load).toBeNull();

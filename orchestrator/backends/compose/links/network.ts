@@ -5,9 +5,9 @@
 
 import { messageOf } from '../../../../basics/message_of.ts';
 import { GamedayError, type Link } from '../../../model/index.ts';
-import { docker } from '../../../programs/index.ts';
+import { docker, type LinkFilter, type LinkRule } from '../../../programs/index.ts';
 import { ContainerEvents } from '../container_events.ts';
-import { LinkFilter, type Rule } from './filter.ts';
+import { startFilter } from './filter.ts';
 
 export interface Member {
   /** The position in the cluster. */
@@ -18,7 +18,7 @@ export interface Member {
 }
 
 /** A fault in force, on the packets that `from` sends to `to` for each of its links. */
-export interface Disturbance extends Omit<Rule, 'to'> {
+export interface Disturbance extends Omit<LinkRule, 'to'> {
   readonly links: readonly Link[];
 }
 
@@ -119,7 +119,7 @@ export class ContainerNetwork {
   close(): void {
     this.#isClosed = true;
     this.#events.close();
-    for (const filter of this.#everStarted) filter.end();
+    for (const filter of this.#everStarted) void filter.end();
   }
 
   async #update(): Promise<void> {
@@ -145,7 +145,7 @@ export class ContainerNetwork {
     // A container with a `network_mode` has no address of its own. The filter of the namespace's owner strikes it too.
     if (this.#isClosed || start === undefined || (isNew && addresses.length === 0)) return;
     if (isNew) {
-      const filter = new LinkFilter(this.#copy, sender.id);
+      const filter = startFilter(this.#copy, sender.id);
       this.#everStarted.push(filter);
       this.#filters.set(sender, { filter, start });
     }
@@ -165,10 +165,10 @@ export class ContainerNetwork {
     const { filter } = this.#filters.get(sender)!;
     this.#filters.delete(sender);
     await filter.apply([]).catch(() => undefined);
-    filter.end();
+    void filter.end();
   }
 
-  #rules({ index }: Member): Rule[] {
+  #rules({ index }: Member): LinkRule[] {
     return [...this.#inForce].map(({ name, drops, delayMs, jitterMs, links }) => {
       const to = links.filter(({ from }) => from === index).flatMap((link) => this.#places[link.to]!.addresses);
       return { name, to, drops, delayMs, jitterMs };
