@@ -5,6 +5,7 @@
  * the member's have ended.
  */
 import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { isIPv4 } from 'node:net';
 import { isInOwn } from './own.ts';
 import { runProgram, startProgram, systemProgram, type WaitingProgram } from './system_programs.ts';
 
@@ -16,6 +17,7 @@ const PREFIX_LENGTH = 16;
 const FIRST_MEMBER = 10;
 /** All devices are in this group, and are deleted at once: one by one each takes 20 ms. */
 const GROUP = 77;
+const RESOLVER_FILE = '/etc/resolv.conf';
 
 export class NodeNetwork {
   /** The descriptor of each member's namespace, by position. */
@@ -159,8 +161,17 @@ function memberCommands(position: number, count: number): string {
     ...up('eth0'),
     // Many programs learn their own address from the default route.
     `route add default via ${GATEWAY}`,
+    // The gateway would drop a query without an answer, and a look-up would block for 10 s. The member's own loopback refuses it at once.
+    ...nameServers().map((server) => `route replace local ${server} dev lo src ${own}`),
     ...neighbours('eth0', [GATEWAY, ...addresses(count).filter((other) => other !== own)]),
   ]);
+}
+
+/** Returns the machine's name servers to which a member's default route leads. */
+function nameServers(): string[] {
+  const text = existsSync(RESOLVER_FILE) ? readFileSync(RESOLVER_FILE, 'utf8') : '';
+  const servers = [...text.matchAll(/^nameserver\s+([^\s#;]+)/gm)].map(([, server]) => server!);
+  return servers.filter((server) => isIPv4(server) && !/^(0|127|10\.77)\./.test(server));
 }
 
 function addresses(count: number): string[] {
