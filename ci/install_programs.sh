@@ -15,6 +15,8 @@ command -v strace >/dev/null || missing="$missing strace"
 [ -x /usr/bin/redis-check-rdb ] || missing="$missing redis-tools"
 ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || missing="$missing postgresql"
 command -v patch >/dev/null || missing="$missing patch"
+# For examples/kafka. It brings Java.
+command -v mvn >/dev/null || missing="$missing maven"
 [ "${1:-}" != --docker ] || [ -x /usr/sbin/dockerd ] || missing="$missing docker.io"
 [ -n "$missing" ] || exit 0
 [ "$(id -u)" -eq 0 ] || exec "$(dirname "$0")/as_root.sh" "$0" "$@"
