@@ -69,7 +69,7 @@ describeWithNamespaces('kafka', () => {
       expect(ended.code).toBe(1);
       expect(lost.length).toBeGreaterThan(10);
       const named = linesOf(join(playground.runDirectory, 'lost-messages.ndjson')).map(
-        (line) => JSON.parse(line).message,
+        (line) => JSON.parse(line).value,
       );
       expect(named.sort()).toEqual(lost.sort());
       expect(record.checkers!.message_delivery!.lost!.count).toBe(lost.length);

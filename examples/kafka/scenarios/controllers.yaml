@@ -7,7 +7,7 @@ title: The active controller crashes, and then all controllers stand still
 system: kafka
 
 parameters: { acks: all }
-load: { workload: log, keys: 6, rate: 20/s, duration: 45s }
+load: { workload: log, keys: 12, rate: 20/s, duration: 45s }
 objectives: { recovery: 30s }
 settle: 20s
 

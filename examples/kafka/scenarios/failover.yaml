@@ -6,9 +6,13 @@ id: kafka-failover
 title: The leader of a partition is cut off
 system: kafka
 
-load: { workload: log, keys: 6, rate: 20/s, duration: 45s }
-objectives: { recovery: 30s }
+load: { workload: log, keys: 12, rate: 20/s, duration: 50s }
+objectives: { recovery: 35s } # With `acks=all`, clients stay with the old leader until it is back
 settle: 10s
 
 faults:
-  - { name: cut, at: 8s, partition: leader, heal_after: 15s }
+  - { name: cut, at: 5s, partition: leader, heal_after: 20s }
+
+criteria:
+  # The controllers give a broker up after 9 s, and it cannot learn of the new leader before the partition heals.
+  - { alert: TwoLeaders, expect: firing, during: cut }
