@@ -1,9 +1,13 @@
 /**
  * Jepsen's histories of registers beside Porcupine: the answers, the time of the checkers alone, and that of the whole
- * programs. `npm run node -- benchmarks/linearizability_jepsen.ts [--failed-cas mismatch] [--rounds 5] FILE…`
+ * programs. `npm run node -- benchmarks/linearizability_jepsen.ts [--failed-cas mismatch] [--rounds 5] [FILE…]`
+ *
+ * Without files it makes an easy history of 100,000 operations, with `--per-key 100` on each key. `--gameday PATH` times
+ * another program than this clone under this Node, such as the installed one.
  */
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { checkLinearizabilityAtOnce } from '../checkers/algorithms/linearizability.ts';
@@ -15,11 +19,13 @@ import { CHOICES, DEFAULTS, type Settings } from '../checkers/jepsen/settings.ts
 import { EXIT } from '../orchestrator/model/exit_code.ts';
 import { beside, median } from './bench.ts';
 import { buildGoModule } from './build.ts';
+import { easyHistory } from './easy_history.ts';
 import { PORCUPINE, Porcupine, writeHistories } from './porcupine.ts';
 
 /** The time that each side gets for one history. */
-const LIMIT_SECONDS = 10;
-const PROGRAM = join(import.meta.dirname, '../bin/gameday.mjs');
+const LIMIT_SECONDS = DEFAULTS.timeLimitMs / 1000;
+const CLONE = [process.execPath, join(import.meta.dirname, '../bin/gameday.mjs')];
+const EASY_OPERATIONS = 100_000;
 
 function historyIn(file: string, settings: Settings): History {
   const { calls } = readRecording(readFileSync(file));
@@ -32,9 +38,9 @@ async function timed<T>(work: () => T | Promise<T>): Promise<{ value: T; seconds
   return { value, seconds: (performance.now() - begin) / 1000 };
 }
 
-function runCommand(files: readonly string[], failedCas: string): void {
-  const flags = ['--model', 'cas-register', '--failed-cas', failedCas, '--time-limit', `${LIMIT_SECONDS}`];
-  const { status } = spawnSync(process.execPath, [PROGRAM, 'history', 'check', ...flags, ...files], {
+function runCommand([program, ...words]: readonly string[], files: readonly string[], failedCas: string): void {
+  const flags = ['--model', 'cas-register', '--failed-cas', failedCas];
+  const { status } = spawnSync(program!, [...words, 'history', 'check', ...flags, ...files], {
     stdio: 'ignore',
   });
   if (status === null || status === EXIT.couldNotRun) throw new Error(`history check ended with ${status}`);
@@ -52,26 +58,35 @@ async function compare(binary: string, file: string, histories: readonly History
 }
 
 async function main(): Promise<void> {
-  const { values: flags, positionals: files } = parseArgs({
+  const { values: flags, positionals } = parseArgs({
     allowPositionals: true,
     options: {
       'failed-cas': { type: 'string', default: DEFAULTS.failedCas },
       rounds: { type: 'string', default: '5' },
+      'per-key': { type: 'string', default: '100' },
+      gameday: { type: 'string' },
     },
   });
   const failedCas = CHOICES.failedCas.find((choice) => choice === flags['failed-cas']);
   const count = Number(flags.rounds);
-  if (files.length === 0 || failedCas === undefined || !(count >= 1))
-    throw new Error(`expected [--failed-cas ${CHOICES.failedCas.join('|')}] [--rounds N] FILE…`);
+  const perKey = Number(flags['per-key']);
+  if (failedCas === undefined || !(count >= 1) || !(perKey >= 1))
+    throw new Error(
+      `expected [--failed-cas ${CHOICES.failedCas.join('|')}] [--rounds N] [--per-key N] [--gameday PATH] [FILE…]`,
+    );
   const binary = await buildGoModule('porcupine');
   if (binary === null) return console.error(`skipped: ${PORCUPINE} is built with Go, and Go is not on the PATH`);
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'gameday-benchmark-'));
+  const files = positionals.length > 0 ? positionals : [join(folder.path, 'history.edn')];
+  if (positionals.length === 0) writeFileSync(files[0]!, easyHistory(EASY_OPERATIONS, perKey));
+  const program = flags.gameday === undefined ? CLONE : [flags.gameday];
   const histories = files.map((file) => historyIn(file, { failedCas }));
   await using file = await writeHistories(
     histories.map((history) => Array.from({ length: history.length }, (_, row) => operationAt(history, row))),
   );
   const rounds: Awaited<ReturnType<typeof compare>>[] = [];
   while (rounds.length < count)
-    rounds.push(await compare(binary, file.path, histories, () => runCommand(files, failedCas)));
+    rounds.push(await compare(binary, file.path, histories, () => runCommand(program, files, failedCas)));
   const { ours, peer } = rounds[0]!;
   const answers = files.map((name, index) => ({ name, ours: ours.value[index], peer: peer.value.results[index] }));
   const namesOf = (test: (answer: (typeof answers)[number]) => boolean) => answers.filter(test).map(({ name }) => name);

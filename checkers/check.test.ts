@@ -114,7 +114,7 @@ test.each([
 test("checks a stream in Jepsen's form with the given settings, and refuses wrong ones", async () => {
   const stream = () =>
     Readable.from([Buffer.from(edn(done('read', 'nil', '7'), done('write', '1'), done('ping', '1')))]);
-  expect((await checkJepsen(stream(), { ignore: [':ping'] })).valid).toBe(false);
+  expect((await checkJepsen(stream(), { ignore: [':ping'], initial: 'nil' })).valid).toBe(false);
   expect((await checkJepsen(stream(), { ignore: [':ping'], initial: ' +7' })).valid).toBe(true);
   await expect(checkJepsen(stream(), { initial: '[' })).rejects.toThrow('initial [: requires one value in EDN');
   await expect(checkJepsen(stream(), { model: 'graph' as 'set' })).rejects.toThrow('model graph: requires one of');

@@ -31,8 +31,7 @@ export type {
 } from './types/transactions.ts';
 
 // The names below serve Gameday's orchestrator, and may change in any release. A run calls the checkers one by one,
-// asks during its final reads whether something is still missing, and explains stored results. `gameday history` validates
-// its flags, and exports a run.
+// asks during its final reads whether something is still missing, and explains stored results. `gameday history` exports a run.
 
 export { withValue } from './algorithms/ledger.ts';
 export { type ExpectedBank, expectedBanks } from './bank/final_state.ts';
@@ -52,8 +51,6 @@ export { eachOperation, identityOf } from './history/history.ts';
 export { atNode, isNode, NO_NODE, nodeName } from './history/nodes.ts';
 export { occurrencesOf } from './history/occurrences.ts';
 export { HistoryReader } from './history/read_history.ts';
-export { canonicalEdn } from './jepsen/check.ts';
-export { CHOICES as JEPSEN_CHOICES, DEFAULTS as JEPSEN_DEFAULTS } from './jepsen/settings.ts';
 export { toJepsen } from './jepsen/writing/export.ts';
 export { lacksWrites, missingWrites } from './kinds/durability.ts';
 export { HISTORY_CHECKERS } from './kinds/list.ts';

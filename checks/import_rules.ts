@@ -50,6 +50,7 @@ function roomLayer(room: string, folder = `${room}/`, more: readonly string[] = 
       ...others.map((other) => `orchestrator/${other}/index.ts`),
       ...SHARED,
       'checkers/index.ts',
+      'checkers/jepsen/index.ts',
       'tools/',
       'loadtests/profiles.ts',
       'loadtests/workloads/list.ts',

@@ -315,15 +315,17 @@ describe('on threads', () => {
     pauseMax: 2,
   };
 
+  const onThreads = { workers: 2, operationsWithoutThreads: 0 };
+
   test('many keys get the answers that one thread gives', async () => {
     const operations = simulate(new Prng(3), workload);
-    expect((await checkLinearizability(historyOf(operations), { workers: 2 })).linearizable).toBe(true);
+    expect((await checkLinearizability(historyOf(operations), onThreads)).linearizable).toBe(true);
     const changed = operations.map((operation, index) =>
       index % 4_000 === 3_999
         ? { ...operation, operation: 'read' as const, value: 'z', outcome: 'ok' as const }
         : operation,
     );
-    const { seconds, ...threads } = await checkLinearizability(historyOf(changed), { workers: 2 });
+    const { seconds, ...threads } = await checkLinearizability(historyOf(changed), onThreads);
     const { seconds: _, ...here } = checkLinearizabilityAtOnce(historyOf(changed));
     expect(threads).toEqual(here);
     expect(threads.violatingKeys).toBeGreaterThan(0);
@@ -332,6 +334,6 @@ describe('on threads', () => {
   test('an abort ends them', async () => {
     const history = historyOf(simulate(new Prng(3), workload));
     const signal = AbortSignal.abort(new Error('enough'));
-    await expect(checkLinearizability(history, { workers: 2, signal })).rejects.toThrow('enough');
+    await expect(checkLinearizability(history, { ...onThreads, signal })).rejects.toThrow('enough');
   });
 });

@@ -5,7 +5,6 @@ import type { LinearizabilityResult, Mark, Violation } from '../types/findings.t
 import { dateViolations } from './dating.ts';
 import { groupByKey, type RowsByKey, rowsOf } from './order.ts';
 import { Search, type SearchResult } from './search.ts';
-import { searchOnThreads } from './search_threads.ts';
 import { WindowFinder } from './window.ts';
 import { UNDECIDED, VIOLATED, Zones } from './zones.ts';
 
@@ -22,6 +21,10 @@ export interface CheckOptions {
 export interface LinearizabilityOptions extends CheckOptions {
   /** Threads for keys that need a search. Default: one for each processor. */
   readonly workers?: number;
+  /** Whether the threads share `memoryLimitBytes`. By default each has that much. */
+  readonly sharesMemory?: boolean;
+  /** With more operations than this to search, threads begin at once. Default: 200,000. */
+  readonly operationsWithoutThreads?: number;
   readonly signal?: AbortSignal;
 }
 
@@ -29,9 +32,12 @@ const TIME_LIMIT_MS = 60_000;
 /** A result describes this many violations, and only counts the others. */
 const DESCRIBED_MAX = 10;
 const DESCRIPTION_LIMIT_MS = 3_000;
-/** A search within these limits ends before a thread would have started. */
-const OPERATIONS_WITHOUT_THREADS = 5_000;
+/** A search within these limits ends before threads would have started and made up for that. */
+const OPERATIONS_WITHOUT_THREADS = 200_000;
 const STEPS_WITHOUT_THREADS = 20_000;
+const STEPS_PER_OPERATION_WITHOUT_THREADS = 4;
+/** After this many keys that need more steps, the rest is left to the threads. */
+const HARD_KEYS_MAX = 4;
 
 /**
  * Checks linearizability key by key: a history is linearizable exactly if that of each object is (Herlihy and Wing,
@@ -43,11 +49,14 @@ export async function checkLinearizability(
   history: History,
   options: LinearizabilityOptions = {},
 ): Promise<LinearizabilityResult> {
-  const { workers = availableParallelism(), signal, timeLimitMs = TIME_LIMIT_MS, memoryLimitBytes } = options;
+  const { workers = availableParallelism(), signal, timeLimitMs = TIME_LIMIT_MS, sharesMemory } = options;
   const check = new Check(history, options);
   if (check.isVoid) return check.conclude();
-  const open = check.decideSmall();
+  const open = check.decideSmall(options.operationsWithoutThreads ?? OPERATIONS_WITHOUT_THREADS);
   if (open.length > 0) {
+    const { searchOnThreads } = await import('./search_threads.ts');
+    const shares = sharesMemory ? Math.min(workers, open.length) : 1;
+    const memoryLimitBytes = options.memoryLimitBytes && options.memoryLimitBytes / shares;
     const left = Math.max(0, timeLimitMs - check.elapsedMs);
     check.take(
       await searchOnThreads(history, check.byKey, open, { workers, signal, timeLimitMs: left, memoryLimitBytes }),
@@ -107,14 +116,20 @@ class Check {
     return this.#search;
   }
 
-  /** Searches on this thread if there are few operations. Returns the keys that remain undecided. */
-  decideSmall(): number[] {
+  /** Searches briefly on this thread, unless there are very many operations. Returns the keys that remain undecided. */
+  decideSmall(operationsMax: number): number[] {
     const operations = this.#undecided.reduce((sum, key) => sum + this.#rows(key).length, 0);
-    if (operations > OPERATIONS_WITHOUT_THREADS) return this.#undecided;
-    const limits = { deadline: this.#deadline, stepsMax: STEPS_WITHOUT_THREADS };
+    if (operations > operationsMax) return this.#undecided;
+    let hardKeys = 0;
     return this.#undecided.filter((key) => {
-      const result = this.#searcher.run(this.#rows(key), 'absent', limits);
-      if (typeof result === 'string') return true;
+      if (hardKeys === HARD_KEYS_MAX) return true;
+      const rows = this.#rows(key);
+      const stepsMax = STEPS_WITHOUT_THREADS + STEPS_PER_OPERATION_WITHOUT_THREADS * rows.length;
+      const result = this.#searcher.run(rows, 'absent', { deadline: this.#deadline, stepsMax });
+      if (typeof result === 'string') {
+        hardKeys++;
+        return true;
+      }
       this.take([[key, result]]);
       return false;
     });

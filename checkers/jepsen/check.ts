@@ -4,7 +4,6 @@ import { EdnReader, END, SyntaxProblem } from './reading/edn.ts';
 import { MEGABYTE, readInput, type Source } from './reading/source.ts';
 import { nameOf, textOf } from './reading/value.ts';
 import { CHOICES, DEFAULTS, type Settings } from './settings.ts';
-import { judgeOnThread } from './thread.ts';
 
 export interface JepsenOptions extends Omit<Settings, 'run'> {
   /** Default: a minute. */
@@ -15,9 +14,12 @@ export interface JepsenOptions extends Omit<Settings, 'run'> {
   onRead?(bytes: number): void;
 }
 
-/** Up to this size only a search can take much time or memory, and a search keeps to the limits by itself. */
-const BYTES_WITHOUT_THREAD = MEGABYTE;
-
+/**
+ * A thread that can be ended is needed only where reading may come near a limit, since a search keeps to the limits by
+ * itself. These are cautious figures of what a byte of text costs.
+ */
+const MEMORY_PER_BYTE = 64;
+const BYTES_PER_MS = 512;
 /**
  * Judges a history in EDN, JSON or log lines, which may be compressed with gzip. A source that cannot be read gives
  * `valid: null` and a reason. Rejects with a RangeError if an option is wrong.
@@ -33,8 +35,11 @@ export async function checkJepsen(source: Source, options: JepsenOptions = {}): 
   const input = await readInput(source, memoryLimitBytes);
   if ('valid' in input) return input;
   onRead?.(input.bytes.length);
-  const limits = { timeLimitMs, memoryLimitBytes, usesThreads: input.bytes.length > BYTES_WITHOUT_THREAD };
-  return (limits.usesThreads ? judgeOnThread : judge)(input, settings, limits);
+  const { length } = input.bytes;
+  const limits = { timeLimitMs, memoryLimitBytes, usesThreads: length > MEGABYTE };
+  if (length <= Math.max(MEGABYTE, Math.min(memoryLimitBytes / MEMORY_PER_BYTE, timeLimitMs * BYTES_PER_MS)))
+    return judge(input, settings, limits);
+  return (await import('./thread.ts')).judgeOnThread(input, settings, limits);
 }
 
 /** Returns the usual spelling of one value in EDN, or undefined if the text is not exactly one value. */

@@ -19,12 +19,13 @@ export interface Question extends Omit<ModelInput, 'unit'> {
 type Judge = (calls: readonly Call[]) => Promise<Answer>;
 
 /** The calls may be changed. */
-export function judgeReadings(question: Question): Promise<Answer> {
+export async function judgeReadings(question: Question): Promise<Answer> {
   const { model, recording, settings, limits, isWhole } = question;
   const deadline = performance.now() + limits.timeLimitMs;
+  const check = await MODELS[model].load();
   const byModel: Judge = async (calls) => {
     const left = { ...limits, timeLimitMs: Math.max(0, deadline - performance.now()) };
-    const answer = await MODELS[model].check({ calls, unit: recording.unit, isWhole, settings, limits: left });
+    const answer = await check({ calls, unit: recording.unit, isWhole, settings, limits: left });
     const sign = settings.model === undefined && isWrong(answer) ? whyUnsure(model, calls, recording) : undefined;
     if (sign === undefined) return answer;
     return doubted(`the operations may not be those of a ${model}: ${sign}. If they are, give --model ${model}`);

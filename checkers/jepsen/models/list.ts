@@ -1,37 +1,44 @@
 /** The models, and which of them a history's operations show. */
 
+import { LEVELS } from '../../transactions/levels.ts';
 import type { CheckModel } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { elementsOf, isVector, nameOf } from '../reading/value.ts';
-import type { ModelName, Settings } from '../settings.ts';
-import { checkBank, hasTotal } from './bank.ts';
-import { checkCounter } from './counter.ts';
-import { checkTransactions, ignoresRealTime } from './list_append.ts';
-import { checkFinalSums } from './pn_counter.ts';
-import { checkMessages } from './queue.ts';
-import { checkMutex, checkRegister } from './register.ts';
-import { checkBroadcast, checkFullSet, checkSet } from './set.ts';
+import { DEFAULTS, type ModelName, type Settings } from '../settings.ts';
+import { hasTotal } from './bank.ts';
 
 interface Model {
   /** The values of `:f`. */
   readonly functions: readonly string[];
-  readonly check: CheckModel;
+  /** A history has one model, and to load them all would take longer than to check a small one. */
+  load(): Promise<CheckModel>;
   /** Whether its answer is the same however the operations of different processes overlap. Default: no. */
   ignoresRealTime?(settings: Settings): boolean;
 }
 
 export const MODELS: Readonly<Record<ModelName, Model>> = {
-  'cas-register': { functions: ['read', 'write', 'cas'], check: checkRegister },
-  register: { functions: ['read', 'write'], check: checkRegister },
-  mutex: { functions: ['acquire', 'release'], check: checkMutex },
-  'list-append': { functions: ['txn'], check: checkTransactions, ignoresRealTime },
-  set: { functions: ['add', 'read'], check: checkSet },
-  'set-full': { functions: ['add', 'read'], check: checkFullSet },
-  broadcast: { functions: ['broadcast', 'read'], check: checkBroadcast },
-  counter: { functions: ['add', 'read'], check: checkCounter },
-  'pn-counter': { functions: ['add', 'read'], check: checkFinalSums },
-  queue: { functions: ['enqueue', 'dequeue', 'drain'], check: checkMessages },
-  bank: { functions: ['transfer', 'read', 'open'], check: checkBank, ignoresRealTime: hasTotal },
+  'cas-register': {
+    functions: ['read', 'write', 'cas'],
+    load: async () => (await import('./register.ts')).checkRegister,
+  },
+  register: { functions: ['read', 'write'], load: async () => (await import('./register.ts')).checkRegister },
+  mutex: { functions: ['acquire', 'release'], load: async () => (await import('./register.ts')).checkMutex },
+  'list-append': {
+    functions: ['txn'],
+    load: async () => (await import('./list_append.ts')).checkTransactions,
+    ignoresRealTime: ({ isolation = DEFAULTS.isolation }) => LEVELS[isolation].order !== 'realtime',
+  },
+  set: { functions: ['add', 'read'], load: async () => (await import('./set.ts')).checkSet },
+  'set-full': { functions: ['add', 'read'], load: async () => (await import('./set.ts')).checkFullSet },
+  broadcast: { functions: ['broadcast', 'read'], load: async () => (await import('./set.ts')).checkBroadcast },
+  counter: { functions: ['add', 'read'], load: async () => (await import('./counter.ts')).checkCounter },
+  'pn-counter': { functions: ['add', 'read'], load: async () => (await import('./pn_counter.ts')).checkFinalSums },
+  queue: { functions: ['enqueue', 'dequeue', 'drain'], load: async () => (await import('./queue.ts')).checkMessages },
+  bank: {
+    functions: ['transfer', 'read', 'open'],
+    load: async () => (await import('./bank.ts')).checkBank,
+    ignoresRealTime: hasTotal,
+  },
 };
 
 /**

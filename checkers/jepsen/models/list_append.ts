@@ -8,7 +8,7 @@ import type { Anomaly, ListItem, ListStep, Transaction, Turn } from '../../types
 import { type Answer, type Finding, type ModelInput, valueError } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { isVector, nameOf, textOf, type Value } from '../reading/value.ts';
-import { DEFAULTS, type Settings } from '../settings.ts';
+import { DEFAULTS } from '../settings.ts';
 
 const OUTCOMES = { ok: 'ok', fail: 'refused', info: 'unknown' } as const;
 
@@ -33,10 +33,6 @@ export function checkTransactions(input: ModelInput): Answer {
       ...(allowed.length > 0 ? [`${isolation} allows what else was found: ${allowed.join(', ')}`] : []),
     ],
   };
-}
-
-export function ignoresRealTime({ isolation = DEFAULTS.isolation }: Settings): boolean {
-  return LEVELS[isolation].order !== 'realtime';
 }
 
 /** A process is a session. In an exported run a connection is one, or else a client, as when the run was judged. */

@@ -15,7 +15,8 @@ import { initialSum, toInteger } from './counter.ts';
 /** Each add of unknown outcome may double the sums. */
 const SUMS_MAX = 100_000;
 
-export function checkFinalSums({ calls, unit, settings }: ModelInput): Answer {
+export function checkFinalSums({ calls, unit, settings, limits }: ModelInput): Answer {
+  const deadline = performance.now() + limits.timeLimitMs;
   const cases: Case[] = [];
   let doubt: string | undefined;
   for (const [key, ofCounter] of byKey(calls)) {
@@ -23,6 +24,7 @@ export function checkFinalSums({ calls, unit, settings }: ModelInput): Answer {
     const sums = possibleSums(
       ofCounter.filter(({ f }) => f === 'add'),
       initialSum(settings) ?? 0n,
+      deadline,
     );
     if (reads.length === 0) doubt ??= `${keyPrefix(key)}no read with :final? was answered`;
     else if (sums === undefined) doubt ??= `${keyPrefix(key)}the adds of unknown outcome allow too many sums`;
@@ -44,14 +46,14 @@ export function checkFinalSums({ calls, unit, settings }: ModelInput): Answer {
   };
 }
 
-/** Returns every sum that the adds can have, or undefined if there are too many. */
-function possibleSums(adds: readonly Call[], initial: bigint): Set<bigint> | undefined {
+/** Returns every sum that the adds can have, or undefined if there are too many to list in time. */
+function possibleSums(adds: readonly Call[], initial: bigint, deadline: number): Set<bigint> | undefined {
   const amounts = (outcome: Call['outcome']) =>
     adds.filter((add) => add.outcome === outcome).map((add) => toInteger(add, add.argument));
   const sums = new Set([amounts('ok').reduce((sum, amount) => sum + amount, initial)]);
   for (const amount of amounts('info')) {
     for (const sum of [...sums]) sums.add(sum + amount);
-    if (sums.size > SUMS_MAX) return undefined;
+    if (sums.size > SUMS_MAX || performance.now() > deadline) return undefined;
   }
   return sums;
 }

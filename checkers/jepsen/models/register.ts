@@ -81,7 +81,7 @@ async function check(input: ModelInput, initial: Initial): Promise<Answer> {
   const history = registerHistory(input, initial);
   const options = { timeLimitMs, memoryLimitBytes };
   const result = usesThreads
-    ? await checkLinearizability(history, options)
+    ? await checkLinearizability(history, { ...options, sharesMemory: true })
     : checkLinearizabilityAtOnce(history, options);
   const findings = result.violations.map((violation) => explained(violation, input, initial(violation.key)));
   return { findings, doubt: whyUndecided(result), notes: notesOn(input, result) };

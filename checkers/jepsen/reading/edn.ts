@@ -2,7 +2,7 @@
  * Reads EDN (github.com/edn-format/edn) and JSON from bytes, value by value, and counts lines. Jepsen writes with
  * Clojure's printer, so this also reads what that adds: `#object[…]`, `#<…>`, `#"…"`, `#'name`, `#:space{…}` and `^meta`.
  */
-import type { Value } from './value.ts';
+import { interned, type Value } from './value.ts';
 
 /** What is wrong with a text, and where. */
 export class SyntaxProblem extends Error {
@@ -54,8 +54,16 @@ const ATOMS_CACHED = 1024;
 const CACHED_LENGTH_MAX = 24;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
+/** A part of the text that has been read, and may come again. */
+export interface Passage {
+  readonly from: number;
+  readonly length: number;
+  readonly lines: number;
+}
+
 export class EdnReader {
   readonly #bytes: Buffer;
+  readonly #view: DataView;
   readonly #isJson: boolean;
   /** By byte: 1 if it may begin something that is no value. */
   readonly #mayBeSkipped = new Uint8Array(256).fill(1, 0, SPACE + 1);
@@ -77,6 +85,7 @@ export class EdnReader {
 
   constructor(bytes: Buffer, syntax: 'edn' | 'json') {
     this.#bytes = bytes;
+    this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     this.#isJson = syntax === 'json';
     this.#end = bytes.length;
     for (const byte of this.#isJson ? [SEMICOLON, HASH, COLON] : [SEMICOLON, HASH]) this.#mayBeSkipped[byte] = 1;
@@ -120,6 +129,31 @@ export class EdnReader {
     return END;
   }
 
+  /**
+   * Skips what stands before the next value, and returns the passage from an earlier position up to there. It is
+   * undefined if the same bytes could be the beginning of a longer name elsewhere.
+   */
+  passageSince(from: number, line: number): Passage | undefined {
+    this.peek();
+    const last = this.#bytes[this.#at - 1]!;
+    const isClosed = ENDS_TOKEN[last] === 1 || (last === COLON && this.#isJson);
+    return isClosed ? { from, length: this.#at - from, lines: this.#line - line } : undefined;
+  }
+
+  /** Takes a passage if it comes next, and returns whether it does. */
+  takeAgain({ from, length, lines }: Passage): boolean {
+    const view = this.#view;
+    const at = this.#at;
+    if (at + length > this.#end) return false;
+    let same = 0;
+    while (same + 4 <= length && view.getInt32(from + same, true) === view.getInt32(at + same, true)) same += 4;
+    while (same < length && view.getUint8(from + same) === view.getUint8(at + same)) same++;
+    if (same < length) return false;
+    this.#at = at + length;
+    this.#line += lines;
+    return true;
+  }
+
   /** Takes the bracket that {@link peek} returned. */
   open(): void {
     this.#at++;
@@ -135,11 +169,16 @@ export class EdnReader {
   read(depth = 0): Value {
     const byte = this.peek();
     if (depth > DEPTH_MAX) throw this.#tooDeep();
+    if (byte >= ZERO && byte <= NINE) return this.#readInteger(byte) ?? this.#readToken(byte);
+    if (byte === COLON) return this.#takeAtom(this.#at, this.#tokenEnd(this.#at));
+    return byte === OPEN_VECTOR ? this.#readItems(CLOSE_VECTOR, depth) : this.#readOther(byte, depth);
+  }
+
+  /** Reads the rarer values. They are apart so that {@link read} is small, and compiled early. */
+  #readOther(byte: number, depth: number): Value {
     switch (byte) {
       case END:
         throw this.#cutOff();
-      case OPEN_VECTOR:
-        return this.#readItems(CLOSE_VECTOR, depth);
       case OPEN_LIST:
         return this.#readItems(CLOSE_LIST, depth);
       case OPEN_MAP:
@@ -199,7 +238,8 @@ export class EdnReader {
       const item = this.read(depth + 1);
       stack[this.#top++] = item;
     }
-    const items = stack.slice(from, this.#top);
+    // Most are pairs, for which a call of `slice` costs more than the copy.
+    const items = this.#top === from + 2 ? [stack[from]!, stack[from + 1]!] : stack.slice(from, this.#top);
     this.#top = from;
     return items;
   }
@@ -251,10 +291,29 @@ export class EdnReader {
 
   #readToken(first: number): Value {
     const from = this.#at;
-    if (first === COLON) return this.#takeAtom(from, this.#tokenEnd(from));
     // The character after a backslash may be a bracket.
     if (first === BACKSLASH) return this.#takeAtom(from, this.#tokenEnd(Math.min(from + 2, this.#end)));
     return this.#readInteger(first) ?? this.#meaningOf(this.#takeAtom(from, this.#tokenEnd(from)));
+  }
+
+  /**
+   * Reads a whole number that begins right here. Returns NaN and takes nothing if anything else comes
+   * next. Times are read by this, because their size would slow down the code for all other integers.
+   */
+  readMagnitude(): number {
+    const bytes = this.#bytes;
+    const end = this.#end;
+    let number = 0;
+    let at = this.#at;
+    for (; at < end; at++) {
+      const digit = bytes[at]! - ZERO;
+      if (digit < 0 || digit > 9) break;
+      number = number * 10 + digit;
+    }
+    if (at === this.#at || at - this.#at > DIGITS_EXACT || at === end || ENDS_TOKEN[bytes[at]!] === 0)
+      return Number.NaN;
+    this.#at = at;
+    return number;
   }
 
   /** Reads a token that has only digits, as most numbers do. Returns undefined for any other token. */
@@ -263,7 +322,11 @@ export class EdnReader {
     const from = first === MINUS ? this.#at + 1 : this.#at;
     let number = 0;
     let at = from;
-    for (; at < this.#end && bytes[at]! >= ZERO && bytes[at]! <= NINE; at++) number = number * 10 + (bytes[at]! - ZERO);
+    for (const end = this.#end; at < end; at++) {
+      const digit = bytes[at]! - ZERO;
+      if (digit < 0 || digit > 9) break;
+      number = number * 10 + digit;
+    }
     if (at === from || at - from > DIGITS_EXACT || (at < this.#end && ENDS_TOKEN[bytes[at]!] === 0)) return undefined;
     this.#at = at;
     return first === MINUS ? 0 - number : number;
@@ -303,7 +366,8 @@ export class EdnReader {
       while (same < length && bytes[earlier + same] === bytes[from + same]) same++;
       if (same === length) return this.#atoms[slot]!;
     }
-    const atom = bytes.toString('utf8', from, to);
+    const text = bytes.toString('utf8', from, to);
+    const atom = bytes[from] === QUOTE ? text : interned(text);
     this.#atoms[slot] = atom;
     this.#atomPlaces[2 * slot] = from;
     this.#atomPlaces[2 * slot + 1] = length;

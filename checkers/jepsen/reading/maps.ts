@@ -1,5 +1,4 @@
 /** Reads a history of maps in EDN or JSON: one after the other, in a vector or a list, or under the key `history`. */
-import type { Turn } from '../../types/transactions.ts';
 import {
   CLOSE_LIST,
   CLOSE_MAP,
@@ -9,15 +8,41 @@ import {
   OPEN_LIST,
   OPEN_MAP,
   OPEN_VECTOR,
+  type Passage,
   SyntaxProblem,
 } from './edn.ts';
 import { EVENT_TYPES, isEventType, type TakeEvent } from './event.ts';
 import { eventInMessage } from './log_lines.ts';
-import { isPair, nameOf, shownValue, type Value } from './value.ts';
+import { interned, isPair, nameOf, shownValue, type Value } from './value.ts';
 
 /** A history is in a vector, which may be in a map, which may be in a vector. */
 const DEPTH_MAX = 4;
 const NAMES_CACHED = 1000;
+const LAYOUT_MAX = 32;
+
+/** The places of an entry's fields in the array that collects them. `HEADER` is that of a file in a run's `history/`. */
+const [TYPE, PROCESS, F, VALUE, KEY, ERROR, INDEX, TIME, FINAL] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
+const [IF_PRESENT, RUN_CLIENT, RUN_SESSION, MESSAGE, HISTORY, HEADER, OTHER] = [9, 10, 11, 12, 13, 14, 15];
+const FIELDS: ReadonlyMap<string, number> = new Map(
+  Object.entries({
+    type: TYPE,
+    process: PROCESS,
+    f: F,
+    value: VALUE,
+    key: KEY,
+    error: ERROR,
+    exception: ERROR,
+    index: INDEX,
+    time: TIME,
+    'final?': FINAL,
+    'if-present': IF_PRESENT,
+    'run-client': RUN_CLIENT,
+    'run-session': RUN_SESSION,
+    message: MESSAGE,
+    history: HISTORY,
+    header: HEADER,
+  }),
+);
 
 export function readMaps(bytes: Buffer, syntax: 'edn' | 'json', take: TakeEvent): void {
   new MapsReader(new EdnReader(bytes, syntax), take).readAll();
@@ -27,6 +52,12 @@ class MapsReader {
   readonly #reader: EdnReader;
   readonly #take: TakeEvent;
   readonly #names = new Map<Value, string>();
+  readonly #values: Value[] = Array.from({ length: OTHER + 1 }, () => null);
+  /**
+   * The text before each value of the latest entries, such as `, :time `. Entries mostly have the same names in the
+   * same order, and to compare bytes is much faster than to read them.
+   */
+  readonly #layout: (Passage & { readonly field: number })[] = [];
 
   constructor(reader: EdnReader, take: TakeEvent) {
     this.#reader = reader;
@@ -55,104 +86,86 @@ class MapsReader {
   #readMap(depth: number): void {
     const reader = this.#reader;
     const { line } = reader;
-    const fields = noFields();
+    const values = this.#values;
+    for (let field = 0; field < values.length; field++) values[field] = null;
     let hasHistory = false;
+    let isOfRun = false;
+    let time = Number.NaN;
     reader.open();
-    while (reader.hasMoreBefore(CLOSE_MAP)) {
-      const name = this.#nameOf(reader.read());
-      if (name === 'history' && depth === 0 && fields.type === null) {
+    for (let place = 0; ; place++) {
+      const known = this.#layout[place];
+      const field = known !== undefined && reader.takeAgain(known) ? known.field : this.#readName(place);
+      if (field === undefined) break;
+      if (field === HISTORY && depth === 0 && values[TYPE] === null) {
         hasHistory = true;
         this.#readEntries(depth + 1);
-      } else setField(fields, name, reader.read());
+        continue;
+      }
+      if (field === TIME) {
+        time = reader.readMagnitude();
+        if (Number.isNaN(time)) time = timeOf(reader.read());
+        continue;
+      }
+      const value = reader.read();
+      if (field === HEADER) isOfRun = values[TYPE] === null;
+      else if (field !== ERROR || values[ERROR] === null) values[field] = value;
     }
-    if (!hasHistory) this.#takeFields(fields, line);
+    if (isOfRun) throw new SyntaxProblem('this is a file of a run, which `history export` converts', line);
+    if (!hasHistory) this.#takeValues(line, time);
   }
 
-  #takeFields(fields: Fields, line: number): void {
-    const { process, value, key, error, index, message, isFinal, ifPresent, runClient, runSession } = fields;
-    if (fields.type === null && typeof message === 'string' && message.startsWith('"')) {
+  /** Returns the field that the next name stands for, or undefined at the end of the map. */
+  #readName(place: number): number | undefined {
+    const reader = this.#reader;
+    const { position, line } = reader;
+    if (!reader.hasMoreBefore(CLOSE_MAP)) return undefined;
+    const field = FIELDS.get(this.#nameOf(reader.read())) ?? OTHER;
+    const passage = reader.passageSince(position, line);
+    if (passage !== undefined && place < LAYOUT_MAX)
+      this.#layout[place] = { from: passage.from, length: passage.length, lines: passage.lines, field };
+    return field;
+  }
+
+  #takeValues(line: number, time: number): void {
+    const values = this.#values;
+    const message = values[MESSAGE];
+    if (values[TYPE] === null && typeof message === 'string' && message.startsWith('"')) {
       const event = eventInMessage(JSON.parse(message) as string, line);
       if (event !== undefined) this.#take(event);
       return;
     }
-    if (fields.isOfRun) throw new SyntaxProblem('this is a file of a run, which `history export` converts', line);
-    const type = this.#nameOf(fields.type);
+    const type = this.#nameOf(values[TYPE]!);
     if (!isEventType(type))
       throw new SyntaxProblem(
-        `the type is ${shownValue(fields.type)}, and must be one of ${EVENT_TYPES.join(', ')}`,
+        `the type is ${shownValue(values[TYPE]!)}, and must be one of ${EVENT_TYPES.join(', ')}`,
         line,
       );
-    const f = fields.f === null ? null : this.#nameOf(fields.f);
+    const client = values[RUN_CLIENT];
+    const session = values[RUN_SESSION];
     this.#take({
       line,
       type,
-      process,
-      f,
-      value,
-      key,
-      error,
-      index,
-      time: timeOf(fields.time),
-      isFinal,
-      ifPresent,
-      runClient,
-      runSession,
+      process: values[PROCESS]!,
+      f: values[F] === null ? null : this.#nameOf(values[F]!),
+      value: values[VALUE]!,
+      key: values[KEY]!,
+      error: values[ERROR]!,
+      index: values[INDEX]!,
+      time,
+      isFinal: values[FINAL] === true,
+      ifPresent: values[IF_PRESENT] === true,
+      runClient: typeof client === 'number' ? client : null,
+      runSession: isPair(session) ? [Number(session[0]), Number(session[1])] : null,
     });
   }
 
   #nameOf(value: Value): string {
     const known = this.#names.get(value);
     if (known !== undefined) return known;
-    const name = nameOf(value);
+    const name = interned(nameOf(value));
     if (this.#names.size < NAMES_CACHED) this.#names.set(value, name);
     return name;
   }
-}
-
-interface Fields
-  extends Record<'type' | 'process' | 'f' | 'value' | 'key' | 'error' | 'index' | 'time' | 'message', Value> {
-  isFinal: boolean;
-  ifPresent: boolean;
-  runClient: number | null;
-  runSession: Turn | null;
-  /** True for the header of a file in a run's `history/`. */
-  isOfRun: boolean;
-}
-
-function noFields(): Fields {
-  return {
-    type: null,
-    process: null,
-    f: null,
-    value: null,
-    key: null,
-    error: null,
-    index: null,
-    time: null,
-    message: null,
-    isFinal: false,
-    ifPresent: false,
-    runClient: null,
-    runSession: null,
-    isOfRun: false,
-  };
-}
-
-function setField(fields: Fields, name: string, value: Value): void {
-  if (name === 'type') fields.type = value;
-  else if (name === 'process') fields.process = value;
-  else if (name === 'f') fields.f = value;
-  else if (name === 'value') fields.value = value;
-  else if (name === 'index') fields.index = value;
-  else if (name === 'time') fields.time = value;
-  else if (name === 'key') fields.key = value;
-  else if (name === 'error' || name === 'exception') fields.error ??= value;
-  else if (name === 'final?') fields.isFinal = value === true;
-  else if (name === 'message') fields.message = value;
-  else if (name === 'if-present') fields.ifPresent = value === true;
-  else if (name === 'run-client' && typeof value === 'number') fields.runClient = value;
-  else if (name === 'run-session' && isPair(value)) fields.runSession = [Number(value[0]), Number(value[1])];
-  else if (name === 'header') fields.isOfRun = fields.type === null;
 }
 
 /** A time is a number, which may be too large to be exact, or a date such as `#inst "2024-01-01T10:00:00Z"`. */

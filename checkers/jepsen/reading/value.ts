@@ -60,3 +60,8 @@ export function nameOf(value: Value): string {
   const bare = value.startsWith('"') ? value.slice(1, -1) : value;
   return bare.slice(Math.max(bare.lastIndexOf('/') + 1, bare.startsWith(':') ? 1 : 0));
 }
+
+/** Returns the engine's one copy of a text, as it keeps for the names of properties. Such copies are compared by address. */
+export function interned(text: string): string {
+  return Object.keys({ [text]: true })[0]!;
+}

@@ -1,12 +1,7 @@
 /** The arguments and flags of `history check`. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import {
-  JEPSEN_CHOICES as CHOICES,
-  canonicalEdn,
-  JEPSEN_DEFAULTS as DEFAULTS,
-  type JepsenOptions,
-} from '../../../checkers/index.ts';
+import { CHOICES, canonicalEdn, DEFAULTS, type JepsenOptions } from '../../../checkers/jepsen/index.ts';
 import { commaSeparated, integerFrom } from '../../model/index.ts';
 import { secondsFrom } from '../cli/duration_flags.ts';
 
