@@ -58,6 +58,8 @@ export interface Observation {
   readonly expected?: string;
   /** Only of `transaction`. */
   readonly steps?: readonly RecordedStep[];
+  /** Only of `transaction`: the number of its connection, and its turn there. */
+  readonly session?: readonly [number, number] | undefined;
   readonly outcome: RegisterOutcome;
 }
 
@@ -162,9 +164,9 @@ export class History {
       const process = this.#options.process + place * PROCESSES_APART;
       if (observation === null && announced[place]) this.#options.announce!(`{"noEffect":${process}}`);
       if (observation === null) return;
-      const { operation, key, value, expected, steps, outcome, node = result.node } = observation;
+      const { operation, key, value, expected, steps, session, outcome, node = result.node } = observation;
       const end = outcome === 'unknown' ? null : answeredAt;
-      write(JSON.stringify({ process, operation, key, value, expected, steps, start, end, outcome, node }));
+      write(JSON.stringify({ process, operation, key, value, expected, steps, session, start, end, outcome, node }));
     });
     return result;
   }

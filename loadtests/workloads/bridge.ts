@@ -23,6 +23,8 @@ export interface CallReply extends Reply {
   readonly leads?: boolean;
   /** The shard of the call's key, if the manifest has `shardOf`. */
   readonly shard?: string | undefined;
+  /** Of a transaction: the number of its connection, and its turn there. */
+  readonly session?: readonly [number, number] | undefined;
 }
 
 export interface CallLimits {
@@ -67,6 +69,7 @@ function replyOf({ status, timings, error_code: errorCode, body, headers }: Text
     leads: headers['Gameday-Leads'] !== undefined,
     node: headers['Gameday-Node'] === undefined ? undefined : Number(headers['Gameday-Node']),
     shard: headers['Gameday-Shard'] && decodeURIComponent(headers['Gameday-Shard']),
+    session: headers['Gameday-Session'] === undefined ? undefined : JSON.parse(headers['Gameday-Session']),
     answer: status === 200 && !isCutOff ? JSON.parse(body!) : null,
     error: status >= 400 ? errorIn(body) : undefined,
   };

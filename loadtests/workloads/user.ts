@@ -154,5 +154,6 @@ export class WorkloadUser extends VirtualUser implements Store {
 function observed(call: Call<never>, reply: CallReply): Observation | null {
   const seen =
     reply.status === 200 ? call.answered(reply.answer as never) : isUncertain(reply) ? call.unanswered : null;
-  return seen !== null && reply.node !== undefined ? { ...seen, node: reply.node } : seen;
+  const { node, session } = reply;
+  return seen !== null && (node !== undefined || session !== undefined) ? { ...seen, node, session } : seen;
 }

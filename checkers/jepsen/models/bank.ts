@@ -29,7 +29,6 @@ import {
 } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { isMap, isVector, nameOf, type Value } from '../reading/value.ts';
-import type { Settings } from '../settings.ts';
 
 interface Read {
   readonly call: Call;
@@ -71,11 +70,6 @@ export function checkBank(input: ModelInput): Answer {
       ...(hasMoved ? [] : ['no transfer succeeded, so the history shows nothing about transactions']),
     ],
   };
-}
-
-/** The order of the operations matters only for finding the total. */
-export function hasTotal({ totalAmount }: Settings): boolean {
-  return totalAmount !== undefined;
 }
 
 /** Judges one bank. */

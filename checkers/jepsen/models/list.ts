@@ -5,7 +5,6 @@ import type { CheckModel } from '../model.ts';
 import type { Call } from '../reading/calls.ts';
 import { elementsOf, isVector, nameOf } from '../reading/value.ts';
 import { DEFAULTS, type ModelName, type Settings } from '../settings.ts';
-import { hasTotal } from './bank.ts';
 
 interface Model {
   /** The values of `:f`. */
@@ -34,10 +33,11 @@ export const MODELS: Readonly<Record<ModelName, Model>> = {
   counter: { functions: ['add', 'read'], load: async () => (await import('./counter.ts')).checkCounter },
   'pn-counter': { functions: ['add', 'read'], load: async () => (await import('./pn_counter.ts')).checkFinalSums },
   queue: { functions: ['enqueue', 'dequeue', 'drain'], load: async () => (await import('./queue.ts')).checkMessages },
+  // The order of the operations matters only for finding the total.
   bank: {
     functions: ['transfer', 'read', 'open'],
     load: async () => (await import('./bank.ts')).checkBank,
-    ignoresRealTime: hasTotal,
+    ignoresRealTime: ({ totalAmount }) => totalAmount !== undefined,
   },
 };
 

@@ -23,7 +23,8 @@ describe('history check', () => {
 
   it('judges a large history on a thread', () => {
     const stale = writes(15_000) + edn(done('read', 'nil', '7'));
-    expect(check(stale)).toEqual(answer(1, 'process 0 (lines 30001–30002) read 7'));
+    // The file is large for this limit.
+    expect(check(stale, '--memory-limit', '80')).toEqual(answer(1, 'process 0 (lines 30001–30002) read 7'));
   });
 
   it('says unknown at its limits', () => {

@@ -105,6 +105,8 @@ export function methodsOf(connection: Connection): ConnectionMethods {
 /** One call of one method, ready for any connection. */
 export class MethodCall {
   readonly name: string;
+  /** The connection on which it was made. */
+  connection: Connection | undefined;
   readonly #method: Method;
   readonly #given: readonly unknown[];
   #before: readonly MethodCall[] = [];
@@ -144,6 +146,7 @@ export class MethodCall {
       | Readonly<Record<string, ((...given: readonly unknown[]) => unknown) | undefined>>
       | undefined;
     if (owner?.[name] === undefined || name in Object.prototype) return undefined;
+    this.connection = connection;
     for (const call of this.#before) await call.on(connection);
     return this.#method.answer(owner[name](...this.#given), this.name, this.#given);
   }

@@ -13,6 +13,7 @@ import {
 import type { DrivenNode } from './driven_node.ts';
 import { BadCall, MethodCall, Unsupported } from './methods.ts';
 import { CallError, type Outcome } from './pool.ts';
+import { SESSION_HEADER, SessionOrder } from './session_order.ts';
 import { callInShard, type Sharding } from './shards/sharding.ts';
 import type { StrainWatch } from './strain_watch.ts';
 
@@ -45,8 +46,9 @@ class Refusal extends Error {
 }
 
 export function bridgeRoutes(served: Served): RequestListener {
+  const sessions = new SessionOrder();
   return (request, response) => {
-    route(served, request, response).catch((error: unknown) => {
+    route(served, sessions, request, response).catch((error: unknown) => {
       const body = { error: withoutSecrets(messageOf(error)) };
       if (response.headersSent) response.end(`${JSON.stringify(body)}\n`);
       else answer(response, body, errorStatus(error));
@@ -61,7 +63,12 @@ function errorStatus(error: unknown): number {
   return error instanceof Unsupported ? 501 : 500;
 }
 
-async function route(served: Served, request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function route(
+  served: Served,
+  sessions: SessionOrder,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
   const { method, headers, url = '' } = request;
   // A web page must not reach the nodes through the user's browser. A browser sends no `Origin` for an image or a script, so
   // `Sec-Fetch-Site` is checked too.
@@ -83,6 +90,7 @@ async function route(served: Served, request: IncomingMessage, response: ServerR
     case 'POST calls/NAME': {
       const call = new MethodCall(decoded(name!), parseJson(await readBody(request)), readValueSize(request));
       const result = await perform(call);
+      if (call.name === 'transaction') response.setHeader(SESSION_HEADER, sessions.next(call.connection!));
       if (node!.leads) response.setHeader(LEADS_HEADER, 'true');
       return answer(response, JSON.stringify(result), 200, JSON_TYPE);
     }
