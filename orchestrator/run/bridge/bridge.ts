@@ -129,9 +129,9 @@ export class Bridge {
     await askBridge(`${this.urlOf(index)}/outside`, { method: 'POST', body: String(isOutside), timeoutMs: STRAIN_MS });
   }
 
-  /** Makes the bridge poll the nodes' roles and note its own strain from now on. */
-  async observe(): Promise<void> {
-    this.#statePath = '/state?watch';
+  /** Makes the bridge poll the nodes' roles and note its own strain from now on. Short stalls matter only for latencies. */
+  async observe(judgesLatency = false): Promise<void> {
+    this.#statePath = judgesLatency ? '/state?watch=fine' : '/state?watch';
     await this.verify();
   }
 

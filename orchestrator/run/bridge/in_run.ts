@@ -32,7 +32,7 @@ const ROLE_TARGETS = [LEADER, 'follower', 'followers'];
 export async function watchBridge({ bridge }: Cluster, metrics: Metrics, journal: Journal): Promise<void> {
   if (bridge === undefined) return;
   journal.update({ bridge: { url: bridge.url } });
-  await bridge.observe();
+  await bridge.observe(Object.keys(journal.record.scenario.objectives).some((name) => LATENCY_OBJECTIVE.test(name)));
   metrics.gauge({
     name: LEADER_METRIC,
     help: '1 if `role()` or `shards()` of the node says `leader`, 0 for any other word or no answer.',

@@ -11,7 +11,7 @@ const outcomeOf = (call: Promise<unknown>) => call.catch(({ outcome, message }: 
 
 /** A pool whose connections are numbered from 1. The node refuses those for which `refuses` is true. */
 function poolOf(size: number, refuses = (_number: number) => false) {
-  const seen = { opened: 0, crowded: 0, closed: [] as number[], dead: new Set<number>(), hasSockets: true };
+  const seen = { opened: 0, crowded: 0, closed: [] as number[], dead: new Set<number>(), damaged: new Set<number>(), hasSockets: true, stalledMs: 0 };
   const open = async () => {
     const number = ++seen.opened;
     if (refuses(number)) throw new Error('refused');
@@ -19,16 +19,17 @@ function poolOf(size: number, refuses = (_number: number) => false) {
     return {
       connection,
       isAlive: () => !seen.dead.has(number),
+      isDamaged: () => seen.damaged.has(number),
       isSeenOpen: () => seen.hasSockets,
       close: () => void seen.closed.push(number),
     };
   };
-  const budget = { waitMs: 0 };
-  const pool = new Pool({ open, size, budget, refusesStale: true, onCrowded: () => void seen.crowded++ });
+  const budget = { waitMs: 0, costMs: 0 };
+  const pool = new Pool({ open, size, budget, stalledMs: () => seen.stalledMs, refusesStale: true, onCrowded: () => void seen.crowded++ });
   const numberOf = (connection: Connection) => (connection as unknown as { number: number }).number;
   const call = (work: (connection: Connection) => unknown = numberOf, timeoutMs = 1000) =>
     outcomeOf(pool.call('write', timeoutMs, work));
-  return { call, seen, budget };
+  return { call, seen, budget, pool };
 }
 
 test('calls that follow each other share one connection', async () => {
@@ -167,4 +168,61 @@ test('while the budget is spent, a connection that is rejected again and again i
   budget.waitMs = 100;
   for (let count = 0; count < 5; count++) await call(() => Promise.reject(new Error('READONLY')));
   expect([seen.opened, seen.closed]).toEqual([1, []]);
+});
+
+const readOnly = () => Promise.reject(new Error('READONLY'));
+
+test('connections that were opened ahead serve calls that meet', async () => {
+  const { call, seen, pool } = poolOf(4);
+  await pool.prepare(2);
+  await pool.prepare(2);
+  expect(seen.opened).toBe(2);
+  void call(never);
+  expect([await call(), seen.opened]).toEqual([1, 2]);
+});
+
+test('a burst that passes sooner than a connection could be opened gets no new one, and a call that hangs does', async () => {
+  const { call, seen, budget } = poolOf(4);
+  budget.costMs = 100;
+  await Promise.all([call(), call(), call()]);
+  await jest.advanceTimersByTimeAsync(100);
+  expect(seen.opened).toBe(1);
+  void call(never);
+  const second = call();
+  await jest.advanceTimersByTimeAsync(100);
+  expect(await second).toBe(2);
+});
+
+test('the dearer a connection is, the less often rejections replace it', async () => {
+  const opened = async (costMs: number) => {
+    const { call, seen, budget } = poolOf(4);
+    budget.costMs = costMs;
+    for (let step = 0; step < 50; step++) await call(readOnly).then(() => jest.advanceTimersByTimeAsync(100));
+    return seen.opened;
+  };
+  expect([await opened(1), await opened(100)]).toEqual([11, 3]);
+});
+
+test('a connection that has lost a socket serves until a new one is open', async () => {
+  let isDown = false;
+  const { call, seen } = poolOf(4, () => isDown);
+  await call();
+  isDown = true;
+  seen.damaged.add(1);
+  for (let count = 0; count < 5; count++) await call(readOnly);
+  expect([await call(), seen.opened, seen.closed]).toEqual([1, 2, []]);
+  isDown = false;
+  await jest.advanceTimersByTimeAsync(500);
+  await call(readOnly);
+  await jest.advanceTimersByTimeAsync(0);
+  expect([await call(), seen.closed]).toEqual([3, [1]]);
+});
+
+test('a stall of the bridge costs a slow call its answer, but not its connection', async () => {
+  const { call, seen } = poolOf(4);
+  void call(() => new Promise((resolve) => setTimeout(resolve, 2500)));
+  await jest.advanceTimersByTimeAsync(0);
+  seen.stalledMs = 1500;
+  await jest.advanceTimersByTimeAsync(5000);
+  expect([await call(), seen.closed]).toEqual([1, []]);
 });

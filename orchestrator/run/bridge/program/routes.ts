@@ -76,7 +76,7 @@ async function route(
   if (isFromPage || !LOOPBACK_HOST.test(headers.host ?? ''))
     throw new Refusal(403, 'the bridge serves only programs of this machine');
   const [path = '', query] = url.split('?', 2);
-  if (path === '/state') return answer(response, currentState(served, query === 'watch'));
+  if (path === '/state') return answer(response, currentState(served, query));
   if (path === '/strain') return answer(response, served.strainWatch.strain);
   const [, index, resource, name] = NODE_PATH.exec(path) ?? [];
   const node = served.nodes[Number(index)] ?? served.servers?.get(Number(index));
@@ -147,9 +147,9 @@ async function route(
   }
 }
 
-function currentState({ nodes, servers, strainWatch, mistake, sharding }: Served, isWatched: boolean): BridgeState {
-  if (!isWatched) return { roles: [], mistake: mistake() };
-  strainWatch.start();
+function currentState({ nodes, servers, strainWatch, mistake, sharding }: Served, query: string | undefined): BridgeState {
+  if (!query?.startsWith('watch')) return { roles: [], mistake: mistake() };
+  strainWatch.start(query === 'watch=fine');
   const roles = nodes.map((node) => node.lastRole());
   const serverRoles = servers?.size
     ? Object.fromEntries([...servers].map(([at, each]) => [at, each.lastRole()]))

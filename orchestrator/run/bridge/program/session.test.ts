@@ -2,24 +2,26 @@ import { Socket } from 'node:net';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import { deferred } from '../../../../basics/deferred.ts';
 import { openSession } from './session.ts';
+import type { Address } from './sockets.ts';
 
 beforeEach(() => void jest.useFakeTimers());
 afterEach(() => void jest.useRealTimers());
 
+const OWN_PORT = 1;
 const methods = { write: async () => undefined, readAll: () => ({}) };
 
 /** Opens a session whose driver has one socket, which is never connected. `dial` gives it a further one. */
 function open(connect: () => unknown) {
-  let onSocket = (_: Socket): void => undefined;
-  const dial = () => {
+  let onSocket = (_: Socket, __: Address): void => undefined;
+  const dial = (port = OWN_PORT) => {
     const socket = new Socket();
-    onSocket(socket);
+    onSocket(socket, { host: 'node', port });
     return socket;
   };
   const session = openSession(connect, (listener, work) => {
     onSocket = listener;
     return work();
-  });
+  }, undefined, (address) => 'port' in address && address.port !== OWN_PORT);
   return { session, socket: dial(), dial };
 }
 
@@ -53,4 +55,14 @@ test('a connection is dead once its socket has closed', async () => {
   expect(isAlive()).toBe(true);
   socket.emit('close');
   expect(isAlive()).toBe(false);
+});
+
+test('a driver for a whole cluster outlives another node, but not its own', async () => {
+  const { session, socket, dial } = open(() => methods);
+  const [second] = [dial(2), dial(3)];
+  const { isAlive, isDamaged } = await session;
+  second.emit('close');
+  expect([isAlive(), isDamaged()]).toEqual([true, true]);
+  socket.emit('close');
+  expect([isAlive(), isDamaged()]).toEqual([false, false]);
 });

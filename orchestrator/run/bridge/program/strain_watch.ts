@@ -2,7 +2,8 @@
 import type { Strain, StrainSpan } from '../../../model/index.ts';
 import { threadTimesReader } from './thread_times.ts';
 
-const TICK_MS = 10;
+/** Each tick wakes the process, so the short one, which sees short stalls, is used only where those matter. */
+const TICK_MS = { fine: 10, coarse: 50 };
 /** A timer that is later than this shows a stall. */
 const STALL_MS_MIN = 5;
 /** A shorter stall is too common under load to excuse anything. */
@@ -24,6 +25,7 @@ export class StrainWatch {
   readonly #crowded: StrainSpan[] = [];
   readonly #readTimes = threadTimesReader();
   #openings = 0;
+  #tickMs = TICK_MS.coarse;
   #tickedAt = Number.POSITIVE_INFINITY;
   #stalledMs = 0;
   #isStarted = false;
@@ -32,20 +34,29 @@ export class StrainWatch {
     this.#connections = connections;
   }
 
-  /** Starts watching. A second call does nothing. */
-  start(): void {
+  /**
+   * Starts watching. A second call does nothing.
+   * @param isFine whether stalls of a few milliseconds are wanted
+   */
+  start(isFine = false): void {
     if (this.#isStarted) return;
     this.#isStarted = true;
+    if (isFine) this.#tickMs = TICK_MS.fine;
+    let ticked = performance.eventLoopUtilization();
     this.#tickedAt = performance.now();
     const sinceTick = this.#meter();
     const sinceSecond = this.#meter();
     setInterval(() => {
-      const lateMs = performance.now() - this.#tickedAt - TICK_MS;
+      const lateMs = performance.now() - this.#tickedAt - this.#tickMs;
       this.#stalledMs = this.stalledMs;
       this.#tickedAt = performance.now();
       const causes = sinceTick();
-      if (lateMs > STALL_MS_MIN) add(this.#stalls, lateMs, 0, causes);
-    }, TICK_MS).unref();
+      const { active } = performance.eventLoopUtilization(ticked);
+      ticked = performance.eventLoopUtilization();
+      // A stall begins before the tick that it delays. A coarse tick must not make it look shorter than a fine one does.
+      const stallMs = Math.max(lateMs, Math.min(active, lateMs + this.#tickMs - TICK_MS.fine));
+      if (lateMs > STALL_MS_MIN) add(this.#stalls, stallMs, 0, causes);
+    }, this.#tickMs).unref();
     let before = performance.eventLoopUtilization();
     setInterval(() => {
       const { utilization, active, idle } = performance.eventLoopUtilization(before);
@@ -66,7 +77,7 @@ export class StrainWatch {
 
   /** For how long the event loop has stood still in long stalls, including one that has just ended. */
   get stalledMs(): number {
-    const lateMs = performance.now() - this.#tickedAt - TICK_MS;
+    const lateMs = performance.now() - this.#tickedAt - this.#tickMs;
     return this.#stalledMs + (lateMs >= LONG_STALL_MS ? lateMs : 0);
   }
 

@@ -1,0 +1,41 @@
+import { expect, test } from '@jest/globals';
+import type { AskedNode, FaultPlan, RunRecord } from '../../model/index.ts';
+import { askedFindings } from './asked.ts';
+
+const NONE = { answered: 0, failed: 0, unanswered: 0, unsent: 0 };
+const nodeOf = (coveredMs: number, neededMs = 6000, node = 2): AskedNode => ({
+  node,
+  reads: { ...NONE, answered: coveredMs / 200 },
+  writes: NONE,
+  reading: { neededMs, coveredMs },
+});
+
+function findingsOf(injections: readonly (readonly AskedNode[])[], judge?: string) {
+  const faults = injections.map((asked, place) => ({ name: 'cut', injection: place + 1, asked }));
+  return askedFindings({ name: 'cut' } as FaultPlan, { scenario: { judge, load: {} }, faults } as unknown as RunRecord);
+}
+
+test('a node that was read throughout is evidence', () => {
+  expect(findingsOf([[nodeOf(6000)], [nodeOf(4000)]])).toEqual([
+    { result: 'pass', text: 'during 2 injections of cut, node 2 answered 50 reads and no write' },
+  ]);
+});
+
+test('one node that was hardly read in one injection takes the pass away', () => {
+  const [finding] = findingsOf([[nodeOf(6000)], [nodeOf(6000, 6000, 1), nodeOf(1200)]]);
+  expect(finding).toEqual({
+    result: 'inconclusive',
+    text: expect.stringMatching(/"cut-2", .* only 1\.2 s of 6 s, .*: node 2 answered 6 reads .*bridge\.log/),
+  });
+});
+
+test('where only safety is judged, the injections count together', () => {
+  const resultOf = (...covered: number[]) => findingsOf(covered.map((ms) => [nodeOf(ms)]), 'safety')[0]!.result;
+  expect([resultOf(6000, 1200), resultOf(1200, 1200)]).toEqual(['pass', 'inconclusive']);
+});
+
+test('that a dead node answered nothing is a detail', () => {
+  expect(findingsOf([[{ node: 0, reads: NONE, writes: { ...NONE, unsent: 3 } }]])).toEqual([
+    { result: 'pass', isDetail: true, text: 'during cut, node 0 answered nothing (3 writes found no connection)' },
+  ]);
+});
