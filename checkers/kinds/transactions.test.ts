@@ -33,6 +33,11 @@ test('finding nothing counts only if transactions met on a list, and the lists w
   expect(problemOf([...load(2, (index) => `x+${index}`), FINAL])).toBe('the load reads nothing');
 });
 
+test('clients that only read beside the load make up for no contention', () => {
+  const input = { ...inputOf([...load(2), FINAL]), isReader: (process: number) => process >= 0 };
+  expect(checker.whyVacuous!(input)?.problem).toMatch(/^0 transactions overlapped/);
+});
+
 test('an anomaly that the level allows is mentioned, and one that it forbids is a finding', async () => {
   const skew = [t('x= y+1'), t('y= x+1'), t('x+2', { outcome: 'refused' })];
   const allowed = await checker.check(inputOf(skew, { isolation: 'snapshot-isolation' }));

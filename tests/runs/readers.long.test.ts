@@ -5,10 +5,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect } from '@jest/globals';
 import { testWith } from '../../basics/testing/needs.ts';
+import { namespaceAvailable } from '../../orchestrator/programs/namespaces/availability.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 
 const SYSTEM = join(import.meta.dirname, '../../orchestrator/testing/followers/system.ts');
-const test = testWith('namespaces');
+const test = testWith('namespaces', namespaceAvailable('network') === true);
 
 let playground: Playground;
 beforeEach(() => {

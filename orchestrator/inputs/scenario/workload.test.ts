@@ -28,6 +28,10 @@ test.each([
   ['workload: set, send_to: primary', '', 'expected leader or any'],
   ['workload: set, read_share: 10%', '', 'makes no reads during the load: leave `read_share` out'],
   ['workload: set', 'objectives: { read_p99: 1s }', 'makes no reads during the load: leave "read_p99" out'],
+  ['workload: set, readers: 1/s', '', 'the workload set has no clients that only read'],
+  ['workload: register, readers: 1/s, history: false', '', 'nothing judges what readers see'],
+  ['workload: register, readers: 1/s, mix: { write: 1 }', '', 'readers use `read`, which this load omits'],
+  ['script: kv/steady.ts, readers: 1/s', '', 'only a `workload` takes it'],
   ['script: kv/steady.ts, send_to: any', '', 'a script chooses its nodes itself'],
 ])('refuses { %s } %s', async (fields, rest, message) => {
   expect(await mistakes(scenario(fields, rest), {}, own)).toContain(message);

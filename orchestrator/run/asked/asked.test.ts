@@ -10,8 +10,23 @@ const READER = 900_001;
 const path = mkdtempSync(join(tmpdir(), 'gameday-asked-'));
 afterEach(() => rmSync(path, { recursive: true, force: true }));
 
-const answered = (operation: string, start: number, more = {}) => ({ process: 1, operation, start, end: start + 10, node: 1, ...more });
-const failed = (kind: string, failure: string, start: number, process = 1) => ({ timed: 'call', process, node: 1, kind, start, end: start + 2000, failure });
+const answered = (operation: string, start: number, more = {}) => ({
+  process: 1,
+  operation,
+  start,
+  end: start + 10,
+  node: 1,
+  ...more,
+});
+const failed = (kind: string, failure: string, start: number, process = 1) => ({
+  timed: 'call',
+  process,
+  node: 1,
+  kind,
+  start,
+  end: start + 2000,
+  failure,
+});
 
 /** Returns what node 1 was asked while it was cut off, from 10 s to 20 s. */
 async function askedOf(lines: readonly object[], { load = {}, fault = {}, ...rest }: Record<string, object> = {}) {
@@ -25,7 +40,11 @@ async function askedOf(lines: readonly object[], { load = {}, fault = {}, ...res
     faults: [{ name: 'cut', kind: 'partition', node: 1, injectedAt: 10_000, healedAt: 20_000, ...fault }],
     ...rest,
   } as unknown as RunRecord;
-  await noteAsked({ record, directory: { path }, update: (change: object) => Object.assign(record, change) } as unknown as Journal);
+  await noteAsked({
+    record,
+    directory: { path },
+    update: (change: object) => Object.assign(record, change),
+  } as unknown as Journal);
   return record.faults[0]!.asked?.[0];
 }
 
@@ -51,8 +70,19 @@ test("a node that holds its reader's connections was asked, and one whose reader
   expect([held!.reading!.coveredMs, (await askedOf(unsent))!.reading!.coveredMs]).toEqual([10_000, 0]);
 });
 
-const LEADS_FOR_3_S = [{}, { states: [{ at: 0, state: 'running', role: 'leader' }, { at: 13_000, state: 'running', role: 'follower' }] }];
-const isolation = (level: string) => ({ load: { workload: 'list-append' }, checkers: { claims: { isolation: level } } });
+const LEADS_FOR_3_S = [
+  {},
+  {
+    states: [
+      { at: 0, state: 'running', role: 'leader' },
+      { at: 13_000, state: 'running', role: 'follower' },
+    ],
+  },
+];
+const isolation = (level: string) => ({
+  load: { workload: 'list-append' },
+  checkers: { claims: { isolation: level } },
+});
 
 test.each<[Record<string, object>, number | undefined]>([
   [{ load: { sendTo: 'leader' }, members: LEADS_FOR_3_S }, 3000],
@@ -69,7 +99,12 @@ test.each<[Record<string, object>, number | undefined]>([
 });
 
 test("a script's failed requests have no kind", async () => {
-  const lines = ['refused', 'timeout', 'rejected'].map((outcome) => ({ timed: 'attempt', end: 11_000, node: 1, outcome }));
+  const lines = ['refused', 'timeout', 'rejected'].map((outcome) => ({
+    timed: 'attempt',
+    end: 11_000,
+    node: 1,
+    outcome,
+  }));
   expect(askedClauses([(await askedOf(lines, { load: { workload: undefined } }))!])).toEqual([
     'node 1 answered nothing (1 request got no answer, 1 request found no connection)',
   ]);

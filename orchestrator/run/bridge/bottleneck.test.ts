@@ -32,11 +32,17 @@ test('a bridge is only full if it was a bottleneck and never stood still', () =>
 });
 
 test.each<[object, RegExp]>([
-  [{ runningMs: 150, starvedMs: 1300, openings: 1 }, /the machine kept it waiting .* 1\.3 s, .* 150 ms, .* 1 connection/],
+  [
+    { runningMs: 150, starvedMs: 1300, openings: 1 },
+    /the machine kept it waiting .* 1\.3 s, .* 150 ms, .* 1 connection/,
+  ],
   [{ runningMs: 1400, starvedMs: 50, openings: 0 }, /: it worked for 1\.4 s\. Lower the rate/],
   [{ runningMs: 3, starvedMs: 10, openings: 0 }, /neither worked nor waited/],
   [{ runningMs: 3, openings: 0 }, /blocks it, or the machine is too busy/],
 ])('a stall in which the thread did %j names its cause', (times, text) => {
-  const stalls = [{ ...span(11_000, 20), runningMs: 20 }, { ...span(12_000, 1500), ...times }];
+  const stalls = [
+    { ...span(11_000, 20), runningMs: 20 },
+    { ...span(12_000, 1500), ...times },
+  ];
   expect(bottleneckOf(strainOf({ stalls }), LOAD)).toMatch(text);
 });

@@ -18,7 +18,9 @@ function askLeader(line: string): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect(addressOf(leader)).on('error', () => {});
     socket.end(`${line}\n`);
-    createInterface({ input: socket }).on('line', resolve).on('error', () => {});
+    createInterface({ input: socket })
+      .on('line', resolve)
+      .on('error', () => {});
   });
 }
 

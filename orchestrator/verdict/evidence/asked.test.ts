@@ -30,7 +30,11 @@ test('one node that was hardly read in one injection takes the pass away', () =>
 });
 
 test('where only safety is judged, the injections count together', () => {
-  const resultOf = (...covered: number[]) => findingsOf(covered.map((ms) => [nodeOf(ms)]), 'safety')[0]!.result;
+  const resultOf = (...covered: number[]) =>
+    findingsOf(
+      covered.map((ms) => [nodeOf(ms)]),
+      'safety',
+    )[0]!.result;
   expect([resultOf(6000, 1200), resultOf(1200, 1200)]).toEqual(['pass', 'inconclusive']);
 });
 

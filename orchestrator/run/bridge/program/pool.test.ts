@@ -11,7 +11,15 @@ const outcomeOf = (call: Promise<unknown>) => call.catch(({ outcome, message }: 
 
 /** A pool whose connections are numbered from 1. The node refuses those for which `refuses` is true. */
 function poolOf(size: number, refuses = (_number: number) => false) {
-  const seen = { opened: 0, crowded: 0, closed: [] as number[], dead: new Set<number>(), damaged: new Set<number>(), hasSockets: true, stalledMs: 0 };
+  const seen = {
+    opened: 0,
+    crowded: 0,
+    closed: [] as number[],
+    dead: new Set<number>(),
+    damaged: new Set<number>(),
+    hasSockets: true,
+    stalledMs: 0,
+  };
   const open = async () => {
     const number = ++seen.opened;
     if (refuses(number)) throw new Error('refused');
@@ -25,7 +33,14 @@ function poolOf(size: number, refuses = (_number: number) => false) {
     };
   };
   const budget = { waitMs: 0, costMs: 0 };
-  const pool = new Pool({ open, size, budget, stalledMs: () => seen.stalledMs, refusesStale: true, onCrowded: () => void seen.crowded++ });
+  const pool = new Pool({
+    open,
+    size,
+    budget,
+    stalledMs: () => seen.stalledMs,
+    refusesStale: true,
+    onCrowded: () => void seen.crowded++,
+  });
   const numberOf = (connection: Connection) => (connection as unknown as { number: number }).number;
   const call = (work: (connection: Connection) => unknown = numberOf, timeoutMs = 1000) =>
     outcomeOf(pool.call('write', timeoutMs, work));

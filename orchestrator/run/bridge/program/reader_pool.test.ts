@@ -18,7 +18,13 @@ async function prepared(isCutOff = false) {
     const number = ++node.opened;
     const isAlive = () => !node.dead.has(number);
     const connection = { number } as unknown as Connection;
-    return { connection, isAlive, isSeenOpen: isAlive, isDamaged: () => false, close: () => void node.closed.push(number) };
+    return {
+      connection,
+      isAlive,
+      isSeenOpen: isAlive,
+      isDamaged: () => false,
+      close: () => void node.closed.push(number),
+    };
   });
   await pool.prepare();
   node.isCutOff = true;

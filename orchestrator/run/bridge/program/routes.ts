@@ -147,7 +147,10 @@ async function route(
   }
 }
 
-function currentState({ nodes, servers, strainWatch, mistake, sharding }: Served, query: string | undefined): BridgeState {
+function currentState(
+  { nodes, servers, strainWatch, mistake, sharding }: Served,
+  query: string | undefined,
+): BridgeState {
   if (!query?.startsWith('watch')) return { roles: [], mistake: mistake() };
   strainWatch.start(query === 'watch=fine');
   const roles = nodes.map((node) => node.lastRole());

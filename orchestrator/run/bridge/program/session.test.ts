@@ -18,10 +18,15 @@ function open(connect: () => unknown) {
     onSocket(socket, { host: 'node', port });
     return socket;
   };
-  const session = openSession(connect, (listener, work) => {
-    onSocket = listener;
-    return work();
-  }, undefined, (address) => 'port' in address && address.port !== OWN_PORT);
+  const session = openSession(
+    connect,
+    (listener, work) => {
+      onSocket = listener;
+      return work();
+    },
+    undefined,
+    (address) => 'port' in address && address.port !== OWN_PORT,
+  );
   return { session, socket: dial(), dial };
 }
 
