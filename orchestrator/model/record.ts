@@ -328,6 +328,8 @@ export interface FaultRecord {
   /** The delay caused by waiting for the recovery from the previous injection; absent if the injection was on time. */
   readonly lateMs?: number;
   readonly injectedAt?: EpochMs;
+  /** When the injection was complete. Absent for a fault that strikes step by step, and in older records. */
+  readonly inForceAt?: EpochMs;
   readonly healedAt?: EpochMs;
   /** What the load saw of the fault. Absent if there was no load at the time, and in older records. */
   readonly impact?: Impact;

@@ -110,6 +110,11 @@ test("a script's failed requests have no kind", async () => {
   ]);
 });
 
+test('what a node answered while the fault was being injected does not count', async () => {
+  const asked = await askedOf([answered('update', 10_100)], { fault: { inForceAt: 10_200 } });
+  expect([asked!.writes.answered, asked!.reading!.neededMs]).toEqual([0, 9800]);
+});
+
 test('nothing is said of nodes if the driver chooses them', async () => {
   expect(await askedOf([answered('read', 11_000, { node: -1 })])).toBeUndefined();
 });

@@ -34,7 +34,7 @@ function talliesOf(fault: FaultRecord, record: RunRecord): AskedTally[] {
   // After its planned end a load only waits for its last answers.
   const { durationMs, closed } = scenario.load;
   const lastStartAt = closed === undefined && record.pauses === undefined ? load.from + durationMs : load.to;
-  const span = { from: injectedAt, to: Math.min(healedAt, load.to, lastStartAt) };
+  const span = { from: fault.inForceAt ?? injectedAt, to: Math.min(healedAt, load.to, lastStartAt) };
   if (span.to <= span.from) return [];
   const struck = new Set(groups?.flat() ?? nodes ?? (node === undefined ? [] : [node]));
   return [...struck]

@@ -29,11 +29,12 @@ export class AskedTally {
   add({ kind, outcome, start, end, process = 0 }: NodeCall): void {
     const isReader = isReaderProcess(process);
     if (isReader && outcome !== 'unsent') this.#holdsReader = outcome === 'unanswered';
-    if (start < this.#span.from || start >= this.#span.to) return;
-    // What a node answers after the heal, it has not answered during the fault.
-    this.#counts[kind][outcome !== 'unsent' && end > this.#span.to ? 'unanswered' : outcome] += 1;
+    if (end < this.#span.from || start >= this.#span.to) return;
     // A reader whose connections all wait for the node has asked as much as a client can.
     if (kind === 'read' && (outcome !== 'unsent' || (isReader && this.#holdsReader))) this.#cover(start, end);
+    if (start < this.#span.from) return;
+    // What a node answers after the heal, it has not answered during the fault.
+    this.#counts[kind][outcome !== 'unsent' && end > this.#span.to ? 'unanswered' : outcome] += 1;
   }
 
   result(): AskedNode {

@@ -381,6 +381,7 @@ export class FaultScheduler {
     };
     try {
       this.#heals.set(injection, await faults[plan.kind].inject({ ...strike, struck, note: wait.note }));
+      if (!faults[plan.kind].isGradual && clock.now() > injectedAt) this.#update(name, { inForceAt: clock.now() });
       return struck();
     } catch (error) {
       // A failed injection has undone itself.
