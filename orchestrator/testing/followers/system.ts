@@ -20,7 +20,7 @@ export default {
     parameters.alone,
   ],
   async connect({ host, ports }) {
-    const socket = connect({ host, port: ports.client });
+    const socket = connect({ host, port: ports.client! });
     const lines = createInterface({ input: socket })[Symbol.asyncIterator]();
     const ask = async (line: string) => {
       socket.write(`${line}\n`);

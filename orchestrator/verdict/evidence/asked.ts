@@ -5,7 +5,7 @@
 import { counted } from '../../../basics/counted.ts';
 import type { AskedNode, FaultPlan, Finding, RunRecord } from '../../model/index.ts';
 import { askedClauses, formatDuration, injectionName } from '../../model/index.ts';
-import { isDrill, missing, shown } from './inputs.ts';
+import { missing, shown } from './inputs.ts';
 
 /** Reads have to cover this share of the time in which the claim needs them. */
 const COVERED_MIN = 0.5;
@@ -21,7 +21,7 @@ export function askedFindings({ name }: FaultPlan, record: RunRecord): Finding[]
     record.scenario.judge === 'safety'
       ? [{ name, asked: all }]
       : injections.flatMap((fault) => fault.asked!.map((node) => ({ name: injectionName(fault), asked: [node] })));
-  const unread = isDrill(record) ? [] : cases.filter(({ asked }) => isUnread(asked));
+  const unread = cases.filter(({ asked }) => isUnread(asked));
   if (unread.length > 0) return [missing(unreadText(unread[0]!, unread.length - 1, record))];
   const during = injections.length === 1 ? name : `${counted(injections.length, 'injection')} of ${name}`;
   const matters = all.some(({ reads, writes, reading }) => reading || reads.answered + writes.answered > 0);
