@@ -1,6 +1,6 @@
 // @needs quiet-machine
 /** A system of several groups, and the set-up of its cluster, from the command line. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { testWith } from '../../basics/testing/needs.ts';
@@ -64,13 +64,10 @@ describe('a run', () => {
 describe('the set-up of a cluster', () => {
   const up = (setUp: string, port = portForUp()) =>
     playground.start('up', ...SYSTEM, '--set', `set_up=${setUp}`, '--port', String(port));
-  const data = () => join(playground.directory, 'up/tiers');
-  const setUps = () => ['node_0', 'controller_2'].map((member) => read(data(), 'nodes', member, 'set-ups'));
-  const untilWaiting = () =>
-    until(() => readdirSync(playground.directory).includes('up') && hasLogged('waiting'), { withinMs: 120_000 });
-  const hasLogged = (text: string) =>
-    readdirSync(data(), { recursive: true }).includes('logs/set-up.log') &&
-    read(data(), 'logs/set-up.log').includes(text);
+  const found = (name: string) => globSync(`homes/*/up/tiers/${name}`, { cwd: playground.directory });
+  const content = (name: string) => found(name).map((path) => read(playground.directory, path));
+  const setUps = () => ['node_0', 'controller_2'].flatMap((member) => content(`nodes/${member}/set-ups`));
+  const untilWaiting = () => until(() => content('logs/set-up.log')[0]?.includes('waiting'), { withinMs: 120_000 });
 
   test('runs once, and not again on the data that it has set up', async () => {
     const port = portForUp();
@@ -82,11 +79,11 @@ describe('the set-up of a cluster', () => {
   });
 
   test.each([
-    ['command-fails', 4, /the set-up of the cluster failed: \S+ exited with code 3: error: no slots/],
-    ['driver-fails', 4, /the set-up of the cluster failed: primary 0 is not set up/],
-    ['async-commands', 2, /`setUpCluster` returned a promise of commands: remove `async`/],
-  ])('%s: says why, and leaves nothing running', async (setUp, code, message) => {
-    expect(await up(setUp).ended).toMatchObject({ code, stderr: expect.stringMatching(message) });
+    ['command-fails', /the set-up of the cluster failed: \S+ exited with code 3: error: no slots/],
+    ['driver-fails', /the set-up of the cluster failed: primary 0 is not set up/],
+    ['async-commands', /`setUpCluster` returned a promise of commands: remove `async`/],
+  ])('%s: says why, and leaves nothing running', async (setUp, message) => {
+    expect(await up(setUp).ended).toMatchObject({ code: 4, stderr: expect.stringMatching(message) });
     expect(playground.processes()).toEqual([]);
   });
 
