@@ -111,8 +111,8 @@ class Translation {
     const { calls } = this.#input;
     if (!this.#isNilAbsent)
       for (const key of new Set(calls.map((call) => call.key))) builder.add(this.#firstWrite(key));
-    for (const [node, call] of calls.entries())
-      if (isJudged(call, this.#input)) builder.add(this.#operationOf(call, node));
+    for (let node = 0; node < calls.length; node++)
+      if (isJudged(calls[node]!, this.#input)) builder.add(this.#operationOf(calls[node]!, node));
     return builder.finish();
   }
 
@@ -174,12 +174,10 @@ function whyUndecided({ linearizable, reason }: LinearizabilityResult): string |
 }
 
 function notesOn({ calls, settings }: ModelInput, { violatingKeys, violations }: LinearizabilityResult): string[] {
-  const failed = calls.filter((call) => call.outcome === 'fail');
-  const mismatches = failed.filter(mayBeMismatch).length;
+  const { failed, mismatches, nilReads, writes, others } = tally(calls);
   const areJudged = settings.failedCas === 'mismatch';
-  const leftOut = failed.length - (areJudged ? mismatches : 0);
+  const leftOut = failed - (areJudged ? mismatches : 0);
   const hint = mismatches > 0 && !areJudged && violatingKeys === 0 ? ' (see --failed-cas)' : '';
-  const nilReads = calls.filter(({ f, outcome, result }) => f === 'read' && outcome === 'ok' && result === null).length;
   const blamesNil = violations.some(({ window, impossible }) => {
     const call = calls[window[impossible]!.node];
     return call?.f === 'read' && call.result === null;
@@ -187,8 +185,7 @@ function notesOn({ calls, settings }: ModelInput, { violatingKeys, violations }:
   const needsMismatch = violations.some(({ window }) => window.some(({ outcome }) => outcome === 'refused'));
   // An exported run says what its reads and refusals mean, so no other reading is suggested.
   const isOpenToReading = settings.run === undefined;
-  const succeeded = calls.filter(({ outcome }) => outcome === 'ok');
-  const isUnread = succeeded.length > 0 && succeeded.every(({ f }) => f === 'write');
+  const isUnread = writes > 0 && others === 0;
   return [
     ...(isUnread && violatingKeys === 0
       ? ['only writes succeeded, so the history shows nothing about the system']
@@ -201,6 +198,20 @@ function notesOn({ calls, settings }: ModelInput, { violatingKeys, violations }:
       ? ['Knossos passes over a failed :cas: --failed-cas ignored does the same']
       : []),
   ];
+}
+
+/** Counts the calls. `writes` and `others` are those that succeeded. */
+function tally(calls: readonly Call[]) {
+  const counts = { failed: 0, mismatches: 0, nilReads: 0, writes: 0, others: 0 };
+  calls.forEach((call) => {
+    if (call.outcome === 'fail') counts.failed++;
+    if (mayBeMismatch(call)) counts.mismatches++;
+    if (call.outcome !== 'ok') return;
+    if (call.f === 'write') counts.writes++;
+    else counts.others++;
+    if (call.f === 'read' && call.result === null) counts.nilReads++;
+  });
+  return counts;
 }
 
 function explained(violation: Violation, input: ModelInput, initial: string): Finding {

@@ -51,6 +51,7 @@ const DISCARDS_MAX = 8;
 /** Every integer with this many digits fits into a number exactly. */
 const DIGITS_EXACT = 15;
 const ATOMS_CACHED = 1024;
+const VECTORS_CACHED = 512;
 const CACHED_LENGTH_MAX = 24;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
@@ -74,6 +75,8 @@ export class EdnReader {
   readonly #atoms: (string | undefined)[] = new Array(ATOMS_CACHED);
   /** For each of those atoms: where it stands in the bytes, and its length there. */
   readonly #atomPlaces = new Uint32Array(2 * ATOMS_CACHED);
+  /** A cache of recent short vectors, by a hash of their bytes. */
+  readonly #vectors: ((Passage & { readonly items: Value }) | undefined)[] = new Array(VECTORS_CACHED).fill(undefined);
   /** The items of the open collections. An array that grew item by item would take four times the memory. */
   readonly #stack: Value[] = [];
   #top = 0;
@@ -171,7 +174,7 @@ export class EdnReader {
     if (depth > DEPTH_MAX) throw this.#tooDeep();
     if (byte >= ZERO && byte <= NINE) return this.#readInteger(byte) ?? this.#readToken(byte);
     if (byte === COLON) return this.#takeAtom(this.#at, this.#tokenEnd(this.#at));
-    return byte === OPEN_VECTOR ? this.#readItems(CLOSE_VECTOR, depth) : this.#readOther(byte, depth);
+    return byte === OPEN_VECTOR ? this.#readVector(depth) : this.#readOther(byte, depth);
   }
 
   /** Reads the rarer values. They are apart so that {@link read} is small, and compiled early. */
@@ -228,6 +231,33 @@ export class EdnReader {
     } else return false;
     this.#at--;
     return true;
+  }
+
+  /**
+   * A completion mostly repeats the value of its invocation. So a short vector that is spelled like a recent one is not
+   * read again, and the history keeps one array for both.
+   */
+  #readVector(depth: number): Value {
+    const bytes = this.#bytes;
+    const from = this.#at;
+    const limit = Math.min(this.#end, from + CACHED_LENGTH_MAX);
+    let hash = 0;
+    let open = 0;
+    let at = from;
+    do {
+      const byte = bytes[at++]!;
+      if (byte === OPEN_VECTOR) open++;
+      else if (byte === CLOSE_VECTOR) open--;
+      hash = (Math.imul(hash, 31) + byte) | 0;
+    } while (open > 0 && at < limit);
+    if (open > 0) return this.#readItems(CLOSE_VECTOR, depth);
+    const slot = hash & (VECTORS_CACHED - 1);
+    const known = this.#vectors[slot];
+    if (known !== undefined && this.takeAgain(known)) return known.items;
+    const line = this.#line;
+    const items = this.#readItems(CLOSE_VECTOR, depth);
+    this.#vectors[slot] = { from, length: this.#at - from, lines: this.#line - line, items };
+    return items;
   }
 
   #readItems(close: number, depth: number): Value[] {
