@@ -7,7 +7,6 @@ import * as kafka from '@platformatic/kafka';
 import type { Connection, NodePlace, Plan } from '../../api/system.ts';
 
 const TOPIC = 'data';
-const ACKS: Readonly<Record<string, number>> = { 1: 1, all: -1 };
 const FETCH_BYTES = 1_000_000;
 
 async function open({ host, ports }: NodePlace, { secret }: Plan): Promise<kafka.Connection> {
@@ -33,8 +32,7 @@ export async function createTopic(plan: Plan): Promise<void> {
 }
 
 export async function connectBroker(node: Required<NodePlace>, plan: Plan): Promise<Connection> {
-  const acks = ACKS[plan.parameters.acks!];
-  if (acks === undefined) throw new Error(`acks is "${plan.parameters.acks}": expected 1 or all`);
+  const acks = plan.parameters.acks === 'all' ? -1 : 1;
   const socket = await open(node, plan);
 
   /** Reads this broker's own copy, up to the last message that it knows to be committed. */

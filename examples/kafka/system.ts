@@ -6,7 +6,8 @@ import { connectBroker, connectController, createTopic, partitionOf } from './cl
 const JAVA = ['java', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData'];
 const CLUSTER_ID = 'Z2FtZWRheS1rYWZrYS0wMQ';
 
-function settings({ id, group, host, ports, dataDirectory }: GroupPlace, { groups, secret }: Plan): string {
+function settings({ id, group, host, ports, dataDirectory }: GroupPlace, { groups, parameters, secret }: Plan): string {
+  if (!['1', 'all'].includes(parameters.acks!)) throw new Error(`acks is "${parameters.acks}": expected 1 or all`);
   const listener = group.toUpperCase();
   const voters = groups.controller!.map((voter) => `${voter.id}@${voter.host}:${voter.ports.kafka}`);
   const login = `org.apache.kafka.common.security.plain.PlainLoginModule required username="gameday" password="${secret}" user_gameday="${secret}";`;

@@ -21,9 +21,20 @@ test('the help names every example', async () => {
   expect(list.split(/, | or /)).toEqual(exampleNames());
 });
 
-test.each(['nats', 'postgres', 'redis'])('%s has a manifest of at most 45 lines', async (example) => {
-  await init('--from', example);
-  expect(read('system.ts').trimEnd().split('\n').length).toBeLessThanOrEqual(45);
+test('the READMEs say how long the files are', () => {
+  const text = (...path: string[]) => readFileSync(join(root, ...path), 'utf8');
+  const lines = (...path: string[]) =>
+    text(...path)
+      .trimEnd()
+      .split('\n').length;
+  expect(text('README.md')).toContain(`one file of ${lines('examples/redis/system.ts')} lines`);
+  const claims = homes.flatMap((home) =>
+    [...text('examples', home, 'README.md').matchAll(/`([\w./]+)`\s\((\d+)\slines\)/g)].map(
+      ([, file, count]) => [home, file!, Number(count)] as const,
+    ),
+  );
+  expect(claims).not.toEqual([]);
+  expect(claims).toEqual(claims.map(([home, file]) => [home, file, lines('examples', home, file)]));
 });
 
 test.each(homes)('%s stands alone, with the drivers that are tested', async (example) => {

@@ -62,4 +62,5 @@ test.each([
 test('an error of several addresses is told by its first', () => {
   expect(reasonOf(new Error('fetch failed', { cause: new Error('ECONNRESET') }))).toBe('fetch failed: ECONNRESET');
   expect(reasonOf(new AggregateError([new Error('connect ECONNREFUSED')]))).toBe('connect ECONNREFUSED');
+  expect(reasonOf(new AggregateError([new Error('not the leader')], 'refused'))).toBe('refused: not the leader');
 });

@@ -55,8 +55,9 @@ const NOT_CALLABLE = / is not a (function|constructor)$/;
 /** Returns the first line of an error. An error of several addresses, as for `localhost`, has no message of its own. */
 export function reasonOf(error: unknown): string {
   const text = firstLineOf(error);
-  // `fetch` says only "fetch failed", and has the reason in its cause.
-  const cause = error instanceof Error && error.cause !== undefined ? firstLineOf(error.cause) : '';
+  // `fetch` says only "fetch failed", and has the reason in its cause. Other drivers have it in a list of errors.
+  const inner = error instanceof Error ? (error.cause ?? (error as Partial<AggregateError>).errors?.[0]) : undefined;
+  const cause = inner === undefined ? '' : firstLineOf(inner);
   return text.includes(cause) ? text : `${text}: ${cause}`;
 }
 
