@@ -6,8 +6,7 @@ import { connectBroker, connectController, createTopic, partitionOf } from './cl
 const JAVA = ['java', '-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData'];
 const CLUSTER_ID = 'Z2FtZWRheS1rYWZrYS0wMQ';
 
-function settings({ id, group, host, ports, dataDirectory }: GroupPlace, { groups, parameters, secret }: Plan): string {
-  if (!['1', 'all'].includes(parameters.acks!)) throw new Error(`acks is "${parameters.acks}": expected 1 or all`);
+function settings({ id, group, host, ports, dataDirectory }: GroupPlace, { groups, secret }: Plan): string {
   const listener = group.toUpperCase();
   const voters = groups.controller!.map((voter) => `${voter.id}@${voter.host}:${voter.ports.kafka}`);
   const login = `org.apache.kafka.common.security.plain.PlainLoginModule required username="gameday" password="${secret}" user_gameday="${secret}";`;
@@ -45,7 +44,11 @@ export default {
   name: 'kafka',
   user: 'nobody',
   parameters: { version: '4.1.1', acks: '1', partitions: '3' },
-  programs: ({ version }) => [`maven:org.apache.kafka:kafka_2.13@${version}`, 'maven:org.slf4j:slf4j-simple@1.7.36'],
+  programs({ version, acks }) {
+    // Gameday asks for the programs first, so a wrong value is refused before a server starts.
+    if (acks !== '1' && acks !== 'all') throw new Error('acks must be 1 or all');
+    return [`maven:org.apache.kafka:kafka_2.13@${version}`, 'maven:org.slf4j:slf4j-simple@1.7.36'];
+  },
   groups: {
     controller: { ...server, nodes: 3, connect: connectController, takesLoad: false },
     broker: { ...server, nodes: { default: 3, min: 3, max: 9 }, connect: connectBroker },
