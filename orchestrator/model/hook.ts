@@ -2,7 +2,6 @@
 import type { ClusterPlan, NodeCommand, NodePlace } from '../../api/system.ts';
 
 export interface HookOrder {
-  readonly manifestFile: string;
   /** The group that has the hook, if it is not at the top of the manifest. */
   readonly group?: string | undefined;
   readonly name: string;

@@ -381,6 +381,7 @@ export class Experiment {
       versions: upgrades && [{ parameters: loaded.scenario.parameters!, programs }, ...upgrades],
       ...sizeOfScenario(loaded.scenario),
       hostNodes: loaded.scenario.hostNodes,
+      changesMembers: loaded.scenario.faults.some(changesMembers),
       added: loaded.scenario.faults.flatMap(({ added = [] }) => added),
       registry,
       dataDirectory: join(path, RUN_FILES.nodes),

@@ -11,7 +11,7 @@ export {
 } from './backend.ts';
 export { Bridge } from './bridge/bridge.ts';
 export { untilWritable } from './bridge/first_write.ts';
-export { callHook } from './bridge/hook.ts';
+export { callHook, HookProcess } from './bridge/hook.ts';
 export { exportHistory } from './checkers/export_history.ts';
 export { expectedCheckers, runCheckers } from './checkers/stage.ts';
 export { recheckHistory, withCompletedCheckers, withStoredHistory } from './checkers/stored_history.ts';

@@ -26,7 +26,7 @@ const logOf = (name: string) => readFileSync(join(playground.runDirectory, 'logs
 const reasons = () => playground.record().verdict!.reasons.join('\n');
 
 test('nodes come and go under load: none is missed, and only members are written to and read', async () => {
-  const lines = `${loadOf(100)}
+  const lines = `${loadOf(40)}
 faults:
   - { name: grows, at: 2s, add: node }
   - { name: shrinks, after: grows, remove: node:0 }
@@ -49,7 +49,7 @@ criteria: [{ alert: TargetMissing, expect: silent }]`;
 
 test.each(['add: node', 'replace: any'])('%s fails the run if the new node lacks the data', async (change) => {
   const flags = system(
-    safely(40, `{ name: joins, at: 3s, ${change} }`),
+    safely(15, `{ name: joins, at: 3s, ${change} }`),
     '...servers, connect, claims: { convergesWithinSeconds: 3 }',
   );
   const { code } = await playground.run('run', 'only', ...flags, '--set', 'forgetful=yes');
@@ -59,7 +59,7 @@ test.each(['add: node', 'replace: any'])('%s fails the run if the new node lacks
 
 test('a new node that cannot be read keeps the run from passing', async () => {
   const unreadable = `connect: (node) => ({ ...connect(node), ...(node.index === 3 && { readAll: () => Promise.reject(new Error('no')) }) })`;
-  const flags = system(safely(40, '{ name: grows, at: 2s, add: node }'), `...servers, ${unreadable}`);
+  const flags = system(safely(15, '{ name: grows, at: 2s, add: node }'), `...servers, ${unreadable}`);
   expect(await playground.run('run', 'only', ...flags)).toMatchObject({ code: 3 });
   expect(reasons()).toContain('the data of the new node 3 were not compared');
 });
@@ -74,7 +74,7 @@ test('the servers of a group change by commands, in namespaces', async () => {
     '{ name: shrinks, after: grows, remove: clerk:0 }',
     '{ name: more, after: shrinks, add: store }',
   ];
-  const { code } = await playground.runScenario('only', ...system(safely(100, ...faults), fields));
+  const { code } = await playground.runScenario('only', ...system(safely(40, ...faults), fields));
   const { verdict, faults: records, checkers } = playground.record();
   expect([verdict!.reasons, code]).toEqual([[], 0]);
   expect(records.map(({ effect }) => effect)).toEqual([
@@ -99,22 +99,22 @@ describe('a change that fails leaves the run inconclusive, and nothing behind', 
     ],
     [
       'remove: node:1',
-      'withinSeconds: 8, leave: () => new Promise(() => {})',
-      /`membership.leave` failed for node 1: it did not end within 8 s/,
+      'withinSeconds: 5, leave: () => new Promise(() => {})',
+      /`membership.leave` failed for node 1: it did not end within 5 s/,
     ],
     [
       'replace: node:1',
-      `withinSeconds: 8, join: () => [['sleep', '600']]`,
-      /`membership.join` failed for node 1: sleep did not end within 8 s/,
+      `withinSeconds: 5, join: () => [['sleep', '600']]`,
+      /`membership.join` failed for node 1: sleep did not end within 5 s/,
     ],
     [
       'remove: node:1',
-      'withinSeconds: 8, leave: async () => {}',
+      'withinSeconds: 5, leave: async () => {}',
       /`membership.isMember` did not say false of node 1 after it had left/,
     ],
     [
       'add: node',
-      'withinSeconds: 8, isMember: async () => true',
+      'withinSeconds: 5, isMember: async () => true',
       /`membership.isMember` did not say false of node 3 before the change/,
     ],
   ])('%s with %s', async (change, hooks, message) => {

@@ -14,11 +14,11 @@ import {
   remainingNodes,
 } from '../../model/index.ts';
 import { forAll, forEachDisk, type PortReservation, reservePorts } from '../../programs/index.ts';
-import type { Cluster, ClusterOptions } from '../../run/index.ts';
+import type { Cluster, ClusterOptions, HookProcess } from '../../run/index.ts';
 import { Bridge, staysInForeground, untilWritable, waitUntilReady } from '../../run/index.ts';
 import { ensureSecret, storedSecret } from '../stored_secret.ts';
 import { ClusterSetUp } from './cluster_set_up.ts';
-import { ProcessMembership } from './membership.ts';
+import { membershipHooks, ProcessMembership } from './membership.ts';
 import { ProcessNode } from './node.ts';
 import { Roster } from './roster.ts';
 import { startGroups } from './start_groups.ts';
@@ -40,11 +40,13 @@ export class ProcessCluster implements Cluster {
   readonly all: readonly ProcessNode[];
   readonly plan: ClusterPlan;
   readonly roster: Roster;
+  readonly hooks: HookProcess;
   readonly bridge: Bridge | undefined;
 
   constructor(options: NodesOptions, plan: ClusterPlan, bridge: Bridge | undefined) {
     this.roster = new Roster(plan, options.added);
-    const all = makeNodes(options, plan, this.roster, bridge);
+    this.hooks = membershipHooks(options, plan);
+    const all = makeNodes(options, plan, this, bridge);
     this.bridge = bridge;
     this.plan = plan;
     this.all = all;
@@ -105,7 +107,7 @@ export class ProcessCluster implements Cluster {
   async stop(graceMs: number): Promise<void> {
     const deadline = performance.now() + graceMs;
     const errors: unknown[] = [];
-    await this.bridge?.stop();
+    await Promise.all([this.bridge?.stop(), this.hooks.stop()]);
     for (const node of this.all)
       await node.terminate(Math.max(0, deadline - performance.now())).catch((error: unknown) => errors.push(error));
     await forEachDisk(this.all, (disk) => disk.remove()).catch((error: unknown) => errors.push(error));
@@ -113,7 +115,7 @@ export class ProcessCluster implements Cluster {
   }
 
   async discard(): Promise<void> {
-    await this.bridge?.stop();
+    await Promise.all([this.bridge?.stop(), this.hooks.stop()]);
     const ended = forAll<ProcessNode, unknown>(this.all, (node) =>
       node.state === 'stopped' ? node.terminate(0) : node.kill(),
     );
@@ -142,6 +144,8 @@ async function startOnce(options: ClusterOptions): Promise<ProcessCluster> {
   const cluster = new ProcessCluster({ ...options, onUnexpectedExit }, plan, bridge);
   try {
     await forEachDisk(cluster.all, (disk) => disk.prepare());
+    if (options.changesMembers && groupsOf(options.manifest).some(({ membership }) => membership))
+      await cluster.hooks.keep();
     for (const position of options.added ?? []) await cluster.all[position]!.membership!.setOutside(true);
     const { onMissing: _, ...strict } = guarded;
     const silent = { ...strict, onReady: () => undefined };
@@ -206,7 +210,7 @@ function planOf(
 function makeNodes(
   options: NodesOptions,
   plan: ClusterPlan,
-  roster: Roster,
+  { roster, hooks }: Pick<ProcessCluster, 'roster' | 'hooks'>,
   bridge: Bridge | undefined,
 ): ProcessNode[] {
   const { manifest, earlier, registry, onUnexpectedExit, logDirectory, network, diskBytes } = options;
@@ -231,7 +235,7 @@ function makeNodes(
       earlier: group.takesLoad ? earlier : undefined,
       bridgeUrl: group.connect && bridge?.urlOf(position),
       logFile: join(logDirectory, `${fileNameOf(member)}.log`),
-      membership: (node) => new ProcessMembership(node, { ...options, member, roster, bridge, all: () => all }),
+      membership: (node) => new ProcessMembership(node, { ...options, member, roster, hooks, bridge, all: () => all }),
     });
   });
   return all;

@@ -1,16 +1,17 @@
 /** Runs the manifest's `membership` for a node that is processes of this machine. */
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { NodeCommand } from '../../../api/system.ts';
+import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
 import { GamedayError, type HookAnswer, type Member, stopTimeoutMs } from '../../model/index.ts';
 import type { Bridge, ClusterOptions, MembershipStep, NodeMembership } from '../../run/index.ts';
-import { callHook, readyTimeoutMs } from '../../run/index.ts';
+import { HookProcess, readyTimeoutMs } from '../../run/index.ts';
 import { launcher } from './launcher.ts';
 import type { ProcessNode } from './node.ts';
 import { NodeData } from './node_data.ts';
 import type { Roster } from './roster.ts';
 import { runSetUp } from './set_up.ts';
 
+const LOG = 'membership.log';
 const WITHIN_SECONDS = 60;
 const TIME_ADVICE = 'which `membership.withinSeconds` sets';
 
@@ -18,9 +19,18 @@ export interface MembershipOptions
   extends Pick<ClusterOptions, 'manifest' | 'registry' | 'network' | 'home' | 'dataDirectory' | 'logDirectory'> {
   readonly member: Member;
   readonly roster: Roster;
+  readonly hooks: HookProcess;
   readonly bridge: Bridge | undefined;
   /** Returns the nodes at all places. */
   readonly all: () => readonly ProcessNode[];
+}
+
+/** Returns the process for the hooks of all members of a cluster. It does not run yet. */
+export function membershipHooks(
+  { manifest, registry, home, logDirectory }: Pick<ClusterOptions, 'manifest' | 'registry' | 'home' | 'logDirectory'>,
+  plan: ClusterPlan,
+): HookProcess {
+  return new HookProcess({ name: 'membership', manifest, plan, registry, home, logFile: join(logDirectory, LOG) });
 }
 
 export class ProcessMembership implements NodeMembership {
@@ -39,7 +49,7 @@ export class ProcessMembership implements NodeMembership {
     this.withinMs = 1000 * (options.member.group.membership?.withinSeconds ?? WITHIN_SECONDS);
     this.readyTimeoutMs = readyTimeoutMs(options.manifest);
     this.stopTimeoutMs = stopTimeoutMs(options.manifest);
-    this.#logFile = join(options.logDirectory, 'membership.log');
+    this.#logFile = join(options.logDirectory, LOG);
     this.#directory = join(options.dataDirectory, 'membership');
   }
 
@@ -97,22 +107,18 @@ export class ProcessMembership implements NodeMembership {
   }
 
   async #call(name: string, signal: AbortSignal): Promise<Extract<HookAnswer, { commands: unknown }>> {
-    const { manifest, registry, home, roster } = this.#options;
+    const { hooks, roster } = this.#options;
     const { index, place } = this.#node;
     const others = this.#others().map((other) => roster.placeAt(other.index));
     if (others.length === 0) throw this.#failure(name, 'no other member runs');
     appendFileSync(this.#logFile, `[gameday] ${name}: ${this.#node.name}\n`, { mode: 0o600 });
-    const answer = await callHook({
-      manifest,
-      registry,
-      home,
+    const answer = await hooks.call({
       signal,
       name,
       others,
       group: place.group,
       node: roster.placeAt(index),
       plan: roster.planFor(index),
-      logFile: this.#logFile,
       dataDirectory: this.#directory,
       withinMs: this.withinMs,
     });
@@ -153,9 +159,6 @@ export class ProcessMembership implements NodeMembership {
   }
 
   #failure(hook: string, why: string, code: 'FAULT_NOT_IN_FORCE' | 'MANIFEST_ANSWER' = 'FAULT_NOT_IN_FORCE') {
-    return new GamedayError(
-      code,
-      `\`membership.${hook}\` failed for ${this.#node.name}: ${why} (see logs/membership.log)`,
-    );
+    return new GamedayError(code, `\`membership.${hook}\` failed for ${this.#node.name}: ${why} (see logs/${LOG})`);
   }
 }

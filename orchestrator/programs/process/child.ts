@@ -2,6 +2,7 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, fstatSync, openSync } from 'node:fs';
+import { Readable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { GamedayError } from '../../model/index.ts';
 import type { ExitStatus } from './exit_status.ts';
@@ -22,7 +23,7 @@ export interface ChildOptions {
   /** The file to which the output is appended. */
   readonly logFile: string;
   /** The text for its standard input; by default it has none. */
-  readonly input?: string | Uint8Array;
+  readonly input?: string | Uint8Array | Readable;
   /** See `mark.ts`. A marked child stays in the registry when it ends, since its descendants may still run. */
   readonly mark?: string;
 }
@@ -90,7 +91,9 @@ export class Child {
         env,
       });
       // A process that ends before it has read its input is noticed by its exit.
-      child.stdin?.on('error', () => undefined).end(options.input);
+      child.stdin?.on('error', () => undefined);
+      if (options.input instanceof Readable) options.input.pipe(child.stdin!);
+      else child.stdin?.end(options.input);
       const exited = new Promise<ExitStatus>((resolve) => {
         child.once('exit', (code, signal) => resolve({ code, signal }));
       });

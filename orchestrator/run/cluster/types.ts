@@ -166,6 +166,8 @@ export interface ClusterOptions
   readonly ports?: readonly Readonly<Record<string, number>>[];
   /** Puts proxies on the connections between nodes. Called once all addresses are known, before anything starts. */
   readonly openLinks?: (dialled: readonly DialledLink[]) => Promise<readonly LinkPlan[]>;
+  /** Whether a fault will add, remove or replace a node. */
+  readonly changesMembers?: boolean;
   /** The positions of the nodes that a fault adds later. They get their places, but do not start. */
   readonly added?: readonly number[];
   /** Gives each node and backing server a disk of this size for its data. Needs root. */

@@ -1,6 +1,8 @@
-/** Calls one hook of a manifest, and exits. It reads a `HookOrder` from its standard input. */
-import { writeFileSync } from 'node:fs';
-import { json } from 'node:stream/consumers';
+/** Calls hooks of the manifest that `--manifest` names. Each line of its standard input is a `HookOrder`, and it exits after the last. */
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { renameSync, writeFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { parseArgs } from 'node:util';
 import type { NodePlace, Plan, System } from '../../../../api/system.ts';
 import { completeCommands, importUserModule, userPlan } from '../../../inputs/index.ts';
 import { type HookAnswer, type HookOrder, hasCode, withoutSecrets } from '../../../model/index.ts';
@@ -10,24 +12,65 @@ import { watchSockets } from './sockets.ts';
 
 type Hook = (...given: (NodePlace | Plan | readonly NodePlace[])[]) => unknown;
 
-const { manifestFile, group, name, node, plan, others, dataDirectory, answerFile } = (await json(
-  process.stdin,
-)) as HookOrder;
-const system = (await importUserModule(manifestFile)).default as System;
-const owner = system.groups?.[group!] ?? system;
-const path = others === undefined ? name : `membership.${name}`;
-const field = owner === system ? path : `groups.${group}.${path}`;
+const { values } = parseArgs({ options: { manifest: { type: 'string' } } });
+const system = (await importUserModule(values.manifest!)).default as System;
 
-function answer(content: HookAnswer): never {
-  writeFileSync(answerFile, JSON.stringify(content), { flag: 'wx', mode: 0o600 });
-  // The hook may have left connections open.
-  process.exit(0);
-}
+class Call {
+  readonly #order: HookOrder;
+  readonly #owner: Pick<System, 'user'> & { readonly membership?: object };
+  readonly #field: string;
+  #isAnswered = false;
 
-function fail(error: unknown): never {
-  const mistake = hasCode(error, 'MANIFEST_ANSWER') ? error : mistakeIn(error, field);
-  console.error(withoutSecrets(error instanceof Error ? (error.stack ?? error.message) : reasonOf(error)));
-  answer({ failure: withoutSecrets(reasonOf(mistake ?? error)), isMistake: mistake !== undefined });
+  constructor(order: HookOrder) {
+    const { group, name, others } = order;
+    const path = others === undefined ? name : `membership.${name}`;
+    this.#order = order;
+    this.#owner = system.groups?.[group!] ?? system;
+    this.#field = this.#owner === system ? path : `groups.${group}.${path}`;
+  }
+
+  async make(): Promise<void> {
+    const { name, node, plan, others, dataDirectory } = this.#order;
+    const owner = this.#owner;
+    const field = this.#field;
+    const holder = others === undefined ? owner : (owner.membership ?? system.membership);
+    const given = [...(node === undefined ? [] : [node]), userPlan(system, plan), ...(others ? [others] : [])];
+    const returned = (holder as Record<string, Hook>)[name]!.apply(holder, given);
+    const isWork = returned === undefined || typeof (returned as PromiseLike<unknown> | null)?.then === 'function';
+    // A promise may resolve with the driver's last answer, so its value is never run.
+    const value = await returned;
+    if (typeof value === 'boolean' && others !== undefined) return this.#answer({ commands: [], value });
+    if (looksLikeCommands(value) && isWork)
+      throw new Mistake(
+        `\`${field}\` returned a promise of commands: remove \`async\` to have them run, or return nothing`,
+      );
+    const origin = { field, dataDirectory, user: owner.user ?? system.user };
+    this.#answer({ commands: isWork ? [] : completeCommands(returned as never, origin) });
+  }
+
+  /** Only logs the error of a call that is over, such as that of a connection which it has left open. */
+  fail(error: unknown): void {
+    const mistake = hasCode(error, 'MANIFEST_ANSWER') ? error : mistakeIn(error, this.#field);
+    console.error(withoutSecrets(error instanceof Error ? (error.stack ?? error.message) : reasonOf(error)));
+    this.#answer({ failure: withoutSecrets(reasonOf(mistake ?? error)), isMistake: mistake !== undefined });
+  }
+
+  confine(address: Parameters<typeof strayDial>[0]): void {
+    const { plan } = this.#order;
+    const stray = strayDial(address, { ...plan, nodes: [...plan.nodes, ...(plan.outside ?? [])] }, this.#field);
+    if (stray === undefined) return;
+    // The driver might catch an error and try again.
+    this.fail(stray);
+    process.exit(1);
+  }
+
+  #answer(content: HookAnswer): void {
+    if (this.#isAnswered) return;
+    this.#isAnswered = true;
+    const { answerFile } = this.#order;
+    writeFileSync(`${answerFile}.new`, JSON.stringify(content), { flag: 'wx', mode: 0o600 });
+    renameSync(`${answerFile}.new`, answerFile);
+  }
 }
 
 function looksLikeCommands(value: unknown): boolean {
@@ -35,33 +78,15 @@ function looksLikeCommands(value: unknown): boolean {
   return Array.isArray(value) && value.length > 0 && value.every(isCommand);
 }
 
-const watch = watchSockets((address) => {
-  const stray = strayDial(address, plan, field);
-  // The driver might catch an error and try again.
-  if (stray !== undefined) fail(stray);
-});
-process.on('uncaughtException', fail);
-// A promise that never settles must reach the caller's time limit, and not end the process.
-setInterval(() => undefined, 60_000);
+const calls = new AsyncLocalStorage<Call>();
+let last: Call | undefined;
+process.on('uncaughtException', (error) => (calls.getStore() ?? last)?.fail(error));
 
-try {
-  const holder = others === undefined ? owner : (owner.membership ?? system.membership);
-  const hook = (holder as unknown as Record<string, Hook>)[name]!;
-  const given = [...(node === undefined ? [] : [node]), userPlan(system, plan), ...(others ? [others] : [])];
-  const returned = watch(
-    () => undefined,
-    () => hook.apply(holder, given),
-  );
-  const isWork = returned === undefined || typeof (returned as PromiseLike<unknown> | null)?.then === 'function';
-  // A promise may resolve with the driver's last answer, so its value is never run.
-  const value = await returned;
-  if (typeof value === 'boolean' && others !== undefined) answer({ commands: [], value });
-  if (looksLikeCommands(value) && isWork)
-    throw new Mistake(
-      `\`${field}\` returned a promise of commands: remove \`async\` to have them run, or return nothing`,
-    );
-  const origin = { field, dataDirectory, user: owner.user ?? system.user };
-  answer({ commands: isWork ? [] : completeCommands(returned as never, origin) });
-} catch (error) {
-  fail(error);
+for await (const line of createInterface({ input: process.stdin })) {
+  const call = new Call(JSON.parse(line) as HookOrder);
+  if (last === undefined) watchSockets((address) => last!.confine(address));
+  last = call;
+  void calls.run(call, () => call.make().catch((error: unknown) => call.fail(error)));
 }
+// A hook may have left connections open.
+process.exit(0);
