@@ -44,6 +44,8 @@ const DESCRIBED = ['benchmarks', 'deploy', 'grafana', 'simulator'];
 const KEPT_TYPESCRIPT = ['examples', 'loadtests', 'orchestrator/init/templates'];
 const LEFT_OUT =
   /(^|\/)(testing|testdata|tests|\.gameday|node_modules|browser)(\/|$)|\.test\.\w+$|tsconfig[\w.]*\.json$|^examples\/[^/]+\/dashboard\.ts$/;
+/** `gameday init` writes these into a home, so they stay although their names are those of tests. */
+const OF_A_HOME = /^orchestrator\/init\/templates|^examples\/[^/]+\/rules\//;
 
 const event = process.env.npm_lifecycle_event;
 // `npm ci --omit=dev` in a clone: it runs from source.
@@ -75,8 +77,7 @@ function compile() {
 
 function isWanted(source) {
   const path = relative(root, source).replaceAll(sep, '/');
-  const isTemplate = path.startsWith('orchestrator/init/templates');
-  if (LEFT_OUT.test(path) && !isTemplate) return false;
+  if (LEFT_OUT.test(path) && !OF_A_HOME.test(path)) return false;
   return !path.endsWith('.ts') || KEPT_TYPESCRIPT.some((folder) => path.startsWith(`${folder}/`));
 }
 

@@ -121,6 +121,12 @@ test('its help shows commands that can be typed there, and a manual that is ther
   expect(existsSync(join(project, /^Manual: (.+)$/m.exec(stdout)![1]!))).toBe(true);
 });
 
+test('it has all files of every example', () => {
+  const ignore = ['**/node_modules/**', '**/*.test.ts', '**/tsconfig.json', '*/dashboard.ts'];
+  const shipped = globSync('**/*', { cwd: join(project, 'node_modules/gameday/dist/examples') });
+  expect(shipped.sort()).toEqual(globSync('**/*', { cwd: join(clone, 'examples'), ignore }).sort());
+});
+
 test('every link, image and anchor of its pages leads somewhere', () => {
   const installed = join(project, 'node_modules/gameday');
   const pages = globSync('**/*.md', { cwd: installed, ignore: ['node_modules', `dist/${TEMPLATES}`] });
