@@ -44,6 +44,8 @@ function standingAlone(text: string, example: string): string {
     .replaceAll('../../scenarios/scenario.schema.json', `${DATA_FOLDER}/scenario.schema.json`)
     .replaceAll('../../loadtests/lib/', `${K6_LIBRARY}/`)
     .replace(/\[([^\]]+)\]\((?:\.\.\/){2,}(docs\/[^)#]+)[^)]*\)/g, "$1 (Gameday's `$2`)")
+    .replace(/^npx gameday /gm, 'gameday ')
+    .replace(/^> Commands on this page .* need a clone of Gameday\.\n\n/m, '')
     .replace(new RegExp(` --system (?:\\./)?examples/${example}/system\\.ts`, 'g'), '')
     .replace(new RegExp(`(}}|runbook_url: )examples/${example}/`, 'g'), '$1');
 }
