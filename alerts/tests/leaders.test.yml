@@ -41,3 +41,23 @@ tests:
       - { series: 'gameday_role_leader{job="gameday", index="1"}', values: "0x9 1x30" }
     alert_rule_test:
       - { alertname: TwoLeaders, eval_time: 30s, exp_alerts: [] }
+
+  - name: TwoLeaders, each shard has a leader, and shard b a second one from 10 s
+    interval: 1s
+    input_series:
+      - { series: 'gameday_role_leader{job="gameday", index="0", shard="a"}', values: "1x30" }
+      - { series: 'gameday_role_leader{job="gameday", index="0", shard="b"}', values: "0x9 1x20" }
+      - { series: 'gameday_role_leader{job="gameday", index="1", shard="b"}', values: "1x30" }
+    alert_rule_test:
+      - { alertname: TwoLeaders, eval_time: 9s, exp_alerts: [] }
+      - alertname: TwoLeaders
+        eval_time: 15s
+        exp_alerts:
+          - exp_labels: { severity: critical, route: ci, system: gameday, shard: b }
+            exp_annotations:
+              summary: More than one node acts as the leader.
+              description: 2 nodes claim to be the leader of shard b. Each may acknowledge writes that the others never receive. gameday_role_leader shows which nodes; check why the old leader has not stepped down.
+              measures: leaders
+              runbook_url: docs/runbooks/TwoLeaders.md
+              dashboard_url: d/gameday-faults
+              drill: messages/drills/two-leaders

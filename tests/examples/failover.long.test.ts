@@ -6,7 +6,7 @@
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect } from '@jest/globals';
 import { globSync } from 'tinyglobby';
 import { until } from '../../basics/until.ts';
@@ -36,22 +36,26 @@ type Holds = (key: string, value: string) => boolean;
 /** Opens the data that a run has left, without Gameday and without the example's driver. */
 type Reader = (nodes: string, programs: string, scratch: string) => Promise<Holds>;
 
-const readRedis: Reader = async (nodes, programs, scratch) => {
-  const keys = new Set<string>();
-  for (const node of ['node_0', 'node_1', 'node_2']) {
-    const socket = join(scratch, `${node}.socket`);
-    const flags = ['--port', '0', '--unixsocket', socket, '--dir', join(nodes, node), '--appendonly', 'yes'];
-    const server = spawn(join(programs, 'redis-server'), flags, { stdio: 'ignore' });
-    try {
-      const ask = (...words: string[]) => String(execFileSync(join(programs, 'redis-cli'), ['-s', socket, ...words]));
-      await until(() => existsSync(socket) && ask('PING') === 'PONG\n', { what: 'loading the data' });
-      for (const key of ask('HKEYS', 'data').split('\n')) keys.add(key);
-    } finally {
-      server.kill('SIGKILL');
+/** @param listing the command that lists the keys */
+const readAppendOnly =
+  (program: string, ...listing: string[]): Reader =>
+  async (nodes, programs, scratch) => {
+    const keys = new Set<string>();
+    for (const node of globSync('node_*', { cwd: nodes, onlyDirectories: true }).map((path) => basename(path))) {
+      const socket = join(scratch, `${node}.socket`);
+      const flags = ['--port', '0', '--unixsocket', socket, '--dir', join(nodes, node), '--appendonly', 'yes'];
+      const server = spawn(join(programs, `${program}-server`), flags, { stdio: 'ignore' });
+      try {
+        const ask = (...words: string[]) =>
+          String(execFileSync(join(programs, `${program}-cli`), ['-s', socket, ...words]));
+        await until(() => existsSync(socket) && ask('PING') === 'PONG\n', { what: 'loading the data' });
+        for (const key of ask(...listing).split('\n')) keys.add(key);
+      } finally {
+        server.kill('SIGKILL');
+      }
     }
-  }
-  return (key) => keys.has(key);
-};
+    return (key) => keys.has(key);
+  };
 
 const readPostgres: Reader = async (nodes, programs, scratch) => {
   const copy = join(scratch, 'promoted');
@@ -80,7 +84,8 @@ beforeEach(() => {
 afterEach(() => playground.remove());
 
 describe.each([
-  ['redis', 'wait=1', readRedis],
+  ['redis', 'wait=1', readAppendOnly('redis', 'HKEYS', 'data')],
+  ['valkey-cluster', 'wait=1', readAppendOnly('valkey', 'KEYS', '*')],
   ['postgres', 'sync=on', readPostgres],
   ['nats', 'sync_interval=always', readNats],
 ])('%s', (example, safe, read) => {

@@ -6,7 +6,7 @@ id: valkey-cluster-failover
 title: The primary of one shard is cut off
 system: valkey-cluster
 
-load: { workload: set, send_to: leader, rate: 50/s, duration: 25s }
+load: { workload: set, send_to: leader, rate: 75/s, duration: 25s }
 objectives: { recovery: 20s } # With `wait=1` the shard takes no write until the old primary is back as a replica
 settle: 10s
 
