@@ -3,7 +3,6 @@ import type { Claims, SystemCheckers } from '../../../api/system.ts';
 import type { History, NodeEntries, Operation } from '../../../checkers/index.ts';
 import type { ReadNode } from './final_reads.ts';
 import type { ReplicaWatch, Terms } from './replicas/watch.ts';
-import type { WatchedShard } from './shards/convergence.ts';
 
 /** Reads what the system holds after the load. Rejects, with the reason, if that cannot be told. */
 export type FinalReader = (input: FinalReaderInput) => Promise<FinalReads>;
@@ -46,4 +45,19 @@ export interface FinalReads {
   readonly shards?: readonly WatchedShard[];
   /** See `CheckersRecord.ownKeys`. */
   readonly ownKeys?: Readonly<Record<string, number>> | undefined;
+}
+
+/** One shard, as a cluster of its own. */
+export interface Shard {
+  readonly name: string;
+  /** The nodes that hold it, without those that a fault has removed permanently. */
+  readonly nodes: readonly ReadNode[];
+  /** The role of each node in this shard, by its index. */
+  roles(): Promise<readonly (string | null)[]>;
+  readonly terms: Terms;
+}
+
+export interface WatchedShard extends Shard {
+  /** Absent unless the entries of each replica were read. */
+  readonly watch?: Pick<ReplicaWatch<NodeEntries>, 'settle'> | undefined;
 }

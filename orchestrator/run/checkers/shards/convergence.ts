@@ -1,18 +1,12 @@
 /** Compares the replicas of each shard with each other. */
 import { counted } from '../../../../basics/counted.ts';
-import type { NodeEntries, NoResult } from '../../../../checkers/index.ts';
+import type { NoResult } from '../../../../checkers/index.ts';
 import type { ConvergenceResult } from '../../../model/index.ts';
-import type { FinalReaderInput } from '../final_reader.ts';
+import type { FinalReaderInput, WatchedShard } from '../final_reader.ts';
 import { checkConvergence } from '../replicas/check_convergence.ts';
 import type { NodesInput } from '../replicas/input.ts';
 import { watchStates } from '../replicas/state_watch.ts';
-import type { ReplicaWatch } from '../replicas/watch.ts';
-import { byShardText, Layout, type Shard } from './layout.ts';
-
-export interface WatchedShard extends Shard {
-  /** Absent unless the entries of each replica were read. */
-  readonly watch?: Pick<ReplicaWatch<NodeEntries>, 'settle'> | undefined;
-}
+import { byShardText, Layout } from './layout.ts';
 
 const NO_REPLICAS: NoResult = {
   problem:

@@ -5,11 +5,11 @@ import { groupBy } from '../../../../basics/group_by.ts';
 import { missingWrites, NO_NODE, type NodeEntries } from '../../../../checkers/index.ts';
 import { sortedShards } from '../../../model/index.ts';
 import { entriesAtBridge } from '../../../programs/index.ts';
-import type { FinalReaderInput, FinalReads } from '../final_reader.ts';
+import type { FinalReaderInput, FinalReads, Shard } from '../final_reader.ts';
 import { atBridge, type FinalReadsOptions, type FinalState, readEach, toReads } from '../final_reads.ts';
 import { type LeaderReadsOptions, readAtLeader, readRunning } from '../leader_reads.ts';
 import { ReplicaWatch } from '../replicas/watch.ts';
-import { byShardText, forEachShard, type Layout, type Shard } from './layout.ts';
+import { byShardText, forEachShard, type Layout } from './layout.ts';
 
 const WATCH_POLL_MS = 500;
 

@@ -1,24 +1,13 @@
 /** What the final reads know of the shards: which nodes hold each, and which keys belong to it. */
 import { holdersOf, knowsHolders, LEADER, leadersIn, rolesIn, type ShardMap } from '../../../model/index.ts';
 import { askBridge, shardsAtBridge } from '../../../programs/index.ts';
-import type { FinalReaderInput } from '../final_reader.ts';
+import type { FinalReaderInput, Shard } from '../final_reader.ts';
 import { isRunning, type ReadNode } from '../final_reads.ts';
-import type { Terms } from '../replicas/watch.ts';
 
 const KEYS_AT_ONCE = 10_000;
 const ASK_MS = 30_000;
 /** How often the final reads begin again because a shard has moved meanwhile. */
 const ATTEMPTS_MAX = 3;
-
-/** One shard, as a cluster of its own. */
-export interface Shard {
-  readonly name: string;
-  /** The nodes that hold it, without those that a fault has removed permanently. */
-  readonly nodes: readonly ReadNode[];
-  /** The role of each node in this shard, by its index. */
-  roles(): Promise<readonly (string | null)[]>;
-  readonly terms: Terms;
-}
 
 type Input = Pick<FinalReaderInput, 'nodes' | 'terms' | 'signal'>;
 
