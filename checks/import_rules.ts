@@ -145,7 +145,7 @@ const LAYERS: readonly Layer[] = [
     files: 'examples/',
     may: ['api/system.ts'],
     testsMay: ['basics/', 'orchestrator/', 'tools/'],
-    packages: /^(node:|redis$|pg$|@platformatic\/kafka$|@nats-io\/)/,
+    packages: /^(node:|redis$|iovalkey$|cluster-key-slot$|pg$|@platformatic\/kafka$|@nats-io\/)/,
     why: "an example knows what anybody's own system may know: the manifest's type and its driver; its tests may run the program",
   },
   {

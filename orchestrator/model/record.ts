@@ -352,6 +352,8 @@ export interface FaultRecord {
   readonly healthAfter?: string;
   /** The nodes that each said they lead when all were ready again. The recovery lasted until only one did. */
   readonly rivalLeaders?: readonly number[];
+  /** In a system with shards: the one that they said they lead. */
+  readonly rivalShard?: string | undefined;
   readonly error?: string;
   /** The effect that was seen: `its 7 processes stayed stopped`. Absent in the records of older versions. */
   readonly effect?: string;

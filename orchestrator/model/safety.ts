@@ -27,6 +27,6 @@ export function lastingDamage(record: Pick<RunRecord, 'casualties' | 'servesNobo
   if (casualties !== undefined) return casualties;
   const fault = faults.find((each) => recoveryStart(each) !== undefined && each.recoveredAt === undefined);
   if (fault === undefined) return servesNobody ? ['no node served a client when the run ended'] : [];
-  const why = fault.rivalLeaders === undefined ? '' : `: ${rivalsText(fault.rivalLeaders)}`;
+  const why = fault.rivalLeaders === undefined ? '' : `: ${rivalsText(fault.rivalLeaders, fault.rivalShard)}`;
   return [`the system had not recovered from "${injectionName(fault)}" when the run ended${why}`];
 }

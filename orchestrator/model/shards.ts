@@ -82,10 +82,10 @@ export function leadersIn(map: Pick<ShardMap, 'nodes'>, shard: string): number[]
 }
 
 /** Returns those of the nodes that say they lead the same shard, or undefined if no two do. Their last answers count. */
-export function rivalsIn(map: Holdings, among: readonly number[]): number[] | undefined {
+export function rivalsIn(map: Holdings, among: readonly number[]): { rivals: number[]; shard: string } | undefined {
   return shardNames(map)
-    .map((shard) => among.filter((index) => map.nodes[index]?.shards?.[shard] === LEADER))
-    .find(({ length }) => length > 1);
+    .map((shard) => ({ shard, rivals: among.filter((index) => map.nodes[index]?.shards?.[shard] === LEADER) }))
+    .find(({ rivals }) => rivals.length > 1);
 }
 
 /** More shards than this are counted instead of named. */
@@ -102,5 +102,5 @@ export function shardsText(shards: readonly string[]): string {
 export function shardRolesText(roles: ShardRoles): string {
   const words = [...new Set(Object.values(roles))].sort((a, b) => Number(b === LEADER) - Number(a === LEADER));
   const having = (word: string) => Object.keys(roles).filter((shard) => roles[shard] === word);
-  return words.map((word) => `${word} of ${shardsText(having(word))}`).join(', ') || 'holds no shard';
+  return words.map((word) => `${word} of ${shardsText(having(word))}`).join(', ') || 'without a shard';
 }

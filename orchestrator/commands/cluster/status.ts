@@ -74,8 +74,9 @@ function table({ context, manifest, status }: SeenSystem): string {
   );
   const leaders = nodes.filter(({ roles }) => roles.includes(LEADER)).map(({ node }) => node);
   const places = nodes.map(({ shards }) => ({ shards }));
-  const rivals = isSharded(manifest) ? (rivalsIn({ nodes: places }, leaders) ?? []) : leaders;
-  if (bridge !== undefined && rivals.length > 1) causes.push(`${rivalsText(rivals)}: writes may be lost`);
+  const { rivals = [], shard } =
+    (isSharded(manifest) ? rivalsIn({ nodes: places }, leaders) : { rivals: leaders, shard: undefined }) ?? {};
+  if (bridge !== undefined && rivals.length > 1) causes.push(`${rivalsText(rivals, shard)}: writes may be lost`);
   if (bridge?.ready === false)
     causes.push('the nodes cannot be asked without the bridge: stop the cluster, and start it again');
   const states = columns([[system, 'url', 'process', 'state', 'role'], ...rows], (cell, column, row) => {

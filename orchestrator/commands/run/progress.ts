@@ -304,7 +304,7 @@ function describeFault(
     case 'upgraded':
       return outcome.effect!;
     case 'rival-leaders':
-      return `not recovered: ${rivalsText(rivalLeaders!)}`;
+      return `not recovered: ${rivalsText(rivalLeaders!, outcome.rivalShard)}`;
     case 'recovered': {
       const { nodesMs = 0 } = recoveryOf(outcome, faults);
       const ready = `${healthAfter} nodes ready${rivalLeaders ? ' without a second leader' : ''}`;

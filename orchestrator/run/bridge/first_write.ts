@@ -35,10 +35,10 @@ export async function untilWritable(
     const failures = await tryEachNode(running, ({ index }) => tryMethods(bridge.urlOf(index), signal));
     signal.throwIfAborted();
     await bridge.verify();
-    const { isSettled, rivals } = await leadershipOf(running);
+    const { isSettled, rivals, shard } = await leadershipOf(running);
     if (failures === undefined && isSettled) return;
     if (performance.now() > deadline && rivals !== undefined)
-      throw new GamedayError('CLUSTER_START', `after ${readyTimeoutMs / 1000} s, ${rivalsText(rivals)}`, {
+      throw new GamedayError('CLUSTER_START', `after ${readyTimeoutMs / 1000} s, ${rivalsText(rivals, shard)}`, {
         hint: 'start the others as followers; if all nodes take writes by design, leave `role` out of the connection; if each leads a shard, the manifest needs `shardOf` or `routes`: see docs/guides/shards.md',
       });
     if (performance.now() > deadline) {

@@ -10,6 +10,8 @@ export interface Leadership {
   readonly isSettled: boolean;
   /** The positions of the leaders, if there is more than one. */
   readonly rivals: readonly number[] | undefined;
+  /** The shard that they say they lead. */
+  readonly shard?: string | undefined;
 }
 
 /** Asks the nodes whether they lead. Only nodes behind the bridge are asked. */
@@ -19,17 +21,20 @@ export async function leadershipOf(nodes: readonly Pick<ClusterNode, 'index' | '
     asked.map(({ bridgeUrl }) => askBridge(`${bridgeUrl}/ready`, { timeoutMs: ROLE_MS }).catch(() => null)),
   );
   const leaders = asked.filter((_, position) => roles[position] === LEADER).map(({ index }) => index);
-  const rivals = leaders.length > 1 ? await rivalsAmong(leaders, asked[0]!.bridgeUrl!) : undefined;
-  return { isSettled: rivals === undefined && !roles.includes(null), rivals };
+  const found = leaders.length > 1 ? await rivalsAmong(leaders, asked[0]!.bridgeUrl!) : undefined;
+  return { isSettled: found === undefined && !roles.includes(null), rivals: undefined, ...found };
 }
 
 /**
  * Returns those of several leaders that are rivals. The leaders of different shards are none.
  * @param url that of any node at the bridge
  */
-export async function rivalsAmong(leaders: readonly number[], url: string): Promise<readonly number[] | undefined> {
+async function rivalsAmong(
+  leaders: readonly number[],
+  url: string,
+): Promise<Omit<Leadership, 'isSettled'> | undefined> {
   const map = await shardsAtBridge(url).catch(() => undefined);
-  return map === undefined ? leaders : rivalsIn(map, leaders);
+  return map === undefined ? { rivals: leaders } : rivalsIn(map, leaders);
 }
 
 /** Returns the series of the metric of leaders. With shards, a role says nothing unless its shard is known. */

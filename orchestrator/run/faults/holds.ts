@@ -19,6 +19,8 @@ export interface Look {
   readonly unready: readonly number[];
   /** The nodes that each say they lead, if all are ready. */
   readonly rivals?: readonly number[] | undefined;
+  /** The shard that the rivals say they lead. */
+  readonly shard?: string | undefined;
 }
 
 export class Holds {

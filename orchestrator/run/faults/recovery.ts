@@ -65,7 +65,7 @@ export class RecoveryWatch {
       const holds = held.note(look, struck());
       if (holds !== undefined) note({ holds });
       const rivalLeaders = look.rivals;
-      if (rivalLeaders !== undefined && !hasRivals) note({ rivalLeaders });
+      if (rivalLeaders !== undefined && !hasRivals) note({ rivalLeaders, rivalShard: look.shard });
       hasRivals ||= rivalLeaders !== undefined;
       if (good() === undefined) await this.#clock.until(this.#clock.now() + POLL_MS, signal);
     }
@@ -90,10 +90,12 @@ export class RecoveryWatch {
     const nodes = remaining.filter(({ service }) => service === undefined).map(({ index }) => index);
     const unready = remaining.filter((_, place) => !ready[place]).map(({ index }) => index);
     if (unready.length > 0 || nodes.length === 0) return { at, nodes, unready };
-    const { isSettled, rivals } = await leadershipOf(this.#remaining().filter(({ service }) => service === undefined));
+    const { isSettled, rivals, shard } = await leadershipOf(
+      this.#remaining().filter(({ service }) => service === undefined),
+    );
     if (isSettled && poll > (this.#lastGood?.poll ?? 0))
       this.#lastGood = { poll, change: { recoveredAt: this.#clock.now(), healthAfter: fraction(ready) } };
-    return { at, nodes, unready, rivals };
+    return { at, nodes, unready, rivals, shard };
   }
 }
 

@@ -31,7 +31,7 @@ test.each([
 
 test('only the leaders of one shard are rivals', () => {
   expect(rivalsIn(mapOf(), [0, 1, 3])).toBeUndefined();
-  expect(rivalsIn(mapOf([...SHARDS, { b: 'leader' }]), [0, 1, 3, 4])).toEqual([1, 4]);
+  expect(rivalsIn(mapOf([...SHARDS, { b: 'leader' }]), [0, 1, 3, 4])).toEqual({ rivals: [1, 4], shard: 'b' });
 });
 
 test('the metric of leaders has a series for each shard of a node, which is 0 while the node is silent', () => {

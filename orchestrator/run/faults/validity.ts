@@ -13,7 +13,7 @@ export function whyInvalid(outcome: FaultRecord, outcomes: readonly FaultRecord[
   if (recoveredAt !== undefined) return undefined;
   const ending = kind === 'operate' ? 'it was accepted' : `it was ${FAULTS[kind].needsNoHeal ? 'complete' : 'healed'}`;
   const what = isPermanent ? 'it is never healed, and the rest of the system' : `${ending}, but the system`;
-  const why = rivalLeaders === undefined ? '' : `: ${rivalsText(rivalLeaders)}`;
+  const why = rivalLeaders === undefined ? '' : `: ${rivalsText(rivalLeaders, outcome.rivalShard)}`;
   return `${what} had not recovered when the run ended${why}`;
 }
 

@@ -12,13 +12,18 @@ interface Meeting {
   readonly text: string;
 }
 
-export function shardFindings({ shards, scenario, faults, checkers }: RunRecord): Finding[] {
+export function shardFindings({ shards, scenario, faults, checkers, members }: RunRecord): Finding[] {
   if (shards === undefined) return [];
   return scenario.faults.flatMap(({ name, kind, target }) => {
     const injected = faults.filter(
       (fault) => fault.name === name && fault.injectedAt !== undefined && fault.error === undefined,
     );
-    const meetings = injected.flatMap((fault) => meetingOf(fault, shards, checkers?.ownKeys) ?? []);
+    const meetings = injected.flatMap((fault) => {
+      const meeting = meetingOf(fault, shards, checkers?.ownKeys);
+      const roles = members?.[fault.node!]?.states.findLast(({ at }) => at <= fault.injectedAt!)?.shards;
+      if (!meeting?.hasMet || roles === undefined) return meeting ?? [];
+      return { ...meeting, text: `${meeting.text}; it was ${roles}` };
+    });
     const met = meetings.findLast(({ hasMet }) => hasMet);
     if (met !== undefined) return [shown(`${name}: ${met.text}`)];
     // An injection to which shards make no difference is evidence.

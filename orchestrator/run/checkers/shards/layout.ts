@@ -1,5 +1,14 @@
 /** What the final reads know of the shards: which nodes hold each, and which keys belong to it. */
-import { holdersOf, knowsHolders, LEADER, leadersIn, rolesIn, type ShardMap } from '../../../model/index.ts';
+import { groupBy } from '../../../../basics/group_by.ts';
+import {
+  holdersOf,
+  knowsHolders,
+  LEADER,
+  leadersIn,
+  rolesIn,
+  type ShardMap,
+  shardsText,
+} from '../../../model/index.ts';
 import { askBridge, shardsAtBridge } from '../../../programs/index.ts';
 import type { FinalReaderInput, Shard } from '../final_reader.ts';
 import { isRunning, type ReadNode } from '../final_reads.ts';
@@ -101,10 +110,13 @@ export async function servingNodes({ nodes, roles }: Pick<Shard, 'nodes' | 'role
 /** More shards than this are not described one by one. */
 const DESCRIBED_MAX = 6;
 
-/** Joins what was said of each shard. */
+/** Joins what was said of each shard. Shards of which the same was said are named together. */
 export function byShardText(texts: readonly (readonly [shard: string, text: string | undefined])[]): string {
-  const named = texts.slice(0, DESCRIBED_MAX).map(([shard, text]) => `shard ${shard}: ${text}`);
-  const rest = texts.length - named.length;
+  const groups = [...groupBy(texts, ([, text]) => text)];
+  const named = groups
+    .slice(0, DESCRIBED_MAX)
+    .map(([text, same]) => `${shardsText(same.map(([shard]) => shard))}: ${text}`);
+  const rest = groups.slice(DESCRIBED_MAX).flatMap(([, same]) => same).length;
   return [...named, ...(rest > 0 ? [`and ${rest} more`] : [])].join('; ');
 }
 
