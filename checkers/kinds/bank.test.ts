@@ -9,6 +9,7 @@ import { bank } from './bank.ts';
 
 const sound = [...OPENED, ...rounds()];
 const UNKNOWN = { outcome: 'unknown' } as const;
+const WHOLE = 'every total is right, so whole transfers are lost, repeated, or made though refused';
 
 /** Each history with its finding, or null if it is valid. */
 const HISTORIES: readonly (readonly [string, Operation[], string | null])[] = [
@@ -31,24 +32,24 @@ const HISTORIES: readonly (readonly [string, Operation[], string | null])[] = [
   [
     'a whole transfer is lost',
     [...sound, transfer('b', 'c', 9, 5000), finalRead(LEFT)],
-    '2 final balances do not fit the transfers',
+    `2 final balances do not fit the transfers; ${WHOLE}`,
   ],
   [
     'a refused transfer has committed',
     [...sound, transfer('b', 'c', 9, 5000, { outcome: 'refused' }), finalRead([40, 121, 139])],
-    '2 final balances do not fit the transfers',
+    `2 final balances do not fit the transfers; ${WHOLE}`,
   ],
   [
     'a part of an unknown transfer is there',
     [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead([40, 126, 134])],
-    '1 final balance does not fit the transfers',
+    `1 final balance does not fit the transfers; ${WHOLE}`,
   ],
   ['an unknown transfer is missing', [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead(LEFT)], null],
   ['an unknown transfer is there', [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead([40, 121, 139])], null],
   [
     'an unknown transfer is made twice',
     [...sound, transfer('b', 'c', 9, 5000, UNKNOWN), finalRead([40, 112, 148])],
-    '2 final balances do not fit the transfers',
+    `2 final balances do not fit the transfers; ${WHOLE}`,
   ],
   [
     'a replica has not heard of an account yet',
@@ -73,7 +74,7 @@ const HISTORIES: readonly (readonly [string, Operation[], string | null])[] = [
       finalRead(LEFT),
       { ...finalRead([41, 129, 130]), key: 'l' },
     ],
-    '2 final balances do not fit the transfers',
+    `2 final balances do not fit the transfers; ${WHOLE}`,
   ],
 ];
 

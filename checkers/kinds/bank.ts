@@ -11,6 +11,8 @@ import { BANK_MISTAKES, type BankMistake, type BankResult } from '../types/bank.
 
 /** A pass needs this many of each thing that could have shown a mistake. */
 const EVIDENCE_MIN = 20;
+/** With more unknown transfers, the search of `final_balances.ts` may give up. */
+const UNKNOWN_FEW = 30;
 
 export const bank: HistoryChecker<BankResult> = {
   name: 'bank',
@@ -64,12 +66,14 @@ function mistakesIn(result: BankResult): BankMistake[] {
 }
 
 function cleanText({ reads, unknown }: BankResult): string {
-  const margin = unknown === 0 ? '' : ', as far as the unknown ones let that be told';
+  const margin = unknown <= UNKNOWN_FEW ? '' : '; so many unknown transfers may hide a lost one';
   return `all ${counted(reads, 'read')} have the right total, and the final balances fit the transfers${margin}`;
 }
 
 function violationText(result: BankResult): string {
   const [first, ...others] = mistakesIn(result).map((mistake) => mistakeText(mistake, result));
+  if (result.wrongFinalBalance.count === countCases(result))
+    return `${first}; every total is right, so whole transfers are lost, repeated, or made though refused`;
   const { weakIsolation } = result;
   const hint = weakIsolation && `a bank needs snapshot isolation or locks, and the claim is only ${weakIsolation}`;
   return [first, listText(others), hint].filter(Boolean).join('; ');
