@@ -82,7 +82,10 @@ describe('what the generator draws passes the checks of scenarios', () => {
     const fields = `${CONNECTS} parameters: { sync: 'on', release: '1.10' }, claims: { isolation: 'serializable' },
       search: { faults: ${JSON.stringify(TRIAL_FAULTS)} }`;
     const systems = await Systems.file(manifestWith('rich', fields), folder);
-    const methods = { ...METHODS, calls: [...METHODS.calls, 'transaction', 'append', 'readLog', 'take'] };
+    const methods = {
+      ...METHODS,
+      calls: [...METHODS.calls, 'transaction', 'append', 'readLog', 'take', 'openAccount', 'transfer', 'readBalances'],
+    };
     await check(systems, 'rich', learntCapabilities(await systems.manifest('rich'), {}, methods), 80);
   });
 });
