@@ -63,6 +63,22 @@ describe('the forms of a history', () => {
     expect(notes).toContain('1 entry of the nemesis is left out');
   });
 
+  it('reads entries whose names differ from those of the entry before', async () => {
+    const history = [
+      '{:process 0, :type :invoke, :f :cas, :value[nil 1]}',
+      '{:process 0, :type :ok, :f :cas, :values 9, :value[nil 1]}',
+      '{:process 0, :type :invoke, :final? false, :f :cas, :value [1',
+      '2]}',
+      '{:process 0, :type :ok,',
+      ' :f :cas, :value [1',
+      '2]}',
+      '{:process 0, :type :invoke,',
+      ' :f :read}',
+      '{:value 1, :f :read, :type :ok, :process 0}',
+    ];
+    expect((await judged(history.join('\n'))).findings).toMatchObject([{ lines: [3, 5, 8, 10] }]);
+  });
+
   it('counts entries where they share a line', async () => {
     const { findings } = await judged(JSON.stringify(entries(1).map(object)));
     expect(findings[0]!.text).toContain('process 2 (entries 6–7) read 1');

@@ -57,6 +57,12 @@ describe('a first value that is not given', () => {
     expect(await validity(history, { initial })).toBe(true);
   });
 
+  it('is asked for if a failed write has carried it, unless the model is given', async () => {
+    const history = edn(done('write', '4', '4', 'fail'), read('4'));
+    expect(await judged(history)).toMatchObject(unknown('--initial 4'));
+    expect(await validity(history, { model: 'register' })).toBe(false);
+  });
+
   it('does not excuse what no first value explains', async () => {
     expect(await validity(edn(read('4'), read('5'), write('1')))).toBe(false);
     expect(await validity(edn(read('nil'), read('4'), write('1')))).toBe(false);

@@ -51,13 +51,13 @@ export async function checkRegister(input: ModelInput): Promise<Answer> {
   const remedy = `give --initial ${shownValue(value)} if it did, or --initial nil if it began empty`;
   return {
     ...lenient,
-    doubt: [`${assumption}, which no write explains: ${remedy}`, lenient.doubt].filter(Boolean).join('; '),
+    doubt: [`${assumption}: ${remedy}`, lenient.doubt].filter(Boolean).join('; '),
   };
 }
 
 /** Returns a first value with which one register is not found wrong; if there is none, the one that it seems to have had. */
 function bestFirstValue(input: ModelInput, deadline: number): string {
-  const { possible, unexplained } = firstValuesOf(input.calls);
+  const { possible, unexplained } = firstValuesOf(input.calls, input.settings.model !== undefined);
   if (possible.length === 0) return NIL;
   const mayFit = (value: string) => {
     const options = { ...input.limits, timeLimitMs: Math.max(0, deadline - performance.now()), describe: false };

@@ -1,5 +1,4 @@
 /** Compares the `:time` of the entries with their order in the file. */
-import type { Call } from './calls.ts';
 import { SyntaxProblem } from './edn.ts';
 import type { Event } from './event.ts';
 
@@ -7,6 +6,15 @@ import type { Event } from './event.ts';
 export interface Watched {
   /** The latest time in the file up to the last entry of the process. */
   seen: number;
+}
+
+/** The fields of a call that say when it ran. */
+interface Placed {
+  readonly outcome: 'ok' | 'fail' | 'info';
+  start: number;
+  end: number;
+  readonly line: number;
+  readonly endLine: number;
 }
 
 export class Clock {
@@ -41,7 +49,7 @@ export class Clock {
    * that touch at one time are concurrent.
    * @throws SyntaxProblem for a call without times, or one that ends before it begins
    */
-  sorted(calls: readonly Call[]): Call[] {
+  sorted<Call extends Placed>(calls: readonly Call[]): Call[] {
     const copies = calls.map((call) => ({ ...call }));
     const moments = copies.flatMap((call) => {
       // A call without an invocation has no whole position, and may have begun at any time.
