@@ -29,6 +29,7 @@ export interface RollHost {
   readonly clock: Clock;
   /** How long a node may take to be ready and to serve. */
   readonly readyTimeoutMs: number;
+  readonly hasShards: boolean;
   /** The members that should run. */
   members(): readonly ClusterNode[];
   /** The nodes that may still join the cluster. */
@@ -165,13 +166,13 @@ export class Roll {
 
   /**
    * Waits until the nodes are ready and serve. If some nodes did not serve before, as replicas take no writes, it is enough that
-   * any node serves.
+   * any node serves. So it is with shards: every node may have led one before, and a node that comes back may lead none.
    */
   async #untilBack(nodes: readonly ClusterNode[], served: ReadonlyMap<ClusterNode, boolean>): Promise<void> {
     const { clock, readyTimeoutMs } = this.#host;
     const signal = this.#signal;
     const answers = [...served.values()];
-    const own = answers.every(Boolean) ? nodes.filter((node) => served.has(node)) : [];
+    const own = answers.every(Boolean) && !this.#host.hasShards ? nodes.filter((node) => served.has(node)) : [];
     const serves = async () => {
       if (own.length > 0) return (await Promise.all(own.map((node) => node.serves(PROBE_MS, signal)))).every(Boolean);
       return !answers.includes(true) || isAnyServing([...served.keys()], PROBE_MS, signal);

@@ -7,7 +7,7 @@ import { Prng } from '../../../basics/prng.ts';
 import type { LoadedScenario } from '../../inputs/index.ts';
 import { isProbed } from '../../inputs/index.ts';
 import type { DialledLink, Scenario } from '../../model/index.ts';
-import { type FaultRecord, familyOf, GamedayError, hasFamily, RUN_FILES } from '../../model/index.ts';
+import { type FaultRecord, familyOf, GamedayError, hasFamily, isSharded, RUN_FILES } from '../../model/index.ts';
 import type { NodeProcess, ProcessRegistry } from '../../programs/index.ts';
 import { Child, readProcessTable, startToxiproxy, type ToxiproxyApi } from '../../programs/index.ts';
 import type { ClusterDriver } from '../backend.ts';
@@ -125,6 +125,7 @@ export class RunFaults {
       clock: systemClock,
       probed: isProbed(manifest),
       hasLeaders: manifest.roles?.leader !== undefined,
+      hasShards: isSharded(manifest),
       readyTimeoutMs: readyTimeoutMs(manifest),
       judge: scenario.judge,
       random: new Prng(seed).fork('faults'),

@@ -53,6 +53,7 @@ export interface SchedulerOptions {
   readonly probed: boolean;
   /** Whether the manifest has the role `leader`. */
   readonly hasLeaders?: boolean;
+  readonly hasShards?: boolean;
   /** How long an upgraded node may take to be ready. Without it, only the end of the run limits that. */
   readonly readyTimeoutMs?: number;
   /** With `safety`, clients get some time between two rounds, and nobody waits for a dead node once the load is over. */
@@ -218,6 +219,7 @@ export class FaultScheduler {
     const host: RollHost = {
       clock,
       readyTimeoutMs,
+      hasShards: this.#options.hasShards === true,
       members: () => remainingNodes(this.#expected(), this.outcomes),
       outsiders: () => this.#options.nodes.filter(({ isOutside }) => isOutside),
       targets: async () => {
