@@ -58,7 +58,7 @@ export interface NodeCommand {
   readonly command: string;
   readonly arguments: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
-  /** Texts by their paths in the node's data directory. They are written once, before the command first runs. */
+  /** Texts by their paths in the node's data directory. They are written before the command first runs, and again if an upgrade changes them. */
   readonly files?: Readonly<Record<string, string>>;
   /** The account that runs the command when Gameday runs as root, for programs that refuse root. */
   readonly user?: string;

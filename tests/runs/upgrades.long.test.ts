@@ -37,7 +37,7 @@ test(
       'name: agents, after: back, upgrade: all, to: { agent: new, version: 2 }',
     );
     const { code, stdout, stderr } = await playground.runScenario(...run, '--set', 'version=1.8');
-    expect({ code, said: stdout + stderr }).toMatchObject({ code: 0 });
+    expect([playground.record().verdict?.reasons ?? stdout + stderr, code]).toEqual([[], 0]);
     const { faults } = playground.record();
     expect(faults.map(({ name, upgraded }) => `${name} ${upgraded!.map(({ node }) => node)}`)).toEqual([
       'canary node 1',
@@ -63,11 +63,11 @@ test(
   'a version that cannot be had ends the run before a node starts',
   async () => {
     playground.environment.GOPROXY = 'off';
-    const { code, stderr } = await playground.run(
+    const { code, stdout } = await playground.run(
       'run',
       ...scenario(9, 'name: up, at: 1s, upgrade: all, to: { nats: 2.0.99 }'),
     );
-    expect(stderr).toMatch(/cannot obtain go:github.com\/nats-io\/nats-server\/v2@v2\.0\.99: .*\n.*What to do/);
+    expect(stdout).toMatch(/cannot obtain go:github.com\/nats-io\/nats-server\/v2@v2\.0\.99: .*\n.*What to do/);
     expect(code).toBe(4);
     expect([playground.record().nodes, existsSync(inRun('nodes/node_0'))]).toEqual([[], false]);
   },

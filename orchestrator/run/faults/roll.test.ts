@@ -1,0 +1,79 @@
+import { expect, test } from '@jest/globals';
+import type { ParameterValues } from '../../../api/system.ts';
+import type { FaultPlan } from '../../model/scenario.ts';
+import type { NodeUpgrades } from '../cluster/running_version.ts';
+import { errorsOf, plan, setUp } from './testing/scheduler.ts';
+
+const roll = (change: Partial<FaultPlan> = {}) =>
+  plan({
+    name: 'up',
+    kind: 'upgrade',
+    target: 'all',
+    healAfterMs: 0,
+    parameters: { to: { version: '2' } },
+    roll: { isOneByOne: true, everyMs: 1, count: 3 },
+    ...change,
+  });
+
+/** The load starts at 1,000 and ends at 50,000. Node 1 leads, and a node is ready 900 ms after its start. */
+function withVersions(...plans: FaultPlan[]) {
+  const test = setUp(plans);
+  for (const node of test.cluster.nodes) {
+    let parameters: ParameterValues = { version: '1' };
+    const upgrades: NodeUpgrades = {
+      get parameters() {
+        return parameters;
+      },
+      isAffectedBy: () => true,
+      moveTo(to) {
+        parameters = to;
+      },
+      running: async () => ({
+        parameters,
+        commands: [{ command: `store-${parameters.version}`, arguments: [], environment: {} }],
+        programs: [],
+        namedFolders: [],
+      }),
+    };
+    Object.assign(node, { name: `node ${node.index}`, place: {}, upgrades });
+  }
+  const stops = () =>
+    test.cluster.nodes.map(({ log }) => log.filter((line) => line.endsWith('terminate')).map(parseFloat));
+  return { ...test, stops };
+}
+
+test('each node waits until the last is ready and clients had a second, and the leader goes last', async () => {
+  const { clock, scheduler, run, stops } = withVersions(roll());
+  await clock.drive(run());
+  expect(stops()).toEqual([[6000], [9800], [7900]]);
+  expect(errorsOf(scheduler)).toEqual([]);
+});
+
+test('a node that is ready and does not serve stops the roll', async () => {
+  const { clock, cluster, scheduler, run, stops } = withVersions(roll());
+  await clock.drive(run(), { 6100: () => Object.assign(cluster.nodes[0]!, { serves: async () => false }) });
+  expect(stops()).toEqual([[6000], [], []]);
+  expect(errorsOf(scheduler)).toEqual([
+    expect.stringContaining('the roll stopped before node 1 and node 2: node 0 was ready, but no probe succeeded'),
+  ]);
+});
+
+test('a step waits for a node that another fault has killed', async () => {
+  const { clock, scheduler, run, stops } = withVersions(roll(), plan({ target: 'node:2', atMs: 6500 }));
+  await clock.drive(run());
+  expect(stops()[2]![0]).toBeGreaterThanOrEqual(7500 + 3000 + 900);
+  expect(errorsOf(scheduler)).toEqual([]);
+});
+
+test('a second upgrade waits for the first, although it is due', async () => {
+  const back = roll({ name: 'back', atMs: 5500, target: 'node:0', parameters: { to: { version: '1' } } });
+  const { clock, run, stops } = withVersions(back, roll());
+  await clock.drive(run());
+  expect(stops()[0]![1]).toBeGreaterThanOrEqual(9800 + 900);
+});
+
+test('a roll that the load does not outlast says which nodes are left', async () => {
+  const { clock, scheduler, run } = withVersions(roll({ atMs: 47_500 }));
+  await clock.drive(run());
+  expect(errorsOf(scheduler)).toEqual([expect.stringContaining('before node 1 and node 2: the load ended first')]);
+});
