@@ -72,7 +72,7 @@ function commandChanges(before: RunningVersion, after: RunningVersion): string[]
   return [
     ...(differs(({ command, arguments: words }) => [command, ...words]) ? ['has another command line'] : []),
     ...(differs(({ environment }) => environment) ? ['has other variables'] : []),
-    ...(files.length > 0 ? [`has a new ${files.join(', ')}`] : []),
+    ...(files.length > 0 ? [`has other files (${files.join(', ')})`] : []),
   ];
 }
 
