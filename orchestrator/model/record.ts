@@ -381,14 +381,16 @@ export function struckMembers({ node, nodes, servers = [], groups }: FaultRecord
 }
 
 /** Returns `node 1`, `nodes 0 | 1, 2` or `controller 2`. Servers are left out where the target names them anyway. */
-function describeStruck({ target, node, nodes, servers = [], groups }: FaultRecord): string | undefined {
+function describeStruck({ kind, target, node, nodes, servers = [], groups }: FaultRecord): string | undefined {
   const lists = groups ?? (nodes === undefined ? [] : [nodes]);
   if (lists.some(({ length }) => length > LISTED_MAX)) return lists.map(({ length }) => `${length} nodes`).join(' | ');
   const nameAt = (at: number) => servers.find(({ position }) => position === at)?.name ?? `node ${at}`;
   if (groups !== undefined && servers.length > 0) return groups.map((side) => side.map(nameAt).join(', ')).join(' | ');
   if (node !== undefined) return `node ${node}`;
   if (lists.length > 0) return `nodes ${lists.map((list) => list.join(', ')).join(' | ')}`;
-  return servers.length > 0 && /:[a-z]+$/.test(target) ? servers.map(({ name }) => name).join(', ') : undefined;
+  // The step of an upgrade strikes only a part of its target.
+  const isUnnamed = kind === 'upgrade' || /:[a-z]+$/.test(target);
+  return servers.length > 0 && isUnnamed ? servers.map(({ name }) => name).join(', ') : undefined;
 }
 
 /** Describes an injection and its nodes: `partition leader, in only (node 1)`. */

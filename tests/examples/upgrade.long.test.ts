@@ -13,17 +13,20 @@ import { Playground, root } from '../../orchestrator/testing/cli.ts';
 const RUN_MS = 900_000;
 const NODES = ['node_0', 'node_1', 'node_2'];
 
+/** Each run has a ledger of its own, since a run may be repeated. */
 const WITH_LEDGER = `
 import { appendFileSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import system from './system.ts';
 
 export default {
   ...system,
   async connect(node, plan) {
     const connection = await system.connect(node, plan);
+    const ledger = new URL(basename(dirname(plan.sharedDirectory)) + '.ledger', import.meta.url);
     async function write(key, value) {
       await connection.write(key, value);
-      if (!key.startsWith('gameday-probe-')) appendFileSync(new URL('ledger', import.meta.url), key + ' ' + value + '\\n');
+      if (!key.startsWith('gameday-probe-')) appendFileSync(ledger, key + ' ' + value + '\\n');
     }
     return { ...connection, write };
   },
@@ -42,11 +45,13 @@ async function upgrade(example: string): Promise<[key: string, value: string][]>
   symlinkSync(join(root, 'node_modules'), join(home, 'node_modules'));
   writeFileSync(join(home, 'ledgered.ts'), WITH_LEDGER);
   const { code, stderr } = await playground.runScenario('upgrade', '--system', join(home, 'ledgered.ts'));
-  const { verdict, checkers } = playground.record();
+  const { id, verdict, checkers } = playground.record();
   expect([verdict?.reasons ?? stderr, code]).toEqual([[], 0]);
   expect(playground.processes()).toEqual([]);
-  const lines = readFileSync(join(home, 'ledger'), 'utf8').trim().split('\n');
-  const ledger = [...new Set(lines)].map((line) => line.split(' ') as [string, string]);
+  const lines = readFileSync(join(home, `${id}.ledger`), 'utf8')
+    .trim()
+    .split('\n');
+  const ledger = lines.map((line) => line.split(' ') as [string, string]);
   expect(ledger.length).toBeGreaterThan(500);
   expect(checkers!.durability).toMatchObject({ writes: ledger.length, lostWrites: 0 });
   return ledger;
