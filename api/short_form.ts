@@ -1,9 +1,16 @@
 /** The manifest as a user writes it: fields may be left out, or have a shorter form. */
 
 import type { Connection } from './connection.ts';
-import type { NodeGroup } from './groups.ts';
+import type {
+  BackingService,
+  ClusterPlan,
+  NodeGroup,
+  NodePlace,
+  ParameterValues,
+  PortPlan,
+  SystemManifest,
+} from './manifest.ts';
 import type { Membership } from './membership.ts';
-import type { BackingService, ClusterPlan, NodePlace, ParameterValues, PortPlan, SystemManifest } from './system.ts';
 
 /** `undefined` is allowed so that `node.ports.client` needs no `!`. A word that really is undefined is an error. */
 type Word = string | number | undefined;
