@@ -45,7 +45,8 @@ async function run(connection: string) {
   const claims = "{ isolation: 'strong-session-serializable' }";
   writeFileSync(system, `import base from './system.ts';\nexport default { ...base, claims: ${claims} };\n`);
   await playground.run('run', 'only', '--system', system);
-  const { valid, anomalies } = (playground.record().checkers as { transactions: TransactionsResult }).transactions;
+  const { valid, anomalies } = (playground.record().checkers as unknown as { transactions: TransactionsResult })
+    .transactions;
   const exported = join(home, 'history.edn');
   writeFileSync(exported, (await playground.run('history', 'export', playground.runDirectory)).stdout);
   const { code } = await playground.run('history', 'check', exported);
