@@ -2,7 +2,9 @@ import { expect, test } from '@jest/globals';
 import type { ParameterValues } from '../../../api/system.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import type { NodeUpgrades } from '../cluster/running_version.ts';
+import type { Clock } from './clock.ts';
 import { errorsOf, plan, setUp } from './testing/scheduler.ts';
+import type { Fault, Faults } from './types.ts';
 
 const roll = (change: Partial<FaultPlan> = {}) =>
   plan({
@@ -15,9 +17,29 @@ const roll = (change: Partial<FaultPlan> = {}) =>
     ...change,
   });
 
+/** A node is out at once, and takes 4 s to join. */
+function slowChanges(clock: Clock): Partial<Faults> {
+  const change = (kind: 'add' | 'remove' | 'replace'): Fault => ({
+    kind,
+    available: () => true,
+    async inject({ nodes: [node], struck, note }) {
+      struck();
+      await Object.assign(node!, { isOutside: true }).kill();
+      if (kind !== 'remove') {
+        await node!.start();
+        await clock.until(clock.now() + 4000);
+        Object.assign(node!, { isOutside: false });
+      }
+      note({ effect: 'changed' });
+      return async () => {};
+    },
+  });
+  return { add: change('add'), remove: change('remove'), replace: change('replace') };
+}
+
 /** The load starts at 1,000 and ends at 50,000. Node 1 leads, and a node is ready 900 ms after its start. */
 function withVersions(...plans: FaultPlan[]) {
-  const test = setUp(plans);
+  const test = setUp(plans, (_, clock) => slowChanges(clock));
   for (const node of test.cluster.nodes) {
     let parameters: ParameterValues = { version: '1' };
     const upgrades: NodeUpgrades = {
@@ -76,4 +98,32 @@ test('a roll that the load does not outlast says which nodes are left', async ()
   const { clock, scheduler, run } = withVersions(roll({ atMs: 47_500 }));
   await clock.drive(run());
   expect(errorsOf(scheduler)).toEqual([expect.stringContaining('before node 1 and node 2: the load ended first')]);
+});
+
+const change = (fields: Partial<FaultPlan>) => plan({ name: 'change', target: 'node:2', healAfterMs: 0, ...fields });
+
+test('no node stops while another is being replaced', async () => {
+  const { clock, scheduler, run, stops } = withVersions(roll(), change({ kind: 'replace', atMs: 6500 }));
+  await clock.drive(run());
+  expect(errorsOf(scheduler)).toEqual([]);
+  expect(Math.min(stops()[1]![0]!, stops()[2]![0]!)).toBeGreaterThanOrEqual(7500 + 4000);
+});
+
+test('a node that was removed meanwhile is left out', async () => {
+  const removal = change({ kind: 'remove', target: 'node:1', atMs: 6500 });
+  const { clock, cluster, scheduler, run, stops } = withVersions(roll({ healAfterMs: 100 }), removal);
+  await clock.drive(run());
+  expect(errorsOf(scheduler)).toEqual([]);
+  expect([stops().map(({ length }) => length), cluster.nodes[1]!.state]).toEqual([[1, 0, 1], 'stopped']);
+});
+
+test.each([
+  ['between two steps', 6500],
+  ['in the last step', 7000],
+])('`all` includes a node that begins to join %s', async (_, atMs) => {
+  const { clock, cluster, scheduler, run, stops } = withVersions(roll(), change({ kind: 'add', added: [2], atMs }));
+  Object.assign(cluster.nodes[2]!, { isOutside: true });
+  await clock.drive(run());
+  expect(errorsOf(scheduler)).toEqual([]);
+  expect(stops()[2]).toHaveLength(1);
 });

@@ -6,7 +6,7 @@ import { deferred } from '../../../basics/deferred.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import type { FaultPlan, FaultRecord, UpgradedNode } from '../../model/index.ts';
-import { describeValues, hasValues, plannedInjections, ROLL_REST_MS } from '../../model/index.ts';
+import { describeValues, hasValues, parseGroupTarget, plannedInjections, ROLL_REST_MS } from '../../model/index.ts';
 import { assertRunning, causeFromLog } from '../cluster/readiness.ts';
 import { describeChange, type RunningVersion } from '../cluster/running_version.ts';
 import { isAnyServing } from '../cluster/serving.ts';
@@ -34,6 +34,8 @@ export interface RollHost {
   members(): readonly ClusterNode[];
   /** The nodes that may still join the cluster. */
   outsiders(): readonly ClusterNode[];
+  /** The changes of the members that are under way, or have failed halfway. */
+  changes(): readonly FaultRecord[];
   /** Resolves the fault's target. Undefined if no running node matches it. */
   targets(): Promise<readonly ClusterNode[] | undefined>;
   /** Changes the record of a step, which is added if it is new, and returns it. */
@@ -50,6 +52,8 @@ export class Roll {
   readonly #moved: ClusterNode[] = [];
   /** The targets that no step has begun with. */
   #left: readonly ClusterNode[] = [];
+  /** The nodes that become targets if they join the cluster. */
+  #joiners: readonly ClusterNode[] = [];
 
   constructor(plan: FaultPlan, host: RollHost, schedule: Limits, signal: AbortSignal) {
     this.#plan = plan;
@@ -66,10 +70,17 @@ export class Roll {
       try {
         await untilOrSkipped(clock, Math.min(nextAt, this.#schedule.loadEndsAt), this.#signal, this.#schedule.cutShort);
         await this.#untilWhole();
-        if (step === first) this.#left = await this.#targets();
+        if (step === first) {
+          this.#left = await this.#targets();
+          this.#joiners = this.#host.outsiders().filter((node) => this.#wouldBeTarget(node));
+        }
+        this.#followMembers();
+        if (this.#left.length === 0) return this.#finish();
         const startedAt = clock.now();
         if (!(await this.#perform(step))) return undefined;
-        if (this.#left.length === 0) return this.#finish();
+        this.#followMembers();
+        const mayGrow = this.#joiners.length > 0 && this.#host.changes().length > 0;
+        if (this.#left.length === 0 && !mayGrow) return this.#finish();
         nextAt = Math.max(startedAt + this.#plan.roll!.everyMs, clock.now() + ROLL_REST_MS);
       } catch (error) {
         this.#signal.throwIfAborted();
@@ -81,10 +92,26 @@ export class Roll {
 
   /** A node that joins after its whole group was upgraded starts with the new values. */
   #finish(): readonly ClusterNode[] {
-    const { target, parameters } = this.#plan;
-    for (const node of this.#host.outsiders())
-      if (parameters.to && ['all', groupOf(node)].includes(target)) node.upgrades!.moveTo(parameters.to);
+    for (const node of this.#joiners) node.upgrades!.moveTo(this.#plan.parameters.to!);
     return this.#moved;
+  }
+
+  /** Whether the target means the node's whole group, and the node lacks the new values. */
+  #wouldBeTarget(node: ClusterNode): boolean {
+    const { target, parameters } = this.#plan;
+    const { to } = parameters;
+    if (to === undefined || hasValues(node.upgrades!.parameters, to)) return false;
+    if (target === 'all') return node.service === undefined || node.upgrades!.isAffectedBy(to);
+    const { group, pick = 'all' } = parseGroupTarget(target);
+    return group === groupOf(node) && pick === 'all';
+  }
+
+  /** Adds the targets that have joined the cluster, and drops those that have left it. */
+  #followMembers(): void {
+    // A node that is being replaced is outside for a while.
+    if (this.#host.changes().length > 0) return;
+    this.#left = [...this.#left, ...this.#joiners].filter(({ isOutside }) => !isOutside);
+    this.#joiners = this.#joiners.filter(({ isOutside }) => isOutside);
   }
 
   /**
@@ -103,20 +130,25 @@ export class Roll {
     throw new Error(`${namesOf(all)} already had ${describeValues(to)}, so nothing was upgraded`);
   }
 
-  /** Waits until every member is ready. Throws if too little of the load is left for a step, or if a moved node has ended. */
+  /**
+   * Waits until every member is ready, and none joins or leaves. Throws if too little of the load is left for a step, or if a moved
+   * node has ended.
+   */
   async #untilWhole(): Promise<void> {
     const { clock } = this.#host;
-    for (let unready: ClusterNode[] = []; ; await clock.until(clock.now() + POLL_MS, this.#signal)) {
-      assertNoneEnded(this.#moved);
+    for (let awaited: string | undefined; ; await clock.until(clock.now() + POLL_MS, this.#signal)) {
+      // A node that leaves may end by itself.
+      if (this.#host.changes().length === 0) assertNoneEnded(this.#moved);
       if (this.#schedule.cutShort?.aborted) throw new Error('the run was cut short');
       if (clock.now() + this.#plan.healAfterMs >= this.#schedule.loadEndsAt)
-        throw new Error(
-          unready.length === 0 ? LOAD_ENDED : `the load ended while it waited for ${namesOf(unready)} to be ready`,
-        );
+        throw new Error(awaited === undefined ? LOAD_ENDED : `the load ended while it waited for ${awaited}`);
       const members = this.#host.members();
       const ready = await Promise.all(members.map((member) => member.isReady()));
-      unready = members.filter((_, place) => !ready[place]);
-      if (unready.length === 0) return;
+      const unready = members.filter((_, place) => !ready[place]);
+      const [change] = this.#host.changes();
+      if (change?.error !== undefined) throw new Error(`the change "${change.name}" has failed`);
+      if (change === undefined && unready.length === 0) return;
+      awaited = change === undefined ? `${namesOf(unready)} to be ready` : `the change "${change.name}"`;
     }
   }
 

@@ -28,6 +28,7 @@ import {
   rollsInOrder,
   roundingOf,
   struckMembers,
+  unfinishedChanges,
   whyUnstrikable,
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
@@ -222,6 +223,7 @@ export class FaultScheduler {
       hasShards: this.#options.hasShards === true,
       members: () => remainingNodes(this.#expected(), this.outcomes),
       outsiders: () => this.#options.nodes.filter(({ isOutside }) => isOutside),
+      changes: () => unfinishedChanges(this.outcomes),
       targets: async () => {
         const aimed = await this.#aim(first, random.fork(first.name), signal);
         aimed?.release();
