@@ -171,3 +171,8 @@ test('Ctrl-C ends Maven and leaves nothing', async () => {
   expect(() => process.kill(Number(note('pid')), 0)).toThrow('ESRCH');
   expect([cached(), existsSync(note('project'))]).toEqual([[], false]);
 });
+
+test('the project has a `.mvn` of its own, so that Maven takes none from the folders above it', async () => {
+  maven('[ -d .mvn ] && echo "[ERROR] has its own"; exit 1');
+  await expect(obtain([STORE])).rejects.toThrow('has its own');
+});

@@ -1,5 +1,5 @@
 /** Asks the user's own `mvn`, with the user's settings, for artifacts and all that they need at run time. */
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -42,6 +42,8 @@ export async function resolveJars(
   try {
     const list = join(project, 'class_path');
     await writeFile(join(project, 'pom.xml'), projectFile(wanted));
+    // Maven runs what the nearest `.mvn` above the project says, and any user can make /tmp/.mvn.
+    await mkdir(join(project, '.mvn'));
     // Without `--update-snapshots`, Maven remembers for a day that it did not find an artifact.
     const flags = ['--batch-mode', '--quiet', '--update-snapshots', '-DincludeScope=runtime'];
     const options = { environment, workingDirectory: project, signal: deadline.signal };
