@@ -32,6 +32,12 @@ describe('the nodes are', () => {
   });
 });
 
+test('each number of nodes that the manifest allows leaves the last group within its range', () => {
+  const last = group({ connect, nodes: { default: 2, min: 1, max: 4 } });
+  const { nodes } = completeManifest(system({ a: group({ connect, nodes: 3 }), last }), HOME);
+  expect(nodes).toEqual({ default: 5, min: 4, max: 7 });
+});
+
 test('a group gets its own user and ports, and all places by group', () => {
   const start: NonNullable<System['groups']>[string]['start'] = (node, { groups }) => ['b', node.id, groups.a![0].host];
   const { groups } = completeManifest(system({ a: group(), b: group({ start, user: 'own' }) }, { user: 'all' }), HOME);

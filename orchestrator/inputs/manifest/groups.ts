@@ -9,7 +9,9 @@ import { COUNT_MAX, completePorts, completeRange } from './sizes.ts';
 export function withGroups(top: SystemManifest, system: System): SystemManifest {
   const groups = completeGroups(top, system);
   const loaded = Object.values(groups).filter(({ takesLoad }) => takesLoad);
-  const total = (which: keyof NodeGroup['nodes']) => loaded.reduce((sum, { nodes }) => sum + nodes[which], 0);
+  // `--nodes` and a search change the size of the last group only.
+  const total = (which: keyof NodeGroup['nodes']) =>
+    loaded.slice(0, -1).reduce((sum, { nodes }) => sum + nodes.default, loaded.at(-1)!.nodes[which]);
   const { ports, paths, metrics } = loaded[0]!;
   const groupOf = ({ group }: NodePlace) => groups[group!] ?? loaded[0]!;
   return {
