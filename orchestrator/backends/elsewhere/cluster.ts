@@ -55,7 +55,10 @@ export function placeOf(target: ElsewhereTarget, index: number, manifest: System
   const { url: text, ports: others = {} } = typeof target === 'string' ? { url: target } : target;
   const url = new URL(text);
   const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80));
-  return { index, host: url.hostname, ports: { ...others, [manifest.ports[0]!.name]: port }, dataDirectory: '' };
+  const ports = { ...others, [manifest.ports[0]!.name]: port };
+  // `--targets` leaves a manifest only the group that takes load.
+  const [group] = Object.keys(manifest.groups ?? {});
+  return { index, ...(group !== undefined && { group, id: index }), host: url.hostname, ports, dataDirectory: '' };
 }
 
 interface ElsewhereNodeOptions {
