@@ -99,7 +99,7 @@ export class StandingNodes {
   async startNode(index: number, options: { signal?: AbortSignal; isReplaced?: boolean } = {}): Promise<void> {
     const { signal = new AbortController().signal, isReplaced = false } = options;
     const node = this.nodes[index]!;
-    if (isReplaced && node.membership?.has('isMember')) await new MemberChange(node, signal).replace(true);
+    if (isReplaced && node.membership?.has('isMember')) await new MemberChange(node, signal).replaceStopped();
     else await this.#launch(node, isReplaced);
     node.release();
     await this.#untilReady([node], { signal, onReady() {} });

@@ -1,5 +1,5 @@
 /** A node is replaced by an empty one at the same place. The folders of the earlier nodes stay, and count the replacements. */
-import { readdirSync, renameSync } from 'node:fs';
+import { mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { NodePlace } from '../../../api/system.ts';
 import { orUndefined } from '../../files/index.ts';
@@ -16,10 +16,12 @@ export function generationAt({ dataDirectory }: NodePlace): number {
 /**
  * Moves the data of a node aside, for examination.
  * @param count the number of nodes in the cluster
- * @returns an id that no member ever had: the node's index, plus `count` for each time that it was replaced
+ * @returns an id that no member ever had: the node's position, plus `count` for each time that it was replaced
  */
 export function moveDataAside(place: NodePlace, count: number, why: 'damaged' | 'replaced'): number {
   const times = generationAt(place) + 1;
+  // A replacement that failed before the new node started has left no directory.
+  mkdirSync(place.dataDirectory, { recursive: true });
   renameSync(place.dataDirectory, `${place.dataDirectory}.${why}-${times}`);
-  return place.index + times * count;
+  return (place.id ?? place.index) + times * count;
 }

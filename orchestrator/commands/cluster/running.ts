@@ -1,7 +1,7 @@
 /** Finds the running cluster that a command is about, and words the hints for clusters and nodes that are down. */
 
 import type { SystemManifest } from '../../../api/system.ts';
-import { GamedayError } from '../../model/index.ts';
+import { canChange, GamedayError, groupsOf } from '../../model/index.ts';
 import type { StandingCluster } from '../../standing/index.ts';
 import { standingSystem } from '../cli/cluster_choice.ts';
 import { standingClusters } from '../cli/clusters_seen.ts';
@@ -37,11 +37,8 @@ export function notRunningError(context: Context, name: string, flags = ''): Gam
 }
 
 /** A line on how to replace a damaged node, or no line if the manifest cannot replace one. */
-export function replacementHint(
-  context: Context,
-  { name, rejoin, membership }: SystemManifest,
-  node: number,
-): string[] {
-  if ((rejoin ?? membership) === undefined) return [];
+export function replacementHint(context: Context, manifest: SystemManifest, node: number): string[] {
+  const { name } = manifest;
+  if (groupsOf(manifest).some((group) => group.takesLoad && !canChange('replace', group, manifest))) return [];
   return [`if its data are damaged, replace it with \`${commandFor(context, 'up', name, `--replace ${node}`)}\``];
 }

@@ -84,6 +84,15 @@ export class MemberChange {
     return `${this.#node.name} ${went}${forgotten}; a new node in its place ${await this.#join()}`;
   }
 
+  /** Replaces a node that has stopped. An earlier attempt may have taken it out of the cluster already. */
+  async replaceStopped(): Promise<string> {
+    if (!this.#own.hasOthers()) throw failure(`no member runs that could take in a new ${this.#node.name}`);
+    if (await this.#own.isMember(this.#signal)) return this.replace(true);
+    await this.#setOutside(true);
+    await this.#own.renew();
+    return this.add();
+  }
+
   async #leave(isDead: boolean): Promise<string> {
     const node = this.#node;
     const own = this.#own;

@@ -1,0 +1,20 @@
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from '@jest/globals';
+import { folderForEachTest } from '../../../tools/testing/folders.ts';
+import { generationAt, moveDataAside } from './replacement.ts';
+
+const folder = folderForEachTest();
+const placeAt = (id: number) => ({ index: 0, id, host: '', ports: {}, dataDirectory: join(folder, `node_${id}`) });
+
+test('a node can be replaced again, although its successor never started', () => {
+  const place = placeAt(0);
+  mkdirSync(place.dataDirectory);
+  moveDataAside(place, 3, 'replaced');
+  moveDataAside(place, 3, 'replaced');
+  expect(generationAt(place)).toBe(2);
+});
+
+test('the first nodes of two groups get different new ids', () => {
+  expect([0, 2].map((id) => moveDataAside(placeAt(id), 4, 'damaged'))).toEqual([4, 6]);
+});

@@ -1,0 +1,34 @@
+import { expect, test } from '@jest/globals';
+import { MemberChange, type NodeMembership } from './membership.ts';
+import type { ClusterNode } from './types.ts';
+
+/** A stopped node of a system that has all hooks but `join`. `steps` lists what is done to it. */
+function stoppedNode({ isListed = true, hasOthers = true }) {
+  const steps: string[] = [];
+  const own: Partial<NodeMembership> = {
+    readyTimeoutMs: 60_000,
+    has: (hook) => hook !== 'join',
+    hasOthers: () => hasOthers,
+    isMember: async () => isListed || node.state === 'running',
+    run: async (step) => void steps.push(step),
+    setOutside: async (isOutside) => void Object.assign(node, { isOutside }),
+    renew: async () => void steps.push('renew'),
+    start: async () => void Object.assign(node, { state: 'running' }),
+  };
+  const isReady = async () => true;
+  const node = { name: 'node 1', state: 'stopped', isOutside: false, membership: own, isReady, readiness: isReady };
+  return { node, steps, change: new MemberChange(node as unknown as ClusterNode, new AbortController().signal) };
+}
+
+test('a stopped node keeps its data if no other member runs', async () => {
+  const { steps, change } = stoppedNode({ hasOthers: false });
+  await expect(change.replaceStopped()).rejects.toThrow('no member runs that could take in a new node 1');
+  expect(steps).toEqual([]);
+});
+
+test('a stopped node that an earlier attempt has taken out does not leave again', async () => {
+  const { node, steps, change } = stoppedNode({ isListed: false });
+  await change.replaceStopped();
+  expect(steps).toEqual(['renew', 'beforeJoin', 'join']);
+  expect(node).toMatchObject({ state: 'running', isOutside: false });
+});
