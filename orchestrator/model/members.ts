@@ -14,6 +14,8 @@ export interface MemberState {
   readonly at: EpochMs;
   /** `silent`: it runs, but does not answer when it is asked for its role. `unknown`: it changed too often to record. */
   readonly state: 'running' | 'paused' | 'stopped' | 'silent' | 'unknown';
+  /** Set while it is not added yet, is removed, or is being replaced. Its state is then `stopped`. */
+  readonly isOutside?: true;
   /** The role that it claims, such as `leader`. */
   readonly role?: string;
   /** In a system with shards, such as `leader of shard 0, follower of shard 1`. */

@@ -15,7 +15,7 @@ export { callHook, HookProcess } from './bridge/hook.ts';
 export { exportHistory } from './checkers/export_history.ts';
 export { expectedCheckers, runCheckers } from './checkers/stage.ts';
 export { recheckHistory, withCompletedCheckers, withStoredHistory } from './checkers/stored_history.ts';
-export { MemberChange, type MembershipStep, type NodeMembership } from './cluster/membership.ts';
+export { MemberChange } from './cluster/membership.ts';
 export { NodeClient } from './cluster/node_client.ts';
 export { askStatuses, serveStatuses, statusOf } from './cluster/node_statuses.ts';
 export { untilOutOfService } from './cluster/out_of_service.ts';
@@ -36,6 +36,8 @@ export type {
   ClusterNode,
   ClusterOptions,
   ExitDetails,
+  MembershipStep,
+  NodeMembership,
   NodeNetwork,
   NodeState,
   ReadyOptions,

@@ -50,7 +50,11 @@ export class MemberWatch {
       const last = known.states.at(-1);
       const next: MemberState =
         known.states.length < STATES_MAX ? this.#see(node) : { at: Date.now(), state: 'unknown' };
-      const isSame = last?.state === next.state && last.role === next.role && last.shards === next.shards;
+      const isSame =
+        last?.state === next.state &&
+        last.role === next.role &&
+        last.isOutside === next.isOutside &&
+        last.shards === next.shards;
       return isSame ? known : { ...known, states: [...known.states, next] };
     });
     // The run's next step reports a disk that is full.
@@ -58,8 +62,9 @@ export class MemberWatch {
       orUndefined(() => this.#journal.update({ members }));
   }
 
-  #see({ index, state }: ClusterNode): MemberState {
+  #see({ index, state, isOutside }: ClusterNode): MemberState {
     const at = Date.now();
+    if (isOutside) return { at, state: 'stopped', isOutside };
     if (state !== 'running') return { at, state };
     const role = this.#answers.get(index)?.role ?? this.#cluster.bridge?.roleAt(index);
     if (role === null) return { at, state: 'silent' };

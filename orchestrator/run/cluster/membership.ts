@@ -2,35 +2,10 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../basics/message_of.ts';
-import { MEMBERS_FRESH_MS } from '../../../loadtests/lib/members.ts';
+import { MEMBERS_FRESH_MS } from '../../../loadtests/profiles.ts';
 import { GamedayError, hasCode } from '../../model/index.ts';
 import { assertRunning, exitText, waitUntilReady } from './readiness.ts';
-import type { ClusterNode } from './types.ts';
-
-export type MembershipStep = 'beforeJoin' | 'join' | 'leave';
-
-/** What a backend does for the changes of one node. */
-export interface NodeMembership {
-  /** The time for each hook, and for `isMember` to show a change. */
-  readonly withinMs: number;
-  readonly readyTimeoutMs: number;
-  readonly stopTimeoutMs: number;
-  /** Whether the manifest has the hook. With only `rejoin` it has none. */
-  has(hook: MembershipStep | 'isMember'): boolean;
-  /** Whether another member of the node's group runs. */
-  hasOthers(): boolean;
-  /** Runs the hook and the commands that it returns. Does nothing if the manifest lacks it. */
-  run(step: MembershipStep, signal: AbortSignal): Promise<void>;
-  isMember(signal: AbortSignal): Promise<boolean>;
-  setOutside(isOutside: boolean): Promise<void>;
-  /** Says whether the node's processes may end by themselves. */
-  allowExit(isAllowed: boolean): void;
-  /** Moves the data of the stopped node aside. Its next start is that of a new member. */
-  renew(): Promise<void>;
-  /** Runs the set-up of an empty node, and starts it. */
-  start(signal: AbortSignal): Promise<void>;
-  listens(): Promise<boolean>;
-}
+import type { ClusterNode, NodeMembership } from './types.ts';
 
 const POLL_MS = 100;
 

@@ -7,7 +7,6 @@ import type { Bridge } from '../bridge/bridge.ts';
 import type { Front } from '../load/front.ts';
 import type { TargetGroup } from '../prometheus/files.ts';
 import type { ScrapedContainers } from '../prometheus/team_scrapes.ts';
-import type { NodeMembership } from './membership.ts';
 import type { NodeUpgrades } from './running_version.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
@@ -91,6 +90,31 @@ export interface ClusterNode {
   rejoin?(): Promise<void>;
   /** Replaces the node's active faults, and returns the set that the node then reports. */
   applyFaults(set: NodeFaultSet): Promise<NodeFaultSet>;
+}
+
+export type MembershipStep = 'beforeJoin' | 'join' | 'leave';
+
+/** What a backend does for the changes of one node. */
+export interface NodeMembership {
+  /** The time for each hook, and for `isMember` to show a change. */
+  readonly withinMs: number;
+  readonly readyTimeoutMs: number;
+  readonly stopTimeoutMs: number;
+  /** Whether the manifest has the hook. With only `rejoin` it has none. */
+  has(hook: MembershipStep | 'isMember'): boolean;
+  /** Whether another member of the node's group runs. */
+  hasOthers(): boolean;
+  /** Runs the hook and the commands that it returns. Does nothing if the manifest lacks it. */
+  run(step: MembershipStep, signal: AbortSignal): Promise<void>;
+  isMember(signal: AbortSignal): Promise<boolean>;
+  setOutside(isOutside: boolean): Promise<void>;
+  /** Says whether the node's processes may end by themselves. */
+  allowExit(isAllowed: boolean): void;
+  /** Moves the data of the stopped node aside. Its next start is that of a new member. */
+  renew(): Promise<void>;
+  /** Runs the set-up of an empty node, and starts it. */
+  start(signal: AbortSignal): Promise<void>;
+  listens(): Promise<boolean>;
 }
 
 export interface Cluster {
