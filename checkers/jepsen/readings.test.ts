@@ -63,6 +63,14 @@ describe('a first value that is not given', () => {
     expect(await validity(history, { model: 'register' })).toBe(false);
   });
 
+  it('is named beside the finding if the model is given, and only that value makes the history valid', async () => {
+    const history = edn('1 invoke write 3', read('3'), write('1'), read('1'), read('3'));
+    const notesOf = async (text: string) => (await judged(text, { model: 'register' })).notes.join();
+    expect(await validity(history, { model: 'register', initial: '3' })).toBe(true);
+    expect(await notesOf(history)).toContain('give --initial 3 if it did');
+    expect(await notesOf(history + edn(read('1')))).not.toContain('--initial');
+  });
+
   it('does not excuse what no first value explains', async () => {
     expect(await validity(edn(read('4'), read('5'), write('1')))).toBe(false);
     expect(await validity(edn(read('nil'), read('4'), write('1')))).toBe(false);

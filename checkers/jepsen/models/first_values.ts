@@ -15,9 +15,9 @@ export interface FirstValues {
 
 /**
  * @param calls those of one register, in the order of their starts
- * @param isModelGiven if so, the register begins empty as in Knossos, unless it shows a value that no write accounts for
+ * @param prefersNil if so, the register begins empty as in Knossos, unless it shows a value that no write accounts for
  */
-export function firstValuesOf(calls: readonly Call[], isModelGiven: boolean): FirstValues {
+export function firstValuesOf(calls: readonly Call[], prefersNil: boolean): FirstValues {
   const replacedAt = calls.reduce(
     (end, call) => (call.f !== 'read' && call.outcome === 'ok' ? Math.min(end, call.end) : end),
     Number.POSITIVE_INFINITY,
@@ -32,7 +32,7 @@ export function firstValuesOf(calls: readonly Call[], isModelGiven: boolean): Fi
     const haveFailed = writes.every(({ outcome }) => outcome === 'fail');
     // A write that may have happened explains the value, and to see just what a failed one carried is a dirty read.
     const isExplained = !haveFailed || writes.some(({ f }) => f === 'write');
-    if (isModelGiven && isExplained && !USUAL.includes(value)) continue;
+    if (prefersNil && isExplained && !USUAL.includes(value)) continue;
     possible.add(value);
     if (haveFailed && call.outcome === 'ok') unexplained ??= value;
   }

@@ -37,17 +37,28 @@ export async function checkRegister(input: ModelInput): Promise<Answer> {
   const deadline = performance.now() + input.limits.timeLimitMs;
   const answer = await check(input, () => initial ?? DEFAULTS.initial);
   if (initial !== undefined || run !== undefined || answer.findings.length === 0) return answer;
+  const isModelGiven = input.settings.model !== undefined;
+  const lenient = (await withFirstValues(input, isModelGiven, deadline)) ?? answer;
+  if (!isModelGiven || lenient.findings.length === 0) return lenient;
+  // The model begins empty, as in Knossos, but its user may not have thought of that.
+  const doubt = (await withFirstValues(input, false, deadline))?.doubt;
+  return doubt === undefined ? lenient : { ...lenient, notes: [doubt, ...lenient.notes] };
+}
+
+/** Judges the registers with the first values that suit them best. Resolves with undefined if those are all nil. */
+async function withFirstValues(input: ModelInput, prefersNil: boolean, deadline: number): Promise<Answer | undefined> {
   const assumed = new Map<string, string>();
   for (const [key, calls] of byKey(input.calls)) {
-    const value = bestFirstValue({ ...input, calls }, deadline);
+    const value = bestFirstValue({ ...input, calls }, prefersNil, deadline);
     if (value !== NIL) assumed.set(key, value);
   }
-  if (assumed.size === 0) return answer;
+  if (assumed.size === 0) return undefined;
   const limits = { ...input.limits, timeLimitMs: Math.max(0, deadline - performance.now()) };
   const lenient = await check({ ...input, limits }, (key) => assumed.get(key) ?? NIL);
   const [key, value] = [...assumed][0]!;
   const assumption = `${keyPrefix(key)}the register may have begun with ${shownValue(value)}`;
-  if (lenient.findings.length > 0) return { ...lenient, notes: [...lenient.notes, `${assumption} (see --initial)`] };
+  if (lenient.findings.length > 0)
+    return { ...lenient, doubt: undefined, notes: [...lenient.notes, `${assumption} (see --initial)`] };
   const remedy = `give --initial ${shownValue(value)} if it did, or --initial nil if it began empty`;
   return {
     ...lenient,
@@ -56,8 +67,8 @@ export async function checkRegister(input: ModelInput): Promise<Answer> {
 }
 
 /** Returns a first value with which one register is not found wrong; if there is none, the one that it seems to have had. */
-function bestFirstValue(input: ModelInput, deadline: number): string {
-  const { possible, unexplained } = firstValuesOf(input.calls, input.settings.model !== undefined);
+function bestFirstValue(input: ModelInput, prefersNil: boolean, deadline: number): string {
+  const { possible, unexplained } = firstValuesOf(input.calls, prefersNil);
   if (possible.length === 0) return NIL;
   const mayFit = (value: string) => {
     const options = { ...input.limits, timeLimitMs: Math.max(0, deadline - performance.now()), describe: false };
