@@ -52,7 +52,7 @@ export interface NoResult {
   /** True if the checker had nothing to judge, so that no result is missing. */
   readonly isNotAsked?: boolean;
   /** What the history has too little of, so that the caller can say how to get more. */
-  readonly lacks?: 'writes' | 'reads' | 'current reads' | 'contention' | 'answered takes';
+  readonly lacks?: 'writes' | 'reads' | 'current reads' | 'contention' | 'answered takes' | 'answered transfers';
 }
 
 export function appliesTo({ models }: Pick<Explainer, 'models'>, model: Model): boolean {

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
 import type { Transfer } from './balances.ts';
-import { wrongFinalBalances } from './final_balances.ts';
+import { mayHideLoss, wrongFinalBalances } from './final_balances.ts';
 
 function bankOf(size: number, amountMax: number, random: Prng) {
   const opening = new Map(Array.from({ length: size }, (_, at) => [`${at}`, 100]));
@@ -48,4 +48,18 @@ test('one lost transfer is found among 25 unknown ones, and too many unknown one
   };
   expect(wrong(25, committed.slice(1))).toEqual([expect.stringContaining('no choice among 25 unknown transfers')]);
   expect([25, 150, 20_000].flatMap((count) => wrong(count, committed))).toEqual([]);
+});
+
+test.each([
+  [8, 0, false],
+  [8, 15, false],
+  [8, 60, true],
+  [8, 500, true],
+  [2, 15, true],
+  [100, 60, false],
+])('among %i accounts, that %i unknown transfers may hide a loss is %s', (size, count, isHidden) => {
+  const { opening, transfers, after } = bankOf(size, 50, new Prng(3));
+  const [committed, unknown] = [transfers(100), transfers(count)];
+  const final = after([...committed, ...unknown.filter((_, at) => at % 2)]);
+  expect(mayHideLoss(final, { opening, committed, unknown })).toBe(isHidden);
 });

@@ -8,6 +8,10 @@ import { type Balances, balancesText, type Transfer, totalOf } from './balances.
 /** The search for the unknown transfers that committed is exponential. Beyond these limits it finds nothing wrong. */
 const UNKNOWN_MAX = 200;
 const STEPS_MAX = 2_000_000;
+/** So many committed transfers are undone in turn, to see whether their loss would show. */
+const TRIALS = 20;
+/** A loss now and then looks like an unknown transfer, however few there are. */
+const HIDDEN_MAX = 2;
 
 export interface Books {
   readonly opening: Balances;
@@ -48,6 +52,19 @@ export function wrongFinalBalances(final: Balances, { opening, committed, unknow
   if (!isWhole || totalOf(final) !== totalOf(opening) || open.length > UNKNOWN_MAX || mayFit(open)) return [];
   const choice = `no choice among ${counted(open.length, 'unknown transfer')} explains that`;
   return [`after the load, the accounts hold ${balancesText(final)}, and ${choice}`];
+}
+
+/** Whether the unknown transfers are so many that the balances would often seem right if a committed one were lost. */
+export function mayHideLoss(final: Balances, books: Books): boolean {
+  const { committed, unknown } = books;
+  if (unknown.length === 0) return false;
+  const step = Math.max(1, Math.floor(committed.length / TRIALS));
+  let hidden = 0;
+  for (const { from, to, amount } of committed.filter((_, place) => place % step === 0).slice(0, TRIALS)) {
+    const undone = new Map(final).set(from, final.get(from)! + amount).set(to, final.get(to)! - amount);
+    if (wrongFinalBalances(undone, books).length === 0 && ++hidden > HIDDEN_MAX) return true;
+  }
+  return false;
 }
 
 class Move {

@@ -103,6 +103,10 @@ test.each([
   ['0 transfers overlapped with another', [...OPENED, ...rounds([4, 2]), finalRead(LEFT)]],
   ['1 state of the accounts was read', [...frozen, finalRead(LEFT)]],
   ['the balances were not read after the load', sound],
+  [
+    '3 transfers have an unknown outcome, so a lost one may not show',
+    [...sound, ...[1, 2, 4].map((amount) => transfer('b', 'a', amount, 5000, UNKNOWN)), finalRead(LEFT)],
+  ],
   ['no create of it was acknowledged', rounds()],
 ])('there is no pass if %s', async (reason, operations) => {
   expect(await check(operations, { model: 'bank' })).toMatchObject({

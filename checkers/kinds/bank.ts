@@ -3,7 +3,8 @@ import { counted, grouped } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
 import { checkBanks } from '../bank/check.ts';
 import { contendedTransfers, readsBesideTransfers, statesRead } from '../bank/contention.ts';
-import { type Bank, banksOf } from '../bank/recorded.ts';
+import { mayHideLoss } from '../bank/final_balances.ts';
+import { type Bank, balancesRead, banksOf, booksOf } from '../bank/recorded.ts';
 import { type Dated, type HistoryChecker, type HistoryInput, type NoResult, summarize } from '../checker.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
 import { eachOperation } from '../history/history.ts';
@@ -11,8 +12,6 @@ import { BANK_MISTAKES, type BankMistake, type BankResult } from '../types/bank.
 
 /** A pass needs this many of each thing that could have shown a mistake. */
 const EVIDENCE_MIN = 20;
-/** With more unknown transfers, the search of `final_balances.ts` may give up. */
-const UNKNOWN_FEW = 30;
 
 export const bank: HistoryChecker<BankResult> = {
   name: 'bank',
@@ -65,9 +64,8 @@ function mistakesIn(result: BankResult): BankMistake[] {
   return BANK_MISTAKES.filter((mistake) => result[mistake].count > 0);
 }
 
-function cleanText({ reads, unknown }: BankResult): string {
-  const margin = unknown <= UNKNOWN_FEW ? '' : '; so many unknown transfers may hide a lost one';
-  return `all ${counted(reads, 'read')} have the right total, and the final balances fit the transfers${margin}`;
+function cleanText({ reads }: BankResult): string {
+  return `all ${counted(reads, 'read')} have the right total, and the final balances fit the transfers`;
 }
 
 function violationText(result: BankResult): string {
@@ -117,6 +115,15 @@ function whyVacuous({ history, finalProblem }: HistoryInput): NoResult | undefin
     lack(readsBesideTransfers, `read ${beside}`, `reads ${beside}`, 'contention') ??
     lack(contendedTransfers, `transfer ${met}`, `transfers ${met}`, 'contention') ??
     lack(statesRead, 'state of the accounts was read', 'different states of the accounts were read', 'current reads') ??
-    (banks.some(isUnread) ? (finalProblem ?? unread) : undefined)
+    (banks.some(isUnread) ? (finalProblem ?? unread) : undefined) ??
+    banks.map(whyLossIsHidden).find(Boolean)
   );
+}
+
+function whyLossIsHidden(bank: Bank): NoResult | undefined {
+  const books = booksOf(bank);
+  const final = bank.reads.find(({ process }) => process === FINAL_READER);
+  if (final === undefined || !mayHideLoss(balancesRead(final, bank.opening), books)) return undefined;
+  const unknown = `${counted(books.unknown.length, 'transfer has', 'transfers have')} an unknown outcome`;
+  return { problem: `every total is right, but ${unknown}, so a lost one may not show`, lacks: 'answered transfers' };
 }

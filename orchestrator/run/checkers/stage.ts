@@ -111,6 +111,7 @@ const REMEDIES: Readonly<Record<NonNullable<NoResult['lacks']>, string>> = {
   'current reads': 'see that the connection reads from no cache or old snapshot',
   contention: 'give the load `concurrency: 10` and no `rate`, or fewer `keys`',
   'answered takes': 'make the load longer, or raise its `deadline`',
+  'answered transfers': 'give the load more `keys`, or a low `concurrency` and no `rate`, or make the faults shorter',
 };
 
 /** Names the checkers that will have a result if all goes well. */
