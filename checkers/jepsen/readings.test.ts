@@ -71,6 +71,12 @@ describe('a first value that is not given', () => {
     expect(await notesOf(history + edn(read('1')))).not.toContain('--initial');
   });
 
+  it('is named beside the finding if every read of a counter is too high by it', async () => {
+    const history = edn(done('add', '1'), read('11'), done('add', '2'));
+    expect((await judged(history + edn(read('13')))).notes.join()).toContain('give --initial 10');
+    expect((await judged(history + edn(read('11')))).notes.join()).not.toContain('--initial');
+  });
+
   it('does not excuse what no first value explains', async () => {
     expect(await validity(edn(read('4'), read('5'), write('1')))).toBe(false);
     expect(await validity(edn(read('nil'), read('4'), write('1')))).toBe(false);

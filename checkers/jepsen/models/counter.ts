@@ -19,17 +19,25 @@ export function checkCounter({ calls, unit, settings }: ModelInput): Answer {
   const judged = calls.filter((call) => (call.f === 'add' ? call.outcome !== 'fail' : call.result !== null));
   const given = initialSum(settings);
   let doubt: string | undefined;
+  const hints: string[] = [];
   const cases = [...byKey(judged)].flatMap(([key, ofCounter]) => {
     const initial = given ?? sumBeforeAdds(ofCounter);
     if (given === undefined && initial !== 0n)
       doubt ??= `${keyPrefix(key)}the counter held ${initial} before any add: give --initial ${initial} if it began with that, or --initial 0`;
-    return impossibleReads(ofCounter, initial, unit);
+    const reads = boundedReads(ofCounter, initial);
+    const fitting = initial + surplusOf(reads);
+    if (given === undefined && fitting !== initial)
+      hints.push(
+        `${keyPrefix(key)}every read fits if the counter began with ${fitting}: if it did, give --initial ${fitting}`,
+      );
+    return reads.filter(({ read, least, most }) => read < least || read > most).map((each) => toCase(each, unit));
   });
   const leftOut = calls.length - judged.length;
   return {
     findings: summarizeCases('impossible-read', cases, 'read is not possible', 'reads are not possible'),
     doubt,
     notes: [
+      ...hints.slice(0, 1),
       ...(judged.some(({ f }) => f === 'read') ? [] : ['the counter was never read, so nothing could be wrong']),
       ...noteOn(leftOut, 'failed or unanswered operation is left out', 'failed or unanswered operations are left out'),
     ],
@@ -56,8 +64,29 @@ interface Sums {
   down: bigint;
 }
 
+/** A read, and what the counter can have held meanwhile. */
+interface Bounded {
+  readonly call: Call;
+  readonly read: bigint;
+  readonly least: bigint;
+  readonly most: bigint;
+}
+
+/** Returns the least amount which, added to the first value, makes every read possible; 0 if there is none. */
+function surplusOf(reads: readonly Bounded[]): bigint {
+  const surplus = reads.reduce((largest, { read, most }) => (read - most > largest ? read - most : largest), 0n);
+  return reads.every(({ read, least }) => read >= least + surplus) ? surplus : 0n;
+}
+
+function toCase({ call, read, least, most }: Bounded, unit: ModelInput['unit']): Case {
+  const range = least === most ? `${least}` : `${least} to ${most}`;
+  const describe = () =>
+    `${keyPrefix(call.key)}${describeCaller(call, unit)} read ${read}, but the counter held ${range}`;
+  return { calls: [call], describe };
+}
+
 /** An add counts for certain once it is acknowledged before the read begins, and possibly if it begins before the read ends. */
-function impossibleReads(calls: readonly Call[], initial: bigint, unit: ModelInput['unit']): Case[] {
+function boundedReads(calls: readonly Call[], initial: bigint): Bounded[] {
   const moments = calls
     .flatMap((call) => [
       { call, at: call.start, isEnd: false },
@@ -67,22 +96,17 @@ function impossibleReads(calls: readonly Call[], initial: bigint, unit: ModelInp
   const begun: Sums = { up: initial, down: 0n };
   const acknowledged: Sums = { up: initial, down: 0n };
   const certain = new Map<Call, Sums>();
-  const cases: Case[] = [];
+  const reads: Bounded[] = [];
   for (const { call, isEnd } of moments) {
     if (call.f === 'add') add(isEnd ? acknowledged : begun, toInteger(call, call.argument));
     else if (!isEnd) certain.set(call, { ...acknowledged });
     else {
       const { up, down } = certain.get(call)!;
       certain.delete(call);
-      const [least, most, read] = [up + begun.down, begun.up + down, toInteger(call, call.result)];
-      if (read >= least && read <= most) continue;
-      const range = least === most ? `${least}` : `${least} to ${most}`;
-      const describe = () =>
-        `${keyPrefix(call.key)}${describeCaller(call, unit)} read ${read}, but the counter held ${range}`;
-      cases.push({ calls: [call], describe });
+      reads.push({ call, read: toInteger(call, call.result), least: up + begun.down, most: begun.up + down });
     }
   }
-  return cases;
+  return reads;
 }
 
 function add(sums: Sums, amount: bigint): void {
