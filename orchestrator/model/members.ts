@@ -20,4 +20,6 @@ export interface MemberState {
   readonly role?: string;
   /** In a system with shards, such as `leader of shard 0, follower of shard 1`. */
   readonly shards?: string;
+  /** The shards that it leads. */
+  readonly leads?: readonly string[];
 }

@@ -79,6 +79,12 @@ const LEADS_FOR_3_S = [
     ],
   },
 ];
+/** Node 1 holds the shards a and b, and the load uses a. */
+const leading = (shard: string) => ({
+  load: { sendTo: 'leader' },
+  shards: { nodes: [{}, { held: { a: {}, b: {} } }], used: { a: {} } },
+  members: [{}, { states: [{ at: 0, state: 'running', role: 'leader', leads: [shard] }] }],
+});
 const isolation = (level: string) => ({
   load: { workload: 'list-append' },
   checkers: { claims: { isolation: level } },
@@ -87,6 +93,8 @@ const isolation = (level: string) => ({
 test.each<[Record<string, object>, number | undefined]>([
   [{ load: { sendTo: 'leader' }, members: LEADS_FOR_3_S }, 3000],
   [{ members: LEADS_FOR_3_S }, 10_000],
+  [leading('a'), 10_000],
+  [leading('b'), undefined],
   [{ fault: { kind: 'kill' } }, undefined],
   [{ fault: { healedAt: undefined } }, 20_000],
   [{ load: { workload: 'set' } }, undefined],

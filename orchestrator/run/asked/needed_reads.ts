@@ -16,13 +16,15 @@ export function neededReads(record: Recorded, { kind }: FaultRecord, node: numbe
   if (!mayLag || !claimsFreshReads(record)) return [];
   const { shards } = record;
   // No read goes to a node whose shards the load does not use.
-  if (shards && !Object.keys(shards.nodes[node]?.held ?? {}).some((shard) => Object.hasOwn(shards.used, shard)))
-    return [];
+  const isUsed = (shard: string) => shards === undefined || Object.hasOwn(shards.used, shard);
+  if (shards && !Object.keys(shards.nodes[node]?.held ?? {}).some(isUsed)) return [];
   const toLeader = record.scenario.load.sendTo === 'leader';
   const states = record.members?.[node]?.states;
   if (states === undefined) return toLeader ? [] : [span];
-  const isRead = ({ state, role }: MemberState) =>
-    toLeader ? state === 'running' && role === LEADER : state === 'running' || state === 'silent';
+  const isRead = ({ state, role, leads }: MemberState) =>
+    toLeader
+      ? state === 'running' && (leads?.some(isUsed) ?? role === LEADER)
+      : state === 'running' || state === 'silent';
   const times = states.flatMap((state, place) =>
     isRead(state) ? [{ from: state.at, to: states[place + 1]?.at ?? span.to }] : [],
   );

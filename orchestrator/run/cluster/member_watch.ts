@@ -2,7 +2,7 @@
 import { relative } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { orUndefined } from '../../files/index.ts';
-import { type MemberState, shardRolesText } from '../../model/index.ts';
+import { LEADER, type MemberState, shardRolesText } from '../../model/index.ts';
 import { isLeaderAtBridge } from '../../programs/index.ts';
 import type { Journal } from '../journal.ts';
 import type { Cluster, ClusterNode } from './types.ts';
@@ -54,7 +54,8 @@ export class MemberWatch {
         last?.state === next.state &&
         last.role === next.role &&
         last.isOutside === next.isOutside &&
-        last.shards === next.shards;
+        last.shards === next.shards &&
+        last.leads?.join() === next.leads?.join();
       return isSame ? known : { ...known, states: [...known.states, next] };
     });
     // The run's next step reports a disk that is full.
@@ -69,7 +70,11 @@ export class MemberWatch {
     const role = this.#answers.get(index)?.role ?? this.#cluster.bridge?.roleAt(index);
     if (role === null) return { at, state: 'silent' };
     const shards = this.#cluster.bridge?.shards?.[index];
-    return { at, state, role: role?.slice(0, ROLE_LENGTH_MAX), ...(shards && { shards: shardRolesText(shards) }) };
+    const inShards = shards && {
+      shards: shardRolesText(shards),
+      leads: Object.keys(shards).filter((shard) => shards[shard] === LEADER),
+    };
+    return { at, state, role: role?.slice(0, ROLE_LENGTH_MAX), ...inShards };
   }
 
   async #ask(node: ClusterNode): Promise<void> {
