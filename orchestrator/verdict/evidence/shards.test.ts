@@ -47,3 +47,7 @@ test("without shardOf, a node's own keys tell, or else the calls that failed", (
   expect(judged(BLIND, [{ node: 0 }], { 0: 7 })).toEqual(['pass']);
   expect(judged(troubled, [{ node: 0 }], { 0: 0 })).toEqual(['inconclusive']);
 });
+
+test('without shardOf, a fault on a controller or a backing server needs no failed call', () => {
+  expect(judged(BLIND, [{ node: 4 }])).toEqual([]);
+});

@@ -39,12 +39,12 @@ function meetingOf(
   ownKeys: Readonly<Record<string, number>> | undefined,
 ): Meeting | undefined {
   const struck = struckNodes(fault).filter((index) => index < map.nodes.length);
-  if (fault.kind === 'silence' || struck.length === map.nodes.length) return undefined;
+  if (fault.kind === 'silence' || struck.length === 0 || struck.length === map.nodes.length) return undefined;
   if (knowsHolders(map)) return byHoldings(fault, struck, map);
   const counts = struck.map((index) => ownKeys?.[index]);
   if (counts.some(Boolean)) return { hasMet: true, text: `${names(struck)} had keys of the load` };
-  if (counts.length > 0 && counts.every((count) => count === 0))
-    return { hasMet: false, text: `met none of the load's data: ${names(struck)} had none of its keys` };
+  if (counts.every((count) => count === 0))
+    return { hasMet: false, text: `met none of the load's data: ${names(struck)} had none of its keys in the end` };
   const { from, to } = spanOf(fault);
   if (map.troubles.some((trouble) => trouble.from <= to + AFTER_HEAL_MS && trouble.to >= from))
     return { hasMet: true, text: 'calls of the load failed or hung meanwhile' };
@@ -53,7 +53,7 @@ function meetingOf(
 }
 
 function byHoldings(fault: FaultRecord, struck: readonly number[], { nodes, used }: ShardMap): Meeting | undefined {
-  if (struck.length === 0 || struck.some((index) => nodes[index]!.held === undefined)) return undefined;
+  if (struck.some((index) => nodes[index]!.held === undefined)) return undefined;
   const { from, to } = spanOf(fault);
   const held = struck
     .flatMap((index) => Object.entries(nodes[index]!.held!))
