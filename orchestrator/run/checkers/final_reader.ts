@@ -14,8 +14,8 @@ export interface FinalReaderInput {
   readonly claims: Claims;
   /** The nodes, without those that a fault has removed permanently. */
   readonly nodes: readonly ReadNode[];
-  /** The number of all nodes. Default: that of `nodes`. */
-  readonly clusterSize?: number;
+  /** The number of nodes that are members in the end, with those that a fault has taken out. Default: that of `nodes`. */
+  readonly memberCount?: number;
   /** The logs or queues to read. Default: all of the history. */
   readonly names?: ReadonlySet<string>;
   readonly runDirectory: string;

@@ -18,7 +18,7 @@ const ASK_MS = 30_000;
 /** How often the final reads begin again because a shard has moved meanwhile. */
 const ATTEMPTS_MAX = 3;
 
-type Input = Pick<FinalReaderInput, 'nodes' | 'terms' | 'signal'>;
+type Input = Pick<FinalReaderInput, 'nodes' | 'memberCount' | 'terms' | 'signal'>;
 
 export class Layout {
   /** The map at the start of the reads. */
@@ -26,7 +26,7 @@ export class Layout {
   readonly #input: Input;
   readonly #shardByKey = new Map<string, string>();
 
-  private constructor(map: ShardMap, input: Input) {
+  constructor(map: ShardMap, input: Input) {
     this.map = map;
     this.#input = input;
   }
@@ -43,7 +43,15 @@ export class Layout {
 
   /** Returns the nodes whose connection has the method. */
   offering(method: string): ReadNode[] {
-    return this.#input.nodes.filter(({ index }) => this.map.nodes[index]?.calls.includes(method));
+    const offering = offeringIn(this.map, method);
+    return this.#input.nodes.filter(({ index }) => offering.includes(index));
+  }
+
+  /** Counts those of the nodes that may still be members. The map also remembers nodes that have left the cluster. */
+  countMembers(indices: readonly number[]): number {
+    const { nodes, memberCount = nodes.length } = this.#input;
+    const present = nodes.filter(({ index }) => indices.includes(index)).length;
+    return Math.min(indices.length, present + memberCount - nodes.length);
   }
 
   /** Asks for the shards of the keys, which `shardOf` then knows. */
@@ -78,7 +86,7 @@ export class Layout {
       terms: {
         stuckAfterMs: terms.stuckAfterMs,
         leaders: async () => leadersIn(await now(), name).filter((index) => nodes.some((node) => node.index === index)),
-        excuse: (seen, leaders) => terms.excuse(seen, leaders, holders.length),
+        excuse: (seen, leaders) => terms.excuse(seen, leaders, this.countMembers(holders)),
       },
     };
   }
@@ -97,6 +105,11 @@ export class Layout {
     }
     throw new Error('shards keep moving between the nodes: give them more time with `settle`');
   }
+}
+
+/** Returns the nodes whose connection has, or had, the method. */
+export function offeringIn({ nodes }: ShardMap, method: string): number[] {
+  return nodes.flatMap(({ calls }, index) => (calls.includes(method) ? [index] : []));
 }
 
 /** Returns the running nodes that lead the shard, or all running ones if none does. */

@@ -11,7 +11,7 @@ import { rolesAtBridge } from '../leader_reads.ts';
 import { readLogsAt } from '../log_reads.ts';
 import { drainQueuesAt } from '../queue_reads.ts';
 import { readEntriesByShard } from './entries.ts';
-import { Layout } from './layout.ts';
+import { Layout, offeringIn } from './layout.ts';
 import { readMessagesByShard } from './messages.ts';
 import { readRoutedEntries } from './routed_entries.ts';
 
@@ -25,15 +25,15 @@ export function readShards(input: FinalReaderInput, usual: FinalReader): Promise
 
 async function readEntries(input: FinalReaderInput): Promise<FinalReads> {
   const options = entryOptions(input);
-  const { nodes, clusterSize = nodes.length, signal } = input;
+  const { nodes, memberCount = nodes.length, signal } = input;
   if (input.checkers.readAll !== entriesAtBridge)
-    return readRoutedEntries({ ...options, readable: clusterSize, roles: () => rolesOf(input) });
+    return readRoutedEntries({ ...options, readable: memberCount, roles: () => rolesOf(input) });
   const layout = await Layout.ask(input);
   if (layout.canRead('readAll')) return layout.whileSettled((settled) => readEntriesByShard(options, settled));
   return readRoutedEntries({
     ...options,
     nodes: layout.offering('readAll').map(atBridge),
-    readable: layout.map.nodes.filter(({ calls }) => calls.includes('readAll')).length,
+    readable: layout.countMembers(offeringIn(layout.map, 'readAll')),
     roles: () => rolesAtBridge(nodes[0]!.bridgeUrl!, signal),
   });
 }

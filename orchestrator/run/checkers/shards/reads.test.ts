@@ -1,6 +1,8 @@
 import { describe, expect, test } from '@jest/globals';
 import { historyOf } from '../../../../checkers/history/history.ts';
 import type { FinalState } from '../final_reads.ts';
+import { convergenceTerms } from '../replicas/terms.ts';
+import { Layout } from './layout.ts';
 import { readRoutedEntries } from './routed_entries.ts';
 import { logsLookSharded, ofUndeclaredShards } from './undeclared.ts';
 
@@ -90,6 +92,11 @@ describe('with `routes` alone', () => {
     expect(keysOf((await read(nodes)).states!)).toEqual([keys]);
   });
 
+  test('a node without keys is said to have had none only if no write is missing', async () => {
+    expect((await read('leader:abcdef leader:')).ownKeys).toEqual({ 0: 6, 1: 0 });
+    expect((await read('leader:ace leader:')).ownKeys).toEqual({ 0: 3 });
+  });
+
   test.each([
     ['leader:ace leader:!', '1 node could not be read and may hold them'],
     ['leader:ace follower:bdf', 'node 1 has 3 keys that no leader has'],
@@ -97,4 +104,16 @@ describe('with `routes` alone', () => {
   ])('%s has no result', async (nodes, why) => {
     await expect(read(nodes)).rejects.toThrow(why);
   });
+});
+
+test.each([
+  ['have left the cluster', 2, undefined],
+  ['are dead members', 4, 'only 2 of 4 nodes answer'],
+])('the replicas of a shard, two of which %s', (_, memberCount, excuse) => {
+  const holder = { role: 'leader', hasRole: true, calls: [], shards: { a: 'leader' } };
+  const map = { routes: false, hasShardOf: true, nodes: Array(4).fill(holder), used: {}, troubles: [] };
+  const cluster = { nodes: nodesOf([0, 1]), memberCount };
+  const terms = convergenceTerms({ ...cluster, claims: {}, equalWithinMs: 0 });
+  const layout = new Layout(map, { ...cluster, terms, signal: new AbortController().signal });
+  expect(layout.shard('a').terms.excuse([0, 1], [0])).toBe(excuse);
 });

@@ -15,7 +15,7 @@ const QUIET_MS = 3000;
 const POLL_MS = 500;
 
 export interface RoutedOptions extends FinalReadsOptions, Pick<FinalReaderInput, 'history'> {
-  /** The number of nodes that could be read if all were there. */
+  /** The number of nodes that could be read if all members were there. */
   readonly readable: number;
   /** Resolves with the role of each node, by its index. */
   roles(): Promise<readonly (string | null)[]>;
@@ -49,12 +49,15 @@ export async function readRoutedEntries(options: RoutedOptions): Promise<FinalRe
   const keys = new Set(history.keyNames);
   const count = ({ entries }: FinalState) => [...entries.keys()].filter((key) => keys.has(key)).length;
   const areOwn = deciding.some(({ entries }) => entries.size < whole.entries.size);
+  // A node without keys may have had those that are lost.
+  const isComplete = missingKeys(options, whole).length === 0;
+  const counts = all.map((state) => [state.node, count(state)] as const).filter(([, own]) => own > 0 || isComplete);
   return {
     states: [whole],
     operations: toReads([whole], history.keyNames),
     text: `read through ${nodesText(deciding.map(({ node }) => node))}${areOwn ? ', and put together' : ''}`,
     shards: [],
-    ownKeys: areOwn ? Object.fromEntries(all.map((state) => [state.node, count(state)])) : undefined,
+    ownKeys: areOwn ? Object.fromEntries(counts) : undefined,
   };
 }
 

@@ -17,11 +17,11 @@ export const DECLARE_SHARDS =
  * @param all the state of each node that could be read
  */
 export function ofUndeclaredShards(
-  input: Pick<FinalReaderInput, 'checkers' | 'history' | 'nodes' | 'clusterSize' | 'workload'>,
+  input: Pick<FinalReaderInput, 'checkers' | 'history' | 'nodes' | 'memberCount' | 'workload'>,
   deciding: readonly FinalState[],
   all: readonly FinalState[],
 ): FinalReads | undefined {
-  const { checkers, history, nodes, clusterSize = nodes.length, workload } = input;
+  const { checkers, history, nodes, memberCount = nodes.length, workload } = input;
   if (deciding.length < 2 || !['set', 'register', 'replicated'].includes(checkers.model)) return undefined;
   if (!looksSharded(history, all) && !(workload === 'register' && neverCopy(history, all))) return undefined;
   const sizes = listText(
@@ -30,7 +30,7 @@ export function ofUndeclaredShards(
   const text = `each node holds only a part of the writes (${sizes}), so the system looks sharded: if it is, ${DECLARE_SHARDS}`;
   const whole = joined(all.map((state) => [state]))[0]!;
   const agree = all.every(({ entries }) => [...entries].every(([key, value]) => whole.entries.get(key) === value));
-  if (!agree || all.length < clusterSize || missingKeys(input, whole).length === 0) throw new Error(text);
+  if (!agree || all.length < memberCount || missingKeys(input, whole).length === 0) throw new Error(text);
   return { states: [whole], operations: toReads([whole], history.keyNames), text };
 }
 
