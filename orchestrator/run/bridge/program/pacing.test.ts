@@ -49,3 +49,12 @@ test('after a connection, further ones wait as long as it took to open, but not 
   await expect(budget.spend(hang)).rejects.toThrow('no answer');
   expect(budget.waitMs).toBe(0);
 });
+
+test('a connection that is being opened already holds up further ones', async () => {
+  let now = 0;
+  const budget = new OpeningBudget({ now: () => now, workMs: () => now });
+  await budget.spend(async () => (now += 100));
+  now = 1000;
+  void budget.spend(() => new Promise(() => undefined));
+  expect(budget.waitMs).toBe(200);
+});

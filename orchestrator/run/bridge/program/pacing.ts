@@ -80,6 +80,8 @@ export class OpeningBudget {
 
   /** Runs `open`, and counts the work of the process meanwhile. A failure is not counted: it may have hung for seconds. */
   async spend<T>(open: () => Promise<T>): Promise<T> {
+    // The expected cost is set aside at once, or the pools of all nodes would find the budget free together.
+    this.#notBefore = Math.max(this.#notBefore, this.#clock.now() + 2 * this.#costMs);
     const workBefore = this.#clock.workMs();
     const opened = await open();
     const pauseMs = Math.min(this.#clock.workMs() - workBefore, BUDGET_MS_MAX);
