@@ -30,7 +30,9 @@ async function askAt<Answer>({ host, ports }: NodePlace, call: string, body: obj
         AbortSignal.timeout(10_000),
       );
     } catch (error) {
-      if (!(error instanceof Refusal && NOT_YET.test(error.message))) throw error;
+      if (!(error instanceof Refusal)) throw error;
+      // A list changes nothing, so it is asked for again while the members elect a leader.
+      if (!NOT_YET.test(error.message) && !(call === 'list' && error.status === 503)) throw error;
       await delay(200);
     }
   }
