@@ -34,6 +34,7 @@ export class WorkloadUser extends VirtualUser implements Store {
   readonly #operations: Operations;
   /** Null with `send_to: any`. */
   readonly #route: LeaderRoute | null;
+  #isRouted = false;
 
   /**
    * @param number k6's number of the virtual user; 0 in setup(), whose operations are no part of the load
@@ -98,6 +99,12 @@ export class WorkloadUser extends VirtualUser implements Store {
     return answered;
   }
 
+  /** Where the bridge chooses the node, a request that it has not answered went to an unknown one. */
+  #placed(reply: CallReply): CallReply {
+    this.#isRouted ||= reply.node !== undefined;
+    return this.#isRouted && reply.node === undefined ? { ...reply, node: -1 } : reply;
+  }
+
   /** Makes the call of a further attempt. A new key stays in the shard, or the other shards would hide its outage. */
   #again<C extends Call<never>>(before: C, next: () => C, shard: string | undefined): C {
     const first = next();
@@ -132,7 +139,7 @@ export class WorkloadUser extends VirtualUser implements Store {
     const { targets, valueBytes } = this.input;
     const limits = { timeoutSeconds, valueBytes, isReader: this.isReader, toLeader: this.#route !== null };
     const perform = () => {
-      const replies = askCalls(targets[node]!, calls, limits);
+      const replies = askCalls(targets[node]!, calls, limits).map((reply) => this.#placed(reply));
       return { node: replies[0]!.node ?? node, replies };
     };
     if (this.history === null) return perform().replies;

@@ -73,7 +73,7 @@ function operationFindings(record: RunRecord, { summary, traffic }: Load): Findi
   if (astray.some(({ result }) => result !== 'pass')) return astray;
   const places = placesText(
     [...traffic.attempts]
-      .filter(([node, count]) => node !== '' && !(record.shards && count === 0))
+      .filter(([node, count]) => node !== '' && !(record.shards && (record.shards.routes || count === 0)))
       .map(([node, count]) => [`node ${node}`, count] as const),
   );
   const outcome = failed === 0 ? 'all' : (all - failed).toLocaleString('en');
