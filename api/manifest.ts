@@ -250,8 +250,8 @@ export interface SystemManifest {
   /** The default values of the parameters that scenarios and `--set` may change. */
   readonly parameters?: ParameterValues;
   /**
-   * Programs to obtain before the nodes start: `conda:postgresql@16.4`, `go:github.com/nats-io/nats-server/v2@v2.12.1`, or a name
-   * that must be on the PATH. Commands find them by their plain names.
+   * Programs to obtain before the nodes start: `conda:postgresql@16.4`, `go:github.com/nats-io/nats-server/v2@v2.12.1`,
+   * `maven:org.apache.kafka:kafka_2.13@4.1.1`, or a name that must be on the PATH. Commands find them by their plain names.
    */
   programs?(parameters: ParameterValues): readonly string[];
   /**

@@ -47,7 +47,7 @@ async function run(scenario: string, ...flags: string[]) {
   writeFileSync(join(home, 'ledgered.ts'), WITH_LEDGER);
   const ended = await playground.run('run', scenario, '--system', join(home, 'ledgered.ts'), ...flags);
   const record = playground.record();
-  expect(record.checkers?.message_delivery ?? ended.stderr).toHaveProperty('lost');
+  expect(record.checkers ?? ended.stderr).toHaveProperty('message_delivery.lost');
   expect(playground.processes()).toEqual([]);
   const files = globSync('nodes/node_*/logs/data-*/*.log', { cwd: playground.runDirectory, absolute: true });
   const segments = files.map((file) => readFileSync(file));
@@ -72,7 +72,7 @@ describeWithNamespaces('kafka', () => {
         (line) => JSON.parse(line).value,
       );
       expect(named.sort()).toEqual(lost.sort());
-      expect(record.checkers!.message_delivery!.lost!.count).toBe(lost.length);
+      expect(record.checkers).toHaveProperty('message_delivery.lost.count', lost.length);
     },
     RUN_MS,
   );

@@ -39,7 +39,10 @@ function slowChanges(clock: Clock): Partial<Faults> {
 
 /** The load starts at 1,000 and ends at 50,000. Node 1 leads, and a node is ready 900 ms after its start. */
 function withVersions(...plans: FaultPlan[]) {
-  const test = setUp(plans, (_, clock) => slowChanges(clock));
+  return addVersions(setUp(plans, (_, clock) => slowChanges(clock)));
+}
+
+function addVersions(test: ReturnType<typeof setUp>) {
   for (const node of test.cluster.nodes) {
     let parameters: ParameterValues = { version: '1' };
     const upgrades: NodeUpgrades = {
@@ -78,6 +81,13 @@ test('a node that is ready and does not serve stops the roll', async () => {
   expect(errorsOf(scheduler)).toEqual([
     expect.stringContaining('the roll stopped before node 1 and node 2: node 0 was ready, but no probe succeeded'),
   ]);
+});
+
+test('with shards, a node that leads none any more does not stop the roll', async () => {
+  const sharded = setUp([roll()], undefined, { probed: true, hasShards: true });
+  const { clock, cluster, scheduler, run, stops } = addVersions(sharded);
+  await clock.drive(run(), { 6100: () => Object.assign(cluster.nodes[0]!, { serves: async () => false }) });
+  expect([stops().flat().length, errorsOf(scheduler)]).toEqual([3, []]);
 });
 
 test('a step waits for a node that another fault has killed', async () => {

@@ -151,7 +151,7 @@ export const plan = (change: Partial<FaultPlan> = {}): FaultPlan => ({
 export function setUp(
   plans: readonly FaultPlan[],
   change: (faults: Faults, clock: Clock) => Partial<Faults> = () => ({}),
-  options: Pick<SchedulerOptions, 'probed' | 'judge'> = { probed: true },
+  options: Pick<SchedulerOptions, 'probed' | 'judge' | 'hasShards'> = { probed: true },
 ) {
   const clock = new FakeClock();
   const cluster = new FakeCluster(clock);
