@@ -74,7 +74,8 @@ interface Bounded {
 
 /** Returns the least amount which, added to the first value, makes every read possible; 0 if there is none. */
 function surplusOf(reads: readonly Bounded[]): bigint {
-  const surplus = reads.reduce((largest, { read, most }) => (read - most > largest ? read - most : largest), 0n);
+  let surplus = 0n;
+  for (const { read, most } of reads) if (read > most + surplus) surplus = read - most;
   return reads.every(({ read, least }) => read >= least + surplus) ? surplus : 0n;
 }
 
