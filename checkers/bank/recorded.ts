@@ -4,6 +4,7 @@
  */
 import { groupBy } from '../../basics/group_by.ts';
 import { FINAL_READER } from '../history/final_reads.ts';
+import { isNode } from '../history/nodes.ts';
 import type { Operation } from '../types/findings.ts';
 import type { Balances, Transfer } from './balances.ts';
 import type { Books } from './final_balances.ts';
@@ -48,7 +49,7 @@ export function booksOf({ opening, transfers }: Bank): Books {
 
 /**
  * A replica that lags may show the bank as it was while its accounts were opened. That is a true snapshot, unless the
- * same node has shown every account before.
+ * same node has shown every account before. Where a driver routes, any read may come from such a replica.
  */
 function withoutEarly(reads: readonly Operation[], opening: Balances): Operation[] {
   const completeSince = new Map<number, number>();
@@ -61,7 +62,7 @@ function withoutEarly(reads: readonly Operation[], opening: Balances): Operation
       unopened.add(read);
   }
   const isEarly = ({ process, start, node }: Operation) =>
-    process !== FINAL_READER && start <= (completeSince.get(node) ?? start);
+    process !== FINAL_READER && (!isNode(node) || start <= (completeSince.get(node) ?? start));
   return reads.filter((read) => !(unopened.has(read) && isEarly(read)));
 }
 

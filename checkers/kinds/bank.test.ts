@@ -57,6 +57,11 @@ const HISTORIES: readonly (readonly [string, Operation[], string | null])[] = [
     null,
   ],
   [
+    'a driver that routes reads at such a replica',
+    [...sound, read(LEFT, 4000, { node: -1 }), read([100, null, null], 5000, { node: -1 }), finalRead(LEFT)],
+    null,
+  ],
+  [
     'a node forgets its accounts',
     [...sound, read([null, null, null], 5000), finalRead(LEFT)],
     '1 of 32 reads shows an account without a balance',
