@@ -80,14 +80,17 @@ export function joined(parts: readonly (readonly FinalState[])[]): FinalState[] 
   }));
 }
 
-/** A write that another shard has stored is not lost: the manifest is wrong about where it lies. */
-async function assertNowhereElse(options: Options, layout: Layout, lost: readonly string[]): Promise<void> {
+/**
+ * A write that another shard has stored is not lost: the manifest is wrong about where it lies. One that a shard has
+ * left behind at a node that it has moved away from is lost.
+ */
+export async function assertNowhereElse(options: Options, layout: Layout, lost: readonly string[]): Promise<void> {
   if (lost.length === 0) return;
   const nodes = layout.offering('readAll').map(atBridge);
   for (const state of await readEach({ ...options, nodes })) {
-    const { shards = {} } = layout.map.nodes[state.node]!;
+    const { held = {} } = layout.map.nodes[state.node]!;
     const missing = new Set(missingKeys(options, state));
-    const strays = [...new Set(lost)].filter((key) => !missing.has(key) && !Object.hasOwn(shards, layout.shardOf(key)));
+    const strays = [...new Set(lost)].filter((key) => !missing.has(key) && !Object.hasOwn(held, layout.shardOf(key)));
     if (strays.length === 0) continue;
     throw new Error(
       `node ${state.node} has ${counted(strays.length, 'key')} whose shard lacks them, such as "${strays[0]}" of shard ${layout.shardOf(strays[0]!)}: ` +

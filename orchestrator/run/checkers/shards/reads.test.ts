@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { historyOf } from '../../../../checkers/history/history.ts';
 import type { FinalState } from '../final_reads.ts';
 import { convergenceTerms } from '../replicas/terms.ts';
+import { assertNowhereElse } from './entries.ts';
 import { Layout } from './layout.ts';
 import { readRoutedEntries } from './routed_entries.ts';
 import { logsLookSharded, ofUndeclaredShards } from './undeclared.ts';
@@ -116,4 +117,18 @@ test.each([
   const terms = convergenceTerms({ ...cluster, claims: {}, equalWithinMs: 0 });
   const layout = new Layout(map, { ...cluster, terms, signal: new AbortController().signal });
   expect(layout.shard('a').terms.excuse([0, 1], [0])).toBe(excuse);
+});
+
+test('a write that only a former holder of its shard has is lost, and one at a stranger shows a wrong `shardOf`', async () => {
+  const strays = (held: object) => {
+    const layout = { map: { nodes: [{ shards: {}, held }] }, offering: () => nodesOf([0]), shardOf: () => 'x' };
+    async function* readAll() {
+      yield { key: 'a', value: '1' };
+    }
+    const reading = { checkers: { model: 'set', readAll }, known: 6, select: (entries: unknown) => entries };
+    const options = { ...reading, history, signal: new AbortController().signal };
+    return assertNowhereElse(options as never, layout as never, ['a']);
+  };
+  await expect(strays({ x: { from: 0, to: 5 } })).resolves.toBeUndefined();
+  await expect(strays({ y: { from: 0 } })).rejects.toThrow('correct `shardOf`');
 });
