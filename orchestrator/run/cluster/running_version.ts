@@ -40,12 +40,18 @@ export function describeChange(before: RunningVersion, after: RunningVersion): s
     throw new Error(`it still reports the version ${after.release}: let \`programs\` or \`start\` use the parameter`);
   const changes = [...programChanges(before, after), ...commandChanges(before, after)];
   if (before.release !== after.release) changes.push(`reports ${after.release} instead of ${before.release}`);
-  if (changes.length > 0) return listText(changes);
+  const ignores = ignoresNewPrograms(before, after);
+  if (changes.length > 0) return listText(changes) + (ignores ? ', but uses no program that has changed' : '');
   throw new Error(
-    isDeepStrictEqual(before.namedFolders, after.namedFolders)
-      ? 'it runs the same programs, commands and `files` as before: let `programs` or `start` use the parameter. `setUp` does not run again'
-      : 'it uses none of the programs that have changed: let its command name them without a path, or upgrade only the nodes that run them',
+    ignores
+      ? 'it uses none of the programs that have changed: let its command name them without a path, or upgrade only the nodes that run them'
+      : 'it runs the same programs, commands and `files` as before: let `programs` or `start` use the parameter. `setUp` does not run again',
   );
+}
+
+/** Whether the manifest names other programs than before, and the node uses none of them. */
+export function ignoresNewPrograms(before: RunningVersion, after: RunningVersion): boolean {
+  return !isDeepStrictEqual(before.namedFolders, after.namedFolders) && programChanges(before, after).length === 0;
 }
 
 /** Whether a parameter named the version that the node reported, now names another, and the node reports the same. */

@@ -137,3 +137,21 @@ test.each([
   expect(errorsOf(scheduler)).toEqual([]);
   expect(stops()[2]).toHaveLength(1);
 });
+
+test('other settings do not hide that no node of `all` uses the new programs', async () => {
+  const { clock, cluster, scheduler, run } = withVersions(roll());
+  for (const { upgrades } of cluster.nodes as unknown as { upgrades: NodeUpgrades }[]) {
+    const { running } = upgrades;
+    upgrades.running = async () => ({ ...(await running()), namedFolders: [`/cache/${upgrades.parameters.version}`] });
+  }
+  await clock.drive(run());
+  expect(scheduler.outcomes[0]!.effect).toBe('node 0 has another command line, but uses no program that has changed');
+  expect(errorsOf(scheduler)).toEqual([expect.stringContaining('no node uses a program that has changed')]);
+});
+
+test('a node that has not joined yet gets the new values without being started', async () => {
+  const { clock, cluster, run } = withVersions(roll());
+  const spare = Object.assign(cluster.nodes[2]!, { isOutside: true }) as unknown as { upgrades: NodeUpgrades; log: [] };
+  await clock.drive(run());
+  expect([spare.upgrades.parameters, spare.log]).toEqual([{ version: '2' }, []]);
+});

@@ -8,7 +8,7 @@ import { messageOf } from '../../../basics/message_of.ts';
 import type { FaultPlan, FaultRecord, UpgradedNode } from '../../model/index.ts';
 import { describeValues, hasValues, parseGroupTarget, plannedInjections, ROLL_REST_MS } from '../../model/index.ts';
 import { assertRunning, causeFromLog } from '../cluster/readiness.ts';
-import { describeChange, type RunningVersion } from '../cluster/running_version.ts';
+import { describeChange, ignoresNewPrograms, type RunningVersion } from '../cluster/running_version.ts';
 import { isAnyServing } from '../cluster/serving.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { type Clock, untilOrSkipped } from './clock.ts';
@@ -50,6 +50,8 @@ export class Roll {
   readonly #schedule: Limits;
   readonly #signal: AbortSignal;
   readonly #moved: ClusterNode[] = [];
+  /** Whether the upgrade changes programs, and no node so far was seen to use one of the new ones. */
+  #areProgramsIgnored = true;
   /** The targets that no step has begun with. */
   #left: readonly ClusterNode[] = [];
   /** The nodes that become targets if they join the cluster. */
@@ -169,6 +171,13 @@ export class Roll {
       const upgraded = await Promise.all(nodes.map((node, place) => this.#changeOf(node, before[place])));
       if (this.#host.clock.now() > this.#schedule.loadEndsAt && !this.#schedule.cutShort?.aborted)
         throw new Error(LOAD_ENDED);
+      if (
+        this.#left.length === 0 &&
+        this.#plan.target === 'all' &&
+        this.#plan.parameters.to &&
+        this.#areProgramsIgnored
+      )
+        throw new Error('no node uses a program that has changed: let the commands name the programs without a path');
       this.#host.note(step, { upgraded, effect: upgraded.map(({ node, change }) => `${node} ${change}`).join('; ') });
       this.#moved.push(...nodes);
     };
@@ -225,6 +234,7 @@ export class Roll {
   async #changeOf(node: ClusterNode, before: RunningVersion | undefined): Promise<UpgradedNode> {
     const after = await versionOf(node);
     if (this.#plan.parameters.to === undefined) return { node: node.name, change: 'runs the current version' };
+    this.#areProgramsIgnored &&= ignoresNewPrograms(before!, after!);
     try {
       return { node: node.name, change: describeChange(before!, after!) };
     } catch (error) {
