@@ -38,6 +38,8 @@ export class NodeClient {
     const path = readyPath(this.#manifest);
     const byPath = path === undefined ? undefined : await this.#answersAt(path);
     if (typeof byPath === 'string') return byPath;
+    // A driver that routes may get its answer from another node.
+    if (this.#manifest.routes && !(await this.listens())) return `no connection to ${this.#url}`;
     if (this.#bridgeUrl !== undefined)
       return askBridge(`${this.#bridgeUrl}/ready`, { timeoutMs: READY_TIMEOUT_MS }).then(() => true, messageOf);
     return byPath ?? ((await accepts(new URL(this.#url))) || `no connection to ${this.#url}`);
