@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { MemberChange, type NodeMembership } from './membership.ts';
-import type { ClusterNode } from './types.ts';
+import { MemberChange } from './membership.ts';
+import type { ClusterNode, NodeMembership } from './types.ts';
 
 /** A stopped node of a system that has all hooks but `join`. `steps` lists what is done to it. */
 function stoppedNode({ isListed = true, hasOthers = true }) {
