@@ -5,9 +5,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
 import { GamedayError, groupsOf, hasCode } from '../../model/index.ts';
 import { assertRunning, type ClusterOptions, callHook } from '../../run/index.ts';
-import { launcher } from './launcher.ts';
+import { prepareCommands } from './hook_commands.ts';
 import type { ProcessNode } from './node.ts';
-import { NodeData } from './node_data.ts';
 import { runSetUp, STEP_FAILED, setUpError, WITHIN_SECONDS } from './set_up.ts';
 import { PAUSES_MS } from './start_order.ts';
 
@@ -49,22 +48,12 @@ export class ClusterSetUp {
    * @throws CLUSTER_START, PROCESS_START, MANIFEST_ANSWER
    */
   async run(first: ProcessNode, group?: string): Promise<void> {
-    const { manifest, registry, network, home, signal } = this.#options;
+    const { manifest, registry, signal } = this.#options;
     const name = group ?? 'the cluster';
     const commands = await this.#withRetries(() => this.#callHook(name, group));
     if (commands.length === 0) return;
-    const directories = this.#members.map(({ place }) => place.dataDirectory);
-    const data = new NodeData(this.#directory, directories);
-    const launch = launcher({
-      place: { ...first.place, dataDirectory: this.#directory },
-      plan: this.#plan,
-      registry,
-      workingDirectory: home,
-      wrap: network && ((words) => network.wrap(first.index, words)),
-    });
-    const common = { name, field: HOOK, data, launch, registry, signal, logFile: this.#logFile };
-    data.begin(commands[0]!.user);
-    data.finish();
+    const place = { ...this.#options, directory: this.#directory, host: first, plan: this.#plan };
+    const common = { ...prepareCommands(commands, place), name, field: HOOK, registry, signal, logFile: this.#logFile };
     for (const command of commands)
       await this.#withRetries(() => runSetUp([command], { ...common, withinSeconds: manifest.setUpWithinSeconds }));
   }

@@ -5,9 +5,8 @@ import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
 import { GamedayError, type HookAnswer, type Member, stopTimeoutMs } from '../../model/index.ts';
 import type { Bridge, ClusterOptions, MembershipStep, NodeMembership } from '../../run/index.ts';
 import { HookProcess, readyTimeoutMs } from '../../run/index.ts';
-import { launcher } from './launcher.ts';
+import { prepareCommands } from './hook_commands.ts';
 import type { ProcessNode } from './node.ts';
-import { NodeData } from './node_data.ts';
 import type { Roster } from './roster.ts';
 import { runSetUp } from './set_up.ts';
 
@@ -131,25 +130,12 @@ export class ProcessMembership implements NodeMembership {
 
   /** The commands run in the network namespace of a member, since that of the node may be cut off. */
   async #runCommands(step: MembershipStep, commands: readonly NodeCommand[], signal: AbortSignal): Promise<void> {
-    const { registry, network, home, roster, all } = this.#options;
+    const { registry, roster } = this.#options;
     const [host = this.#node] = this.#others();
-    const data = new NodeData(
-      this.#directory,
-      all().map(({ place }) => place.dataDirectory),
-    );
-    const launch = launcher({
-      place: { ...host.place, dataDirectory: this.#directory },
-      plan: roster.planFor(this.#node.index),
-      registry,
-      workingDirectory: home,
-      wrap: network && ((words) => network.wrap(host.index, words)),
-    });
-    data.begin(commands[0]!.user);
-    data.finish();
+    const place = { ...this.#options, directory: this.#directory, host, plan: roster.planFor(this.#node.index) };
     await runSetUp(commands, {
+      ...prepareCommands(commands, place),
       name: this.#node.name,
-      data,
-      launch,
       registry,
       signal,
       logFile: this.#logFile,

@@ -1,7 +1,7 @@
 /** Calls the hooks of the manifest in a process of their own, so that a driver can neither block nor crash the orchestrator. */
 import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ClusterPlan, SystemManifest } from '../../../api/system.ts';
@@ -57,7 +57,8 @@ export class HookProcess {
 
   /** Resolves with undefined if the hook has not ended in time. A hook that has not succeeded takes its process with it. */
   async call({ withinMs, signal, ...order }: HookCall): Promise<HookAnswer | undefined> {
-    const answerFile = join(order.plan.sharedDirectory, `.gameday-hook-${randomUUID()}`);
+    // The answer names commands to run, so it must not lie where the nodes can write.
+    const answerFile = join(dirname(order.plan.sharedDirectory), `.gameday-hook-${randomUUID()}`);
     this.#started ??= await this.#start();
     const { child, orders } = this.#started;
     const deadline = performance.now() + withinMs;
