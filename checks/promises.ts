@@ -55,6 +55,10 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['`--from postgres` loses commits', '`--from nats` loses messages'],
     guards: long('tests/examples/failover', 'postgres loses', 'nats loses'),
   },
+  {
+    quotes: ['[several kinds of nodes]', '[shards]', '[upgrade it]', '[add, remove or replace a member]'],
+    guards: [...long('tests/runs/groups', 'starts each group')],
+  },
   { quotes: ['gameday search'], guards: long('orchestrator/search/search', 'finds a defect') },
   {
     quotes: ['gameday init    #', 'gameday run     #'],
