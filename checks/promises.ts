@@ -57,7 +57,12 @@ export const PROMISES: readonly ReadmePromise[] = [
   },
   {
     quotes: ['[several kinds of nodes]', '[shards]', '[upgrade it]', '[add, remove or replace a member]'],
-    guards: [...long('tests/runs/groups', 'starts each group')],
+    guards: [
+      ...long('tests/runs/groups', 'starts each group'),
+      ...long('tests/runs/shards', 'a replica is compared with its own shard'),
+      ...long('tests/runs/upgrades', 'moves nodes in turn and back'),
+      ...long('tests/runs/membership', 'add: node fails the run'),
+    ],
   },
   { quotes: ['gameday search'], guards: long('orchestrator/search/search', 'finds a defect') },
   {
@@ -79,6 +84,7 @@ export const PROMISES: readonly ReadmePromise[] = [
     guards: [
       ...long('tests/systems/kv', 'a leader that is cut off'),
       ...long('tests/runs/workloads', 'set names exactly', 'register fails'),
+      ...long('tests/runs/readers', 'a follower that guesses'),
     ],
   },
   {

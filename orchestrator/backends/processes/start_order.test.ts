@@ -3,7 +3,6 @@ import { GamedayError } from '../../model/error.ts';
 import type { ProcessNode } from './node.ts';
 import { STEP_FAILED } from './set_up.ts';
 import { startInOrder } from './start_order.ts';
-import { stubSystem } from './testing/stub_system.ts';
 
 interface Behaviour {
   readonly isReady: (events: readonly string[]) => boolean;
@@ -16,6 +15,7 @@ interface Behaviour {
 /** Starts three nodes that only note what happens to them. */
 async function eventsOf({ isReady, failures = [], paths = { ready: '/' }, readyTimeoutMs = 0 }: Behaviour) {
   const events: string[] = [];
+  const showsService = paths.ready !== undefined;
   const nodes = [0, 1, 2].map((index) => {
     let tries = 0;
     const setUp = async () => {
@@ -23,9 +23,9 @@ async function eventsOf({ isReady, failures = [], paths = { ready: '/' }, readyT
       if (++tries <= (failures[index] ?? 0)) throw new GamedayError('CLUSTER_START', 'failed', { reason: STEP_FAILED });
     };
     const start = async () => events.push(`start ${index}`);
-    return { state: 'running', needsSetUp: true, isReady: async () => isReady(events), setUp, start };
+    return { state: 'running', needsSetUp: true, showsService, isReady: async () => isReady(events), setUp, start };
   });
-  const options = { manifest: { ...stubSystem(), paths }, readyTimeoutMs, signal: new AbortController().signal };
+  const options = { readyTimeoutMs, signal: new AbortController().signal };
   await startInOrder(nodes as unknown as ProcessNode[], options).catch(({ message }: Error) => events.push(message));
   return events.join(', ');
 }

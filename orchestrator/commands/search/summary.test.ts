@@ -22,7 +22,7 @@ const DIED = { casualties: ['node 1 exited with code 2'], problem: 'node 1 exite
 const losesUnderFaults: Behaviour = ({ faults }) => faults.length > 0 && { objections: [LOST] };
 
 test.each<[RegExp, Behaviour, FakeOptions]>([
-  [/left out +corrupt_file, operate: neither `search.faults` nor --faults names them/, () => false, {}],
+  [/left out +latency, corrupt_file, operate: neither `search.faults` nor --faults names them/, () => false, {}],
   [/none can be tried, so only the load was searched/, () => false, { restrictions: { faults: [] } }],
   [/node lost +trial 5: node 1 exited with code 2 \(.*trial-5.yaml\)/, (_, __, number) => number === 5 && DIED, {}],
   [/INCONCLUSIVE {2}fake: no trial could be judged/, () => ({ problem: 'no start', judged: [] }), {}],

@@ -189,7 +189,6 @@ export const CHECKERS: readonly Checker[] = [
         help: 'Reads with a wrong total or a missing or negative balance, and final balances that the transfers cannot have left.',
         value: (result) => HISTORY_CHECKERS.bank.tally(result).found,
       },
-      gameday_bank_reads_checked: { help: 'Reads of all accounts that were checked.', value: ({ reads }) => reads },
     },
   }),
   inRuns(own, {

@@ -8,6 +8,7 @@ import { errorsOf, plan, setUp } from '../faults/testing/scheduler.ts';
 async function failOver(role: string | null, until: number) {
   const { clock, cluster, scheduler, run } = setUp([plan()]);
   const server = createServer(({ url }, response) => {
+    if (url!.endsWith('/shards')) return void response.end('null');
     const roles = ['follower', clock.now() < until ? role : 'follower', 'leader'];
     const answer = roles[Number(url!.split('/')[1])];
     response.writeHead(answer === null ? 504 : 200).end(answer ?? '{"error":"no answer"}');
