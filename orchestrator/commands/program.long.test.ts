@@ -86,7 +86,7 @@ describe('commands that only look', () => {
 
   test('check: the example is right', async () => {
     const { code, stdout, stderr } = await gameday('check', '--system', 'examples/etcd/system.ts');
-    expect([code, aboutScenarios(stdout), stderr]).toEqual([0, '', '12 scenarios checked: 0 errors, 0 warnings\n']);
+    expect([code, aboutScenarios(stdout), stderr]).toEqual([0, '', '14 scenarios checked: 0 errors, 0 warnings\n']);
   });
 
   test('check of one scenario says nothing about other systems', async () => {
