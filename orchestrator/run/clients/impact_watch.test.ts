@@ -31,8 +31,14 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-async function watched(series: MatrixSeries[] = [], faults: object[] = [], probed = PROBED, record = RECORD) {
-  const loaded = { manifest: { paths: { probe: '/' } }, scenario: { faults } };
+async function watched(
+  series: MatrixSeries[] = [],
+  faults: object[] = [],
+  probed = PROBED,
+  record = RECORD,
+  more = {},
+) {
+  const loaded = { manifest: { paths: { probe: '/' }, ...more }, scenario: { faults } };
   const context = { options: { loaded }, journal: { record } } as unknown as RunContext;
   const feed = new LoadFeed(directory, RECORD, { samples: async () => series });
   const servedAt: number[] = [];
@@ -86,6 +92,17 @@ test('a load that sent nothing while the probe failed does not overrule it', asy
   const seen = async (seconds: number[]) => clientsText((await watched([requests('200', seconds)], [], probed)).fault);
   expect(await seen([3, 4, 18, 19])).toBe('a probe succeeded after 10 s');
   expect(await seen([3, 4, 10, 18, 19])).toBe('no outage');
+});
+
+test('where a driver routes, a short gap in the load does not hide the shard that the probe found down', async () => {
+  const probed = { ...PROBED, serviceRecoveredAt: 15_000, recoveredAt: 15_100 };
+  const series = [requests('200', [3, 4, 5, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19]), requests('500', [6, 7])];
+  const seen = async (more: object) => {
+    const { fault, servedAt } = await watched(series, [], probed, RECORD, more);
+    return [clientsText(fault), servedAt];
+  };
+  expect(await seen({})).toEqual(['outage for 2 s', [7000]]);
+  expect(await seen({ routes: true })).toEqual(['a probe succeeded after 10 s', []]);
 });
 
 test('the teardown() of a run that is cut short is no outage', async () => {

@@ -116,10 +116,12 @@ export class ImpactWatch {
       const last = outages.at(-1);
       const span = { from: fault.injectedAt!, to: Math.max(fault.recoveredAt ?? finder.lastAt, last?.to ?? 0) };
       const hasLoad = isLast ? finder.lastAt > span.from : !isUncounted;
-      const isShown = hasLoad && (outages.length > 0 || !this.#hasMissedOutage(fault, finder));
+      const isShown =
+        hasLoad && ((last !== undefined && this.#isWhole(fault, last.to)) || !this.#hasMissedOutage(fault, finder));
       const failed = (this.#failedEarlier.get(injectionName(fault)) ?? 0) + finder.failedIn(span);
       this.#set(fault, isShown ? { outages, failed, counted, ...this.#terms(fault) } : undefined);
       for (const { to, isOpen } of outages) {
+        if (!this.#isWhole(fault, to)) continue;
         if (isOpen || to <= this.#toldUntil || (!isLast && finder.lastAt <= to + SERVED_MS)) continue;
         this.#toldUntil = to;
         this.#listener.served(this.withImpact(fault), to);
@@ -135,6 +137,16 @@ export class ImpactWatch {
     finder.settle(finder.lastAt - KEPT_MS);
     for (const { name, fault, before } of counts)
       this.#failedEarlier.set(name, (this.#failedEarlier.get(name) ?? 0) + before - failedSince(fault));
+  }
+
+  /**
+   * Whether an outage that the load saw end at `to` was all of it. Where the shard of a key is not known, the shards that serve
+   * hide one that does not, and only the probe writes to all.
+   */
+  #isWhole({ serviceRecoveredAt }: FaultRecord, to: number): boolean {
+    const { manifest } = this.#context.options.loaded;
+    if (!isSharded(manifest) || manifest.shardOf !== undefined || !isProbed(manifest)) return true;
+    return serviceRecoveredAt !== undefined && serviceRecoveredAt <= to + SERVED_MS;
   }
 
   /** Whether the probe failed for long, and the load has no success to set against that. It may have sent nothing. */
