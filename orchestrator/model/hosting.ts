@@ -1,5 +1,7 @@
 /** Process counts and size limits for systems whose processes host several nodes each. */
 import type { SystemManifest } from '../../api/system.ts';
+import { counted } from '../../basics/counted.ts';
+import type { MemberRecord } from './members.ts';
 import type { Scenario } from './scenario.ts';
 
 type Size = Pick<Scenario, 'nodes' | 'hostNodes' | 'simulator'>;
@@ -35,4 +37,10 @@ export function describeNodes(size: Size): string {
   const processes = processesOf(size);
   const nodes = `${size.nodes} node${size.nodes === 1 ? '' : 's'}`;
   return size.hostNodes === undefined ? nodes : `${nodes} in ${processes} process${processes === 1 ? '' : 'es'}`;
+}
+
+/** As `describeNodes`, with the servers that took no load: `3 nodes and 3 servers`. Containers are not counted. */
+export function describeCluster(scenario: Size, members: readonly MemberRecord[] = []): string {
+  const servers = members.slice(processesOf(scenario)).filter(({ log }) => log === undefined).length;
+  return `${describeNodes(scenario)}${servers === 0 ? '' : ` and ${counted(servers, 'server')}`}`;
 }

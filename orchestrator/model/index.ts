@@ -113,7 +113,7 @@ export {
   urlOfPlace,
 } from './groups.ts';
 export type { HookAnswer, HookOrder } from './hook.ts';
-export { describeNodes, hostingMistake, processesOf } from './hosting.ts';
+export { describeCluster, describeNodes, hostingMistake, processesOf } from './hosting.ts';
 export type { Hold, Impact, Outage } from './impact.ts';
 export { INTERRUPTIONS, type InterruptionSignal, interruptedBy, interruption } from './interruption.ts';
 export {

@@ -4,7 +4,7 @@ import { counted } from '../../../basics/counted.ts';
 import { html, type Markup } from '../../../basics/markup.ts';
 import type { Objective, RunRecord } from '../../model/index.ts';
 import {
-  describeNodes,
+  describeCluster,
   errorText,
   existingText,
   formatInstant,
@@ -58,7 +58,7 @@ export function renderHeader(input: ReportInput): Markup {
 <p class="sentence">${headline !== null && html`<b>${renderSentence(headline)}</b> `}${renderSentence(explainOutcome(record))}</p>${record.pauses && html`<p class="facts">${pausesText(record)}</p>`}
 ${list(further.slice(0, FURTHER_OPEN))}${further.length > FURTHER_OPEN && html`<details><summary>${counted(further.length - FURTHER_OPEN, 'more reason')}</summary>${list(further.slice(FURTHER_OPEN))}</details>`}
 ${renderWorst(input)}
-${record.error && errorText(record.error).trim().includes('\n') && html`<details class="whole"><summary>The whole error</summary><pre>${errorText(record.error)}</pre></details>\n`}<p class="facts"><span>${scenario.id}</span><span>${record.system}, ${describeNodes(scenario)}</span>${setupWords(record).map((word) => html`<span>${word}</span>`)}<span>${record.observed === undefined ? formatLoad(scenario.load, scenario.judge) : 'an existing system'}</span>${startedFromText(record) && html`<span>${startedFromText(record)}</span>`}${scenario.overlay === 'ci' && html`<span>shrunk for CI</span>`}${scenario.timeScale !== 1 && html`<span>time × ${scenario.timeScale}</span>`}<span><time datetime="${new Date(record.startedAt).toISOString()}">${formatInstant(
+${record.error && errorText(record.error).trim().includes('\n') && html`<details class="whole"><summary>The whole error</summary><pre>${errorText(record.error)}</pre></details>\n`}<p class="facts"><span>${scenario.id}</span><span>${record.system}, ${describeCluster(scenario, record.members)}</span>${setupWords(record).map((word) => html`<span>${word}</span>`)}<span>${record.observed === undefined ? formatLoad(scenario.load, scenario.judge) : 'an existing system'}</span>${startedFromText(record) && html`<span>${startedFromText(record)}</span>`}${scenario.overlay === 'ci' && html`<span>shrunk for CI</span>`}${scenario.timeScale !== 1 && html`<span>time × ${scenario.timeScale}</span>`}<span><time datetime="${new Date(record.startedAt).toISOString()}">${formatInstant(
     record.startedAt,
   )}</time></span><span>took ${formatSeconds((runEnd(record) - record.startedAt) / 1000, 0)}</span><span>seed ${record.seed}</span></p>
 ${record.simulated && html`<p class="facts"><b>${record.simulated}</b></p>`}${record.observed && html`<p class="facts">${existingText(record.observed, reportWindow(record)).map((text) => html`<span>${text}</span>`)}</p>`}
