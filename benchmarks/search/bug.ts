@@ -1,0 +1,35 @@
+/** A bug that `gameday bench search` looks for. Paths are relative to the root of the repository. */
+
+/** `tuning` may be run while the search is changed, `unseen` only afterwards. `known` are those of `docs/known-bugs.md`. */
+export const HALVES = ['tuning', 'unseen', 'known'] as const;
+export type Half = (typeof HALVES)[number];
+
+/** The values of `--set`. */
+export type Parameters = Readonly<Record<string, string>>;
+
+/** How a bug shows. `text` is searched in the text of the finding; without it, any text will do. */
+export type Symptom =
+  /** A checker objects. Its name is that in `run.json`, such as `durability` or `linearizability`. */
+  | { readonly checker: string; readonly text?: RegExp }
+  /** A node ends by itself or is not ready again. The text has how it ended, and the cause from its log. */
+  | { readonly crash: RegExp };
+
+export interface Bug {
+  /** Lower-case letters, digits and dashes. It is printed while the search is tuned, so it does not say what the bug is. */
+  readonly id: string;
+  readonly half: Half;
+  readonly title: string;
+  /** The report of this bug or, if it is planted, of a real one of its kind. */
+  readonly link: string;
+  readonly manifest: string;
+  /** The manifest for the older search, if that cannot read `manifest`. */
+  readonly olderManifest?: string;
+  readonly affected: Parameters;
+  readonly mended: Parameters;
+  /** The value of `--nodes`. Without it, the search chooses. */
+  readonly nodes?: number;
+  /** A scenario that fails with `affected` and passes with `mended`. The search never sees it. */
+  readonly scenario: string;
+  /** A finding is taken for this bug, and not for another of the same release, if it has one of these. */
+  readonly symptoms: readonly Symptom[];
+}
