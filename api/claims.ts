@@ -45,6 +45,19 @@ export interface SearchSpace {
   readonly faults?: readonly string[];
   /** The values to try, by parameter. `--set` fixes one. Other parameters keep their defaults. */
   readonly parameters?: Readonly<Record<string, readonly string[]>>;
+  /** By workload, the kinds of operation that a trial's `mix` may name. A workload that is absent may use all of its kinds. */
+  readonly mix?: Readonly<Record<string, readonly string[]>>;
+  /** The upgrades that the system claims to survive under load. Without them a search tries none. */
+  readonly upgrades?: readonly SearchUpgrade[];
+}
+
+/** Nodes that start with the parameters `from` may be restarted, one at a time and on their data, with those of `to`. */
+export interface SearchUpgrade {
+  readonly from: Readonly<Record<string, string>>;
+  /** Default: the values that the search has for the parameters of `from`, by the manifest or by `--set`. */
+  readonly to?: Readonly<Record<string, string>>;
+  /** Whether an upgraded node may also go back to `from`; false when absent. */
+  readonly reversible?: boolean;
 }
 
 /** A field of the manifest that may depend on the run's parameters. */

@@ -35,6 +35,8 @@ export interface Connection {
   readAll?(): StoredEntries | Promise<StoredEntries>;
   /** Stores the value only if the key holds `expected`. Resolves with whether it did. */
   compareAndSet?(key: string, expected: string, value: string): Promise<boolean>;
+  /** Removes the key. Resolves when the system has acknowledged that it is gone, also if it was not there. */
+  delete?(key: string): Promise<unknown>;
   /** Further ways to do what `write` does, by name, such as in a batch. A scenario's `mix` names them. */
   readonly writes?: Readonly<Record<string, (key: string, value: string) => Promise<unknown>>>;
   /** Further ways to do what `read` does, by name, such as by a scan. */

@@ -63,7 +63,7 @@ export { isAlarming, isSerious, LogPatterns } from './logs/patterns.ts';
 export { readableLine } from './logs/readable.ts';
 export { type LogSource, listLogs } from './logs/sources.ts';
 export { wrongAnswer } from './manifest/answer.ts';
-export { checkPromises, claimsOf, searchSpaceOf } from './manifest/claims.ts';
+export { checkPromises, claimsOf, searchSpaceOf, upgradesOf } from './manifest/claims.ts';
 export { completeCommands } from './manifest/command.ts';
 export { fileOfConnect, forWorkloads, isProbed } from './manifest/connected.ts';
 export { loadManifestFile, manifestError } from './manifest/file.ts';

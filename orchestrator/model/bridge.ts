@@ -69,6 +69,7 @@ export interface Calls {
   write(key: string, value: string): null;
   read(key: string): string | null;
   compareAndSet(key: string, expected: string, value: string): boolean;
+  delete(key: string): null;
   /** For each step, the list that a read saw, or null for an append. */
   transaction(steps: readonly TransactionStep[]): readonly (readonly string[] | null)[] | 'aborted';
   append(name: string, message: string): null;

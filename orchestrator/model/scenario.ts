@@ -99,6 +99,8 @@ export interface LoadPlan {
   readonly valueBytes?: number;
   /** The weights of a workload's kinds of operation, by name. If absent, the workload's defaults apply. */
   readonly mix?: Readonly<Record<string, number>>;
+  /** The times in which no client of a workload begins an operation. */
+  readonly idle?: readonly { readonly atMs: number; readonly forMs: number }[];
   /**
    * The number of clients of the profile `loop`. Each has one operation in flight at a time, until `durationMs` is
    * over. `ratePerSecond` then limits their total rate, unless it is 0.

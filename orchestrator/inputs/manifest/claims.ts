@@ -1,6 +1,7 @@
 /** A manifest's `claims` and `search`, which may depend on the run's parameters. */
+import type { SearchUpgrade } from '../../../api/claims.ts';
 import type { ByParameters, Claims, ParameterValues, SearchSpace, SystemManifest } from '../../../api/system.ts';
-import { describeValues, GamedayError } from '../../model/index.ts';
+import { describeValues, GamedayError, hasValues } from '../../model/index.ts';
 
 type Promising = Pick<SystemManifest, 'name' | 'parameters' | 'claims' | 'search'>;
 
@@ -12,6 +13,18 @@ export function claimsOf(manifest: Promising, parameters: ParameterValues = {}):
 /** @param parameters those that differ from the manifest's defaults, or all */
 export function searchSpaceOf(manifest: Promising, parameters: ParameterValues = {}): SearchSpace {
   return resolved(manifest.search, { ...manifest.parameters, ...parameters }) ?? {};
+}
+
+/**
+ * Returns the upgrades that a search may try, each with its `to`. One that would change nothing is left out.
+ * @param parameters those that differ from the manifest's defaults, or all
+ */
+export function upgradesOf(manifest: Promising, parameters: ParameterValues = {}): Required<SearchUpgrade>[] {
+  const values = { ...manifest.parameters, ...parameters };
+  return (searchSpaceOf(manifest, parameters).upgrades ?? []).flatMap(({ from, to, reversible = false }) => {
+    const wanted = to ?? Object.fromEntries(Object.keys(from).map((name) => [name, values[name]!]));
+    return hasValues({ ...values, ...from }, wanted) ? [] : { from, to: wanted, reversible };
+  });
 }
 
 /**

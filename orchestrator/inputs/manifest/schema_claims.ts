@@ -1,13 +1,16 @@
 /** Validates a manifest's `claims` and `search`, also where they are functions of the parameters. */
 import { boolean, custom, optional, union } from 'zod';
-import { ISOLATION_LEVELS } from '../../../api/claims.ts';
+import { ISOLATION_LEVELS, type SearchUpgrade } from '../../../api/claims.ts';
 import type { ParameterValues, SearchSpace, SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
 import { callable, list, object, oneOf, record, schemaMistakes, text } from '../../../basics/zod_messages.ts';
-import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
-import { FAULT_KINDS, unknownParameter } from '../../model/index.ts';
+import { WAYS, WORKLOADS, workloadNamed } from '../../../loadtests/workloads/list.ts';
+import { FAULT_KINDS, hasValues, unknownParameter } from '../../model/index.ts';
 
 const WORKLOAD_NAMES = WORKLOADS.map(({ name }) => name);
+
+const VALUE = text("a text in quotes, such as '100'", /^/);
 
 const SHAPES = {
   claims: object({
@@ -24,7 +27,13 @@ const SHAPES = {
   search: object({
     workloads: optional(list(oneOf(WORKLOAD_NAMES), 1)),
     faults: optional(list(oneOf(FAULT_KINDS))),
-    parameters: optional(record(list(text("a text in quotes, such as '100'", /^/), 1))),
+    parameters: optional(record(list(VALUE, 1))),
+    mix: optional(record(list(text("the name of a kind of operation, such as 'write'", /./), 1))),
+    upgrades: optional(
+      list(
+        object({ from: record(VALUE), to: optional(record(VALUE)), reversible: optional(boolean('true or false')) }),
+      ),
+    ),
   }),
 };
 
@@ -49,7 +58,43 @@ export function promiseMistakes(
       return [`\`${name}\` returns ${value === undefined ? 'nothing' : 'a promise'}: expected an object`];
     const shape = schemaMistakes(object({ [name]: SHAPES[name] }), { [name]: value });
     if (shape.length > 0 || name === 'claims') return shape;
-    const varied = Object.keys((value as SearchSpace).parameters ?? {});
-    return varied.flatMap((each) => unknownParameter(each, manifest) ?? []).map((it) => `\`search.parameters\`: ${it}`);
+    return searchMistakes(value as SearchSpace, manifest);
   });
+}
+
+function searchMistakes(space: SearchSpace, manifest: Pick<SystemManifest, 'name' | 'parameters'>): string[] {
+  const { parameters = {}, mix = {}, upgrades = [] } = space;
+  const unknown = (field: string, values: object) =>
+    Object.keys(values)
+      .flatMap((name) => unknownParameter(name, manifest) ?? [])
+      .map((mistake) => `\`search.${field}\`: ${mistake}`);
+  return [
+    ...unknown('parameters', parameters),
+    ...Object.entries(mix).flatMap(([name, kinds]) => mixMistake(name, kinds) ?? []),
+    ...upgrades.flatMap((upgrade, index) => [
+      ...unknown(`upgrades.${index}.from`, upgrade.from),
+      ...unknown(`upgrades.${index}.to`, upgrade.to ?? {}),
+      ...[upgradeMistake(upgrade) ?? []].flat().map((mistake) => `\`search.upgrades.${index}\`: ${mistake}`),
+    ]),
+  ];
+}
+
+/** The names of a connection's further reads and writes are known only once it is open. */
+function mixMistake(name: string, kinds: readonly string[]): string | undefined {
+  const workload = workloadNamed(name);
+  if (workload === undefined)
+    return `\`search.mix\`: unknown workload "${name}": expected ${WORKLOAD_NAMES.join(', ')}${suggestion(name, WORKLOAD_NAMES)}`;
+  const own = Object.keys(workload.kinds);
+  const hasWays = Object.values(workload.kinds).some(({ method }) => Object.hasOwn(WAYS, method));
+  const stranger = hasWays ? undefined : kinds.find((kind) => !own.includes(kind));
+  return (
+    stranger &&
+    `\`search.mix.${name}\`: the workload has no "${stranger}": expected ${own.join(' or ')}${suggestion(stranger, own)}`
+  );
+}
+
+function upgradeMistake({ from, to }: SearchUpgrade): string | undefined {
+  if (Object.keys(from).length === 0) return "`from` is empty: expected values such as { version: '1.0' }";
+  if (to !== undefined && hasValues(from, to)) return '`to` changes nothing: give it other values than `from`';
+  return undefined;
 }

@@ -62,6 +62,7 @@ export interface LoadSource {
   /** A number of bytes, or a size such as `4KB`. */
   readonly value_size?: number | string;
   readonly mix?: Readonly<Record<string, number>>;
+  readonly idle?: readonly { readonly at: string; readonly for: string }[];
   readonly profile: string;
   /** The arrival rate of an open load, or the cap of a closed loop. Absent with the profile `count`. */
   readonly rate?: string;

@@ -30,6 +30,7 @@ export function loadPlan(
     script,
     ...(workload !== undefined && { workload, sendTo: source.send_to, ...workloadOptions(source) }),
     ...(source.readers !== undefined && { readersPerSecond: parsed(source.readers, parseRate) }),
+    ...(source.idle !== undefined && { idle: idleTimes(source.idle, timeScale) }),
     profile,
     durationMs,
     deadlineMs: parsed(source.deadline, parseDuration),
@@ -56,6 +57,11 @@ export function loadPlan(
 
 function workloadOptions({ keys, value_size: size, mix }: LoadSource): Pick<LoadPlan, 'keys' | 'valueBytes' | 'mix'> {
   return { keys, mix, valueBytes: typeof size === 'string' ? Math.round(parsed(size, parseSize)) : size };
+}
+
+function idleTimes(idle: NonNullable<LoadSource['idle']>, timeScale: number): LoadPlan['idle'] {
+  const scaled = (text: string) => Math.round(parsed(text, parseDuration) * timeScale);
+  return idle.map((time) => ({ atMs: scaled(time.at), forMs: scaled(time.for) }));
 }
 
 function closedLoad(source: LoadSource, overlay: OverlaySource['load'], timeScale: number): ClosedLoad {
