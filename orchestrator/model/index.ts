@@ -80,6 +80,7 @@ export { existingText } from './existing_text.ts';
 export { EXIT, type ExitCode } from './exit_code.ts';
 export { type Exiting, type ExitRecord, exitTargets, mayExit } from './exits.ts';
 export { expectedRunMs } from './expected_time.ts';
+export { describeEvent, EVENT_WITHIN_MS, eventWaitMs, type FaultEvent, type SeenEvent } from './fault_events.ts';
 export {
   FAULT_KINDS,
   FAULTS,
@@ -95,6 +96,7 @@ export {
 export { objectiveSpans, objectivesAt } from './fault_objectives.ts';
 export { commaSeparated, duration, integerFrom, share } from './flag_values.ts';
 export { formatClock, formatInstant, formatOffset, formatSeconds, formatValue } from './format.ts';
+export { fillGroups, isDrawnPick, isRolePick, picksOf, REST, separatesAny } from './group_picks.ts';
 export {
   type ClusterSize,
   defaultNodes,
@@ -256,6 +258,7 @@ export { mean } from './statistics.ts';
 export { REMAINS_GRACE_MS, stopTimeoutMs } from './stop_timeout.ts';
 export {
   GROUP_PICKS,
+  meansOther,
   meansSame,
   namesServices,
   ownTargets,
@@ -264,11 +267,12 @@ export {
   type QuorumTarget,
   quorumOf,
   quorumSize,
+  SAME,
   type Targeted,
 } from './targets.ts';
 export type { SlowTraces, TraceSpan, Waterfall } from './traces.ts';
 export { ADDRESS_TAG, IS_SERVED, OUTSIDE_LOAD, PATH_TAG, type Tags } from './traffic.ts';
-export type { Objection, TrialResult } from './trial.ts';
+export type { LogPattern, Objection, RoleChange, Timings, TrialInjection, TrialResult } from './trial.ts';
 export { TRIAL_FAULTS } from './trial_faults.ts';
 export { durationLiteral, parseDataRate, parseObjective, parseOffset, parsePercent, parseRate } from './units.ts';
 export {

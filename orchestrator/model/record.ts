@@ -9,6 +9,7 @@ import type { ClientsRecord, NotBack } from './clients.ts';
 import type { Clue } from './clues.ts';
 import type { ErrorRecord } from './error.ts';
 import type { ExitRecord } from './exits.ts';
+import type { SeenEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import type { Hold, Impact } from './impact.ts';
 import type { InterruptionSignal } from './interruption.ts';
@@ -327,6 +328,8 @@ export interface FaultRecord {
   readonly undoneAt?: EpochMs;
   /** The delay caused by waiting for the recovery from the previous injection; absent if the injection was on time. */
   readonly lateMs?: number;
+  /** For a fault with `when`: the event that set it off. */
+  readonly event?: SeenEvent;
   readonly injectedAt?: EpochMs;
   /** When the injection was complete. Absent for a fault that strikes step by step, and in older records. */
   readonly inForceAt?: EpochMs;

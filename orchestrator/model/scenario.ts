@@ -3,6 +3,7 @@
  * Every duration is in milliseconds from the start of the load, every share is a ratio in [0, 1].
  */
 import type { ParameterValues } from '../../api/system.ts';
+import type { FaultEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import { describeValues } from './parameters.ts';
 
@@ -189,12 +190,12 @@ export interface FaultPlan {
   readonly kind: FaultKind;
   /**
    * A role of the manifest (`leader`), `follower` (a node without the role `leader`), `followers` (all of those),
-   * `any`, `all`, `minority`, `majority`, `same`, `node:N`, or a share of the processes (`30%`). With `groups` it is
+   * `any`, `all`, `minority`, `majority`, `same`, `other`, `node:N`, or a share of the processes (`30%`). With `groups` it is
    * their text: `node:0 | node:1, node:2`.
    */
   readonly target: string;
   /**
-   * Set if the target `same`, `minority` or `majority` names a role or the backing service, and so loses its usual
+   * Set if the target `same`, `other`, `minority` or `majority` names a role or the backing service, and so loses its usual
    * meaning.
    */
   readonly isOwnTarget?: true;
@@ -216,6 +217,10 @@ export interface FaultPlan {
    * and has its `repeat`.
    */
   readonly after?: { readonly fault: string; readonly waitMs: number; readonly isEachTime?: true };
+  /** Set if the fault, once it is due, waits for an event, and starts `waitMs` after that. `after.waitMs` is then 0. */
+  readonly when?: { readonly event: FaultEvent; readonly waitMs: number };
+  /** How long the fault waits for its event and its target, and then for its call. If absent, each has its default. */
+  readonly withinMs?: number;
   /** The time from the injection until the fault is healed. For a permanent fault it is the rest of the load. */
   readonly healAfterMs: number;
   /** Set for `heal_after: never`: the fault is undone only after the judged time. */
@@ -229,8 +234,13 @@ export interface FaultPlan {
   readonly roll?: { readonly isOneByOne: boolean; readonly everyMs: number; readonly count: number };
 }
 
-/** Either a share of the nodes in [0, 1] with the resulting count (the seed picks the nodes), or a list of nodes. */
-export type FaultGroup = { readonly share: number; readonly size: number } | { readonly nodes: readonly number[] };
+/**
+ * Either a share of the nodes in [0, 1] with the resulting count (the seed picks the nodes), or a list of nodes. Its `picks` are the
+ * words whose nodes are chosen at the injection, such as `leader`.
+ */
+export type FaultGroup =
+  | { readonly share: number; readonly size: number }
+  | { readonly nodes: readonly number[]; readonly picks?: readonly string[] };
 
 /** The parameters of a fault. Its kind decides which ones are required and which are accepted. */
 export interface FaultParameters {

@@ -2,8 +2,10 @@
 import type { SystemManifest } from '../../api/system.ts';
 import type { FaultPlan } from './scenario.ts';
 
-/** In a fault with `after`, this target means the nodes of the earlier fault. */
-const SAME = 'same';
+/** This target means the node of a fault's event, or else the nodes of the fault that it follows. */
+export const SAME = 'same';
+/** This target means a running node that `same` does not mean. */
+const OTHER = 'other';
 
 export const QUORUM_TARGETS = ['minority', 'majority'] as const;
 export type QuorumTarget = (typeof QUORUM_TARGETS)[number];
@@ -11,17 +13,22 @@ export type QuorumTarget = (typeof QUORUM_TARGETS)[number];
 export type Targeted = Pick<FaultPlan, 'target' | 'isOwnTarget'>;
 
 /** Returns the common target names that the manifest uses for a role or for its backing service. */
-export function ownTargets({ roles = {}, backing }: SystemManifest): string[] {
-  return [SAME, ...QUORUM_TARGETS].filter((name) => name in roles || name === backing?.name);
+export function ownTargets({ roles = {}, backing, groups = {} }: SystemManifest): string[] {
+  const own = [SAME, OTHER, ...QUORUM_TARGETS].filter((name) => name in roles || name === backing?.name);
+  return OTHER in groups ? [...own, OTHER] : own;
 }
 
 export function meansSame({ target, isOwnTarget }: Targeted): boolean {
   return target === SAME && !isOwnTarget;
 }
 
+export function meansOther({ target, isOwnTarget, containers }: Targeted & Pick<FaultPlan, 'containers'>): boolean {
+  return target === OTHER && !isOwnTarget && containers === undefined;
+}
+
 /** Whether the fault's target names services of a Compose project, itself or through `same`. */
 export function namesServices(plan: FaultPlan, plans: readonly FaultPlan[]): boolean {
-  const before = meansSame(plan) ? plans.find(({ name }) => name === plan.after?.fault) : undefined;
+  const before = meansSame(plan) && !plan.when ? plans.find(({ name }) => name === plan.after?.fault) : undefined;
   return before === undefined ? plan.containers !== undefined : namesServices(before, plans);
 }
 

@@ -1,6 +1,7 @@
 /** A trial is a scenario that is run without Prometheus. Only the safety checkers judge it. */
 
 import type { ConnectionMethods } from './bridge.ts';
+import type { FaultKind } from './fault_kinds.ts';
 
 /** What one checker found wrong. */
 export interface Objection {
@@ -14,6 +15,49 @@ export interface Objection {
   readonly firstAtMs?: number;
 }
 
+/** What became of one planned injection. Times are milliseconds from the start of the load. */
+export interface TrialInjection {
+  /** The fault's name, followed by `-N` if it repeats. */
+  readonly name: string;
+  readonly kind: FaultKind;
+  /** Whether it was injected and its effect was seen. */
+  readonly hasStruck: boolean;
+  /** Absent if it was not injected. */
+  readonly atMs?: number;
+  /** The positions of its targets; for groups, of the first group. Empty if it found none. */
+  readonly nodes: readonly number[];
+  /** The role of each of `nodes` at that time, as in `RoleChange`. */
+  readonly roles: readonly string[];
+  readonly groups?: readonly (readonly number[])[];
+  /** Why it did not strike. */
+  readonly whyNot?: string;
+}
+
+export interface RoleChange {
+  /** From the start of the load. The first entry of each node has its role at about that time. */
+  readonly atMs: number;
+  readonly node: number;
+  /** A role of the manifest, several joined by `+`, `follower` for none, or `down` if the node is stopped, paused or silent. */
+  readonly role: string;
+}
+
+/** What the system took, each time that it was seen from the start of the load on. */
+export interface Timings {
+  /** From the start of a node's process until it was ready. */
+  readonly startMs: readonly number[];
+  /** From the loss of the only leader until a node led again. */
+  readonly electionMs: readonly number[];
+}
+
+export interface LogPattern {
+  /** A regular expression for `when.log`. A pattern has the same one in each trial. */
+  readonly regex: string;
+  /** The number of its lines, in all nodes. */
+  readonly count: number;
+  /** Whether it appeared under load, at a node that was neither starting nor stopping. */
+  readonly isUnderLoad: boolean;
+}
+
 export interface TrialResult {
   readonly objections: readonly Objection[];
   /** The checkers that had a result. */
@@ -24,6 +68,15 @@ export interface TrialResult {
   readonly operations: number;
   /** The number of faults that took effect, by kind. */
   readonly faults: Readonly<Record<string, number>>;
+  /** Each planned injection, in the order of the scenario. */
+  readonly injections?: readonly TrialInjection[];
+  /** How long the load ran. */
+  readonly loadSeconds?: number;
+  readonly timings?: Timings;
+  /** The patterns of the nodes' logs, the rarest first. */
+  readonly logPatterns?: readonly LogPattern[];
+  /** In the order of time. Empty if the manifest has no roles. */
+  readonly roleChanges?: readonly RoleChange[];
   /** Why the trial broke off or is not valid, such as a node that did not start. */
   readonly problem?: string;
   /** A sentence for each node that ended by itself, or was not ready again. They are also in `problem`. */

@@ -88,6 +88,8 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   /** Absent only with `after`. */
   readonly at?: string;
   readonly after?: string;
+  readonly when?: 'ready' | 'role_change' | { readonly role: string } | { readonly log: string };
+  readonly within?: string;
   readonly wait?: string;
   /** A duration, or `never`. Absent only for a kind with `needsNoHeal` or `mayHealAtOnce`. */
   readonly heal_after?: string;

@@ -1,4 +1,4 @@
-import { type FaultPlan, ROLL_REST_MS } from '../../model/index.ts';
+import { eventWaitMs, type FaultPlan, ROLL_REST_MS } from '../../model/index.ts';
 
 /**
  * Places the faults on the load's clock. A fault with `after` gets its earliest start and the repetition of the fault
@@ -39,6 +39,7 @@ function earliestStart(fault: FaultPlan, byName: ReadonlyMap<string, FaultPlan>)
     if (link.after === undefined) return link.atMs + waitedMs;
     waitedMs += link.after.waitMs;
     link = byName.get(link.after.fault);
+    if (link !== undefined) waitedMs += eventWaitMs(link);
     if (link?.roll !== undefined) waitedMs += lastHealMs(link) - link.atMs + ROLL_REST_MS;
   }
   return 0;
@@ -56,13 +57,14 @@ export function excusingWindows(fault: FaultPlan, outside: string): ReturnType<t
 export function plannedWindows(fault: FaultPlan): { readonly atMs: number; readonly healAfterMs: number }[] {
   const { atMs, healAfterMs, roll, repeat = roll } = fault;
   return Array.from({ length: injectionCount(fault) }, (_, place) => ({
-    atMs: atMs + place * (repeat?.everyMs ?? 0),
+    atMs: atMs + eventWaitMs(fault) + place * (repeat?.everyMs ?? 0),
     healAfterMs,
   }));
 }
 
 export function lastHealMs(fault: FaultPlan): number {
-  return fault.atMs + (injectionCount(fault) - 1) * ((fault.repeat ?? fault.roll)?.everyMs ?? 0) + fault.healAfterMs;
+  const lastDueMs = fault.atMs + (injectionCount(fault) - 1) * ((fault.repeat ?? fault.roll)?.everyMs ?? 0);
+  return lastDueMs + (fault.isPermanent ? 0 : eventWaitMs(fault)) + fault.healAfterMs;
 }
 
 /** Returns the number of times that a fault is injected. */

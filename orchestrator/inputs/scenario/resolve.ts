@@ -4,6 +4,7 @@ import type { ParameterValues } from '../../../api/system.ts';
 import type { ObtainedTool, ToolName } from '../../../tools/obtain.ts';
 import type {
   ClusterSize,
+  FaultEvent,
   FaultGroup,
   FaultKind,
   FaultParameters,
@@ -174,6 +175,7 @@ function faultPlan(
   const target = fault[kind]!;
   const every = changes?.every ?? fault.every;
   const count = changes?.count ?? fault.count;
+  const waitMs = scaled(changes?.wait ?? fault.wait ?? '0');
   const isPermanent = fault.heal_after === 'never';
   return {
     name: fault.name,
@@ -184,12 +186,20 @@ function faultPlan(
     ...(fault.objectives && { objectives: faultObjectives(fault.objectives) }),
     // `onLoadClock` fills in the start of a fault with `after`, and the length of a permanent one.
     atMs: scaled(changes?.at ?? fault.at ?? '0'),
-    ...(fault.after && { after: { fault: fault.after, waitMs: scaled(changes?.wait ?? fault.wait ?? '0') } }),
+    ...(fault.after && { after: { fault: fault.after, waitMs: fault.when ? 0 : waitMs } }),
+    ...(fault.when && { when: { event: faultEvent(fault.when), waitMs } }),
+    // The system's events do not come sooner with a time scale.
+    ...(fault.within && { withinMs: duration(fault.within) }),
     healAfterMs: isPermanent ? 0 : scaled(changes?.heal_after ?? fault.heal_after ?? '0'),
     ...(isPermanent && { isPermanent }),
     // The checks report `every` without `count`, and the reverse.
     repeat: every === undefined || count === undefined ? undefined : { everyMs: scaled(every), count },
   };
+}
+
+function faultEvent(when: NonNullable<FaultSource['when']>): FaultEvent {
+  if (typeof when === 'string') return { type: when };
+  return 'role' in when ? { type: 'role', role: when.role } : { type: 'log', pattern: when.log };
 }
 
 /** Returns the two services of a target such as `[api, db]`, or undefined for any other target. */
@@ -206,11 +216,11 @@ function groupsText(groups: GroupsSource): string {
 function faultGroups(groups: GroupsSource, nodes: number, members: readonly Member[]): FaultGroup[] {
   const shares = groups.map((group) => (typeof group === 'string' ? parsed(group, parsePercent) : 0));
   const sizes = groupSizes(shares, nodes);
-  return groups.map((group, place) =>
-    typeof group === 'string'
-      ? { share: shares[place]!, size: sizes[place]! }
-      : { nodes: group.flatMap((name) => positionsNamed(name, members)) },
-  );
+  return groups.map((group, place) => {
+    if (typeof group === 'string') return { share: shares[place]!, size: sizes[place]! };
+    const picks = group.filter((name) => positionsNamed(name, members).length === 0);
+    return { nodes: group.flatMap((name) => positionsNamed(name, members)), ...(picks.length > 0 && { picks }) };
+  });
 }
 
 /** Divides the nodes among the shares by the method of the largest remainder. */
