@@ -20,7 +20,7 @@ import {
 } from '../model/index.ts';
 import { isJudged, whyUnjudged } from './coverage.ts';
 import type { Design, Load } from './design.ts';
-import { fits } from './draw_faults.ts';
+import { fits } from './draw/targets.ts';
 import type { Choices, FaultChoice, Space, WorkloadChoice } from './space.ts';
 
 /** A correct system may lose data under these, so they are tried only where they are named. */
@@ -72,6 +72,7 @@ export class Capabilities {
    */
   readonly #methods = new Map<string, ConnectionMethods>();
   #hasLeader: boolean;
+  #whyNoCrashPoints: string | undefined;
   /** For each number of nodes: true once a trial was judged, or else the reason why the first one was not. */
   readonly #sizes = new Map<number, true | string>();
 
@@ -97,6 +98,11 @@ export class Capabilities {
     const named = unavailable.find(({ kind }) => this.#restrictions.faults?.includes(kind));
     if (named !== undefined) throw new GamedayError('FAULT_UNAVAILABLE', `--faults ${named.kind}: ${named.reason}`);
     this.#unavailable = unavailable;
+  }
+
+  /** @param reason why faults cannot wait for system calls here */
+  excludeCrashPoints(reason: string): void {
+    this.#whyNoCrashPoints = reason;
   }
 
   /** Returns what may be tried now. It grows and narrows with what the trials show. */
@@ -181,6 +187,7 @@ export class Capabilities {
         unwanted,
         this.#restrictions.faults ? 'not in --faults' : 'neither `search.faults` nor --faults names them',
       ),
+      this.#whyNoCrashPoints === undefined ? [] : `crash points: ${this.#whyNoCrashPoints}`,
       ofKinds(unsupported, 'the manifest does not support them'),
       this.#lacks(),
       [...this.#sizes].flatMap(([size, why]) => (sizes.includes(size) ? [] : `${counted(size, 'node')}: ${why}`)),
@@ -212,6 +219,7 @@ export class Capabilities {
       workloads: this.#workloads(parameters),
       scripts: this.#scripts,
       faults: this.#wantedFaults(parameters).flatMap((kind) => this.#fault(kind, parameters) ?? []),
+      hasCrashPoints: this.#whyNoCrashPoints === undefined,
       hasLeader: this.#hasLeader,
       roles: Object.keys(roles).filter((role) => role !== LEADER),
       servers: groupsOf(this.#manifest).flatMap(({ name, takesLoad }) => (takesLoad ? [] : [name])),
@@ -292,13 +300,16 @@ export class Capabilities {
     return this.#wantedWorkloads(parameters)
       .filter((workload) => this.#whatIsMissing(workload, parameters) === undefined)
       .sort((a, b) => rank(a) - rank(b))
-      .map((workload) => workloadChoice(workload, calls));
+      .map((workload) =>
+        workloadChoice(workload, calls, searchSpaceOf(this.#manifest, parameters).mix?.[workload.name]),
+      );
   }
 }
 
-function workloadChoice(workload: Workload, calls: readonly string[]): WorkloadChoice {
+/** @param allowed the kinds of operation that the manifest lets a search use; all if it names none */
+function workloadChoice(workload: Workload, calls: readonly string[], allowed?: readonly string[]): WorkloadChoice {
   const { name, model, keys, hasValueSize } = workload;
-  const kinds = kindsOffered(workload, calls);
+  const kinds = kindsOffered(workload, calls).filter((kind) => allowed?.includes(kind) ?? true);
   const isRead = (kind: string) => workload.kinds[kindNamed(workload, kind, calls)!.kind]!.isRead === true;
   return {
     name,

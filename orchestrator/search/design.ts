@@ -13,7 +13,8 @@ export interface Design {
   readonly parameters: ParameterValues;
   readonly load: Load;
   readonly durationMs: number;
-  readonly faults: readonly RecurringFault[];
+  /** In the order of their chains. */
+  readonly faults: readonly Fault[];
 }
 
 /** A load has either `workload` or `script`. An absent field has its default. */
@@ -30,23 +31,32 @@ export interface Load {
   readonly sendTo?: 'leader' | 'any';
   readonly deadline?: string;
   readonly via?: readonly string[];
+  /** The times in which no client begins an operation. */
+  readonly idle?: readonly { readonly atMs: number; readonly forMs: number }[];
 }
+
+/** An event for which a fault waits, as a scenario writes it. */
+export type FaultTrigger = 'ready' | 'role_change' | { readonly role: string } | { readonly log: string };
 
 export interface Fault {
+  /** It is unique in its design, and stays the same while the design is shrunk. */
+  readonly name: string;
   readonly kind: FaultKind;
-  readonly target: string;
+  /** A word such as `leader`, or the groups of a partition. */
+  readonly target: string | readonly (readonly string[])[];
   /** The fault's parameters, as a scenario writes them. */
-  readonly settings: Readonly<Record<string, string | number>>;
-  /** It is 0 for `operate`, which has nothing to heal. */
+  readonly settings: Readonly<Record<string, unknown>>;
+  /** It is 0 for a fault that has nothing to heal. */
   readonly lastsMs: number;
-}
-
-/** A fault that is repeated for as long as the load lasts, alone or with another that follows it in each round. */
-export interface RecurringFault extends Fault {
+  /** When it is due, from the start of the load. For a fault that follows another, this is a forecast. */
   readonly atMs: number;
-  /** The pause between the last heal of one round and the start of the next. */
-  readonly gapMs: number;
-  readonly followUp?: Fault & { readonly waitMs: number };
+  /** Set if it follows the fault before it in the list. The two then belong to one chain. */
+  readonly follows?: true;
+  readonly when?: FaultTrigger;
+  /** The pause after the event, or else after the fault that it follows. */
+  readonly waitMs?: number;
+  /** How long it waits for its event, its target and its call. */
+  readonly withinMs?: number;
 }
 
 /** The load goes on for this long after the last heal, so that clients meet what the faults have left. */
@@ -54,30 +64,44 @@ export const TAIL_MS = 2000;
 /** The longest wait for nodes that are not back when the load ends. */
 const SETTLE = '20s';
 
-/** Returns the time from the start of a round to its last heal. */
-export function roundLengthMs({ lastsMs, followUp }: RecurringFault): number {
-  return Math.max(lastsMs, followUp === undefined ? 0 : followUp.waitMs + followUp.lastsMs);
+/** Returns the time by which the faults are healed, even if they have to wait as long as they may. */
+export function endMs(faults: readonly Fault[]): number {
+  const ends = chainsOf(faults).flatMap((chain) => {
+    let waitedMs = 0;
+    return chain.map((fault) => {
+      if (fault.when !== undefined || callOf(fault) !== undefined) waitedMs += fault.withinMs ?? 0;
+      return fault.atMs + waitedMs + fault.lastsMs;
+    });
+  });
+  return Math.max(0, ...ends);
 }
 
-export function periodMs(fault: RecurringFault): number {
-  return roundLengthMs(fault) + fault.gapMs;
-}
-
-/** Returns the length of the shortest load that has one round of each fault, rounded up to seconds. */
-export function shortestMs(faults: readonly RecurringFault[]): number {
-  return wholeSeconds(Math.max(0, ...faults.map((fault) => fault.atMs + roundLengthMs(fault))) + TAIL_MS);
+/** Returns the length of the shortest load that has all the faults, rounded up to seconds. */
+export function shortestMs(faults: readonly Fault[]): number {
+  return wholeSeconds(endMs(faults) + TAIL_MS);
 }
 
 export function wholeSeconds(milliseconds: number): number {
   return Math.ceil(milliseconds / 1000) * 1000;
 }
 
-export function countRounds(fault: RecurringFault, durationMs: number): number {
-  return Math.max(1, Math.floor((durationMs - TAIL_MS - fault.atMs - roundLengthMs(fault)) / periodMs(fault)) + 1);
+export function allFaults({ faults }: Pick<Design, 'faults'>): readonly Fault[] {
+  return faults;
 }
 
-export function allFaults({ faults }: Pick<Design, 'faults'>): Fault[] {
-  return faults.flatMap((fault) => (fault.followUp === undefined ? [fault] : [fault, fault.followUp]));
+/** Splits the faults into chains. Each begins with a fault that has a time of its own. */
+export function chainsOf(faults: readonly Fault[]): Fault[][] {
+  const chains: Fault[][] = [];
+  for (const fault of faults) {
+    if (fault.follows) chains.at(-1)!.push(fault);
+    else chains.push([fault]);
+  }
+  return chains;
+}
+
+/** Returns the system call for which the fault waits, if it has one. */
+export function callOf({ settings }: Pick<Fault, 'settings'>): string | undefined {
+  return (settings.before_call ?? settings.after_call ?? settings.call) as string | undefined;
 }
 
 export interface Heading {
@@ -90,16 +114,19 @@ export interface Heading {
 
 export function scenarioText(design: Design, { comment = [], ...heading }: Heading): string {
   const { nodes, parameters, faults } = design;
-  const document = new Document({
-    version: 2,
-    ...heading,
-    nodes,
-    ...(Object.keys(parameters).length > 0 && { parameters }),
-    judge: 'safety',
-    load: loadSource(design),
-    settle: SETTLE,
-    ...(faults.length > 0 && { faults: faultSources(design) }),
-  });
+  const document = new Document(
+    {
+      version: 2,
+      ...heading,
+      nodes,
+      ...(Object.keys(parameters).length > 0 && { parameters }),
+      judge: 'safety',
+      load: loadSource(design),
+      settle: SETTLE,
+      ...(faults.length > 0 && { faults: faults.map(faultSource) }),
+    },
+    { aliasDuplicateObjects: false },
+  );
   const faultList = document.get('faults');
   const lines = [document.get('parameters'), document.get('load'), ...(isSeq(faultList) ? faultList.items : [])];
   for (const line of lines) if (isMap(line)) line.flow = true;
@@ -115,7 +142,7 @@ export function scenarioText(design: Design, { comment = [], ...heading }: Headi
 }
 
 function loadSource({ load, durationMs }: Design): object {
-  const { workload, script, clients, rate, keys, valueBytes, mix, readShare, sendTo, deadline, via } = load;
+  const { workload, script, clients, rate, keys, valueBytes, mix, readShare, sendTo, deadline, via, idle } = load;
   const isCounted = script !== undefined && clients !== undefined && rate !== undefined;
   const pace = isCounted
     ? { profile: 'count', count: Math.ceil((rate * durationMs) / 1000), concurrency: clients }
@@ -132,32 +159,22 @@ function loadSource({ load, durationMs }: Design): object {
     send_to: sendTo,
     deadline,
     via,
+    idle: idle?.map(({ atMs, forMs }) => ({ at: timeText(atMs), for: timeText(forMs) })),
   };
 }
 
-function faultSources({ faults, durationMs }: Design): object[] {
-  const taken = new Set<string>();
-  const named = ({ kind, target }: Fault) => {
-    const stem = `${kind}-${target}`.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-');
-    let name = stem;
-    while (taken.has(name)) name += '-too';
-    taken.add(name);
-    return name;
-  };
-  const fields = ({ kind, target, settings, lastsMs }: Fault) => ({
+function faultSource(fault: Fault, place: number, faults: readonly Fault[]): object {
+  const { name, kind, target, settings, lastsMs, atMs, follows, when, waitMs = 0, withinMs } = fault;
+  return {
+    name,
+    ...(follows ? { after: faults[place - 1]!.name } : { at: timeText(atMs) }),
+    when,
+    wait: waitMs > 0 ? timeText(waitMs) : undefined,
     [kind]: target,
     ...settings,
-    ...(lastsMs > 0 && { heal_after: timeText(lastsMs) }),
-  });
-  return faults.flatMap((fault) => {
-    const { followUp } = fault;
-    const name = named(fault);
-    const count = countRounds(fault, durationMs);
-    const rounds = count > 1 && { every: timeText(periodMs(fault)), count };
-    const first = { name, at: timeText(fault.atMs), ...rounds, ...fields(fault) };
-    if (followUp === undefined) return [first];
-    return [first, { name: named(followUp), after: name, wait: timeText(followUp.waitMs), ...fields(followUp) }];
-  });
+    within: withinMs && timeText(withinMs),
+    heal_after: lastsMs > 0 ? timeText(lastsMs) : undefined,
+  };
 }
 
 /** Formats a duration. Unlike `durationLiteral`, it does not round. */
@@ -169,12 +186,7 @@ function sizeText(bytes: number): string | number {
   return bytes % 1000 === 0 ? `${bytes / 1000}KB` : bytes;
 }
 
-/** Returns a name such as `kill leader`, or `disk_stall any, then kill same`. */
-export function faultName({ kind, target, followUp }: RecurringFault): string {
-  return `${kind} ${target}${followUp === undefined ? '' : `, then ${followUp.kind} ${followUp.target}`}`;
-}
-
-/** Returns a summary such as `3 nodes, register, 8 clients, 12s; 5 × kill leader`. */
+/** Returns a summary such as `3 nodes, register, 8 clients, 12s`. It names no fault, since not all will strike. */
 export function designText({ nodes, load, durationMs, faults }: Design): string {
   const { workload, script, clients, rate, keys, mix } = load;
   const parts = [
@@ -185,6 +197,5 @@ export function designText({ nodes, load, durationMs, faults }: Design): string 
     keys !== undefined && counted(keys, 'key'),
     timeText(durationMs),
   ];
-  const repeated = faults.map((fault) => `${countRounds(fault, durationMs)} × ${faultName(fault)}`);
-  return [parts.filter(Boolean).join(', '), ...(repeated.length === 0 ? ['no fault'] : repeated)].join('; ');
+  return parts.filter(Boolean).join(', ') + (faults.length === 0 ? '; no fault' : '');
 }

@@ -1,44 +1,55 @@
-/** Draws the trials of a search. The same seed and the same spaces give the same trials. */
+/** Draws the trials of a search. The same seed gives the same trials, as long as the trials show the same. */
 import { Prng } from '../../basics/prng.ts';
-import { type Design, shortestMs } from './design.ts';
-import { drawFaults } from './draw_faults.ts';
-import { drawLoad, plainLoad } from './draw_load.ts';
-import { evenly, Sampler, type Weights } from './sampler.ts';
-import type { Space } from './space.ts';
+import type { FaultKind, TrialResult } from '../model/index.ts';
+import { type Design, type Fault, wholeSeconds } from './design.ts';
+import { drawIdleTimes, drawLoad, plainLoad } from './draw/load.ts';
+import { drawMoves } from './draw/moves.ts';
+import { Observations } from './draw/observations.ts';
+import { drawRandomFaults } from './draw/plain_random.ts';
+import { evenly, oneIn, Sampler } from './draw/sampler.ts';
+import { Sequence } from './draw/sequence.ts';
+import { fits } from './draw/targets.ts';
+import type { Choices, Space } from './space.ts';
 
-const PLAIN_MS = 6000;
-/** Early trials are short, so that much is tried soon. Later ones also reach what needs a longer history. */
-const EARLY_TRIALS = 12;
-const EARLY_MS = 10_000;
-/** A race may show only once in thousands of operations. */
-const RACE_MS = 15_000;
-const LATER_MS: Weights<number> = [
-  [10_000, 3],
-  [15_000, 2],
-  [30_000, 1],
-];
+export const STRATEGIES = ['guided', 'random'] as const;
+export type Strategy = (typeof STRATEGIES)[number];
+
+const PLAIN_MS = 8000;
+/** A trial's load is so many times as long as its start and its end, within limits. */
+const LOAD_PER_OVERHEAD = 6;
+const DURATION_MS_MIN = 20_000;
+const DURATION_MS_MAX = 90_000;
 /** The weight of the usual number of nodes. Each other number has the weight 1. */
 const USUAL_SIZE_WEIGHT = 5;
 
 export class Generator {
   readonly #random: Prng;
   readonly #sampler: Sampler;
-  #drawn = 0;
+  readonly #strategy: Strategy;
+  readonly #observations = new Observations();
 
-  constructor(seed: number) {
+  constructor(seed: number, strategy: Strategy = 'guided') {
     this.#random = new Prng(seed).fork('designs');
     this.#sampler = new Sampler(this.#random);
+    this.#strategy = strategy;
   }
 
-  /** Returns a trial with the defaults and no fault. It shows that the system works, and what its connection offers. */
+  /** Returns a trial with the defaults and no fault. It shows that the system works, and what it does when healthy. */
   plain({ sizes, parameters, choices }: Space): Design {
     return { nodes: sizes[0]!, parameters, load: plainLoad(choices(parameters)), durationMs: PLAIN_MS, faults: [] };
   }
 
-  /** Draws the next trial. Returns undefined if the system offers no load with the parameters that were drawn. */
-  next(space: Space): Design | undefined {
+  /** Notes what a trial has shown, for those that are drawn later. */
+  learn(design: Design, result: TrialResult): void {
+    this.#observations.add(design, result);
+  }
+
+  /**
+   * Draws the next trial. Returns undefined if the system offers no load with the parameters that were drawn.
+   * @param options.avoid kinds of fault that half of the trials do without
+   */
+  next(space: Space, { avoid = [] }: { readonly avoid?: readonly FaultKind[] } = {}): Design | undefined {
     const sampler = this.#sampler;
-    const random = this.#random;
     const drawn = Object.entries(space.varied).map(([name, values]) => [
       name,
       sampler.draw(`parameter ${name}`, evenly(values)),
@@ -50,12 +61,25 @@ export class Generator {
       'nodes',
       space.sizes.map((size, place) => [size, place === 0 ? USUAL_SIZE_WEIGHT : 1]),
     );
-    const load = drawLoad(choices, sampler, random);
+    const load = drawLoad(choices, sampler, this.#random);
+    const wantedMs = wholeSeconds(LOAD_PER_OVERHEAD * this.#observations.overheadMs);
+    const durationMs = Math.min(DURATION_MS_MAX, Math.max(DURATION_MS_MIN, wantedMs));
     const isRacy = choices.workloads.some((each) => each.name === load.workload && each.isRacy);
-    const faults = drawFaults({ choices, processes: nodes / space.hostNodes, sampler, random }, isRacy);
-    this.#drawn += 1;
-    const wantedMs = this.#drawn <= EARLY_TRIALS ? EARLY_MS : sampler.draw('duration', LATER_MS);
-    const durationMs = Math.max(wantedMs, shortestMs(faults), isRacy && faults.length === 0 ? RACE_MS : 0);
-    return { nodes, parameters, load, durationMs, faults };
+    if (isRacy && sampler.draw('without faults', oneIn(3))) return { nodes, parameters, load, durationMs, faults: [] };
+    const avoided = avoid.length > 0 && sampler.draw('avoids', oneIn(2)) ? avoid : [];
+    const faults = this.#faults(choices, nodes / space.hostNodes, durationMs, avoided);
+    const idle = drawIdleTimes(load, faults, durationMs, sampler, this.#random);
+    return { nodes, parameters, load: { ...load, idle }, durationMs, faults };
+  }
+
+  #faults(choices: Choices, processes: number, durationMs: number, avoided: readonly FaultKind[]): Fault[] {
+    const [sampler, random, observations] = [this.#sampler, this.#random, this.#observations];
+    const usable = choices.faults.filter(
+      ({ kind }) => !avoided.includes(kind) && fits({ kind, target: 'any' }, processes, choices),
+    );
+    const kinds = usable.map(({ kind }) => kind);
+    if (this.#strategy === 'random') return drawRandomFaults(kinds, durationMs, random);
+    const moves = drawMoves(usable, choices.hasCrashPoints && !observations.calls.isEmpty, sampler);
+    return new Sequence({ moves, choices, processes, durationMs, observations, sampler, random }).draw();
   }
 }

@@ -8,12 +8,11 @@ import type { SearchContext } from './context.ts';
 import { type Design, designText } from './design.ts';
 import { outcomeText } from './exploration.ts';
 import type { Counterexample, Finding, Reproduction } from './finding.ts';
-import { type Step, stepsFrom } from './steps.ts';
+import { doubled, type Evidence, type Step, stepsFrom } from './steps.ts';
 
 /** The finding is tried this many times as it is, and then as often with a longer load. */
 const REPEATS_EACH = 3;
-const LONGER_BY = 2;
-const LONGER = 'a longer load, so that it reproduces';
+const LONGER = 'the load and the faults repeated, so that it reproduces';
 const CONFIRMATIONS = 10;
 /**
  * Shrinking may always use this share of the budget. The rest is reserved for the confirmations, as far as they need
@@ -39,6 +38,8 @@ export class Reduction {
   #seen = { objected: 0, trials: 0 };
   /** The time that the last trial took besides its load. */
   #overheadMs = 0;
+  /** When the faults struck in the trial of each objection. */
+  readonly #struckAtMs = new WeakMap<Objection, Evidence['struckAtMs']>();
 
   constructor(finding: Finding, context: SearchContext, budgetMs: number) {
     this.#context = context;
@@ -71,7 +72,7 @@ export class Reduction {
     const finding = this.#finding;
     const { design: found, result, seed } = finding.firstTrial;
     const checkers = result.objections.map(({ checker }) => checker);
-    const longer = { ...found, durationMs: LONGER_BY * found.durationMs };
+    const longer = doubled(found);
     for (let trials = 1; trials <= 2 * REPEATS_EACH && (trials === 1 || this.#leftMs > 0); trials += 1) {
       const design = trials <= REPEATS_EACH ? found : longer;
       const options = { checkers, seed: trials === 1 ? seed : undefined };
@@ -96,7 +97,10 @@ export class Reduction {
     const tried = new Set<string>();
     for (;;) {
       const { design, objection } = finding.counterexample;
-      const steps = stepsFrom(design, this.#context.capabilities.space(), objection.firstAtMs);
+      const steps = stepsFrom(design, this.#context.capabilities.space(), {
+        firstAtMs: objection.firstAtMs,
+        struckAtMs: this.#struckAtMs.get(objection),
+      });
       const step = steps.find(({ name }) => !tried.has(name));
       finding.isSmallest = step === undefined;
       if (step === undefined || !this.#mayShrink()) return;
@@ -139,8 +143,8 @@ export class Reduction {
     const smallest = { ...counterexample, steps, reproduction };
     if (await this.#confirm(smallest, true)) return;
     const isShrunk = counterexample.design !== original.design;
-    const durationMs = Math.max(original.design.durationMs, LONGER_BY * counterexample.design.durationMs);
-    const design = { ...counterexample.design, durationMs };
+    let design = doubled(counterexample.design);
+    while (design.durationMs < original.design.durationMs) design = doubled(design);
     const longer = { ...counterexample, design, steps: [...steps, LONGER], reproduction: { objected: 0, trials: 0 } };
     finding.isSmallest = false;
     if (!(await this.#confirm(longer, isShrunk))) await this.#confirm(original, false);
@@ -160,7 +164,7 @@ export class Reduction {
       objected += shown ? 1 : 0;
       objection = shown ?? objection;
       finding.record({ design, objection }, { objected, trials });
-      const hasTime = this.#leftMs > EARLY_CHECK_TRIALS * (LONGER_BY * design.durationMs + this.#overheadMs);
+      const hasTime = this.#leftMs > EARLY_CHECK_TRIALS * (2 * design.durationMs + this.#overheadMs);
       if (mayGiveUp && trials === EARLY_CHECK_TRIALS && objected <= 1 && hasTime) return false;
     }
     return true;
@@ -196,6 +200,9 @@ export class Reduction {
     folder.discard(result);
     this.#overheadMs = Math.max(0, result.seconds * 1000 - design.durationMs);
     progress.ended(outcomeText(result), result.objections.length > 0);
+    const struck = result.injections?.filter(({ hasStruck }) => hasStruck);
+    for (const objection of result.objections)
+      this.#struckAtMs.set(objection, struck && new Map(struck.map(({ name, atMs = 0 }) => [name, atMs])));
     return result.objections.find(({ checker }) => checkers.includes(checker));
   }
 }

@@ -24,6 +24,8 @@ export interface Choices {
   /** For a system without `connect`: the loads of its scenarios. */
   readonly scripts: readonly Load[];
   readonly faults: readonly FaultChoice[];
+  /** Whether faults can wait for system calls here. */
+  readonly hasCrashPoints: boolean;
   readonly hasLeader: boolean;
   /** The manifest's roles other than `leader`. */
   readonly roles: readonly string[];

@@ -1,20 +1,8 @@
-/** The ways to make a trial smaller. Each try costs a whole trial, so the steps are few and large, and the greatest gains come first. */
+/** The ways to make a trial smaller. Each try costs a whole trial, so large steps come first, and single faults last. */
 import { counted } from '../../basics/counted.ts';
-import {
-  allFaults,
-  countRounds,
-  type Design,
-  faultName,
-  type Load,
-  periodMs,
-  type RecurringFault,
-  roundLengthMs,
-  shortestMs,
-  TAIL_MS,
-  timeText,
-  wholeSeconds,
-} from './design.ts';
-import { fits } from './draw_faults.ts';
+import { FAULTS } from '../model/index.ts';
+import { callOf, chainsOf, type Design, type Fault, type Load, shortestMs, timeText, wholeSeconds } from './design.ts';
+import { fits } from './draw/targets.ts';
 import type { Space } from './space.ts';
 
 export interface Step {
@@ -25,14 +13,24 @@ export interface Step {
   readonly isRisky?: true;
 }
 
+/** What the last trial with the finding has shown. */
+export interface Evidence {
+  /** When the finding first showed. */
+  readonly firstAtMs?: number | undefined;
+  /** When each fault struck, by its name. Those that did not strike are absent. */
+  readonly struckAtMs?: ReadonlyMap<string, number> | undefined;
+}
+
 const DURATION_MS_MIN = 3000;
+/** The load before the first fault, and between two chains that were far apart. */
+const LEAD_MS = 3000;
 const FEW_KEYS = 3;
 
-/** @param firstAtMs when the finding first showed in the last trial that had it */
-export function stepsFrom(design: Design, space: Space, firstAtMs?: number): Step[] {
+export function stepsFrom(design: Design, space: Space, evidence: Evidence = {}): Step[] {
   const steps = [
-    ...fewerFaults(design, firstAtMs),
-    ...shorter(design, firstAtMs),
+    ...fewerFaults(design, evidence),
+    ...shorter(design, evidence),
+    ...singleFaults(design),
     ...plainer(design, space),
     ...fewerNodes(design, space),
     ...fewerOperations(design),
@@ -40,6 +38,20 @@ export function stepsFrom(design: Design, space: Space, firstAtMs?: number): Ste
     ...smallerLoad(design),
   ];
   return steps.filter((step) => isAllowed(step.design, space));
+}
+
+/** Returns the design twice in a row, which gives a rare finding twice the chances. */
+export function doubled(design: Design): Design {
+  const { faults, durationMs } = design;
+  const again = faults
+    .filter(({ kind }) => FAULTS[kind].family !== 'membership' && kind !== 'upgrade')
+    .map(({ name }) => name);
+  const later = keeping(design, (fault) => again.includes(fault.name)).faults.map((fault) => ({
+    ...fault,
+    name: `${fault.name}-at-${Math.round((fault.atMs + durationMs) / 1000)}`,
+    atMs: fault.atMs + durationMs,
+  }));
+  return { ...design, durationMs: 2 * durationMs, faults: [...faults, ...later] };
 }
 
 /** With other parameters a system may claim less, and a finding beyond its claims would be false. */
@@ -52,62 +64,107 @@ function isAllowed(design: Design, space: Space): boolean {
   if (offered !== undefined && keys !== undefined && offered.keysMax === 0) return false;
   if (keys !== undefined && keys < (offered?.keysMin ?? 1)) return false;
   if (offered !== undefined && mix !== undefined && !offered.writes.some((kind) => kind in mix)) return false;
-  return allFaults(design).every(
+  return design.faults.every(
     (each) =>
       choices.faults.some(({ kind }) => kind === each.kind) && fits(each, design.nodes / space.hostNodes, choices),
   );
 }
 
-function* fewerFaults(design: Design, firstAtMs: number | undefined): Iterable<Step> {
-  const { faults } = design;
-  const having = (name: string, kept: readonly RecurringFault[]) => ({ name, design: { ...design, faults: kept } });
-  if (faults.length > 0) yield having('no fault', []);
-  const distance = (fault: RecurringFault) => (firstAtMs === undefined ? 0 : distanceMs(fault, design, firstAtMs));
-  const suspects = [...faults].sort((a, b) => distance(a) - distance(b));
-  if (faults.length > 1) for (const fault of suspects) yield having(`only ${faultName(fault)}`, [fault]);
-  if (faults.length > 2)
-    for (const fault of suspects.reverse())
-      yield having(
-        `without ${faultName(fault)}`,
-        faults.filter((other) => other !== fault),
+/** Removes faults. One that followed a removed fault gets the time and, if it meant the same nodes, the target of that. */
+function keeping(design: Design, isKept: (fault: Fault) => boolean): Design {
+  const faults = chainsOf(design.faults).flatMap((chain) =>
+    chain.flatMap((fault, place): Fault[] => {
+      if (!isKept(fault)) return [];
+      if (place === 0 || isKept(chain[place - 1]!)) return [fault];
+      const { follows: _, when, waitMs, ...alone } = fault;
+      const named = chain.slice(0, place).findLast(({ target }) => target !== 'same' && target !== 'other')?.target;
+      const same = when === undefined && typeof named === 'string' ? named : 'any';
+      const target = fault.target === 'same' ? same : fault.target === 'other' ? 'any' : fault.target;
+      return [{ ...alone, target, withinMs: callOf(fault) === undefined ? undefined : fault.withinMs }];
+    }),
+  );
+  return { ...design, faults };
+}
+
+/** Ends the load soon after the last fault. */
+function trimmed(design: Design, leastMs = 0): Design {
+  const wantedMs = Math.max(DURATION_MS_MIN, wholeSeconds(leastMs), shortestMs(design.faults));
+  const durationMs =
+    design.faults.length === 0 && leastMs === 0 ? design.durationMs : Math.min(design.durationMs, wantedMs);
+  const idle = design.load.idle?.filter(({ atMs, forMs }) => atMs + forMs < durationMs);
+  return { ...design, durationMs, load: { ...design.load, idle: idle?.length ? idle : undefined } };
+}
+
+/** Keeps some of the chains: those near the moment at which the finding showed, those of one half, or of all but one kind. */
+function* fewerFaults(design: Design, { firstAtMs, struckAtMs }: Evidence): Iterable<Step> {
+  const hasStruck = ({ name }: Fault) => struckAtMs?.has(name) ?? true;
+  const chains = chainsOf(design.faults).filter((chain) => chain.some(hasStruck));
+  const only = (name: string, kept: readonly Fault[]): Step => ({
+    name,
+    design: trimmed(keeping(design, (fault) => kept.includes(fault) && hasStruck(fault))),
+  });
+  const named = (kept: readonly Fault[]) => {
+    const names = design.faults.filter((fault) => kept.includes(fault)).map(({ name }) => name);
+    return `only ${names.length > 2 ? `${names.length} faults from ${names[0]} to ${names.at(-1)}` : names.join(' and ')}`;
+  };
+  if (firstAtMs !== undefined) {
+    const distanceMs = (chain: readonly Fault[]) =>
+      Math.min(
+        ...chain.filter(hasStruck).map(({ name, atMs, lastsMs }) => {
+          const fromMs = struckAtMs?.get(name) ?? atMs;
+          return Math.max(0, fromMs - firstAtMs, firstAtMs - fromMs - lastsMs);
+        }),
       );
-  for (const fault of faults) {
-    const { followUp, ...first } = fault;
-    if (followUp === undefined) continue;
-    const { waitMs: _, ...second } = followUp;
-    const alone = { ...first, ...second, target: second.target === 'same' ? first.target : second.target };
-    for (const half of [first, alone])
-      yield { name: `${faultName(half)} instead of ${faultName(fault)}`, design: replaced(design, fault, half) };
+    const nearest = [...chains].sort((a, b) => distanceMs(a) - distanceMs(b));
+    for (const count of [3, 1].filter((each) => each < chains.length))
+      yield only(named(nearest.slice(0, count).flat()), nearest.slice(0, count).flat());
   }
+  const middle = Math.ceil(chains.length / 2);
+  for (const half of chains.length > 1 ? [chains.slice(0, middle), chains.slice(middle)] : [])
+    yield only(named(half.flat()), half.flat());
+  if (design.faults.length > 0) yield { name: 'no fault', design: { ...design, faults: [] } };
+  if (!design.faults.every(hasStruck)) yield only('only the faults that struck', design.faults);
+  const kinds = new Set(design.faults.map(({ kind }) => kind));
+  for (const kind of kinds.size > 1 && design.faults.length > 3 ? kinds : [])
+    yield only(
+      `without ${kind}`,
+      design.faults.filter((fault) => fault.kind !== kind),
+    );
 }
 
-/** Returns the time between a moment and the nearest round of the fault. */
-function distanceMs(fault: RecurringFault, { durationMs }: Design, momentMs: number): number {
-  const starts = roundStarts(fault, durationMs);
-  return Math.min(...starts.map((start) => Math.max(0, start - momentMs, momentMs - start - roundLengthMs(fault))));
+function* singleFaults(design: Design): Iterable<Step> {
+  for (const fault of design.faults.length > 1 ? design.faults.toReversed() : [])
+    yield { name: `without ${fault.name}`, design: trimmed(keeping(design, (other) => other !== fault)) };
 }
 
-function roundStarts(fault: RecurringFault, durationMs: number): number[] {
-  return Array.from({ length: countRounds(fault, durationMs) }, (_, round) => fault.atMs + round * periodMs(fault));
-}
-
-function replaced(design: Design, fault: RecurringFault, other: RecurringFault): Design {
+function replaced(design: Design, fault: Fault, other: Fault): Design {
   return { ...design, faults: design.faults.map((each) => (each === fault ? other : each)) };
 }
 
-function* shorter(design: Design, firstAtMs: number | undefined): Iterable<Step> {
-  const { faults, durationMs } = design;
-  const leastMs = Math.max(DURATION_MS_MIN, shortestMs(faults));
-  // A write is lost by the round that follows it, so that round stays.
-  const endOfRound = (fault: RecurringFault, momentMs: number) =>
-    (roundStarts(fault, durationMs).find((start) => start + roundLengthMs(fault) >= momentMs) ?? 0) +
-    roundLengthMs(fault);
-  const neededMs =
-    firstAtMs === undefined ? 0 : Math.max(firstAtMs, ...faults.map((each) => endOfRound(each, firstAtMs))) + TAIL_MS;
-  const lengths = [neededMs, durationMs / 2].map((ms) => Math.max(leastMs, wholeSeconds(ms)));
-  for (const ms of lengths.sort((a, b) => a - b))
-    if (ms <= 0.8 * durationMs)
-      yield { name: `a load of ${timeText(ms)}`, design: { ...design, durationMs: ms }, isRisky: true };
+function* shorter(design: Design, { firstAtMs }: Evidence): Iterable<Step> {
+  const isWorthIt = (other: Design) => other.durationMs <= 0.8 * design.durationMs;
+  const step = (other: Design): Step => ({
+    name: `a load of ${timeText(other.durationMs)}`,
+    design: other,
+    isRisky: true,
+  });
+  if (design.faults.length === 0) {
+    const lengths = [(firstAtMs ?? 0) + LEAD_MS, design.durationMs / 2].sort((a, b) => a - b);
+    yield* lengths
+      .map((ms) => trimmed(design, ms))
+      .filter(isWorthIt)
+      .map(step);
+    return;
+  }
+  let savedMs = 0;
+  let freeAtMs = 0;
+  const faults = chainsOf(design.faults).flatMap((chain) => {
+    savedMs += Math.max(0, chain[0]!.atMs - freeAtMs - LEAD_MS);
+    freeAtMs = Math.max(freeAtMs, ...chain.map(({ atMs, lastsMs }) => atMs + lastsMs));
+    return chain.map((fault) => ({ ...fault, atMs: fault.atMs - savedMs }));
+  });
+  const closer = trimmed({ ...design, faults, load: { ...design.load, idle: undefined } });
+  yield* [closer, trimmed(design)].filter(isWorthIt).map(step);
 }
 
 /** Most of what was drawn does not matter, so all defaults are tried at once before each is tried alone. */
@@ -115,6 +172,7 @@ function* plainer(design: Design, space: Space): Iterable<Step> {
   const { load, parameters } = design;
   const changes: [name: string, load: Partial<Load>, parameters?: Design['parameters']][] = [];
   if (load.valueBytes !== undefined) changes.push(['small values', { valueBytes: undefined, rate: undefined }]);
+  if (load.idle !== undefined) changes.push(['no idle times', { idle: undefined }]);
   if ((load.keys ?? 0) > FEW_KEYS) changes.push(['the default keys', { keys: undefined }]);
   if (load.readShare !== undefined) changes.push(['the default share of reads', { readShare: undefined }]);
   for (const [name, value] of Object.entries(space.parameters))
@@ -131,7 +189,8 @@ function* plainer(design: Design, space: Space): Iterable<Step> {
 function* fewerNodes(design: Design, { sizes, hostNodes }: Space): Iterable<Step> {
   for (const nodes of sizes.filter((size) => size < design.nodes).sort((a, b) => a - b)) {
     // In a cluster of one process, every target means that process.
-    const aimed = (target: string) => (nodes === hostNodes && /^(all|leader|majority)$/.test(target) ? 'any' : target);
+    const aimed = (target: Fault['target']) =>
+      nodes === hostNodes && /^(all|leader|majority)$/.test(String(target)) ? 'any' : target;
     const faults = design.faults.map((fault) => ({ ...fault, target: aimed(fault.target) }));
     yield { name: counted(nodes, 'node'), design: { ...design, nodes, faults } };
   }
@@ -150,21 +209,22 @@ function* fewerOperations(design: Design): Iterable<Step> {
 }
 
 function* milderFaults(design: Design): Iterable<Step> {
-  for (const fault of design.faults) {
-    const { kind, target, lastsMs, followUp } = fault;
-    if (/^(all|majority|minority)$/.test(target))
+  for (const [place, fault] of design.faults.entries()) {
+    const { name, target, lastsMs } = fault;
+    if (target === 'all' || target === 'majority')
       yield {
-        name: `${kind} of one node`,
+        name: `${name} at one node`,
         design: replaced(design, fault, { ...fault, target: 'any' }),
         isRisky: true,
       };
-    if (lastsMs < 2000) continue;
-    const cutMs = Math.floor(lastsMs / 2000) * 1000;
-    const waitMs = Math.max(Math.min(followUp?.waitMs ?? 0, 100), (followUp?.waitMs ?? 0) - cutMs);
-    const milder = { ...fault, lastsMs: lastsMs - cutMs, followUp: followUp && { ...followUp, waitMs } };
-    const changed = replaced(design, fault, milder);
-    const durationMs = Math.max(shortestMs(changed.faults), design.durationMs - cutMs);
-    yield { name: `${kind} for ${timeText(milder.lastsMs)}`, design: { ...changed, durationMs }, isRisky: true };
+    // The next fault may be timed for the end of this one.
+    if (lastsMs < 2000 || design.faults[place + 1]?.follows) continue;
+    const milder = { ...fault, lastsMs: lastsMs - Math.floor(lastsMs / 2000) * 1000 };
+    yield {
+      name: `${name} for ${timeText(milder.lastsMs)}`,
+      design: trimmed(replaced(design, fault, milder)),
+      isRisky: true,
+    };
   }
 }
 

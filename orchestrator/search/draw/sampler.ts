@@ -2,7 +2,7 @@
  * Weighted sampling without replacement. Each choice has a pool of values, which is drawn empty before it is filled
  * again. With independent draws, a search of twenty trials would often miss a whole kind of fault.
  */
-import type { Prng } from '../../basics/prng.ts';
+import type { Prng } from '../../../basics/prng.ts';
 
 /** Each value with its weight: the number of times that it is in the pool. */
 export type Weights<T> = readonly (readonly [value: T, weight: number])[];
@@ -49,4 +49,12 @@ export function pickWeighted<T>(random: Prng, weights: Weights<T>): T {
 /** Gives each value the weight 1. */
 export function evenly<T>(values: readonly T[]): Weights<T> {
   return values.map((value) => [value, 1]);
+}
+
+/** The weights of a choice that is true once in so many draws. */
+export function oneIn(draws: number): Weights<boolean> {
+  return [
+    [true, 1],
+    [false, draws - 1],
+  ];
 }

@@ -1,29 +1,25 @@
 /** Draws the load of a trial. */
-import type { Prng } from '../../basics/prng.ts';
-import type { Load } from './design.ts';
-import { evenly, type Sampler, type Weights } from './sampler.ts';
-import type { Choices, WorkloadChoice } from './space.ts';
+import type { Prng } from '../../../basics/prng.ts';
+import type { Fault, Load } from '../design.ts';
+import type { Choices, WorkloadChoice } from '../space.ts';
+import { evenly, oneIn, type Sampler, type Weights } from './sampler.ts';
+import { between } from './settings.ts';
 
-/** Races need several clients. A few trials have one, whose history is a plain sequence. */
-const CLIENTS: Weights<number> = [
-  [1, 1],
-  [4, 1],
-  [8, 3],
-  [16, 4],
-  [32, 2],
-  [64, 1],
-];
+const CLIENTS = [4, 8, 16, 32];
 /** Few keys make clients collide, and many make the system's own work slow. Undefined is the workload's default. */
-const KEYS: Weights<number | undefined> = [
-  [1, 1],
-  [3, 1],
-  [undefined, 2],
-  [50, 1],
-  [1000, 3],
-  [3000, 1],
+const KEYS = [1, 3, undefined, 50, 1000];
+/**
+ * The operations per second; undefined is as many as the clients can make. A fast load brings snapshots and races. Under a
+ * slow one, logs stay level and nothing overwrites what a fault has left.
+ */
+const RATES: Weights<number | undefined> = [
+  [undefined, 4],
+  [100, 1],
+  [5, 1],
 ];
+const SLOW_CLIENTS = 2;
 const VALUE_BYTES: Weights<number | undefined> = [
-  [undefined, 7],
+  [undefined, 6],
   [1000, 1],
   [16_000, 1],
   [200_000, 1],
@@ -50,29 +46,45 @@ export function drawLoad(choices: Choices, sampler: Sampler, random: Prng): Load
   const keys = drawKeys(workload, sampler);
   const sizes = VALUE_BYTES.filter(([bytes = 0]) => bytes * (keys ?? 1) <= SET_UP_BYTES_MAX);
   const valueBytes = workload.hasValueSize ? sampler.draw('value size', sizes) : undefined;
-  const clients = CLIENTS.filter(([count]) => count >= workload.clientsMin);
-  const sendTo: Weights<Load['sendTo']> = [
-    ['leader', 2],
-    ['any', 1],
-  ];
+  const rate = workload.isRacy ? undefined : sampler.draw('rate', RATES);
+  const clients = sampler.draw(`clients of ${name}`, evenly(CLIENTS));
+  const rateMax = valueBytes && Math.floor(BYTES_PER_SECOND_MAX / valueBytes);
   return {
     workload: name,
-    clients: sampler.draw(`clients of ${name}`, clients),
-    rate: valueBytes && Math.floor(BYTES_PER_SECOND_MAX / valueBytes),
+    // All clients of a paced load begin together, so a slow one has few.
+    clients: rate !== undefined && rate < clients * 2 ? Math.max(SLOW_CLIENTS, workload.clientsMin) : clients,
+    rate: rate === undefined ? rateMax : Math.min(rate, rateMax ?? rate),
     keys,
     valueBytes,
     mix: drawMix(workload, sampler, random),
-    sendTo: choices.hasLeader ? sampler.draw(`route of ${name}`, sendTo) : undefined,
+    sendTo: choices.hasLeader ? sampler.draw(`route of ${name}`, evenly(['leader', 'any'] as const)) : undefined,
     deadline: random.float() < 0.75 ? SHORT_DEADLINE : undefined,
   };
 }
 
+/** In some trials the clients are idle around a few of the faults. Returns undefined if they never are. */
+export function drawIdleTimes(
+  load: Load,
+  faults: readonly Fault[],
+  durationMs: number,
+  sampler: Sampler,
+  random: Prng,
+): Load['idle'] {
+  if (load.workload === undefined || !sampler.draw('idle', oneIn(4))) return undefined;
+  const idle: { atMs: number; forMs: number }[] = [];
+  let freeAtMs = 2000;
+  for (const fault of faults) {
+    const time = { atMs: fault.atMs - between(random, 200, 1000), forMs: between(random, 1000, 3000) };
+    if (fault.follows || time.atMs < freeAtMs || time.atMs + time.forMs >= durationMs) continue;
+    idle.push(time);
+    freeAtMs = time.atMs + 4 * time.forMs;
+  }
+  return idle.length === 0 ? undefined : idle;
+}
+
 function drawKeys({ name, keysMin = 1, keysMax }: WorkloadChoice, sampler: Sampler): number | undefined {
   if (keysMax === 0) return undefined;
-  return sampler.draw(
-    `keys of ${name}`,
-    KEYS.filter(([keys = keysMin]) => keys >= keysMin && keys <= keysMax),
-  );
+  return sampler.draw(`keys of ${name}`, evenly(KEYS.filter((keys = keysMin) => keys >= keysMin && keys <= keysMax)));
 }
 
 /**
@@ -85,7 +97,9 @@ function drawMix({ name, writes, reads, core }: WorkloadChoice, sampler: Sampler
   const featured = sampler.draw(`operation of ${name}`, evenly(kinds));
   const share = random.pick([0, 0.5, 0.5, 1]);
   const on = new Set([featured, ...kinds.filter((kind) => random.float() < share || kind === core)]);
-  if (writes.length > 0 && !writes.some((kind) => on.has(kind))) on.add(random.pick(writes));
+  // Deletes need another write beside them.
+  const adding = writes.filter((kind) => kind !== 'delete');
+  if (adding.length > 0 && !adding.some((kind) => on.has(kind))) on.add(random.pick(adding));
   const weightOf = (kind: string) =>
     on.size === 1 ? 1 : kind === featured || kind === core ? 8 : random.pick([1, 1, 2, 8]);
   return Object.fromEntries(kinds.filter((kind) => on.has(kind)).map((kind) => [kind, weightOf(kind)]));

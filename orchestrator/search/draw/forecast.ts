@@ -1,0 +1,74 @@
+/**
+ * The state that the cluster will be in under the faults that are drawn so far. It counts nodes, since a target such as
+ * `leader` is resolved only when the fault strikes.
+ */
+import type { Times } from './observations.ts';
+
+/** What a fault takes from the cluster. */
+export interface Absence {
+  readonly fromMs: number;
+  readonly lastsMs: number;
+  /** The nodes that are away, and were not before. */
+  readonly nodes: number;
+  /** Whether their processes do not run meanwhile. */
+  readonly isStopped: boolean;
+  /** Whether they start again, which takes time and costs a leader its role. */
+  readonly restarts: boolean;
+  readonly hasLeader: boolean;
+}
+
+const STEP_MS = 100;
+
+export class Forecast {
+  readonly #processes: number;
+  readonly #times: Times;
+  readonly #absences: (Absence & { readonly untilMs: number })[] = [];
+  /** The steps of time in which no client is served. */
+  readonly #outage = new Set<number>();
+
+  constructor(processes: number, times: Times) {
+    this.#processes = processes;
+    this.#times = times;
+  }
+
+  add(absence: Absence): void {
+    const { fromMs, lastsMs, restarts, hasLeader } = absence;
+    const { startMs, electionMs } = this.#times;
+    const untilMs = fromMs + lastsMs + (restarts ? startMs : 0);
+    this.#absences.push({ ...absence, untilMs });
+    if (hasLeader) this.#addOutage(fromMs, fromMs + (restarts ? electionMs : Math.min(lastsMs, electionMs)));
+    // Without a majority nobody leads, and an election follows its return. A single node needs none.
+    const afterMs = this.#processes > 1 && (restarts || lastsMs > electionMs) ? electionMs : 0;
+    for (let atMs = fromMs; atMs < untilMs; atMs += STEP_MS)
+      if (this.spare(atMs) < 0) this.#addOutage(atMs, atMs + STEP_MS + afterMs);
+  }
+
+  /** Returns how many more nodes can go before the majority is lost. */
+  spare(atMs: number): number {
+    return Math.floor(this.#processes / 2) - this.#count(atMs, () => true);
+  }
+
+  /** Returns the number of processes that run. */
+  running(atMs: number): number {
+    return Math.max(0, this.#processes - this.#count(atMs, ({ isStopped }) => isStopped));
+  }
+
+  isServing(atMs: number): boolean {
+    return !this.#outage.has(Math.floor(atMs / STEP_MS));
+  }
+
+  /** Returns the share of the time without service, until `atMs` or the end of the outage that is under way. */
+  outageShare(atMs: number): number {
+    return this.#outage.size / Math.max(1, atMs / STEP_MS, ...this.#outage);
+  }
+
+  #count(atMs: number, isCounted: (absence: Absence) => boolean): number {
+    return this.#absences
+      .filter((absence) => absence.fromMs <= atMs && atMs < absence.untilMs && isCounted(absence))
+      .reduce((sum, { nodes }) => sum + nodes, 0);
+  }
+
+  #addOutage(fromMs: number, untilMs: number): void {
+    for (let step = Math.floor(fromMs / STEP_MS); step * STEP_MS < untilMs; step += 1) this.#outage.add(step);
+  }
+}

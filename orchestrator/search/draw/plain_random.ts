@@ -1,0 +1,19 @@
+/** The faults of `--strategy random`: kills and partitions of any node, at random times. The benchmark compares with it. */
+import type { Prng } from '../../../basics/prng.ts';
+import type { FaultKind } from '../../model/index.ts';
+import { type Fault, TAIL_MS } from '../design.ts';
+import { between } from './settings.ts';
+
+const KINDS: readonly FaultKind[] = ['kill', 'partition'];
+
+/** It strikes as often as the guided search, so that the two differ only in where they strike. */
+export function drawRandomFaults(allowed: readonly FaultKind[], durationMs: number, random: Prng): Fault[] {
+  const kinds = KINDS.filter((kind) => allowed.includes(kind));
+  const faults: Fault[] = [];
+  for (let atMs = 1000; kinds.length > 0 && atMs < durationMs - TAIL_MS - 200; atMs += between(random, 200, 2800)) {
+    const kind = random.pick(kinds);
+    const lastsMs = Math.min(between(random, 100, 3000), durationMs - TAIL_MS - atMs);
+    faults.push({ name: `${kind}-${faults.length + 1}`, kind, target: 'any', settings: {}, lastsMs, atMs });
+  }
+  return faults;
+}

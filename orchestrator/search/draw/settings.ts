@@ -1,0 +1,72 @@
+/** Draws the parameters of a fault, and its length. */
+import type { Prng } from '../../../basics/prng.ts';
+import { FAULTS, type FaultKind } from '../../model/index.ts';
+import type { Fault } from '../design.ts';
+import type { FaultChoice } from '../space.ts';
+import type { Times } from './observations.ts';
+import type { Sampler, Weights } from './sampler.ts';
+
+const PROBABILITIES = ['5%', '20%', '50%'];
+/** The values to try for the parameters of faults. An undefined one is left out. */
+const SETTINGS: Readonly<
+  Partial<Record<FaultKind, Readonly<Record<string, readonly (string | number | undefined)[]>>>>
+> = {
+  partition: { direction: [undefined, undefined, undefined, undefined, 'in', 'out'] },
+  latency: { delay: ['20ms', '100ms', '500ms'], jitter: [undefined, '20ms'] },
+  bandwidth: { rate: ['2KB/s', '20KB/s', '200KB/s'] },
+  slow_fsync: { delay: ['50ms', '200ms', '1s'] },
+  clock_skew: { offset: ['-30s', '-1s', '1s', '30s'], rate: [undefined, 0.5, 2] },
+  corrupt_file: { file: ['**/*'] },
+};
+
+/**
+ * - `brief`: over before the others notice.
+ * - `short`: about as long as an election, so that the two race.
+ * - `long`: the others go on without the node, and it has to catch up.
+ */
+type Length = 'brief' | 'short' | 'long';
+
+/** A crash has its effect at once. Any other fault needs time for it. */
+const LENGTHS: Readonly<Record<'crash' | 'other', Weights<Length>>> = {
+  crash: [
+    ['brief', 4],
+    ['short', 1],
+    ['long', 1],
+  ],
+  other: [
+    ['brief', 1],
+    ['short', 1],
+    ['long', 2],
+  ],
+};
+
+export function drawSettings({ kind, variants }: FaultChoice, random: Prng): Fault['settings'] {
+  const values = {
+    ...(FAULTS[kind].needs?.includes('probability') && { probability: PROBABILITIES }),
+    ...(variants.length > 0 && { as: variants }),
+    ...SETTINGS[kind],
+  };
+  const drawn = Object.entries(values).map(([name, each]) => [name, random.pick(each)] as const);
+  return Object.fromEntries(drawn.filter(([, value]) => value !== undefined));
+}
+
+/** @param pool names the faults among which each length gets its turn */
+export function drawLength(
+  kind: FaultKind,
+  pool: string,
+  { electionMs }: Times,
+  sampler: Sampler,
+  random: Prng,
+): number {
+  const { needsNoHeal, mayHealAtOnce, restartsNode } = FAULTS[kind];
+  if (needsNoHeal || mayHealAtOnce) return 0;
+  const length = sampler.draw(`length of ${pool}`, LENGTHS[restartsNode ? 'crash' : 'other']);
+  if (length === 'brief') return restartsNode ? between(random, 50, 200) : between(random, 200, 500);
+  if (length === 'short') return between(random, electionMs / 2, electionMs * 1.2);
+  return between(random, electionMs * 1.5 + 500, electionMs * 1.5 + 4000);
+}
+
+/** Draws a time in milliseconds, rounded to ten. */
+export function between(random: Prng, leastMs: number, mostMs: number): number {
+  return Math.round((leastMs + random.float() * (mostMs - leastMs)) / 10) * 10;
+}
