@@ -4,7 +4,7 @@ import { describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { interruption } from '../model/interruption.ts';
-import { allFaults, countRounds, type Design } from './design.ts';
+import { allFaults, type Design } from './design.ts';
 import type { SearchResult } from './search.ts';
 import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST, METHODS } from './testing/fake_search.ts';
 
@@ -124,9 +124,8 @@ describe('a finding', () => {
     expect(parse(textOf((await run(lostByKill, { manifest })).result)).parameters).toEqual({ sync: 'on' });
   });
 
-  test.each([1, 2, 3, 4, 5])('that needs luck keeps enough rounds, with seed %d', async (seed) => {
-    const chanceOf = ({ faults, durationMs }: Design) =>
-      1 - 0.7 ** faults.reduce((sum, each) => sum + (each.kind === 'kill' ? countRounds(each, durationMs) : 0), 0);
+  test.each([1, 2, 3, 4, 5])('that needs luck keeps enough faults, with seed %d', async (seed) => {
+    const chanceOf = ({ faults }: Design) => 1 - 0.7 ** faults.filter(({ kind }) => kind === 'kill').length;
     const { result, designs } = await run(
       (design, random) => random.float() < chanceOf(design) && { objections: [LOST] },
       {
@@ -154,7 +153,7 @@ describe('a finding', () => {
       ({ durationMs }, _, number) => (number === 1 || durationMs > 10_000) && { objections: [LOST] },
     );
     expect(result.finding).toMatchObject({ hasRepeated: true, reproduces: { objected: 10, trials: 10 } });
-    expect(parse(textOf(result)).load.duration).toBe('12s');
+    expect(parse(textOf(result)).load.duration).toBe('16s');
   });
 
   test('that does not repeat is kept, with that remark in its scenario', async () => {
