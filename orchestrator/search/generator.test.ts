@@ -1,14 +1,29 @@
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
-import { allFaults, countRounds, type Design, periodMs, roundLengthMs } from './design.ts';
+import { allFaults, callOf, chainsOf, type Design, TAIL_MS } from './design.ts';
+import { Forecast } from './draw/forecast.ts';
+import { Sampler } from './draw/sampler.ts';
 import { Generator } from './generator.ts';
-import { Sampler } from './sampler.ts';
 import { fakeManifest, learntCapabilities, METHODS } from './testing/fake_search.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
-function drawn(count: number, seed = 1, capabilities = learntCapabilities()): Design[] {
-  const generator = new Generator(seed);
+/** What a healthy trial shows of a store that syncs its log often, and takes a snapshot now and then. */
+const HEALTHY = {
+  seconds: 12,
+  timings: { startMs: [300], electionMs: [1000] },
+  calls: [
+    { call: 'fsync', file: 'log', count: 3000 },
+    { call: 'rename', file: 'snapshot.tmp', count: 9 },
+    { call: 'unlink', file: 'snapshot-*', count: 6 },
+    { call: 'truncate', file: 'log', during: 'start', count: 12 },
+  ],
+  logPatterns: [{ regex: 'took a snapshot', count: 9, isUnderLoad: true }],
+};
+
+function drawn(count: number, seed = 1, capabilities = learntCapabilities(), shown = {}, strategy?): Design[] {
+  const generator = new Generator(seed, strategy);
+  generator.learn(generator.plain(capabilities.space()), { ...HEALTHY, ...shown });
   return Array.from({ length: count }, () => generator.next(capabilities.space())!);
 }
 
@@ -40,30 +55,89 @@ test.each(SEEDS)('seed %d soon tries each workload, operation and fault', (seed)
 });
 
 describe('over many trials', () => {
-  const designs = drawn(300);
-  const faults = designs.flatMap((design) => design.faults);
+  const designs = drawn(200);
+  const faults = designs.flatMap(allFaults);
 
-  test('every target, size and number of faults comes up', () => {
-    const targets = designs.flatMap(allFaults).map(({ target }) => target);
-    expect(distinct(targets)).toEqual(['all', 'any', 'follower', 'leader', 'majority', 'minority', 'same']);
+  test('every target, size, event and pace comes up', () => {
+    const targets = faults.map(({ target }) => (typeof target === 'string' ? target : `${target.length} groups`));
+    expect(distinct(targets).join()).toBe('2 groups,5 groups,all,any,follower,leader,majority,other,same');
     expect(distinct(designs.map(({ nodes }) => nodes))).toEqual([1, 3, 5]);
-    expect(distinct(designs.map((design) => design.faults.length))).toEqual([0, 1, 2, 3]);
+    const events = faults.flatMap(({ when }) => (when === undefined ? [] : JSON.stringify(when)));
+    expect(distinct(events)).toEqual(['"ready"', '{"log":"took a snapshot"}', '{"role":"leader"}']);
+    expect(designs.map(({ load }) => load.rate)).toEqual(expect.arrayContaining([5, 100, undefined]));
+    expect(designs.some(({ load }) => load.idle !== undefined)).toBe(true);
   });
 
-  test('faults last from 100 ms to beyond a fail-over, and some end in a crash of their node', () => {
-    expect(faults.map(({ lastsMs }) => lastsMs)).toEqual(expect.arrayContaining([100, 15_000]));
-    expect(faults.some(({ followUp, lastsMs }) => followUp?.target === 'same' && followUp.waitMs < lastsMs)).toBe(true);
+  test('faults overlap at one node and at several, and follow a heal before the recovery', () => {
+    const pairs = designs
+      .flatMap((design) => chainsOf(design.faults))
+      .flatMap(([first, next]) => (next && !next.when ? `${next.waitMs < first.lastsMs} ${next.target}` : []));
+    expect(pairs).toEqual(expect.arrayContaining(['true same', 'true other', 'false same', 'false leader']));
   });
 
-  test('every round ends within the load, and every mix writes', () => {
+  test('a cluster is planned more than 40 faults a minute', () => {
+    const clusters = designs.filter(({ nodes }) => nodes > 1);
+    const minutes = clusters.reduce((sum, { durationMs }) => sum + durationMs, 0) / 60_000;
+    expect(clusters.flatMap(allFaults).length / minutes).toBeGreaterThan(40);
+  });
+
+  test('every fault is planned to end within the load, and every mix writes', () => {
     for (const { faults: own, durationMs, load } of designs) {
-      for (const fault of own)
-        expect(fault.atMs + (countRounds(fault, durationMs) - 1) * periodMs(fault) + roundLengthMs(fault)).toBeLessThan(
-          durationMs,
-        );
+      expect(Math.max(0, ...own.map(({ atMs, lastsMs }) => atMs + lastsMs))).toBeLessThanOrEqual(durationMs - TAIL_MS);
       expect(Object.keys(load.mix!).join()).toMatch(/write|batch|compare_and_set/);
     }
   });
+});
+
+test('no target has the first kill of most seeds', () => {
+  const capabilities = learntCapabilities(fakeManifest(), { faults: ['kill'], nodes: 3 });
+  const firsts = Array.from({ length: 100 }, (_, seed) => drawn(1, seed, capabilities)[0].faults[0].target);
+  for (const target of distinct(firsts)) expect(firsts.filter((each) => each === target).length).toBeLessThan(50);
+});
+
+test('the rarest call is struck first, and each call on both sides', () => {
+  const capabilities = learntCapabilities(fakeManifest(), { faults: ['kill'] });
+  const points = drawn(4, 1, capabilities).flatMap(allFaults).filter(callOf);
+  expect(points.slice(0, 4).map(callOf)).toEqual(['unlink', 'rename', 'truncate', 'fsync']);
+  expect(distinct(points.map(({ settings }) => JSON.stringify(settings)))).toHaveLength(8);
+});
+
+test('no fault waits for a call where that cannot work', () => {
+  const capabilities = learntCapabilities();
+  capabilities.excludeCrashPoints('they need Linux');
+  expect(drawn(20, 1, capabilities).flatMap(allFaults).filter(callOf)).toEqual([]);
+  expect(capabilities.leftOut()).toContain('crash points: they need Linux');
+});
+
+test('the lengths of faults follow the time that an election takes', () => {
+  const longest = (electionMs: number) => {
+    const shown = { seconds: 18, timings: { startMs: [300], electionMs: [electionMs] } };
+    return Math.max(
+      ...drawn(10, 1, learntCapabilities(), shown)
+        .flatMap(allFaults)
+        .map(({ lastsMs }) => lastsMs),
+    );
+  };
+  expect(longest(600)).toBeLessThan(5000);
+  expect(longest(9000)).toBeGreaterThan(14_000);
+});
+
+test('a trial is long enough for the load to have 80 % of its time', () => {
+  expect(drawn(1, 1, learntCapabilities(), { seconds: 18 })[0].durationMs).toBeGreaterThanOrEqual(40_000);
+});
+
+test('the random strategy only kills and cuts off any node', () => {
+  const faults = drawn(10, 1, learntCapabilities(), {}, 'random').flatMap(allFaults);
+  expect(distinct(faults.map(({ kind, target }) => `${kind} ${target}`))).toEqual(['kill any', 'partition any']);
+});
+
+test('the forecast has no service without a majority, until an election is over', () => {
+  const forecast = new Forecast(3, { startMs: 500, electionMs: 2000 });
+  const kill = { lastsMs: 1000, nodes: 1, isStopped: true, restarts: true, hasLeader: false };
+  forecast.add({ ...kill, fromMs: 1000 });
+  expect([forecast.isServing(2000), forecast.spare(2000), forecast.running(2600)]).toEqual([true, 0, 3]);
+  forecast.add({ ...kill, fromMs: 2000 });
+  expect([1900, 2000, 4400, 4600].map((atMs) => forecast.isServing(atMs))).toEqual([true, false, false, true]);
 });
 
 describe('faults that a correct system need not survive', () => {
@@ -114,7 +188,7 @@ test('transactions need a claim of isolation, and then come first', () => {
 
 test('transactions often run without a fault, and always both read and append', () => {
   const manifest = fakeManifest({ claims: { isolation: 'serializable' } });
-  const designs = drawn(17, 1, learntCapabilities(manifest, {}, { ...METHODS, calls: ['transaction'] }));
+  const designs = drawn(18, 1, learntCapabilities(manifest, {}, { ...METHODS, calls: ['transaction'] }));
   expect(designs.filter(({ faults }) => faults.length === 0)).toHaveLength(6);
   expect(designs.every(({ load }) => load.mix!.mixed! > 0 && load.clients! >= 4)).toBe(true);
 });

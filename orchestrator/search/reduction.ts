@@ -147,7 +147,8 @@ export class Reduction {
     while (design.durationMs < original.design.durationMs) design = doubled(design);
     const longer = { ...counterexample, design, steps: [...steps, LONGER], reproduction: { objected: 0, trials: 0 } };
     finding.isSmallest = false;
-    if (!(await this.#confirm(longer, isShrunk))) await this.#confirm(original, false);
+    const isConfirmed = this.#hasTimeFor(design) && (await this.#confirm(longer, isShrunk));
+    if (!isConfirmed) await this.#confirm(original, false);
   }
 
   /** @returns false if the design was given up */
@@ -164,10 +165,14 @@ export class Reduction {
       objected += shown ? 1 : 0;
       objection = shown ?? objection;
       finding.record({ design, objection }, { objected, trials });
-      const hasTime = this.#leftMs > EARLY_CHECK_TRIALS * (2 * design.durationMs + this.#overheadMs);
-      if (mayGiveUp && trials === EARLY_CHECK_TRIALS && objected <= 1 && hasTime) return false;
+      const isRare = objected === 0 || (objected === 1 && this.#hasTimeFor(doubled(design)));
+      if (mayGiveUp && trials === EARLY_CHECK_TRIALS && isRare) return false;
     }
     return true;
+  }
+
+  #hasTimeFor({ durationMs }: Design): boolean {
+    return this.#leftMs > EARLY_CHECK_TRIALS * (durationMs + this.#overheadMs);
   }
 
   async #report(): Promise<void> {

@@ -140,10 +140,13 @@ describe('a finding', () => {
   test('goes back to the original if the smaller scenario does not reproduce', async () => {
     let original: Design | undefined;
     let lucky = 1;
-    const { result } = await run((design) => {
-      original ??= has(design, 'kill') ? design : undefined;
-      return original !== undefined && (design === original || lucky-- > 0) && { objections: [LOST] };
-    });
+    const { result } = await run(
+      (design) => {
+        original ??= has(design, 'kill') ? design : undefined;
+        return original !== undefined && (design === original || lucky-- > 0) && { objections: [LOST] };
+      },
+      { shrinkMs: 1_800_000 },
+    );
     expect(result.finding).toMatchObject({ steps: [], reproduces: { objected: 10, trials: 10 } });
     expect(parse(textOf(result)).faults).toEqual(parse(readFileSync(result.finding!.original, 'utf8')).faults);
   });
