@@ -17,6 +17,11 @@ export const PARAMETER_NAMES = [
   'file',
   'to',
   'one_at_a_time',
+  'before_call',
+  'after_call',
+  'call',
+  'nth',
+  'during',
 ] as const;
 export type ParameterName = (typeof PARAMETER_NAMES)[number];
 
@@ -95,6 +100,8 @@ const PROCESS_FAULT = { ...STATELESS, family: 'process', takesServers: true, unh
 const LINK_FAULT = { ...STATELESS, family: 'link', takesServers: true, unhealed: 'serving' } as const;
 const NODE_FAULT = { ...STATELESS, family: 'node', unhealed: 'serving' } as const;
 const DISK_FAULT = { family: 'disk', needsOwnDisk: true, takesServers: true, unhealed: 'useless' } as const;
+/** The parameters that make a fault a crash point. */
+const POINT = ['before_call', 'after_call', 'file', 'nth', 'during'] as const;
 const CHANGE = { family: 'membership', needsNoHeal: true, takesServers: true } as const;
 const DEPARTURE = {
   ...CHANGE,
@@ -106,7 +113,9 @@ const DEPARTURE = {
 const TABLE = {
   kill: {
     ...PROCESS_FAULT,
-    description: 'SIGKILL. Healing starts the node on the same data.',
+    description:
+      'SIGKILL, at once or at the call that `before_call` or `after_call` names. Healing starts the node on the same data.',
+    takes: POINT,
     hooks: ['kill', 'start'],
     restartsNode: true,
   },
@@ -201,7 +210,8 @@ const TABLE = {
   power_failure: {
     ...DISK_FAULT,
     description:
-      'Ends the target at once, and drops what it has not synced. `all` includes backing servers. Healing starts it again. Needs root.',
+      'Ends the target, at once or at a call, and drops what it has not synced. `all` includes backing servers. Healing starts it again. Needs root.',
+    takes: POINT,
     allIncludesServers: true,
     restartsNode: true,
     unhealed: 'stopped',
@@ -216,6 +226,14 @@ const TABLE = {
     takesServers: true,
     restartsNode: true,
     byHand: 'with --for',
+  },
+  io_error: {
+    family: 'disk',
+    description:
+      "The target's `call` fails with EIO, from the `nth` on until the heal. If the node has exited, healing starts it.",
+    needs: ['call'],
+    takes: ['file', 'nth'],
+    takesServers: true,
   },
   slow_fsync: {
     ...NODE_FAULT,

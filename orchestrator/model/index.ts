@@ -47,6 +47,7 @@ export {
   type WithContainers,
 } from './containers.ts';
 export { lackOfCores } from './cores.ts';
+export { CALLS, type Call, type CallCount, describePoint, waitsForCall } from './crash_points.ts';
 export { isTestDrill, LINES_HOME } from './drill.ts';
 export { formatDuration, parseDuration, parsePrometheusDuration } from './duration.ts';
 export {

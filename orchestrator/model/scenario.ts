@@ -3,6 +3,7 @@
  * Every duration is in milliseconds from the start of the load, every share is a ratio in [0, 1].
  */
 import type { ParameterValues } from '../../api/system.ts';
+import { describePoint, type PointParameters } from './crash_points.ts';
 import type { FaultEvent } from './fault_events.ts';
 import type { FaultKind } from './fault_kinds.ts';
 import { describeValues } from './parameters.ts';
@@ -243,7 +244,7 @@ export type FaultGroup =
   | { readonly nodes: readonly number[]; readonly picks?: readonly string[] };
 
 /** The parameters of a fault. Its kind decides which ones are required and which are accepted. */
-export interface FaultParameters {
+export interface FaultParameters extends PointParameters {
   readonly direction?: 'both' | 'in' | 'out';
   readonly delayMs?: number;
   readonly jitterMs?: number;
@@ -258,8 +259,6 @@ export interface FaultParameters {
   readonly as?: string;
   /** The share of a process's nodes that misbehave, in (0, 1]. */
   readonly share?: number;
-  /** A glob pattern, relative to the node's data directory. */
-  readonly file?: string;
   /** The values of the manifest's parameters that an upgrade gives its targets. */
   readonly to?: ParameterValues;
 }
@@ -302,7 +301,7 @@ export function describeParameters(parameters: FaultParameters): string {
   return [
     parameters.to && `to ${describeValues(parameters.to)}`,
     as,
-    file,
+    parameters.call === undefined ? file : describePoint(parameters),
     share !== undefined && `${percent(share)} of the nodes`,
     direction && direction !== 'both' && `${direction} only`,
     probability !== undefined && percent(probability),

@@ -1,6 +1,7 @@
 /** A trial is a scenario that is run without Prometheus. Only the safety checkers judge it. */
 
 import type { ConnectionMethods } from './bridge.ts';
+import type { CallCount } from './crash_points.ts';
 import type { FaultKind } from './fault_kinds.ts';
 
 /** What one checker found wrong. */
@@ -85,6 +86,8 @@ export interface TrialResult {
   readonly methods?: ConnectionMethods;
   /** Whether a node was seen to lead. */
   readonly hasLeader?: boolean;
+  /** With the option `recordsCalls`: the calls of all nodes on their data, under load and in their restarts. */
+  readonly calls?: readonly CallCount[];
   readonly seconds: number;
   /** The folder with its history and logs. The caller removes it. */
   readonly directory: string;

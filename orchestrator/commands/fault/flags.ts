@@ -61,8 +61,10 @@ const RATE = text(
   'a data rate such as 100KB/s, or for clock_skew a factor such as 1.5',
 );
 
-/** An upgrade cannot be injected by hand, so its parameters have no flags. */
-const PARAMETERS: Readonly<Record<Exclude<ParameterName, 'to' | 'one_at_a_time'>, Option>> = {
+/** An upgrade and a fault that waits for a call cannot be injected by hand, so their parameters have no flags. */
+type WithoutFlag = 'to' | 'one_at_a_time' | 'before_call' | 'after_call' | 'call' | 'nth' | 'during';
+
+const PARAMETERS: Readonly<Record<Exclude<ParameterName, WithoutFlag>, Option>> = {
   direction: new Option('--direction <direction>', 'For network faults: the traffic of the target to disturb').choices([
     'in',
     'out',

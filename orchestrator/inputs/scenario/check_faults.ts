@@ -34,6 +34,7 @@ import { membershipProblems } from './check_membership.ts';
 import { SEQUENCE_CHECKS } from './check_sequence.ts';
 import { serviceMistake, serviceTargets, shadowedService } from './check_services.ts';
 import { UPGRADE_CHECKS } from './check_upgrades.ts';
+import { pointProblems } from './crash_points.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
 import { missingFor, supportedFaults } from './fault_support.ts';
 import { injectionCount, lastHealMs } from './planned_faults.ts';
@@ -49,6 +50,7 @@ export const FAULT_CHECKS: readonly Check[] = [
   groups,
   serviceLinks,
   parameters,
+  pointProblems,
   repetition,
   ...SEQUENCE_CHECKS,
   membershipProblems,

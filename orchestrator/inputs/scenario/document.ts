@@ -12,7 +12,7 @@ import { type Document, isAlias, isCollection, isMap, isNode, isPair, isScalar, 
 import type { ParameterValues } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { nearest, suggestion } from '../../../basics/suggestion.ts';
-import type { FaultKind, Problem } from '../../model/index.ts';
+import type { Call, FaultKind, Problem } from '../../model/index.ts';
 import { Mender } from './mend.ts';
 import { ALL_ALIASES, parseYamlText, type YamlText } from './yaml_text.ts';
 
@@ -107,6 +107,11 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   readonly as?: string;
   readonly share?: string;
   readonly file?: string;
+  readonly before_call?: Call;
+  readonly after_call?: Call;
+  readonly call?: Call;
+  readonly nth?: number;
+  readonly during?: 'start';
   readonly to?: ParameterValues | 'start';
   readonly one_at_a_time?: boolean;
   readonly objectives?: Readonly<Record<string, string>>;

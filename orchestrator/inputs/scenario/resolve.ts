@@ -25,6 +25,7 @@ import {
   sizeOfScenario,
 } from '../../model/index.ts';
 import { type Size, withAddedNodes } from './added_nodes.ts';
+import { pointParameters } from './crash_points.ts';
 import { readCriteria } from './criteria.ts';
 import type { FaultSource, GroupsSource, OverlaySource, ScenarioSource } from './document.ts';
 import { assertTakesRate, fitFaults } from './load_flags.ts';
@@ -247,6 +248,7 @@ function faultParameters(fault: FaultSource, kind: FaultKind): FaultParameters {
     ...(as === undefined ? {} : { as }),
     ...(share === undefined ? {} : { share: parsed(share, parsePercent) }),
     ...(file === undefined ? {} : { file }),
+    ...pointParameters(fault),
   };
 }
 

@@ -65,5 +65,6 @@ export function createFaults({
     ...ofDisks,
     disk_full: familyOf('disk_full', manifest) === 'node' ? ofNodes.disk_full : ofDisks.disk_full,
     corrupt_file: corruptFile(nodeState),
+    io_error: { kind: 'io_error', available: () => 'it is not built yet', inject: () => Promise.reject() },
   };
 }

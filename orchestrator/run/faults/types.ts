@@ -40,6 +40,21 @@ export interface Strike {
   struck(): void;
   /** Adds to the record of the injection. Each fault notes `effect` or `noEffect`, at the latest in its heal. */
   note(finding: Finding): void;
+  /** Present if the fault waits for a call of its targets. */
+  readonly waiting?: Waiting;
+}
+
+/**
+ * What a fault needs that waits for a call. Other faults may strike its targets meanwhile. It begins with the first `struck`, and is
+ * in force when `inject` resolves, unless it has noted `noEffect` by then.
+ */
+export interface Waiting {
+  /** Aborts when the wait is over: after `within`, at the end of the load, or when the run is cut short or aborted. */
+  readonly until: AbortSignal;
+  /** Resolves when no other fault is changing the node, and keeps them from it until the result is called. */
+  takeTurn(node: ClusterNode): Promise<() => void>;
+  /** Says which of the targets were struck so far. The record, `same` and the heal then mean only those. */
+  narrow(nodes: readonly ClusterNode[]): void;
 }
 
 /**

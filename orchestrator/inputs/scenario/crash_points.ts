@@ -1,0 +1,34 @@
+/** Reads and checks the fields of a fault that waits for a call. */
+import type { FaultParameters, Problem } from '../../model/index.ts';
+import { FAULTS } from '../../model/index.ts';
+import type { CheckInput } from './check_input.ts';
+import type { FaultSource } from './document.ts';
+
+export function pointParameters({ before_call, after_call, call, nth, during }: FaultSource): FaultParameters {
+  return {
+    ...(after_call && { call: after_call, moment: 'after' }),
+    ...(before_call && { call: before_call, moment: 'before' }),
+    ...(call && { call }),
+    ...(nth && { nth }),
+    ...(during && { during }),
+  };
+}
+
+export function* pointProblems({ scenario, source, at }: CheckInput): Iterable<Problem> {
+  for (const [index, { kind, parameters }] of scenario.faults.entries()) {
+    const fault = source.faults![index]!;
+    if (!FAULTS[kind].takes?.includes('before_call')) continue;
+    if (fault.before_call !== undefined && fault.after_call !== undefined)
+      yield at.problemOfName(
+        ['faults', index, 'after_call'],
+        'a fault has one crash point: keep either `before_call` or `after_call`',
+      );
+    for (const name of ['file', 'nth', 'during'] as const) {
+      if (parameters.call !== undefined || fault[name] === undefined) continue;
+      yield at.problemOfName(
+        ['faults', index, name],
+        `\`${name}\` of ${kind} needs \`before_call\` or \`after_call\`, such as \`before_call: rename\``,
+      );
+    }
+  }
+}
