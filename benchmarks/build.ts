@@ -6,7 +6,7 @@ import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { copyFile, mkdir, readFile, rename, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { findOnPath } from '../tools/locate.ts';
 import { cacheDirectory } from '../tools/places.mjs';
@@ -28,7 +28,7 @@ export function buildGoModule(name: string): Promise<string | null> {
   const files = readdirSync(join(import.meta.dirname, name)).filter((file) => file.endsWith('.go'));
   return buildOnce(name, {
     compiler: 'go',
-    binary: name,
+    binary: basename(name),
     sources: ['go.mod', 'go.sum', ...files.sort()],
     arguments: (target) => ['build', '-mod=readonly', '-trimpath', '-buildvcs=false', '-o', target, '.'],
     result: (target) => target,
