@@ -8,7 +8,8 @@ parameters: { bug: p03 }
 judge: safety
 settle: 2s
 
-load: { workload: set, rate: 100/s, duration: 16s, idle: [{ at: 8s, for: 6s }] }
+load: { workload: set, rate: 100/s, duration: 15s, idle: [{ at: 5s, for: 8s }] }
 
 faults:
-  - { name: away, at: 1s, pause: follower, heal_after: 8s }
+  - { name: away, at: 1s, kill: follower, heal_after: 5s }
+  - { name: blackout, after: away, wait: 7500ms, power_failure: same, heal_after: 200ms }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../scenarios/scenario.schema.json
-# A follower dies while it saves the leader's snapshot.
+# A follower that was cut off dies while it saves the leader's snapshot.
 version: 2
 id: store-p07
 title: The planted bug p07 shows
@@ -8,7 +8,8 @@ parameters: { bug: p07 }
 judge: safety
 settle: 2s
 
-load: { workload: set, rate: 100/s, duration: 12s }
+load: { workload: set, rate: 80/s, duration: 12s }
 
 faults:
-  - { name: away, at: 1s, kill: follower, heal_after: 5s }
+  - { name: away, at: 1s, partition: follower, heal_after: 5s }
+  - { name: dies, after: away, wait: 2s, kill: same, before_call: rename, file: 'snap/*.tmp', within: 8s, heal_after: 200ms }

@@ -91,7 +91,7 @@ func (w *wal) continueSegment(path string, data []byte, intact int) {
 	if w.bug == recoveryRewritesInPlace {
 		must(os.Truncate(path, 0), "truncate a segment")
 		must(os.WriteFile(path, data[:intact], 0o600), "write a segment")
-	} else if intact < len(data) {
+	} else {
 		must(os.Truncate(path, int64(intact)), "truncate a segment")
 	}
 	w.openLastSegment(intact)
