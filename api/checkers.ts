@@ -70,7 +70,8 @@ export interface RecordedOperation {
     | 'transaction'
     | 'append'
     | 'take'
-    | 'transfer';
+    | 'transfer'
+    | 'clear';
   readonly key: string | null;
   /** The value that was read or written. */
   readonly value: string | null;

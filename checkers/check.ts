@@ -41,13 +41,13 @@ export interface CheckResult {
   readonly results: Results;
 }
 
-const ON_ENTRIES: readonly OperationKind[] = ['create', 'update', 'delete', 'read', 'compare_and_set'];
+const ON_ENTRIES: readonly OperationKind[] = ['create', 'update', 'delete', 'clear', 'read', 'compare_and_set'];
 const OPERATIONS_BY_MODEL: Readonly<Record<Model, readonly OperationKind[]>> = {
   register: ON_ENTRIES,
   replicated: ON_ENTRIES,
   counter: ['add', 'read'],
   ledger: ['create', 'update', 'read'],
-  set: ['create', 'update', 'read'],
+  set: ['create', 'update', 'clear', 'read'],
   'list-append': ['transaction'],
   log: ['append', 'read'],
   queue: ['append', 'take'],

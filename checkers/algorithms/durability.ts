@@ -4,13 +4,13 @@ import {
   COMPARE_AND_SET,
   CREATE,
   clockReason,
-  DELETE,
   type History,
   mayHaveWritten,
   NONE,
   OK,
   operationAt,
   READ,
+  removes,
 } from '../history/history.ts';
 import { nodeName } from '../history/nodes.ts';
 import { occurrencesAt } from '../history/occurrences.ts';
@@ -63,7 +63,7 @@ function findLost(history: History, finalState: ReadonlyMap<string, string>): { 
     if (outcomes[row] !== OK || kinds[row] === READ) continue;
     writes++;
     const key = keys[row]!;
-    const until = kinds[row] === DELETE ? replacedUntil.deletes[key]! : replacedUntil.writes[key]!;
+    const until = removes(kinds[row]) ? replacedUntil.deletes[key]! : replacedUntil.writes[key]!;
     if (starts[row]! <= until) continue;
     lost.push(row);
     if (starts[row]! > lastLost[key]!) lastLost[key] = starts[row]!;
@@ -88,7 +88,7 @@ function latestReplacements(
     const key = keys[row]!;
     const kind = kinds[row]!;
     if (key === NONE || !mayHaveWritten(history, row)) continue;
-    const isSource = kind === DELETE ? found[key] === undefined : valueNames[values[row]!] === found[key];
+    const isSource = removes(kind) ? found[key] === undefined : valueNames[values[row]!] === found[key];
     if (isSource && ends[row]! > writes[key]!) writes[key] = ends[row]!;
     const mayCreate = kind === CREATE || (kind === COMPARE_AND_SET && expected[row] === NONE);
     if (mayCreate && ends[row]! > creates[key]!) creates[key] = ends[row]!;
@@ -103,10 +103,11 @@ function describe(history: History, row: number, finalState: ReadonlyMap<string,
   const operation = operationAt(history, row);
   const found = finalState.get(operation.key ?? '') ?? null;
   const wrote = operation.value === null ? '' : ` of ${JSON.stringify(operation.value)}`;
+  const kind = removes(history.kinds[row]) ? 'delete' : operation.operation.replaceAll('_', '-');
   const holds = found === null ? 'is missing, and it was not deleted later' : `holds ${JSON.stringify(found)}`;
   return {
     operation,
     found,
-    reason: `the ${operation.operation.replaceAll('_', '-')}${wrote} by process ${operation.process} was acknowledged by ${nodeName(operation.node)}, but entry ${operation.key} ${holds}`,
+    reason: `the ${kind}${wrote} by process ${operation.process} was acknowledged by ${nodeName(operation.node)}, but entry ${operation.key} ${holds}`,
   };
 }

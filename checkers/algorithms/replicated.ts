@@ -4,7 +4,7 @@
  */
 
 import { FINAL_READER } from '../history/final_reads.ts';
-import { DELETE, type History, mayHaveWritten, NONE, OK, operationAt } from '../history/history.ts';
+import { type History, mayHaveWritten, NONE, OK, operationAt, removes } from '../history/history.ts';
 import type { Mark, ReadsResult } from '../types/findings.ts';
 import { checkReads, type JudgeRead } from './reads.ts';
 
@@ -27,7 +27,7 @@ function whyImpossible(history: History, read: number, writes: readonly number[]
   const { kinds, values, starts, ends, outcomes, nodes, processes } = history;
   const value = values[read]!;
   // A read finds nothing before the first write, or after a delete.
-  const isSource = (row: number) => (value === NONE ? kinds[row] === DELETE : values[row] === value);
+  const isSource = (row: number) => (value === NONE ? removes(kinds[row]) : values[row] === value);
   const sources = writes.filter((row) => isSource(row) && starts[row]! <= ends[read]!);
   if (value !== NONE && sources.length === 0) return 'which nobody had written yet';
   // The latest end of a write that explains the read. The initial absence precedes all operations.

@@ -4,13 +4,14 @@
  */
 import {
   ABSENT,
+  CLEAR,
   COMPARE_AND_SET,
   type Columns,
   CREATE,
-  DELETE,
   NONE,
   READ,
   REFUSED,
+  removes,
   UNKNOWN,
 } from '../history/history.ts';
 import { ascending } from './order.ts';
@@ -86,14 +87,14 @@ export class Translator {
     const outcome = outcomes[row]!;
     if (outcome === ABSENT) return NOTHING;
     if (kind === READ) return outcome === UNKNOWN ? ALWAYS : this.#name(values[row]!);
-    if (kind !== COMPARE_AND_SET) return kind === CREATE ? ALWAYS : PRESENT;
+    if (kind !== COMPARE_AND_SET) return kind === CREATE || kind === CLEAR ? ALWAYS : PRESENT;
     return outcome === REFUSED ? ~this.#name(expected[row]!) : this.#name(expected[row]!);
   }
 
   #effectOf(row: number): number {
     const { kinds, outcomes, values } = this.#columns;
     if (kinds[row] === READ || outcomes[row] === ABSENT || outcomes[row] === REFUSED) return KEEP;
-    return kinds[row] === DELETE ? NOTHING : this.#states[values[row]!] || UNNAMED;
+    return removes(kinds[row]) ? NOTHING : this.#states[values[row]!] || UNNAMED;
   }
 
   #name(value: number): number {

@@ -5,13 +5,13 @@ import {
   ABSENT,
   COMPARE_AND_SET,
   CREATE,
-  DELETE,
   type History,
   mayHaveWritten,
   NONE,
   OK,
   READ,
   REFUSED,
+  removes,
   UNKNOWN,
 } from '../history/history.ts';
 import { atNode } from '../history/nodes.ts';
@@ -87,7 +87,7 @@ function contextText(history: History, window: readonly number[], row: number): 
 function did(history: History, row: number): string {
   const { kinds, outcomes, values, expected } = history;
   if (outcomes[row] === ABSENT) return 'found no entry';
-  if (kinds[row] === DELETE) return 'deleted the entry';
+  if (removes(kinds[row])) return 'deleted the entry';
   const value = quoted(history, values[row]!);
   if (kinds[row] !== COMPARE_AND_SET) return `${PAST_TENSE[kinds[row]!]} ${value}`;
   if (expected[row] === NONE) return outcomes[row] === REFUSED ? 'found an entry' : `created the entry as ${value}`;

@@ -48,6 +48,7 @@
  */
 import {
   ABSENT,
+  CLEAR,
   COMPARE_AND_SET,
   type Columns,
   CREATE,
@@ -72,7 +73,7 @@ export interface Conflict {
 export const LINEARIZABLE = 0;
 export const VIOLATED = 1;
 /**
- * Only a search can decide the key: it was created or written twice, or it has an order if its refusals are left out.
+ * Only a search can decide the key: it was created or written twice, or cleared, or it has an order if its refusals are left out.
  */
 export const UNDECIDED = 2;
 
@@ -164,6 +165,10 @@ export class Zones {
         continue;
       }
       const kind = kinds[row]!;
+      if (kind === CLEAR) {
+        this.verdicts[key] = UNDECIDED;
+        continue;
+      }
       const start = starts[row]!;
       const end = ends[row]!;
       if (kind === UPDATE || kind === DELETE) this.#isEdited[key] = 1;

@@ -14,6 +14,7 @@ export const COMPARE_AND_SET = 5;
 export const TRANSACTION = 6;
 export const APPEND = 7;
 export const TAKE = 8;
+export const CLEAR = 10;
 
 export const OK = 0;
 export const ABSENT = 1;
@@ -66,6 +67,11 @@ export function clockReason({ clockSteps: [step] }: History): string | null {
 /** Whether the operation has changed something, or may have. */
 export function mayHaveWritten({ kinds, outcomes }: Columns, row: number): boolean {
   return kinds[row] !== READ && outcomes[row] !== ABSENT && outcomes[row] !== REFUSED;
+}
+
+/** Whether an operation of this kind leaves its entry absent. */
+export function removes(kind: number | undefined): boolean {
+  return kind === DELETE || kind === CLEAR;
 }
 
 /** Converts a row back into an operation. */

@@ -50,7 +50,7 @@ function whyInvalidValue(operation: Operation): string | undefined {
 
 function hasValue({ operation: kind, value, outcome }: Operation): boolean {
   if (kind === 'read' || kind === 'take') return outcome === 'ok';
-  if (kind === 'delete' || kind === 'transaction') return false;
+  if (kind === 'delete' || kind === 'clear' || kind === 'transaction') return false;
   return outcome !== 'absent' || value !== null;
 }
 

@@ -95,9 +95,10 @@ function isSetResult({ isExact }: DurabilityResult): boolean {
 }
 
 /** Returns a clause such as `150 of 900 acknowledged writes are lost`. */
-function lossText({ lostWrites, writes, isExact }: DurabilityResult): string {
+function lossText({ lostWrites, lostDeletes, writes, isExact }: DurabilityResult): string {
   const are = lostWrites === 1 ? 'is' : 'are';
-  return `${isExact ? '' : 'at least '}${grouped(lostWrites)} of ${grouped(writes)} acknowledged writes ${are} lost`;
+  const back = lostDeletes ? ` (${counted(lostDeletes, 'deleted entry has', 'deleted entries have')} come back)` : '';
+  return `${isExact ? '' : 'at least '}${grouped(lostWrites)} of ${grouped(writes)} acknowledged writes ${are} lost${back}`;
 }
 
 function unknownText({ unknownWrites = 0, unknownStored = 0 }: DurabilityResult): string {

@@ -3,7 +3,8 @@ import type { RecordedOperation } from '../../api/checkers.ts';
 
 /**
  * `add` applies to counters; its value is a signed integer. `append` and `take` apply to logs and queues: the key is
- * the name, and the value the message. `transfer` applies to banks.
+ * the name, and the value the message. `transfer` applies to banks. `clear` is a delete that does not say whether it found
+ * the entry.
  */
 export const OPERATION_KINDS = [
   'create',
@@ -16,6 +17,7 @@ export const OPERATION_KINDS = [
   'append',
   'take',
   'transfer',
+  'clear',
 ] as const;
 export type OperationKind = (typeof OPERATION_KINDS)[number];
 
@@ -165,6 +167,8 @@ export interface DurabilityResult {
   /** The number of writes whose outcome is unknown, and how many of those are stored. */
   readonly unknownWrites?: number;
   readonly unknownStored?: number;
+  /** In the model `set`: how many of the lost writes are deletes, whose entries have come back. Absent if none is. */
+  readonly lostDeletes?: number;
   readonly lost: readonly LostWrite[];
   /**
    * The lost writes. A counter's sum does not tell which write is lost, so it has the first read of a client that was

@@ -40,6 +40,7 @@ export async function connect({ host, ports }: NodePlace) {
     },
     compareAndSet: (key, expected, value) =>
       putIf([{ key: keyOf(key), target: 'VALUE', result: 'EQUAL', value: encoded(expected) }], key, value),
+    delete: (key) => ask('kv/deleterange', { key: keyOf(key) }),
     read: (key) => range(key),
     reads: {
       get_by_range: (key) => range(key, { range_end: encoded(ENTRIES_END), limit: RANGE_ENTRIES }),

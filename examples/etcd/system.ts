@@ -15,6 +15,9 @@ const PARAMETERS = {
   backend_batch_limit: 'default',
 };
 
+/** The kinds of write that a search uses: etcd's Put, a Put in a Txn, and DeleteRange. */
+const WRITES = ['write', 'put_in_transaction', 'delete'];
+
 /** The account of the members when Gameday runs as root. */
 const USER = 'nobody';
 
@@ -129,14 +132,16 @@ export default {
   operations: { 'move-leader': moveLeader },
   membership,
   checkers,
-  search: {
-    parameters: {
-      quota_backend_bytes: ['2147483648'],
-      snapshot_count: ['default', '100'],
-      backend_batch_interval: ['default', '10ms', '1s'],
-      backend_batch_limit: ['default', '10'],
+  search: ({ version }) => ({
+    // The default quota is there for a drill, and a search would fill it. A low snapshot count lets a short trial have snapshots.
+    parameters: { quota_backend_bytes: ['2147483648'], snapshot_count: ['default', '100'] },
+    mix: {
+      register: [...WRITES, 'compare_and_set', 'read', 'get_by_range', 'get_in_transaction'],
+      set: WRITES,
     },
-  },
+    // etcd goes from one minor release to the next, and back only after `etcdctl downgrade`.
+    upgrades: version!.startsWith('3.7.') ? [{ from: { version: '3.6.18' } }] : [],
+  }),
   release: { of: releaseOf, accepts: '>=3.5.0 <3.8' },
   defaultScenario: 'storm',
   files: {

@@ -41,6 +41,7 @@ export async function connectClient(
   return {
     role: async () => (isHere(await info()) ? 'leader' : 'follower'),
     write: (key, value) => messages.publish(`data.${key}`, value),
+    delete: (key) => streams.purge('data', { filter: `data.${key}` }),
     read: async (key) => (await streams.getMessage('data', { last_by_subj: `data.${key}` }))?.string(),
     readAll: () => ownCopy('data.>'),
     append: (name, message) => messages.publish(`log.${name}`, message),

@@ -10,10 +10,11 @@ export default {
   parameters: { version: '2.15.2', sync_interval: '2m' },
   claims: { delivery: 'exactly-once', ordered: true },
   // `read` may be stale at a leader that is cut off, so `register` is left out.
-  search: {
+  search: ({ version }) => ({
     workloads: ['log', 'set'],
-    faults: ['kill', 'restart', 'pause', 'partition', 'disk_stall', 'power_failure'],
-  },
+    faults: ['kill', 'restart', 'pause', 'partition', 'disk_stall', 'power_failure', 'upgrade'],
+    upgrades: version!.startsWith('2.15.') ? [{ from: { version: '2.14.7' }, reversible: true }] : [],
+  }),
   programs: ({ version }) => [`go:github.com/nats-io/nats-server/v2@v${version}`],
   start({ index, host, ports, dataDirectory }, { nodes, parameters, secret }) {
     const authorization = { user: 'gameday', password: secret };

@@ -38,6 +38,7 @@ export default {
     return {
       role: async () => ((await rows('SELECT pg_is_in_recovery() AS standby'))[0].standby ? 'follower' : 'leader'),
       write: (key, value) => rows(UPSERT, key, value),
+      delete: (key) => rows('DELETE FROM data WHERE key = $1', key),
       read: async (key) => (await rows(SELECT, key))[0]?.value,
       readAll: () => rows('SELECT key, value FROM data'),
       transaction: (steps) => transact(rows, isolation!, steps),

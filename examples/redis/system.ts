@@ -32,12 +32,13 @@ export default {
   async connect({ host, ports }, { parameters: { wait }, secret }) {
     const socket = { host, port: ports.redis, reconnectStrategy: false as const };
     const client = await createClient({ socket, password: secret }).connect();
+    async function copied() {
+      if ((await client.wait(Number(wait), 500)) < Number(wait)) throw new Error('too few replicas have the write');
+    }
     return {
       role: async () => ((await client.role())?.role === 'master' ? 'leader' : 'follower'),
-      async write(key, value) {
-        await client.hSet('data', key, value);
-        if ((await client.wait(Number(wait), 500)) < Number(wait)) throw new Error('too few replicas have the write');
-      },
+      write: (key, value) => client.hSet('data', key, value).then(copied),
+      delete: (key) => client.hDel('data', key).then(copied),
       read: (key) => client.hGet('data', key),
       readAll: () => client.hGetAll('data'),
     };

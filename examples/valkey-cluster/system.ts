@@ -55,6 +55,9 @@ export default {
     });
     await client.connect();
     await client.readonly(); // A replica then answers reads of its own copy.
+    async function copied() {
+      if ((await client.wait(Number(wait), 500)) < Number(wait)) throw new Error('too few replicas have the write');
+    }
     return {
       async shards() {
         // Each line has: id, address, flags, the primary's id, four more fields, and a primary's slots.
@@ -68,10 +71,8 @@ export default {
         const leads = own[3] === '-' && (await client.cluster('INFO')).includes('cluster_state:ok');
         return { [shardOfSlot(Number.parseInt(slots, 10))]: leads ? 'leader' : 'follower' };
       },
-      async write(key, value) {
-        await client.set(key, value);
-        if ((await client.wait(Number(wait), 500)) < Number(wait)) throw new Error('too few replicas have the write');
-      },
+      write: (key, value) => client.set(key, value).then(copied),
+      delete: (key) => client.del(key).then(copied),
       read: (key) => client.get(key),
       readAll: async () =>
         Promise.all((await client.keys('*')).map(async (key) => ({ key, value: (await client.get(key))! }))),

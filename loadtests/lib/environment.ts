@@ -2,6 +2,7 @@
  * The input that the orchestrator passes to a load script: one JSON document in the variable `GAMEDAY_LOAD`. Nothing
  * else is read from the environment, so a run by hand needs only this variable (see README.md).
  */
+import type { IdleTimes } from './idle.ts';
 
 /** An objective of the scenario: durations in seconds, percentages as ratios, rates a second. */
 export interface Objective {
@@ -30,6 +31,8 @@ export interface LoadInput {
   readonly closed?: ClosedLoad;
   /** Only of the profile `loop`. `ratePerSecond` is then a cap for all of them together, or 0. */
   readonly clients?: number;
+  /** Only of the profile `loop`. */
+  readonly idle?: IdleTimes;
   /** Share of the operations that are reads, in [0, 1], where the script lets it be chosen. */
   readonly readShare: number;
   /** A name in `workloads/list.ts`, for the script of the ready-made workloads. */
@@ -139,6 +142,10 @@ function weights(mix: Record<string, unknown>): Record<string, number> {
   return Object.fromEntries(Object.keys(mix).map((name) => [name, number(mix, name, 0)]));
 }
 
+function idleTime(time: Record<string, unknown>): IdleTimes[number] {
+  return { from: number(time, 'from', 0), to: number(time, 'to', 0) };
+}
+
 function closedLoad(document: Record<string, unknown>, defaults: LoadDefaults): ClosedLoad {
   const given = (document.closed ?? {}) as Record<string, unknown>;
   const concurrency = whole(given, 'concurrency', defaults.concurrency);
@@ -183,6 +190,7 @@ export function readLoadInput(
     durationSeconds: counted ? number(document, 'durationSeconds', 0, 0) : number(document, 'durationSeconds', 1),
     closed: counted ? closedLoad(document, defaults) : undefined,
     clients: isLoop ? whole(document, 'clients') : undefined,
+    idle: isLoop ? (document.idle as Record<string, unknown>[] | undefined)?.map(idleTime) : undefined,
     readShare: share(document, 'readShare', defaults.readShare ?? READ_SHARE_DEFAULT),
     traceShare: document.traceShare === undefined ? undefined : share(document, 'traceShare', 0),
     workload: document.workload === undefined ? undefined : text(document, 'workload'),

@@ -31,7 +31,8 @@ export type RecordedOperation =
   | 'transaction'
   | 'append'
   | 'take'
-  | 'transfer';
+  | 'transfer'
+  | 'clear';
 
 /** A step of a transaction. The list of a read is null unless the transaction has committed. */
 export type RecordedStep = readonly ['append', string, string] | readonly ['read', string, readonly string[] | null];

@@ -37,7 +37,7 @@ export class VirtualUser {
   /** Whether a node is a member of the cluster now; undefined if the scenario changes no members. */
   protected readonly isMember: ((node: number) => boolean) | undefined;
   readonly #pace: Pace | null;
-  readonly #cap: RateCap | null;
+  #cap: RateCap | null | undefined;
   #startedAt: number | undefined;
   #k6: typeof exec.instance | undefined;
   #writes = 0;
@@ -72,7 +72,6 @@ export class VirtualUser {
       : null;
     this.isMember = input.membersUrl === undefined ? undefined : membersAt(input.membersUrl);
     this.#pace = this.#newPace();
-    this.#cap = this.#newCap();
   }
 
   /** In setup(): the first line of the history, and every series at 0. */
@@ -87,6 +86,7 @@ export class VirtualUser {
       const { iterationInTest, startTime } = exec.scenario;
       this.#pace.wait(iterationInTest, startTime / 1000);
     }
+    if (this.#cap === undefined) this.#cap = this.#newCap();
     const isDue = this.#cap?.wait(this.#startSeconds()) ?? true;
     this.metrics.iteration(isDue ? run : () => {});
   }
@@ -120,11 +120,12 @@ export class VirtualUser {
     return this.#startedAt;
   }
 
-  /** Null unless the load is a closed loop with a rate. */
+  /** Null unless the load is a closed loop with a rate or idle times. Call it in the user's first iteration. */
   #newCap(): RateCap | null {
-    const { clients, ratePerSecond, durationSeconds } = this.input;
-    if (clients === undefined || ratePerSecond === 0) return null;
-    return new RateCap({ clients, ratePerSecond, durationSeconds, now: () => Date.now() / 1000, sleep });
+    const { clients, ratePerSecond, idle, durationSeconds } = this.input;
+    if (clients === undefined || (ratePerSecond === 0 && idle === undefined)) return null;
+    const place = exec.scenario.iterationInTest;
+    return new RateCap({ clients, place, ratePerSecond, idle, durationSeconds, now: () => Date.now() / 1000, sleep });
   }
 
   /** Null when every operation is due at once, or when the executor says when. */

@@ -46,7 +46,8 @@ export class FakeWorkloadStore implements Store {
     const held = this.#entries.get(key) ?? null;
     if (method.startsWith('read')) return held;
     if (method === 'compareAndSet' && held !== values[0]) return false;
-    this.#entries.set(key, values.at(-1)!);
+    if (method === 'delete') this.#entries.delete(key);
+    else this.#entries.set(key, values.at(-1)!);
     return method === 'compareAndSet' ? true : null;
   }
 }

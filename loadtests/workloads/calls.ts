@@ -3,7 +3,7 @@ import type { Observation, RecordedStep } from '../lib/history.ts';
 import type { Call } from './workload.ts';
 
 export interface Write {
-  /** `create` for the first write of a key. */
+  /** `create` unless the key is known to be there. */
   readonly operation: 'create' | 'update';
   readonly key: string;
   readonly value: string;
@@ -38,16 +38,24 @@ export function write(entry: Write, method = 'write'): Call<null> & Write {
   return Object.assign(changing<null>(method, [entry.key, entry.value], entry), entry);
 }
 
-/** Reads a key whose `create` was acknowledged. @param method `read`, or a further way such as `reads.scan` */
-export function read(key: string, method = 'read'): Call<string | null> {
+/**
+ * Reads a key whose `create` was acknowledged.
+ * @param method `read`, or a further way such as `reads.scan`
+ */
+export function read(key: string, method = 'read', mayBeDeleted = false): Call<string | null> {
   return {
     method,
     arguments: [key],
     isRead: true,
     answered: (value) => ({ operation: 'read', key, value, outcome: value === null ? 'absent' : 'ok' }),
     unanswered: null,
-    isPossible: (value) => value !== null,
+    ...(!mayBeDeleted && { isPossible: (value: string | null) => value !== null }),
   };
+}
+
+/** A connection's `delete` does not say whether the key was there, which the history calls `clear`. */
+export function remove(key: string): Call<null> {
+  return changing('delete', [key], { operation: 'clear', key, value: null });
 }
 
 export function compareAndSet(

@@ -44,7 +44,7 @@ export function setup(): Start {
   const choices = choicesOf(workload, mix, askMethods(input.targets));
   const first = new WorkloadUser(input, 0, leaders);
   first.begin();
-  return { leaders, choices, shared: workload.setUp(first) };
+  return { leaders, choices, shared: workload.setUp(first, choices) };
 }
 
 // k6 runs this module once for each virtual user, so this is the user's own.

@@ -5,6 +5,7 @@
 import { sleep } from 'k6';
 import exec from 'k6/execution';
 import type { LoadInput } from '../lib/environment.ts';
+import { afterIdle } from '../lib/idle.ts';
 import { askRoles, LATE } from './bridge.ts';
 import { readerNumber, readerSeconds } from './reader_plan.ts';
 import { WorkloadUser } from './user.ts';
@@ -25,6 +26,7 @@ export class Reader extends WorkloadUser {
   protected override readonly isReader = true;
   readonly #node: number;
   readonly #needsLeader: boolean;
+  readonly #startsAt: number;
   readonly #endsAt: number;
   #wasLate = false;
   /** With shards: when each key was last seen to lie on another node. */
@@ -36,7 +38,8 @@ export class Reader extends WorkloadUser {
     super(input, readerNumber(node), leaders);
     this.#node = node;
     this.#needsLeader = leaders !== null;
-    this.#endsAt = exec.scenario.startTime / 1000 + readerSeconds(input);
+    this.#startsAt = exec.scenario.startTime / 1000;
+    this.#endsAt = this.#startsAt + readerSeconds(input);
   }
 
   /** How far the other clients have come. */
@@ -54,7 +57,7 @@ export class Reader extends WorkloadUser {
         continue;
       }
       dueAt = now() + 1 / perSecond;
-      if (read === undefined || !this.#mayRead()) continue;
+      if (read === undefined || this.#isIdle() || !this.#mayRead()) continue;
       for (let draws = 0; draws < DRAWS_MAX && (draws === 0 || this.#hasSkipped); draws++) read();
     }
   }
@@ -78,6 +81,11 @@ export class Reader extends WorkloadUser {
     const { closed } = this.input;
     const isCounted = closed !== undefined && exec.instance.iterationsCompleted >= closed.count;
     return isCounted || now() > this.#endsAt - READ_SECONDS_MIN;
+  }
+
+  #isIdle(): boolean {
+    const elapsed = now() - this.#startsAt;
+    return afterIdle(this.input.idle, elapsed) > elapsed;
   }
 
   #mayRead(): boolean {

@@ -26,8 +26,11 @@ export interface Workload<Shared = unknown> {
   readonly keysRange?: readonly [least: number, most: number];
   /** Whether the scenario may have `value_size`. */
   readonly hasValueSize: boolean;
-  /** Runs before the load of each k6 process. Its operations are in the history, but do not count as load. */
-  setUp(store: Store): Shared;
+  /**
+   * Runs before the load of each k6 process. Its operations are in the history, but do not count as load.
+   * @param mix what the clients will choose from
+   */
+  setUp(store: Store, mix?: readonly Chosen[]): Shared;
   /** One operation of one client. */
   operate(store: Store, shared: Shared, chosen: Chosen): void;
 }

@@ -29,7 +29,7 @@ function step({ operation, value, expected, outcome }: Operation, state: string 
   if (outcome === 'refused') return state === expected ? undefined : state;
   if (operation === 'compare_and_set') return state === expected ? value : undefined;
   if (outcome === 'absent') return state === null ? null : undefined;
-  if (operation === 'create') return value;
+  if (operation === 'create' || operation === 'clear') return value;
   if (outcome === 'unknown') {
     if (state === null || operation === 'read') return state;
     return operation === 'delete' ? null : value;

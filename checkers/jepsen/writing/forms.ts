@@ -68,20 +68,34 @@ function convertRegister(operation: Operation): Exported {
   if (kind === 'read' || outcome === 'absent')
     return { ...common(operation), f: 'read', argument: [key, null], result: [key, value] };
   if (kind === 'compare_and_set') return { ...common(operation), f: 'cas', argument: [key, [expected, value]] };
-  return { ...common(operation), f: 'write', argument: [key, value], ifPresent: kind === 'create' ? undefined : true };
+  const isBlind = kind === 'create' || kind === 'clear';
+  return { ...common(operation), f: 'write', argument: [key, value], ifPresent: isBlind ? undefined : true };
 }
 
 /**
  * Each entry becomes the element `key=value`. If several nodes were read, the one that lacks the fewest writes counts.
+ * Jepsen's sets have no deletes. So an entry that was deleted counts as never added, and one that may have been as perhaps added.
  */
 function convertSet(operations: readonly Operation[]): Exported[] {
-  const writes = operations.filter((operation) => operation.operation !== 'read' && hasKey(operation));
+  const deletes = groupBy(
+    operations.filter(({ operation }) => operation === 'clear'),
+    ({ key }) => key,
+  );
+  const writes = operations.flatMap((operation): Operation[] => {
+    if (operation.operation === 'read' || operation.operation === 'clear' || !hasKey(operation)) return [];
+    const own = deletes.get(operation.key);
+    if (own === undefined) return [operation];
+    const isGone = operation.outcome === 'ok' && own.some(({ outcome }) => outcome === 'ok');
+    return isGone ? [] : [{ ...operation, outcome: 'unknown', end: null }];
+  });
   const adds = writes.map((write) => ({ ...common(write), f: 'add', argument: `${write.key}=${write.value}` }));
   const finalReads = operations.filter(({ process }) => process === FINAL_READER);
   const states = [...groupBy(finalReads, ({ node }) => node)].map(([node, reads]) => {
     const stored = reads.filter(({ value }) => value !== null);
     const keys = new Set(stored.map(({ key }) => key));
-    return { node, stored, lost: writes.filter(({ key, outcome }) => outcome === 'ok' && !keys.has(key)).length };
+    const missing = writes.filter(({ key, outcome }) => outcome === 'ok' && !keys.has(key));
+    const back = stored.filter(({ key }) => deletes.get(key)?.some(({ outcome }) => outcome === 'ok'));
+    return { node, stored, lost: missing.length + back.length };
   });
   const [best] = states.sort((a, b) => a.lost - b.lost || b.stored.length - a.stored.length);
   if (best === undefined) return adds;

@@ -1,8 +1,8 @@
 /**
- * All clients read and write the same keys. Each key is created once and no value is written twice, so a
- * read or a comparison tells which write it has seen, however many writes have an unknown outcome.
+ * All clients read and write the same keys. No value is written twice, so a read or a comparison tells which write it has seen,
+ * however many writes have an unknown outcome.
  */
-import { compareAndSet, read, write } from '../calls.ts';
+import { compareAndSet, read, remove, write } from '../calls.ts';
 import type { Store, Workload } from '../workload.ts';
 
 /** A k6 process of a long load may begin during a fault. It gives up after so many deadlines in which it got no key. */
@@ -12,8 +12,16 @@ const OUTDATED_SHARE = 0.25;
 
 interface Registers {
   readonly keys: readonly string[];
+  /** Whether the mix has deletes. A key may then be absent, and a write may create it again. */
+  readonly hasDeletes: boolean;
   /** By key, the last two values that this client has seen, the newer one first. */
   readonly seen: Record<string, readonly [string, string?]>;
+}
+
+interface Compared {
+  readonly key: string;
+  readonly outdated: string | undefined;
+  readonly hasDeletes: boolean;
 }
 
 export const register: Workload<Registers> = {
@@ -24,21 +32,28 @@ export const register: Workload<Registers> = {
     read: { method: 'read', weight: 1, isRead: true },
     write: { method: 'write', weight: 1 },
     compare_and_set: { method: 'compareAndSet', weight: 0 },
+    delete: { method: 'delete', weight: 0 },
   },
   readerKind: 'read',
   keys: 8,
   hasValueSize: true,
-  setUp: (store) => ({ keys: createKeys(store), seen: {} }),
-  operate(store, { keys, seen }, { kind, method }) {
+  setUp: (store, mix = []) => ({
+    keys: createKeys(store),
+    hasDeletes: mix.some(({ kind }) => kind === 'delete'),
+    seen: {},
+  }),
+  operate(store, { keys, hasDeletes, seen }, { kind, method }) {
     const key = keys[store.random.below(keys.length)]!;
     const note = (value: string | null | undefined) => {
       const last = seen[key]?.[0];
       if (typeof value === 'string' && value !== last) seen[key] = [value, last];
     };
-    if (kind === 'read') note(store.perform(() => read(key, method))?.answer);
+    const operation = hasDeletes ? 'create' : 'update';
+    if (kind === 'read') note(store.perform(() => read(key, method, hasDeletes))?.answer);
     else if (kind === 'write')
-      note(store.perform(() => write({ operation: 'update', key, value: store.newName() }, method))?.call.value);
-    else compare(store, key, seen[key]?.[1], note);
+      note(store.perform(() => write({ operation, key, value: store.newName() }, method))?.call.value);
+    else if (kind === 'delete') store.perform(() => remove(key));
+    else compare(store, { key, outdated: seen[key]?.[1], hasDeletes }, note);
   },
 };
 
@@ -46,10 +61,10 @@ export const register: Workload<Registers> = {
  * Most comparisons expect what a read has just shown, and succeed unless another client is quicker. The others are
  * refused even where no client is in the way.
  */
-function compare(store: Store, key: string, outdated: string | undefined, note: (value: string) => void): void {
+function compare(store: Store, { key, outdated, hasDeletes }: Compared, note: (value: string) => void): void {
   let expected = outdated ?? store.newName();
   if (store.random.float() >= OUTDATED_SHARE) {
-    const current = store.perform(() => read(key), { isPreparation: true });
+    const current = store.perform(() => read(key, 'read', hasDeletes), { isPreparation: true });
     if (current === null) return;
     if (current.answer !== null) note(current.answer);
     expected = current.answer ?? expected;

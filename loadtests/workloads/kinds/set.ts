@@ -1,18 +1,38 @@
-/** Every write has a key of its own. Nothing replaces a write, so each one that is missing after the load is lost. */
-import { write } from '../calls.ts';
+/**
+ * Every write has a key of its own. Nothing replaces a write, so each one that is missing after the load is lost, unless its client
+ * has deleted it. A deleted entry must stay away.
+ */
+import { remove, write } from '../calls.ts';
 import type { Workload } from '../workload.ts';
 
-export const set: Workload<null> = {
+/** The share of the writes that a client may delete later. The others stay, so that many deletes cannot hide a loss. */
+const DELETABLE_SHARE = 0.5;
+/** A client remembers at most this many keys. */
+const DELETABLE_MAX = 10_000;
+
+/** This client's acknowledged keys that it may delete; null if the mix has no deletes. */
+type Deletable = string[] | null;
+
+export const set: Workload<Deletable> = {
   name: 'set',
   model: 'set',
   needs: ['readAll'],
-  kinds: { write: { method: 'write', weight: 1 } },
+  kinds: { write: { method: 'write', weight: 1 }, delete: { method: 'delete', weight: 0 } },
   hasValueSize: true,
-  setUp: () => null,
-  operate(store, _, { method }) {
-    store.perform(() => {
+  setUp: (_, mix = []) => (mix.some(({ kind }) => kind === 'delete') ? [] : null),
+  operate(store, deletable, { kind, method }) {
+    if (kind === 'delete' && deletable?.length) {
+      const [key] = deletable.splice(store.random.below(deletable.length), 1);
+      store.perform(() => remove(key!));
+      return;
+    }
+    // A client that has nothing to delete writes.
+    const way = kind === 'delete' ? 'write' : method;
+    const written = store.perform(() => {
       const key = store.newName();
-      return write({ operation: 'create', key, value: `value-${key}` }, method);
+      return write({ operation: 'create', key, value: `value-${key}` }, way);
     });
+    if (written && deletable && deletable.length < DELETABLE_MAX && store.random.float() < DELETABLE_SHARE)
+      deletable.push(written.call.key);
   },
 };

@@ -6,6 +6,7 @@ import type { LoadPlan, Problem } from '../../model/index.ts';
 import { entriesAtBridge } from '../../programs/index.ts';
 import { claimsOf } from '../manifest/claims.ts';
 import type { CheckInput } from './check_input.ts';
+import { idleProblems } from './idle.ts';
 
 /** The script of all workloads, under Gameday's own `loadtests/`. */
 export const WORKLOAD_SCRIPT = 'workloads/main.ts';
@@ -68,6 +69,7 @@ export function* workloadProblems(input: CheckInput): Iterable<Problem> {
   yield* mixProblems(workload, input);
   yield* figureProblems(workload, input);
   yield* readerProblems(workload, input);
+  yield* idleProblems(input);
   if (scenario.load.clients !== undefined && scenario.objectives.availability !== undefined)
     yield at.problem(
       ['objectives', 'availability'],
@@ -110,6 +112,12 @@ function* mixProblems(workload: Workload, { scenario, at }: CheckInput): Iterabl
   if (!Object.values(mix).some((weight) => weight > 0))
     yield at.problemOfName(['load', 'mix'], '`mix` has no weight above 0, so the load would do nothing');
   const names = Object.keys(workload.kinds);
+  const mayWrite = ([name, weight]: [string, number]) => weight > 0 && (name === 'write' || !names.includes(name));
+  if (names.includes('delete') && mix.delete && !Object.entries(mix).some(mayWrite))
+    yield at.problemOfName(
+      ['load', 'mix', 'delete'],
+      'soon nothing would be left to delete: give `write` a weight too',
+    );
   if (Object.values(workload.kinds).some(({ method }) => Object.hasOwn(WAYS, method))) return;
   for (const name of Object.keys(mix).filter((each) => !names.includes(each)))
     yield at.problemOfName(

@@ -34,6 +34,8 @@ export interface LoadInput {
   readonly mix?: LoadPlan['mix'];
   readonly readersPerSecond?: number;
   readonly clients?: number;
+  /** The times in which no client begins an operation, in seconds. */
+  readonly idle?: readonly { readonly from: number; readonly to: number }[];
   /** Whether every operation is recorded. */
   readonly history: boolean;
   /** Whether the load may be stopped at any moment, so that the history has to announce each write. */
@@ -86,6 +88,7 @@ export function loadInput(options: LoadEnvironmentOptions): LoadInput {
     mix,
     readersPerSecond: scenario.load.readersPerSecond,
     clients,
+    idle: scenario.load.idle?.map(({ atMs, forMs }) => ({ from: atMs / 1000, to: (atMs + forMs) / 1000 })),
     traceShare: options.traceShare,
     history: scenario.load.history,
     mayBeStopped: options.mayBeStopped,

@@ -37,6 +37,7 @@ function request({ operation, key, value, expected, steps }: Operation): string 
   }
   const entry = short(key ?? 'a new entry');
   if (operation === 'compare_and_set') return `set ${entry} from ${short(expected)} to ${short(value)}`;
+  if (operation === 'clear') return `delete ${entry}`;
   if (value === null) return `${operation} ${entry}`;
   if (operation === 'transfer') return `transfer ${short(value)}`;
   if (operation === 'add' || operation === 'append') return `${operation} ${short(value)} to ${entry}`;

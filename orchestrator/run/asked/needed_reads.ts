@@ -1,9 +1,10 @@
 /** Finds the times in which only reads at a struck node can show whether the system keeps its claim. Pure. */
 import { ownMix, type Workload, workloadNamed } from '../../../loadtests/workloads/list.ts';
 import type { FaultRecord, LoadPlan, MemberState, RunRecord, Span } from '../../model/index.ts';
-import { FAULTS, intersect, LEADER, union } from '../../model/index.ts';
+import { FAULTS, intersect, LEADER, subtract, union } from '../../model/index.ts';
 
-type Recorded = Pick<RunRecord, 'scenario' | 'checkers' | 'members' | 'shards'>;
+type Recorded = Pick<RunRecord, 'scenario' | 'checkers' | 'members' | 'shards'> &
+  Partial<Pick<RunRecord, 'load' | 'pauses'>>;
 
 /** Of the faults that nodes inject themselves, these let a running node fall behind, or misjudge a lease. */
 const LAGGING_KINDS: readonly string[] = ['message_loss', 'clock_skew'];
@@ -11,7 +12,18 @@ const LAGGING_KINDS: readonly string[] = ['message_loss', 'clock_skew'];
 const REAL_TIME_LEVEL = /^(strict|strong)-(?!session)/;
 
 /** @param span the time in which both the fault and the load lasted */
-export function neededReads(record: Recorded, { kind }: FaultRecord, node: number, span: Span): Span[] {
+export function neededReads(record: Recorded, fault: FaultRecord, node: number, span: Span): Span[] {
+  return subtract(readsThatMatter(record, fault, node, span), idleSpans(record));
+}
+
+/** Returns the times in which the scenario lets nobody read. A pause of the run puts off those that follow it. */
+function idleSpans({ scenario, load, pauses = [] }: Recorded): Span[] {
+  const timeOf = (loadedMs: number) =>
+    pauses.reduce((time, { from, to = from }) => (from < time ? time + to - from : time), load!.from + loadedMs);
+  return (scenario.load.idle ?? []).map(({ atMs, forMs }) => ({ from: timeOf(atMs), to: timeOf(atMs + forMs) }));
+}
+
+function readsThatMatter(record: Recorded, { kind }: FaultRecord, node: number, span: Span): Span[] {
   const mayLag = ['link', 'network'].includes(FAULTS[kind].family) || LAGGING_KINDS.includes(kind);
   if (!mayLag || !claimsFreshReads(record)) return [];
   const { shards } = record;

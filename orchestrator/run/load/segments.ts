@@ -4,7 +4,7 @@ import { appendFile, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import { toolPaths } from '../../inputs/index.ts';
-import { historyFile, k6Name, loadFiles, RUN_FILES, type Segment } from '../../model/index.ts';
+import { historyFile, k6Name, type LoadPlan, loadFiles, RUN_FILES, type Segment } from '../../model/index.ts';
 import { type ExitStatus, K6, type LoadEnvironmentOptions, loadEnvironment, loadInput } from '../../programs/index.ts';
 import type { KilledRun } from '../resume/killed_run.ts';
 import type { LoadContext } from './context.ts';
@@ -144,7 +144,10 @@ export class Segments {
     const { loaded, seed, traceShare, cutShort } = options;
     const segment = (this.last?.number ?? -1) + 1;
     const { ratePerSecond, sendTo } = journal.record.scenario.load;
-    const scenario = { ...loaded.scenario, load: { ...loaded.scenario.load, durationMs, ratePerSecond, sendTo } };
+    const { load } = loaded.scenario;
+    // A load with idle times has a second process only if it is resumed, and that makes all the rest.
+    const idle = load.idle && idleFrom(load.idle, load.durationMs - durationMs);
+    const scenario = { ...loaded.scenario, load: { ...load, durationMs, ratePerSecond, sendTo, idle } };
     const mayBeStopped = cutShort !== undefined;
     const runId = journal.directory.id;
     return { runId, segment, seed, targets, membersUrl, scenario, prometheusUrl, traceShare, mayBeStopped };
@@ -153,4 +156,11 @@ export class Segments {
   #path(file: string): string {
     return join(this.#context.journal.directory.path, file);
   }
+}
+
+/** Returns the idle times that are left after `pastMs` of the load, counted from then. */
+function idleFrom(idle: NonNullable<LoadPlan['idle']>, pastMs: number): LoadPlan['idle'] {
+  return idle
+    .map(({ atMs, forMs }) => ({ atMs: Math.max(0, atMs - pastMs), forMs: forMs + Math.min(0, atMs - pastMs) }))
+    .filter(({ forMs }) => forMs > 0);
 }

@@ -39,6 +39,7 @@ const METHODS: Readonly<Record<string, Method>> = {
     answer: async (returned) => checkedFlag(await returned),
     probe: (key) => [key, '1', '2'],
   },
+  delete: { parameters: ['name'], answer: acknowledged, probe: (key) => [key] },
   transaction: {
     parameters: ['steps'],
     async answer(returned, _, [steps]) {

@@ -16,6 +16,7 @@ const FUNCTIONS = [
   'read',
   'readAll',
   'compareAndSet',
+  'delete',
   'transaction',
   'append',
   'readLog',

@@ -50,7 +50,7 @@ export function looksSharded(history: History, states: readonly NodeEntries[]): 
 
 function acknowledgedWrites(history: History): Operation[] {
   return [...eachOperation(history)].filter(
-    ({ operation, outcome, key }) => operation !== 'read' && outcome === 'ok' && key !== null,
+    ({ operation, outcome, key }) => operation !== 'read' && operation !== 'clear' && outcome === 'ok' && key !== null,
   );
 }
 
