@@ -263,6 +263,7 @@ const LAYERS: readonly Layer[] = [
     why: "a page's script is bundled, and cannot load a room",
   },
   roomLayer('backends', 'backends/simulator/', ['simulator/cluster/']),
+  roomLayer('run', 'run/bridge/program/', ['orchestrator/inputs/user_code.ts']),
   ...Object.keys(ROOMS).map((room) => roomLayer(room)),
   ...ORCHESTRATOR_ENTRIES.map((entry) => roomLayer('commands', posix.basename(entry))),
   {

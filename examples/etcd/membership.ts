@@ -49,6 +49,8 @@ export const membership = {
     return member !== undefined && !member.isLearner;
   },
   async beforeJoin(node, plan, [other]) {
+    // An earlier call may have added the learner without getting an answer.
+    if ((await memberOf(node, plan, other)) !== undefined) return;
     await askAt(other, 'add', { peerURLs: [peerUrl(node, plan)], isLearner: true });
   },
   async join(node, plan, [other]) {

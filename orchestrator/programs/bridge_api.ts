@@ -1,5 +1,5 @@
-/** Sends requests to the bridge, each on a new connection and without a proxy. `url` is always a node's URL at the bridge. */
-import type { IncomingMessage } from 'node:http';
+/** Sends requests to the bridge, on connections that are kept and without a proxy. `url` is always a node's URL at the bridge. */
+import type { Agent, IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { withTimeLimit } from '../../basics/time_limit.ts';
 import { type Calls, type ConnectionMethods, LEADER, type ShardMap, TIMEOUT_HEADER } from '../model/index.ts';
@@ -10,6 +10,9 @@ const ROLE_MS = 1000;
 const METHODS_MS = 10_000;
 /** The statuses after which the driver may have got the call. */
 const SENT = [500, 502, 504];
+
+/** The nodes are polled through the bridge, and a new connection costs both sides more than the request. */
+let agent: Agent | undefined;
 
 interface BridgeRequest {
   readonly method?: 'GET' | 'POST';
@@ -100,9 +103,11 @@ async function send(
   body?: string,
 ): Promise<IncomingMessage> {
   // Manifests name these functions, so `check` loads this file. It does not need Node's HTTP client.
-  const { request } = process.getBuiltinModule('node:http');
+  const http = process.getBuiltinModule('node:http');
+  agent ??= new http.Agent({ keepAlive: true });
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    request(url, { method, headers, signal, agent: false }, resolve)
+    http
+      .request(url, { method, headers, signal, agent }, resolve)
       .on('error', (cause) => reject(unanswered(cause)))
       .end(body);
   });

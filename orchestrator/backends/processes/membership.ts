@@ -41,6 +41,8 @@ export class ProcessMembership implements NodeMembership {
   readonly #logFile: string;
   /** Holds the `files` of the hooks' commands. */
   readonly #directory: string;
+  /** After each failure of a hook another member comes first, since the one before may be cut off. */
+  #failures = 0;
 
   constructor(node: ProcessNode, options: MembershipOptions) {
     this.#node = node;
@@ -91,6 +93,8 @@ export class ProcessMembership implements NodeMembership {
     if (this.#node.needsSetUp) await this.#node.setUp(signal);
     signal.throwIfAborted();
     await this.#node.start();
+    // A power failure must not take what the set-up has written.
+    await this.#node.disk?.sync();
   }
 
   listens(): Promise<boolean> {
@@ -100,9 +104,10 @@ export class ProcessMembership implements NodeMembership {
   #others(): ProcessNode[] {
     const node = this.#node;
     const isPeer = ({ service, place }: ProcessNode) => service === node.service && place.group === node.place.group;
-    return this.#options
+    const others = this.#options
       .all()
       .filter((other) => other !== node && isPeer(other) && !other.isOutside && other.state === 'running');
+    return others.map((_, place) => others[(place + this.#failures) % others.length]!);
   }
 
   async #call(name: string, signal: AbortSignal): Promise<Extract<HookAnswer, { commands: unknown }>> {
@@ -145,6 +150,7 @@ export class ProcessMembership implements NodeMembership {
   }
 
   #failure(hook: string, why: string, code: 'FAULT_NOT_IN_FORCE' | 'MANIFEST_ANSWER' = 'FAULT_NOT_IN_FORCE') {
+    this.#failures += 1;
     return new GamedayError(code, `\`membership.${hook}\` failed for ${this.#node.name}: ${why} (see logs/${LOG})`);
   }
 }

@@ -5,9 +5,14 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { MEMBERS_FRESH_MS } from '../../../loadtests/profiles.ts';
 import { GamedayError, hasCode } from '../../model/index.ts';
 import { assertRunning, exitText, waitUntilReady } from './readiness.ts';
-import type { ClusterNode, NodeMembership } from './types.ts';
+import type { ClusterNode, MembershipStep, NodeMembership } from './types.ts';
 
 const POLL_MS = 100;
+/** The pause before a step is made again. */
+const AGAIN_MS = 500;
+
+/** Whether other faults may explain that a step which began at this time has failed, and there is time to make it again. */
+export type Excuse = (since: number) => boolean;
 
 /** One change of one node. Its methods resolve with what was seen, in words, and reject with the reason for a failure. */
 export class MemberChange {
@@ -15,9 +20,14 @@ export class MemberChange {
   readonly #own: NodeMembership;
   readonly #signal: AbortSignal;
   readonly #onMembers: () => void;
+  readonly #excuse: Excuse | undefined;
 
-  /** @param onMembers called when the node has become a member, or has ceased to be one */
-  constructor(node: ClusterNode, signal: AbortSignal, onMembers = () => {}) {
+  /**
+   * @param onMembers called when the node has become a member, or has ceased to be one
+   * @param excuse without it, the first step that fails ends the change
+   */
+  constructor(node: ClusterNode, signal: AbortSignal, onMembers = () => {}, excuse?: Excuse) {
+    this.#excuse = excuse;
     this.#node = node;
     this.#own = node.membership!;
     this.#signal = signal;
@@ -33,7 +43,7 @@ export class MemberChange {
 
   /** Refuses a change that cannot work, or that `isMember` could not show. Changes nothing. */
   async verifyStart(isMember: boolean): Promise<void> {
-    this.assertOthers();
+    await this.#despiteFaults(async () => this.assertOthers());
     await this.#untilListed(isMember, 'before the change');
   }
 
@@ -75,7 +85,7 @@ export class MemberChange {
     try {
       if (isDead && node.state !== 'stopped') await node.kill();
       if (isDead) await this.#setOutside(true);
-      await own.run('leave', this.#signal);
+      await this.#run('leave', false);
       await this.#setOutside(true);
       const status = node.exitStatus;
       const ending = await node.terminate(own.stopTimeoutMs, this.#signal);
@@ -94,19 +104,57 @@ export class MemberChange {
     const node = this.#node;
     const own = this.#own;
     const signal = this.#signal;
+    // A new node may give up if it finds no member.
+    if (this.#excuse) own.allowExit(true);
     try {
-      await own.run('beforeJoin', signal);
-      await own.start(signal);
-      if (own.has('join')) await this.#untilListening();
-      await own.run('join', signal);
-      await waitUntilReady([node], { signal, readyTimeoutMs: own.readyTimeoutMs, onReady() {} });
+      await this.#run('beforeJoin', true);
+      let hasJoined = false;
+      await this.#despiteFaults(async () => {
+        if (node.state === 'stopped') await own.start(signal);
+        if (own.has('join')) await this.#untilListening();
+        if (!hasJoined) await this.#run('join', true, () => node.state !== 'stopped');
+        hasJoined = true;
+        await waitUntilReady([node], { signal, readyTimeoutMs: own.readyTimeoutMs, onReady() {} });
+      });
       await this.#untilListed(true, 'after it was ready');
     } catch (error) {
       await node.terminate(0);
       throw error;
+    } finally {
+      own.allowExit(false);
     }
     await this.#setOutside(false);
     return `started empty and became ready${own.has('isMember') ? ', and the other members count it' : ''}`;
+  }
+
+  /**
+   * Runs a hook. One that has failed under another fault may have taken effect, so the members are asked before it runs again.
+   * @param isMemberAfter what `isMember` says if the hook need not run again
+   * @param canSucceed false if another call is of no use
+   */
+  #run(step: MembershipStep, isMemberAfter: boolean, canSucceed = () => true): Promise<void> {
+    let isFirst = true;
+    const attempt = async () => {
+      const isDone =
+        !isFirst && this.#own.has('isMember') && (await this.#own.isMember(this.#signal)) === isMemberAfter;
+      isFirst = false;
+      if (!isDone) await this.#own.run(step, this.#signal);
+    };
+    return this.#despiteFaults(attempt, canSucceed);
+  }
+
+  /** Makes a step again for as long as other faults explain its failures, as an operator would. */
+  async #despiteFaults(step: () => Promise<void>, canSucceed = () => true): Promise<void> {
+    for (;;) {
+      const since = Date.now();
+      try {
+        return await step();
+      } catch (error) {
+        this.#signal.throwIfAborted();
+        if (hasCode(error, 'MANIFEST_ANSWER') || !canSucceed() || !this.#excuse?.(since)) throw error;
+      }
+      await this.#pause(AGAIN_MS);
+    }
   }
 
   async #setOutside(isOutside: boolean): Promise<void> {
@@ -130,14 +178,16 @@ export class MemberChange {
   async #untilListed(wanted: boolean, when: string): Promise<void> {
     const own = this.#own;
     if (!own.has('isMember')) return;
-    const deadline = performance.now() + own.withinMs;
+    let deadline = performance.now() + own.withinMs;
     for (;;) {
+      const since = Date.now();
       const answer = await own.isMember(this.#signal).catch((error: unknown) => {
         if (hasCode(error, 'MANIFEST_ANSWER')) throw error;
         return messageOf(error);
       });
       this.#signal.throwIfAborted();
       if (answer === wanted) return;
+      if (this.#excuse?.(since)) deadline = Math.max(deadline, performance.now() + 2 * POLL_MS);
       if (performance.now() > deadline) {
         const seen = typeof answer === 'string' ? answer : `it says ${answer}`;
         const subject = `\`membership.isMember\` did not say ${wanted} of ${this.#node.name}`;
@@ -147,8 +197,8 @@ export class MemberChange {
     }
   }
 
-  #pause(): Promise<void> {
-    return delay(POLL_MS, undefined, { signal: this.#signal }).catch(() => this.#signal.throwIfAborted());
+  #pause(ms = POLL_MS): Promise<void> {
+    return delay(ms, undefined, { signal: this.#signal }).catch(() => this.#signal.throwIfAborted());
   }
 }
 

@@ -16,6 +16,7 @@ import type { ClusterNode } from '../cluster/types.ts';
 import type { Tools } from '../options.ts';
 import { systemClock } from './clock.ts';
 import { createFaults } from './injectors.ts';
+import { excusedByFaults } from './membership.ts';
 import type { Silencers } from './monitoring.ts';
 import { FaultScheduler, type Schedule } from './scheduler.ts';
 
@@ -117,7 +118,12 @@ export class RunFaults {
             : { loss: { ...spawn, ports: nodes.map(({ place }) => place.ports[peerPort]!) } }),
           hasFaultEndpoints: needsFaultEndpoints(loaded),
           hasOwnDisks: nodes.some(({ disk }) => disk !== undefined),
-          membership: { onMembers: this.#options.onMembers, cutShort: schedule.cutShort },
+          membership: {
+            onMembers: this.#options.onMembers,
+            cutShort: schedule.cutShort,
+            excuse:
+              scenario.judge === 'safety' ? excusedByFaults(() => this.#scheduler!.outcomes, schedule) : undefined,
+          },
           remedy: { links: notPrepared, nodes: notPrepared },
         }),
         ...overrides?.(nodes),

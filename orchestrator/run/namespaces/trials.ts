@@ -2,8 +2,9 @@
  * A command that makes many trials starts itself again only once, in all namespaces that its system's faults may need.
  */
 
+import type { ParameterValues } from '../../../api/system.ts';
 import type { LoadedScenario } from '../../inputs/index.ts';
-import { supportedFaults } from '../../inputs/index.ts';
+import { searchSpaceOf, supportedFaults, upgradesOf } from '../../inputs/index.ts';
 import type { ExitCode } from '../../model/index.ts';
 import { FAULTS, type FaultKind, hasLinks, membersOf, sizeOfScenario, TRIAL_FAULTS } from '../../model/index.ts';
 import type { Backend } from '../backend.ts';
@@ -41,6 +42,8 @@ export async function enterTrialNamespaces(
   const faulty = await planRun(withFaults(loaded, found.faults));
   const namespaces = [...new Set([plain, faulty].flatMap(({ source }) => source.namespaces ?? []))];
   const tried = found.faults.filter((kind) => wanted.includes(kind));
+  if (tried.includes('upgrade'))
+    for (const parameters of valuesOfUpgrades(loaded)) await launcher.obtainPrograms(loaded.manifest, parameters);
   const { obtain } = (await planRun(withFaults(loaded, tried))).source;
   const plan: PlannedRun = { ...faulty, source: { ...faulty.source, namespaces, obtain } };
   if (!needsNamespaces(plan)) return found;
@@ -48,6 +51,20 @@ export async function enterTrialNamespaces(
   const ended = await runInNamespaces(launcher, plan, {});
   if (!('exitCode' in ended)) throw new Error('the process of the trials has sent the result of a single run');
   return ended;
+}
+
+/** Returns the values that a node has before or after one of `search.upgrades`, also if a trial varies a parameter. */
+function valuesOfUpgrades({ manifest, scenario: { parameters = {} } }: LoadedScenario): ParameterValues[] {
+  const varied = Object.entries(searchSpaceOf(manifest, parameters).parameters ?? {}).flatMap(([name, values]) =>
+    values.map((value) => ({ ...parameters, [name]: value })),
+  );
+  const all = [parameters, ...varied].flatMap((values) =>
+    upgradesOf(manifest, values).flatMap(({ from, to }) => [
+      { ...values, ...from },
+      { ...values, ...from, ...to },
+    ]),
+  );
+  return [...new Map(all.map((values) => [String(manifest.programs?.(values)), values])).values()];
 }
 
 function trialFaults(backend: Backend, loaded: LoadedScenario): TrialFaults {
@@ -63,6 +80,10 @@ function whyUnavailable(kind: FaultKind, backend: Backend, loaded: LoadedScenari
   const { manifest, scenario } = loaded;
   if (!backend.faults.includes(kind))
     return backend.faultAdvice?.[kind] ?? `the backend ${backend.name} does not inject it`;
+  if (kind === 'upgrade' && valuesOfUpgrades(loaded).length === 0)
+    return "the manifest's `search.upgrades` names no versions for these parameters";
+  if ((kind === 'add' || kind === 'remove') && scenario.hostNodes !== undefined)
+    return 'it needs a process for each node';
   const { family } = FAULTS[kind];
   const isAlone = membersOf(manifest, sizeOfScenario(scenario)).length === 1;
   if (isAlone && (family === 'link' || family === 'network')) return 'a single node has no network to others';

@@ -1,10 +1,11 @@
 /** Calls hooks of the manifest that `--manifest` names. Each line of its standard input is a `HookOrder`, and it exits after the last. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { renameSync, writeFileSync } from 'node:fs';
+import module from 'node:module';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import type { NodePlace, Plan, System } from '../../../../api/system.ts';
-import { completeCommands, importUserModule, userPlan } from '../../../inputs/index.ts';
+import { completeCommands, importUserModule, userPlan } from '../../../inputs/user_code.ts';
 import { type HookAnswer, type HookOrder, hasCode, withoutSecrets } from '../../../model/index.ts';
 import { strayDial } from './confinement.ts';
 import { Mistake, mistakeIn, reasonOf } from './mistakes.ts';
@@ -14,6 +15,8 @@ type Hook = (...given: (NodePlace | Plan | readonly NodePlace[])[]) => unknown;
 
 const { values } = parseArgs({ options: { manifest: { type: 'string' } } });
 const system = (await importUserModule(values.manifest!)).default as System;
+// Node writes the compile cache at exit, and this process may be killed.
+module.flushCompileCache?.();
 
 class Call {
   readonly #order: HookOrder;

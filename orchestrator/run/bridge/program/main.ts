@@ -1,11 +1,12 @@
 /** The bridge: serves the `connect` of a manifest over HTTP on loopback. It reads a `BridgeOrder` from its standard input. */
 import { once } from 'node:events';
+import { renameSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
+import module from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import type { NodePlace, System } from '../../../../api/system.ts';
-import { replaceFile } from '../../../files/index.ts';
-import { connectTo, importUserModule, userPlan } from '../../../inputs/index.ts';
+import { connectTo, importUserModule, userPlan } from '../../../inputs/user_code.ts';
 import type { BridgeOrder } from '../../../model/index.ts';
 import { withoutSecrets } from '../../../model/index.ts';
 import { isOfOther, strayDial } from './confinement.ts';
@@ -82,7 +83,11 @@ const routes = bridgeRoutes({
 // The bridge never closes an idle connection: a request that crossed the closing would have an unknown outcome.
 const server = createServer({ keepAliveTimeout: 0 }, routes);
 await once(server.listen({ host: '127.0.0.1', port: 0, backlog: BACKLOG }), 'listening');
-replaceFile(addressFile, `http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+const written = `${addressFile}.${process.pid}.new`;
+writeFileSync(written, `http://127.0.0.1:${(server.address() as AddressInfo).port}`, { flag: 'wx' });
+renameSync(written, addressFile);
+// Node writes the compile cache at exit, and the bridge is killed.
+module.flushCompileCache?.();
 
 // A driver emits 'error' when it loses its node. Without a listener that is thrown, as is a rejection that nobody awaits.
 process.on('uncaughtException', (error) => log.add('the driver reported', reasonOf(error)));
