@@ -5,7 +5,7 @@ import type { SystemManifest } from '../../api/system.ts';
 import { listText } from '../../basics/list_text.ts';
 import type { LoadedScenario, ScenarioOptions, Systems } from '../inputs/index.ts';
 import type { RunRecord, Scenario } from '../model/index.ts';
-import { backendOf, flagWords, GamedayError } from '../model/index.ts';
+import { backendOf, flagWords, GamedayError, waitsForCall } from '../model/index.ts';
 import type { Backend, Feature, Host, PlannedRun } from '../run/index.ts';
 import { BACKENDS } from './list.ts';
 
@@ -116,6 +116,9 @@ function missingAbility(
   for (const [feature, askedBy] of Object.entries(needs) as [Feature, string | undefined][])
     if (askedBy !== undefined && !features.includes(feature)) return `it does not support ${askedBy}`;
   const fault = features.includes('load') ? scenario.faults.find(({ kind }) => !faults.includes(kind)) : undefined;
+  const point = features.includes('load') && !features.includes('calls') && scenario.faults.find(waitsForCall);
+  if (point)
+    return `the fault "${point.name}" waits for a call, which Gameday sees only in processes that it starts: use the backend processes`;
   if (fault === undefined) return undefined;
   const advice =
     faultAdvice?.[fault.kind] ?? (faults.length === 0 ? 'it injects no faults' : `it injects only ${listText(faults)}`);

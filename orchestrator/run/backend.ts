@@ -19,6 +19,7 @@ export const FEATURES = {
   load: 'Makes the load and injects faults',
   realNodes: 'Runs real nodes, as `gameday drill` needs',
   virtualTime: 'Runs scenarios that have a `simulator` section in virtual time',
+  calls: 'Crash points',
   live: 'Live page and `gameday watch`',
   traces: '`--traces`',
   remoteWrite: '`--remote-write`',

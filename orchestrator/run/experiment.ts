@@ -35,6 +35,7 @@ import { readTallies } from './clients/pushed_counts.ts';
 import { ClientWatch } from './clients/watch.ts';
 import { ExitLog } from './cluster/exit_log.ts';
 import { checkFinalHealth } from './cluster/final_health.ts';
+import { assertWatched } from './cluster/node_calls.ts';
 import { nodeRecords } from './cluster/node_records.ts';
 import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from './cluster/types.ts';
@@ -197,6 +198,7 @@ export class Experiment {
     this.enter('settling', cutShort?.aborted ? RESULTS_SEEN_MS : loaded.scenario.settleMs);
     await this.#faults.finish();
     this.#faults.assertLinked();
+    assertWatched(this.cluster.all);
   }
 
   /** Records whether and when the system came back, with `judge: recovery` or on a Compose project. Call it after `recover`. */
@@ -347,6 +349,7 @@ export class Experiment {
         cluster.bridge?.assertWorking();
         this.#clients?.poll();
         assertInForeground(cluster.all);
+        assertWatched(cluster.all);
         if (this.#clock.seen.length > clockSteps) this.#keepState();
         clockSteps = this.#clock.seen.length;
       },

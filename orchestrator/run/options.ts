@@ -42,6 +42,8 @@ export interface RunOptions {
   readonly traceShare?: number;
   /** If set, the images of a Compose project are built only by the first run. */
   readonly images?: SharedImages;
+  /** Starts the nodes under the call watcher even if no fault needs it. */
+  readonly recordsCalls?: boolean | undefined;
   /** If set, this run is continued, and no new one is started. */
   readonly killedRun?: KilledRun;
   /** Aborts the run. `interruptedBy` tells whether the cause was a signal to the process. */

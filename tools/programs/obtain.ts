@@ -4,12 +4,13 @@ import type { ObtainOptions } from '../obtain.ts';
 import { thisMachine } from '../surroundings.ts';
 import { fromConda } from './conda.ts';
 import { binaryName, fromGo } from './go.ts';
-import { buildLinkFilter, LINK_FILTER } from './link_filter.ts';
 import { fromMaven } from './maven.ts';
 import { type ProgramName, parseProgramName } from './name.ts';
+import { buildOwn, type OwnProgram } from './own.ts';
 import { fromPath } from './path.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
+export { CALL_WATCHER, LINK_FILTER } from './own.ts';
 export type { Program } from './types.ts';
 
 /** Thrown when a program cannot be had. The message has the reason and the next step. */
@@ -60,10 +61,13 @@ async function obtainClassPath(
   return [main, ...others.map(({ name, version }) => ({ ...main, name, version }))];
 }
 
-/** Obtains the program that drops and delays packets. Throws as `obtainPrograms` does. */
-export function obtainLinkFilter(architecture: string | undefined, options: ObtainOptions): Promise<Program> {
-  const text = 'the filter that drops and delays packets';
-  return obtainOne({ text, label: LINK_FILTER }, (context) => buildLinkFilter(architecture, context), options);
+/** Obtains one of Gameday's own programs. Throws as `obtainPrograms` does. */
+export function obtainOwnProgram(
+  own: OwnProgram,
+  architecture: string | undefined,
+  options: ObtainOptions,
+): Promise<Program> {
+  return obtainOne({ text: own.text, label: own.name }, (context) => buildOwn(own, architecture, context), options);
 }
 
 /** Returns the folders that go in front of the PATH of the nodes. */

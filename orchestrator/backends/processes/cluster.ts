@@ -110,6 +110,7 @@ export class ProcessCluster implements Cluster {
     await Promise.all([this.bridge?.stop(), this.hooks.stop()]);
     for (const node of this.all)
       await node.terminate(Math.max(0, deadline - performance.now())).catch((error: unknown) => errors.push(error));
+    await this.#stopWatchers();
     await forEachDisk(this.all, (disk) => disk.remove()).catch((error: unknown) => errors.push(error));
     if (errors.length > 0) throw errors[0];
   }
@@ -119,7 +120,11 @@ export class ProcessCluster implements Cluster {
     const ended = forAll<ProcessNode, unknown>(this.all, (node) =>
       node.state === 'stopped' ? node.terminate(0) : node.kill(),
     );
-    await ended.finally(() => forEachDisk(this.all, (disk) => disk.discard()));
+    await ended.finally(() => this.#stopWatchers()).finally(() => forEachDisk(this.all, (disk) => disk.discard()));
+  }
+
+  #stopWatchers(): Promise<unknown> {
+    return Promise.all(this.all.map(({ calls }) => calls?.watcher.stop()));
   }
 }
 
@@ -221,6 +226,7 @@ function makeNodes(
     registry,
     network,
     diskBytes,
+    callWatcher: options.callWatcher,
     onUnexpectedExit,
     workingDirectory: options.home,
   };

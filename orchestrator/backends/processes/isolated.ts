@@ -1,8 +1,7 @@
 /** The nodes of a run in network namespaces: when they get them, and how they start there. */
 import { join } from 'node:path';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
-import { LINK_FILTER } from '../../../tools/programs/link_filter.ts';
-import { obtainLinkFilter } from '../../../tools/programs/obtain.ts';
+import { LINK_FILTER, obtainOwnProgram } from '../../../tools/programs/obtain.ts';
 import { GamedayError, isolationOf, membersOf } from '../../model/index.ts';
 import {
   type Entrance,
@@ -34,7 +33,7 @@ export function isIsolated(subject: Subject, machine = THIS_MACHINE): boolean {
 /** Returns the path of the program that delays packets, or undefined if the scenario has no `latency`. */
 export async function obtainFilter({ scenario }: Subject, options: ObtainOptions): Promise<string | undefined> {
   if (!scenario.faults.some(({ kind }) => kind === 'latency')) return undefined;
-  return join((await obtainLinkFilter(undefined, options)).folder, LINK_FILTER);
+  return join((await obtainOwnProgram(LINK_FILTER, undefined, options)).folder, LINK_FILTER.name);
 }
 
 /** Calls `use` with a driver that starts the nodes of `driver` in namespaces, and injects the faults of their network. */

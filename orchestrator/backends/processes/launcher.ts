@@ -23,8 +23,16 @@ export interface LauncherOptions {
   readonly wrap?: ((words: readonly string[]) => readonly string[]) | undefined;
 }
 
-/** Starts a command, which is called `name` in messages and in the registry. Rejects with PROCESS_START. */
-export type Launch = (name: string, command: NodeCommand, logFile: string) => Promise<Child>;
+/**
+ * Starts a command, which is called `name` in messages and in the registry. Rejects with PROCESS_START.
+ * @param prefix words that execute the rest of the command line in the same process
+ */
+export type Launch = (
+  name: string,
+  command: NodeCommand,
+  logFile: string,
+  prefix?: readonly string[],
+) => Promise<Child>;
 
 export function launcher({
   place,
@@ -36,7 +44,7 @@ export function launcher({
 }: LauncherOptions): Launch {
   // Accounts are cached, because a look-up blocks and would delay the restart after a fault.
   const accounts = new Map<string | undefined, Account | undefined>();
-  return async (name, command, logFile) => {
+  return async (name, command, logFile, prefix = []) => {
     const plan = { ...common, ...ownValues?.() };
     refuseForeignData(name, command, { home: workingDirectory, dataDirectory: place.dataDirectory });
     refuseSecretInWords(name, command);
@@ -58,7 +66,7 @@ export function launcher({
       const covers = coversOf({ account, plan, home: workingDirectory, program, texts, path });
       return behindCovers(covers, workingDirectory, asAccount(account, own));
     };
-    const [program, ...words] = file === undefined ? own : wrap(restricted(file));
+    const [program, ...words] = file === undefined ? own : [...prefix, ...wrap(restricted(file))];
     // A server may log its settings, and the secret with them.
     if (holdsSecret(command)) makePrivate(logFile);
     // A program that logs to /dev/stdout opens the file again, so its account must own the file.

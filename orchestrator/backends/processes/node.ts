@@ -8,7 +8,7 @@ import { hasSecret, manifestOfGroup, REMAINS_GRACE_MS, readyPath, urlOfPlace } f
 import type { Child, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
 import { AdoptedProcess, causeIn, Disk, Incarnation, isRunning, type NodeProcess } from '../../programs/index.ts';
 import type { ClusterNode, ClusterOptions, NodeMembership, NodeNetwork, NodeState } from '../../run/index.ts';
-import { LOG_LINES, NodeClient, untilOutOfService } from '../../run/index.ts';
+import { LOG_LINES, NodeCalls, NodeClient, untilOutOfService } from '../../run/index.ts';
 import { type Launch, launcher } from './launcher.ts';
 import { listeningPorts } from './listening.ts';
 import { type Commands, commandsOf, lastingOf } from './node_commands.ts';
@@ -38,6 +38,7 @@ export interface NodeOptions {
   readonly logFile: string;
   readonly network?: NodeNetwork | undefined;
   readonly diskBytes?: number | undefined;
+  readonly callWatcher?: string | undefined;
   readonly bridgeUrl?: string | undefined;
   readonly onUnexpectedExit: ClusterOptions['onUnexpectedExit'];
 }
@@ -54,6 +55,7 @@ export class ProcessNode implements ClusterNode {
   readonly place: NodePlace;
   readonly logFile: string;
   readonly disk: Disk | undefined;
+  readonly calls: NodeCalls | undefined;
   readonly membership: NodeMembership | undefined;
   readonly #options: NodeOptions & { readonly roster: Roster };
   readonly #client: NodeClient;
@@ -95,6 +97,7 @@ export class ProcessNode implements ClusterNode {
     this.name = member.name;
     this.logFile = options.logFile;
     this.disk = options.diskBytes === undefined ? undefined : new Disk(place.dataDirectory, options.diskBytes);
+    this.calls = options.callWatcher === undefined ? undefined : new NodeCalls(options.callWatcher, this);
     this.url = urlOfPlace(manifest, place);
     this.bridgeUrl = options.bridgeUrl;
     this.#client = new NodeClient(manifest, this.url, this.bridgeUrl);
@@ -215,7 +218,8 @@ export class ProcessNode implements ClusterNode {
     await this.#prepare(commands);
     this.#isSetUp = false;
     this.#next = undefined;
-    const child = await this.#launch(this.name, commands.server, logFile);
+    const launch = (prefix?: readonly string[]) => this.#launch(this.name, commands.server, logFile, prefix);
+    const child = await (this.calls?.start(launch) ?? launch());
     const incarnation = new Incarnation(child, registry);
     this.#incarnation = incarnation;
     this.#lastStarted = child;
@@ -338,6 +342,7 @@ export class ProcessNode implements ClusterNode {
     const incarnation = this.#incarnation;
     this.#ending = incarnation;
     this.#processCount = this.processIds().length;
+    this.calls?.watcher.release(this.pid);
     const end = (each: Incarnation) => each.terminate(graceMs, interruption);
     const ending = Promise.all([incarnation && end(incarnation), this.#sidecars.end(end)]);
     const [endings] = await Promise.all([ending, this.disk?.endStall()]);

@@ -2,33 +2,41 @@
 import type { SystemManifest } from '../../../api/system.ts';
 import type { LoadedScenario } from '../../inputs/index.ts';
 import { systemTools } from '../../inputs/index.ts';
+import { obtainCallWatcher } from '../../programs/index.ts';
 import type { ClusterDriver, RunContext, Source } from '../../run/index.ts';
 import { liveSource, needsLinks, runLive } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
 import { inNamespaces, isIsolated, obtainFilter } from './isolated.ts';
 import { assertOwnMounts, ownDiskBytes } from './own_disks.ts';
 import { watchable } from './watchable.ts';
+import { needsCallWatcher } from './watched_calls.ts';
 
 export function processSource(loaded: LoadedScenario): Source {
   const { manifest, scenario } = loaded;
   const diskBytes = ownDiskBytes(loaded);
   const hasOwnNetwork = isIsolated(loaded);
+  const watchesCalls = needsCallWatcher(loaded);
   const driver: ClusterDriver = {
     tools: [...(needsLinks(scenario) && !hasOwnNetwork ? ['toxiproxy-server' as const] : []), ...systemTools(manifest)],
     async start(options, run) {
       if (diskBytes !== undefined) assertOwnMounts();
-      return ProcessCluster.start({ ...options, diskBytes, earlier: await earlierManifest(run) });
+      const isWatched = watchesCalls || run.options.recordsCalls;
+      const callWatcher = isWatched ? await obtainCallWatcher({ signal: options.signal }) : undefined;
+      return ProcessCluster.start({ ...options, diskBytes, callWatcher, earlier: await earlierManifest(run) });
     },
   };
   const live = liveSource(driver);
-  const isolated: Pick<Source, 'obtain' | 'gather' | 'drive'> = {
-    obtain: (options) => obtainFilter(loaded, options),
+  const isolated: Pick<Source, 'gather' | 'drive'> = {
     gather: (run) => inNamespaces(run, driver, (inside) => watchable(run, inside, (watched) => runLive(run, watched))),
     drive: (run, use) => inNamespaces(run, driver, use),
   };
   return {
     ...live,
     ...(hasOwnNetwork && isolated),
+    async obtain(options) {
+      if (hasOwnNetwork) await obtainFilter(loaded, options);
+      if (watchesCalls) await obtainCallWatcher(options);
+    },
     namespaces: [
       ...(hasOwnNetwork ? ['network' as const] : []),
       ...(diskBytes === undefined ? [] : ['mount' as const]),

@@ -1,14 +1,21 @@
 /** Records the members of a cluster that end although no fault has ended them. The verdict reads them from `run.json`. */
 
 import type { Exiting, FaultKind, FaultRecord } from '../../model/index.ts';
-import { exitTargets, mayExit, processesOf, struckMembers } from '../../model/index.ts';
+import { exitTargets, mayExit, processesOf, struckMembers, waitsForCall } from '../../model/index.ts';
 import type { ExitStatus } from '../../programs/index.ts';
 import type { RunContext } from '../backend.ts';
 import { exitText } from './readiness.ts';
 import type { ExitDetails } from './types.ts';
 
 /** A sound program may answer these faults of its data by stopping. */
-const ENDING_FAULTS: readonly FaultKind[] = ['disk_full', 'disk_stall', 'corrupt_file', 'torn_write', 'flipped_bit'];
+const ENDING_FAULTS: readonly FaultKind[] = [
+  'disk_full',
+  'disk_stall',
+  'corrupt_file',
+  'io_error',
+  'torn_write',
+  'flipped_bit',
+];
 
 export class ExitLog {
   readonly #context: Pick<RunContext, 'options' | 'journal'>;
@@ -53,7 +60,9 @@ function unexpectedText({ code, signal }: ExitStatus): string {
 function isEnding(fault: FaultRecord, position: number, nodeCount: number): boolean {
   const { kind, healthBefore, healedAt, error } = fault;
   const nodes = struckMembers(fault);
-  const isInForce = healthBefore !== undefined && (healedAt ?? error) === undefined;
+  // A fault that waits for a call does nothing until then.
+  const hasBegun = (waitsForCall(fault) ? fault.injectedAt : healthBefore) !== undefined;
+  const isInForce = hasBegun && (healedAt ?? error) === undefined;
   const isTarget = nodes.length === 0 ? position >= nodeCount : nodes.includes(position);
   return ENDING_FAULTS.includes(kind) && isInForce && isTarget;
 }

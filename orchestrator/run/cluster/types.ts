@@ -7,6 +7,7 @@ import type { Bridge } from '../bridge/bridge.ts';
 import type { Front } from '../load/front.ts';
 import type { TargetGroup } from '../prometheus/files.ts';
 import type { ScrapedContainers } from '../prometheus/team_scrapes.ts';
+import type { NodeCalls } from './node_calls.ts';
 import type { NodeUpgrades } from './running_version.ts';
 
 export type NodeState = 'stopped' | 'running' | 'paused';
@@ -39,6 +40,8 @@ export interface ClusterNode {
   readonly state: NodeState;
   /** Set if the data directory is a file system of the node's own. */
   readonly disk?: Disk | undefined;
+  /** Set if the node starts under the call watcher. */
+  readonly calls?: NodeCalls | undefined;
   /** The process id, if the node runs on this machine. */
   readonly pid?: number;
   /** The ids of all the node's processes, if it runs on this machine. */
@@ -196,6 +199,8 @@ export interface ClusterOptions
   readonly added?: readonly number[];
   /** Gives each node and backing server a disk of this size for its data. Needs root. */
   readonly diskBytes?: number | undefined;
+  /** The path of the call watcher, if the nodes start under it. */
+  readonly callWatcher?: string | undefined;
   /** See `ClusterPlan.faultToken`. */
   readonly faultToken?: string;
 }

@@ -5,8 +5,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, expect, test } from '@jest/globals';
-import { LINK_FILTER } from '../../../tools/programs/link_filter.ts';
-import { obtainLinkFilter } from '../../../tools/programs/obtain.ts';
+import { LINK_FILTER, obtainOwnProgram } from '../../../tools/programs/obtain.ts';
 import { inOwn } from '../../programs/namespaces/own.ts';
 import { describeWithNamespaces } from '../../testing/namespaces.ts';
 import type { Measurement, Trial } from './testing/delay_program.ts';
@@ -40,7 +39,7 @@ describeWithNamespaces('latency between three members in namespaces', () => {
     Object.values(seen[name].oneWayMs).map((times) => 100 * Math.floor(Math.min(...times) / 100));
 
   beforeAll(async () => {
-    const filter = join((await obtainLinkFilter(undefined, {})).folder, LINK_FILTER);
+    const filter = join((await obtainOwnProgram(LINK_FILTER, undefined, {})).folder, LINK_FILTER.name);
     const { words, environment } = inOwn(['network'], [process.execPath, PROGRAM, filter, JSON.stringify(TRIALS)]);
     seen = JSON.parse((await promisify(execFile)(words[0]!, words.slice(1), { env: environment })).stdout);
   }, 300_000);

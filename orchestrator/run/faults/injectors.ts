@@ -3,6 +3,8 @@
 import type { SystemManifest } from '../../../api/system.ts';
 import { missingFor } from '../../inputs/index.ts';
 import { familyOf, hasLinks, stopTimeoutMs } from '../../model/index.ts';
+import { atCrashPoints } from './calls/crash_point.ts';
+import { ioError } from './calls/io_error.ts';
 import { corruptFile } from './corrupt_file.ts';
 import { diskFaults } from './disk.ts';
 import { linkFaults } from './links.ts';
@@ -45,6 +47,7 @@ export function createFaults({
 }: FaultsOptions): Faults {
   const { name } = manifest;
   const withoutLinks = `only in scenarios, whose nodes get network namespaces: ${name} has no \`links\` for proxies`;
+  const ofProcesses = processFaults(nodeState, stopTimeoutMs(manifest));
   const ofDisks = diskFaults(nodeState, hasOwnDisks);
   const ofNodes = nodeFaults({
     nodeState,
@@ -55,7 +58,7 @@ export function createFaults({
     },
   });
   return {
-    ...processFaults(nodeState, stopTimeoutMs(manifest)),
+    ...ofProcesses,
     operate,
     ...membershipFaults(membership),
     silence: silence(silencers),
@@ -65,6 +68,8 @@ export function createFaults({
     ...ofDisks,
     disk_full: familyOf('disk_full', manifest) === 'node' ? ofNodes.disk_full : ofDisks.disk_full,
     corrupt_file: corruptFile(nodeState),
-    io_error: { kind: 'io_error', available: () => 'it is not built yet', inject: () => Promise.reject() },
+    kill: atCrashPoints(ofProcesses.kill, nodeState),
+    power_failure: atCrashPoints(ofDisks.power_failure, nodeState),
+    io_error: ioError(nodeState),
   };
 }

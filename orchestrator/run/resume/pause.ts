@@ -1,7 +1,7 @@
 /** Computes the record of a resumed run. */
 
 import type { Scenario } from '../../model/index.ts';
-import { FAULTS, type FaultRecord, plannedInjections, type RunRecord } from '../../model/index.ts';
+import { FAULTS, type FaultRecord, plannedInjections, type RunRecord, waitsForCall } from '../../model/index.ts';
 
 /** How long the load must run again before judging resumes, so that the rules' ranges are filled. */
 export const WARM_UP_MS = 20_000;
@@ -18,6 +18,7 @@ export function whyNotResumable(
     return `its load has the profile ${load.profile}, not one of ${PROFILES.join(', ')}`;
   const lasting = faults.find(({ kind }) => !FAULTS[kind].isResumable);
   if (lasting !== undefined) return `it has the fault ${lasting.kind}`;
+  if (faults.some(waitsForCall)) return 'it has a crash point';
   const permanent = records.find(({ isPermanent, healthBefore }) => isPermanent && healthBefore !== undefined);
   // Taking over undoes every fault, which would bring the lost nodes back.
   if (permanent !== undefined) return `its fault "${permanent.name}" is in force, and is never to be healed`;

@@ -2,7 +2,7 @@
 
 import { messageOf } from '../../../../basics/message_of.ts';
 import { within } from '../../../../basics/within.ts';
-import { obtainLinkFilter } from '../../../../tools/programs/obtain.ts';
+import { LINK_FILTER, obtainOwnProgram } from '../../../../tools/programs/obtain.ts';
 import { type FaultPlan, GamedayError } from '../../../model/index.ts';
 import { docker } from '../../../programs/index.ts';
 import type { Cluster, ClusterDriver, ClusterNode, ClusterOptions, RunContext } from '../../../run/index.ts';
@@ -53,7 +53,7 @@ export function withLinkFaults(driver: ClusterDriver): ClusterDriver {
 /** Returns the folder with the filter's program for the machine on which Docker runs containers. */
 async function filterFolder({ signal }: ClusterOptions, { options }: RunContext): Promise<string> {
   const architecture = (await docker(['version', '--format', '{{.Server.Arch}}'], { signal })).trim();
-  const { folder } = await obtainLinkFilter(architecture, {
+  const { folder } = await obtainOwnProgram(LINK_FILTER, architecture, {
     signal,
     onProgress: (progress) => options.emit({ type: 'tool', progress }),
   });

@@ -1,8 +1,7 @@
 /** Prints the delays that `latency` gives between namespaces, beside those that were asked for. `docs/guides/network.md` has the table. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { LINK_FILTER } from '../../../../tools/programs/link_filter.ts';
-import { obtainLinkFilter } from '../../../../tools/programs/obtain.ts';
+import { LINK_FILTER, obtainOwnProgram } from '../../../../tools/programs/obtain.ts';
 import { inOwn } from '../../../programs/namespaces/own.ts';
 import type { Measurement, Trial } from './delay_program.ts';
 
@@ -18,7 +17,7 @@ const TRIALS: Record<string, Trial> = {
   '50 ± 10 ms, TCP, round trip': { faults: slow(50, 10), echoes: Array(200).fill(100) },
 };
 
-const filter = join((await obtainLinkFilter(undefined, {})).folder, LINK_FILTER);
+const filter = join((await obtainOwnProgram(LINK_FILTER, undefined, {})).folder, LINK_FILTER.name);
 const program = [process.execPath, join(import.meta.dirname, 'delay_program.ts'), filter, JSON.stringify(TRIALS)];
 const { words, environment } = inOwn(['network'], program);
 const output = execFileSync(words[0]!, words.slice(1), { env: environment, encoding: 'utf8' });

@@ -1,0 +1,3 @@
+module gameday/call_watcher
+
+go 1.21
