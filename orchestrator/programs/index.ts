@@ -12,7 +12,7 @@ export {
   shardsAtBridge,
 } from './bridge_api.ts';
 export { obtainCallWatcher, whyNoCallWatcher } from './call_watcher/availability.ts';
-export { mergeCounts } from './call_watcher/file_patterns.ts';
+export { isGlob, mergeCounts } from './call_watcher/file_patterns.ts';
 export { type ArmedPoint, CallWatcher, type Hit, type Seen } from './call_watcher/watcher.ts';
 export { whyNoOwnDisks } from './disk/availability.ts';
 export { Disk, type PowerLoss } from './disk/disk.ts';

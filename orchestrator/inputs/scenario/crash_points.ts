@@ -1,6 +1,7 @@
 /** Reads and checks the fields of a fault that waits for a call. */
 import type { FaultParameters, Problem } from '../../model/index.ts';
 import { FAULTS } from '../../model/index.ts';
+import { isGlob } from '../../programs/index.ts';
 import type { CheckInput } from './check_input.ts';
 import type { FaultSource } from './document.ts';
 
@@ -17,6 +18,11 @@ export function pointParameters({ before_call, after_call, call, nth, during }: 
 export function* pointProblems({ scenario, source, at }: CheckInput): Iterable<Problem> {
   for (const [index, { kind, parameters }] of scenario.faults.entries()) {
     const fault = source.faults![index]!;
+    if (parameters.call !== undefined && !isGlob(parameters.file))
+      yield at.problem(
+        ['faults', index, 'file'],
+        `\`file\` is "${parameters.file}", which has a range that runs backwards`,
+      );
     if (!FAULTS[kind].takes?.includes('before_call')) continue;
     if (fault.before_call !== undefined && fault.after_call !== undefined)
       yield at.problemOfName(

@@ -1,4 +1,5 @@
 /** Turns the names of a node's files into globs, and globs into regular expressions. Pure. */
+import { orUndefined } from '../../files/index.ts';
 import type { CallCount } from '../../model/index.ts';
 
 const GLOB_PART = /\*\*\/|\*\*|\*|\?|\[[!^]?[\w.-]+\]|\{[^{}]*\}|./gs;
@@ -9,6 +10,11 @@ const GLOB_PART = /\*\*\/|\*\*|\*|\?|\[[!^]?[\w.-]+\]|\{[^{}]*\}|./gs;
  */
 export function expressionOf(glob = '**'): string {
   return `^${translate(glob.replace(/^\.\/(?=.)/, '').replace(/\/$/, ''))}$`;
+}
+
+/** Every text is one, unless it has a range such as `[9-0]`. */
+export function isGlob(glob: string | undefined): boolean {
+  return orUndefined(() => new RegExp(expressionOf(glob))) !== undefined;
 }
 
 function translate(glob: string): string {

@@ -10,7 +10,7 @@ import { isSwitchedOff } from '../../../tools/locate.ts';
 import { survey } from '../../../tools/survey.ts';
 import { textOrEmpty } from '../../files/index.ts';
 import { NAMESPACE_FAULTS } from '../../model/index.ts';
-import { isPortFree, namespaceAvailable, whyNoOwnDisks } from '../../programs/index.ts';
+import { isPortFree, namespaceAvailable, whyNoCallWatcher, whyNoOwnDisks } from '../../programs/index.ts';
 import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
 
 export interface MachineFinding {
@@ -128,7 +128,13 @@ function faults(): MachineFinding[] {
         ? `available: ${listText(NAMESPACE_FAULTS)} need no \`links\``
         : `${network}. Faults of the network need \`links\` here`,
   };
-  return [namespaces, ...kinds];
+  const lack = whyNoCallWatcher();
+  const points: MachineFinding = {
+    subject: 'crash points, io_error',
+    state: lack === undefined ? 'ok' : 'note',
+    detail: lack ?? 'available; the first use builds a small program with Go',
+  };
+  return [namespaces, points, ...kinds];
 }
 
 function gigabytes(bytes: number): string {

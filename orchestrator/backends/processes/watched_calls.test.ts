@@ -1,0 +1,35 @@
+import { expect, test } from '@jest/globals';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
+import { Systems } from '../../inputs/index.ts';
+import { scenarioLoader } from '../../inputs/project.ts';
+import { whyNoCallWatcher } from '../../programs/index.ts';
+import type { Host } from '../../run/index.ts';
+import { whyNoCrashPoints } from '../../run/index.ts';
+import { BackendChoice } from '../choice.ts';
+import { elsewhere } from '../elsewhere/backend.ts';
+import { callObstacle } from './watched_calls.ts';
+
+const systems = await Systems.project(PROJECT_ROOT);
+const plain = await scenarioLoader(PROJECT_ROOT, systems).load('scenarios/kv/leader-kill.yaml', {
+  ci: true,
+  timeScale: 1,
+});
+const faults = plain.scenario.faults.map((plan) => ({
+  ...plan,
+  parameters: { call: 'rename', moment: 'before' } as const,
+}));
+const loaded = { ...plain, scenario: { ...plain.scenario, faults } };
+
+test('on macOS only a scenario with a crash point is refused', () => {
+  const lack = whyNoCallWatcher({ platform: 'darwin', architecture: 'arm64', release: '23.4.0' });
+  expect(callObstacle(loaded, lack)).toMatch(
+    /\(kill\) waits for a call, which needs Linux, and this is macOS: run it in/,
+  );
+  expect(callObstacle(plain, lack)).toBeUndefined();
+});
+
+test('a backend that kills nodes but sees no calls refuses a crash point', async () => {
+  const choice = new BackendChoice({ backend: 'kubernetes' }, {} as Host);
+  expect(await choice.refusal(loaded, systems)).toMatch(/waits for a call, .*: use the backend processes$/);
+  expect(await whyNoCrashPoints(elsewhere)).toBe('the backend elsewhere does not see the calls of nodes');
+});

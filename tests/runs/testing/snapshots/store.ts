@@ -1,0 +1,55 @@
+/**
+ * A store of one node with a log and snapshots. Each defect is harmless unless the node ends, or a call fails, at one point.
+ * Usage: store.ts <port> <defect>, in the data directory
+ */
+import {
+  closeSync,
+  existsSync,
+  fdatasyncSync,
+  fsyncSync,
+  ftruncateSync,
+  openSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
+import { createServer } from 'node:http';
+
+const WRITES_PER_SNAPSHOT = 20;
+const [port, defect] = process.argv.slice(2);
+
+const read = (file: string) => (existsSync(file) ? readFileSync(file, 'utf8') : '');
+const lines = (read('snapshot') + read('log')).split(/(?<=\n)/).filter((line) => line.endsWith('\n'));
+const log = openSync('log', 'a');
+
+function syncFolder(): void {
+  const folder = openSync('.', 'r');
+  fsyncSync(folder);
+  closeSync(folder);
+}
+
+function snapshot(emptiesLogFirst: boolean): void {
+  const temporary = `snapshot-${lines.length}.tmp`;
+  writeFileSync(temporary, lines.join(''), { flush: true });
+  if (emptiesLogFirst) ftruncateSync(log);
+  renameSync(temporary, 'snapshot');
+  syncFolder();
+  ftruncateSync(log);
+}
+
+snapshot(defect === 'start');
+createServer((request, response) => {
+  if (request.method === 'GET') return void response.end(lines.join(''));
+  const line = `${request.url!.slice(1)}\n`;
+  writeSync(log, line);
+  if (defect === 'answers-first') response.end();
+  try {
+    fdatasyncSync(log);
+  } catch (error) {
+    if (defect !== 'ignores-errors') throw error;
+  }
+  lines.push(line);
+  response.end();
+  if (lines.length % WRITES_PER_SNAPSHOT === 0 && defect !== 'ignores-errors') snapshot(defect === 'order');
+}).listen(Number(port), '127.0.0.1');
