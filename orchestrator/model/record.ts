@@ -330,6 +330,8 @@ export interface FaultRecord {
   readonly lateMs?: number;
   /** For a fault with `when`: the event that set it off. */
   readonly event?: SeenEvent;
+  /** For a fault that waits for a point: when it began to wait. `healthBefore` is from that time. */
+  readonly armedAt?: EpochMs;
   readonly injectedAt?: EpochMs;
   /** When the injection was complete. Absent for a fault that strikes step by step, and in older records. */
   readonly inForceAt?: EpochMs;
@@ -403,7 +405,7 @@ export function describeFaultRecord(fault: FaultRecord): string {
   const targets = describeStruck(fault);
   const leader = hasLeader === undefined ? '' : `, ${hasLeader ? 'with' : 'without'} the leader`;
   const where = targets === undefined ? '' : ` (${targets}${leader})`;
-  return `${kind} ${target}${how && `, ${how}`}${where}${isPermanent ? ', never healed' : ''}`;
+  return `${kind} ${target}${how && `, ${how}`}${where}${fault.event ? `, when ${fault.event.text}` : ''}${isPermanent ? ', never healed' : ''}`;
 }
 
 /** Returns an initial record for each planned injection of a fault. A roll adds those of its later steps itself. */

@@ -38,7 +38,7 @@ export interface RoleChange {
   /** From the start of the load. The first entry of each node has its role at about that time. */
   readonly atMs: number;
   readonly node: number;
-  /** A role of the manifest, several joined by `+`, `follower` for none, or `down` if the node is stopped, paused or silent. */
+  /** A role of the manifest, several joined by `+`, `follower` for none, or `down` if the node is stopped, paused or starting. */
   readonly role: string;
 }
 

@@ -57,6 +57,8 @@ import type { ResumeState } from './resume/state.ts';
 /** The hooks by which a live run monitors an experiment. A trial leaves most of them out. */
 export interface Watcher {
   readonly checkers: CheckerMetrics;
+  /** Set to get `observations`. */
+  readonly isObserving?: true;
   phase?(phase: 'starting' | 'loading' | 'settling'): void;
   fault?(outcome: FaultRecord): void;
   /** Called when a node has become a member, or has ceased to be one. */
@@ -112,6 +114,7 @@ export class Experiment {
       tools,
       runDirectory: journal.directory.path,
       overrides: driver.faults,
+      isObserving: watcher.isObserving,
       silencers: { orchestrator: () => watcher.silence(), load: () => this.#load!.pause() },
       onChange: (outcome) => this.#faultChanged(outcome),
       onMembers: () => {
@@ -129,6 +132,10 @@ export class Experiment {
   /** The time from which faults are scheduled; 0 before the load. A pause moves it forward. */
   get loadStartedAt(): number {
     return this.#loadStartedAt;
+  }
+
+  get observations(): RunFaults['observations'] {
+    return this.#faults.observations;
   }
 
   get meter(): SpeedMeter | undefined {

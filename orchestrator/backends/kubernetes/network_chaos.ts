@@ -65,7 +65,11 @@ function routesOf({ all, targets, groups }: PodSelection, { direction = 'both' }
     // Groups may overlap. Pods that are in the same groups have the same route.
     const groupsOf = (pod: string) => groups.filter((group) => group.includes(pod));
     const alike = groupBy([...new Set(groups.flat())], (pod) => JSON.stringify(groupsOf(pod)));
-    return [...alike.values()].map((pods) => [pods, without(groupsOf(pods[0]!).flat())]);
+    const routes = [...alike.values()].map((pods): Route => [pods, without(groupsOf(pods[0]!).flat())]);
+    if (direction === 'both') return routes;
+    // A direction is seen from the first group.
+    const ofFirst = routes.filter(([pods]) => groups[0]!.includes(pods[0]!));
+    return direction === 'out' ? ofFirst : ofFirst.map(([pods, others]) => [others, pods]);
   }
   if (direction === 'in') return [[all, targets]];
   return direction === 'out'

@@ -8,6 +8,7 @@ import { CLEAR_LINE } from '../../../basics/text_stream.ts';
 import { createProgressRenderer, type ProgressRenderer } from '../../../tools/progress.ts';
 import type { Scenario } from '../../model/index.ts';
 import {
+  describeEvent,
   describeFaultRecord,
   describeValues,
   durationLiteral,
@@ -145,11 +146,14 @@ export class RunProgress {
     const rate = load.ratePerSecond > 0 ? `${load.ratePerSecond} operations/s` : 'operations';
     const time = load.durationMs > 0 ? ` for ${durationLiteral(load.durationMs)}` : '';
     this.#line('next', `k6 sends ${rate} to ${nodes} nodes${time}`);
-    for (const { atMs, kind, target, healAfterMs, isPermanent, repeat, roll } of faults) {
+    for (const { atMs, kind, target, healAfterMs, isPermanent, repeat, roll, when } of faults) {
       const again = repeat ? `, ${repeat.count} times` : roll?.isOneByOne ? ', one node at a time' : '';
       const heal = healAfterMs === 0 ? '' : `, healed after ${durationLiteral(healAfterMs)}`;
       const fault = `${kind} ${target}${isPermanent ? ', never healed' : heal}${again}`;
-      this.#line('next', `${durationLiteral(atMs)} into the load: ${fault}`);
+      this.#line(
+        'next',
+        `${durationLiteral(atMs)} into the load${when ? `, when ${describeEvent(when.event)}` : ''}: ${fault}`,
+      );
     }
     this.#line('next', `${criteria.length} criteria decide whether the run passes`);
   }

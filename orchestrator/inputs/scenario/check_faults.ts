@@ -9,24 +9,33 @@ import {
   durationLiteral,
   FAULTS,
   familyOf,
+  fillGroups,
   groupNames,
   injectionName,
+  isDrawnPick,
+  isRolePick,
   type Member,
+  meansOther,
   meansSame,
   membersOf,
   PARAMETER_NAMES,
   type Problem,
+  picksOf,
   plannedInjections,
   positionsNamed,
   processesIn,
   processesOf,
   QUORUM_TARGETS,
   quorumOf,
+  REST,
   roundingOf,
+  SAME,
+  separatesAny,
   shareOf,
   sizeOfScenario,
   withOthers,
 } from '../../model/index.ts';
+import { eventProblems } from './check_events.ts';
 import { groupNamed, groupTargetMistake, isOneOfGroup } from './check_groups.ts';
 import type { Check, CheckInput } from './check_input.ts';
 import { serviceLinks } from './check_links.ts';
@@ -53,6 +62,7 @@ export const FAULT_CHECKS: readonly Check[] = [
   pointProblems,
   repetition,
   ...SEQUENCE_CHECKS,
+  eventProblems,
   membershipProblems,
   windows,
   recoveries,
@@ -143,7 +153,14 @@ function* targets({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
           path,
           `${kind} works on nodes only: ${group.name} can be killed, paused, restarted or partitioned`,
         );
-    } else if (!node && !group && !isShare && !meansSame(fault) && !targetNames(manifest).includes(target)) {
+    } else if (
+      !node &&
+      !group &&
+      !isShare &&
+      !meansSame(fault) &&
+      !meansOther(fault) &&
+      !targetNames(manifest).includes(target)
+    ) {
       const all = [...targetNames(manifest), 'node:N'];
       yield at.problem(path, `unknown target "${target}": expected ${all.join(', ')}${suggestion(target, all)}`);
     } else if (
@@ -179,17 +196,12 @@ function noSuchNode(name: string, nodes: number): string {
 
 function* groups({ scenario, source, manifest, at }: CheckInput): Iterable<Problem> {
   const members = membersOf(manifest, sizeOfScenario(scenario));
-  for (const [index, { kind, groups: parts, parameters: given }] of scenario.faults.entries()) {
+  for (const [index, { kind, groups: parts }] of scenario.faults.entries()) {
     if (parts === undefined) continue;
     const words = [source.faults![index]![kind]!].flat().filter(Array.isArray).flat();
     const unknown = words.map((word) => unknownMember(word, members, scenario, manifest)).find(Boolean);
     const message = unknown ?? impossibleGroups(parts, members);
     if (message !== undefined) yield at.problem(['faults', index, kind], message);
-    if (given.direction !== undefined)
-      yield at.problem(
-        ['faults', index, 'direction'],
-        '`direction` cannot be used with groups, between which all traffic stops',
-      );
   }
 }
 
@@ -197,7 +209,10 @@ function unknownMember(word: string, members: readonly Member[], scenario: Scena
   const positions = positionsNamed(word, members);
   const group = groupNamed(word, manifest);
   if (group !== undefined) return groupTargetMistake(word, group, scenario, manifest);
-  const known = ['node:N', ...groupNames(manifest)];
+  const roles = Object.keys(manifest.roles ?? {});
+  const picks = [...roles, ...(roles.includes('leader') ? ['follower'] : []), SAME, REST];
+  if (picks.includes(word) || isDrawnPick(word)) return undefined;
+  const known = ['node:N', ...groupNames(manifest), ...picks, 'any:N'];
   if (positions.length === 0) return `unknown member "${word}": expected ${known.join(', ')}${suggestion(word, known)}`;
   return positions.some((position) => position >= processesOf(scenario))
     ? noSuchNode(word, processesOf(scenario))
@@ -222,15 +237,25 @@ function impossibleGroups(parts: readonly FaultGroup[], members: readonly Member
       ? undefined
       : `of ${nodes} nodes, the groups get ${listText(sizes.map(String))}: each needs at least one`;
   }
-  const all = lists.flat();
   const twice = lists.flatMap((list) => list.filter((node, place) => list.indexOf(node) !== place))[0];
   if (twice !== undefined) return `${word(twice)} is twice in one group`;
-  const missing = Array.from({ length: nodes }, (_, node) => node).filter((node) => !all.includes(node));
+  const filled = exampleOf(parts, members);
+  if (filled === undefined) return 'the groups name more nodes than the cluster has';
+  const missing = Array.from({ length: nodes }, (_, node) => node).filter((node) => !filled.flat().includes(node));
+  if (missing.length > 0 && picksOf(parts).length > 0)
+    return `${missing.length} of ${nodes} nodes are in no group: add \`${REST}\` to one`;
   if (missing.length > 0) return `${missing.map(word).join(', ')} missing: each node must be in a group`;
-  const isApart = (one: number, other: number) => !lists.some((list) => list.includes(one) && list.includes(other));
-  return all.some((one) => all.some((other) => isApart(one, other)))
-    ? undefined
-    : 'every two nodes share a group, so nothing is cut';
+  return separatesAny(filled) ? undefined : 'every two nodes share a group, so nothing is cut';
+}
+
+/** Returns the groups as they are if each role, and `same`, is a node of its own. Undefined if there are too few. */
+function exampleOf(parts: readonly FaultGroup[], members: readonly Member[]): number[][] | undefined {
+  const listed = parts.flatMap((part) => ('nodes' in part ? part.nodes : []));
+  const positions = (some: readonly Member[]) => some.map(({ position }) => position);
+  const free = positions(members.filter(({ group, position }) => group.takesLoad && !listed.includes(position)));
+  const words = picksOf(parts).filter((word) => word === SAME || isRolePick(word));
+  if (words.length > free.length) return undefined;
+  return fillGroups(parts, new Map(words.map((word, place) => [word, [free[place]!]])), free, positions(members));
 }
 
 function* parameters({ scenario, source, manifest, at }: CheckInput): Iterable<Problem> {

@@ -7,14 +7,17 @@ import {
   FAULTS,
   type FaultKind,
   losesNodes,
+  meansOther,
   meansSame,
   membersOf,
   type Problem,
+  picksOf,
   positionsNamed,
   processesIn,
   processesOf,
   quorumOf,
   quorumSize,
+  SAME,
   sizeOfScenario,
   whyNotDuring,
 } from '../../model/index.ts';
@@ -26,14 +29,14 @@ function* starts({ source, at }: CheckInput): Iterable<Problem> {
   for (const [index, fault] of (source.faults ?? []).entries()) {
     if (fault.after !== undefined && fault.at !== undefined)
       yield at.problemOfName(['faults', index, 'at'], 'a fault has either `at` or `after`: `wait` delays the latter');
-    if (fault.after === undefined && fault.wait !== undefined)
-      yield at.problemOfName(['faults', index, 'wait'], '`wait` needs `after`, the fault from which it counts');
+    if ((fault.after ?? fault.when) === undefined && fault.wait !== undefined)
+      yield at.problemOfName(['faults', index, 'wait'], '`wait` needs `after` or `when`, from which it counts');
   }
   for (const [index, change] of (source.ci?.faults ?? []).entries()) {
     const fault = source.faults?.find(({ name }) => name === change.name);
     if (fault === undefined) continue;
     const [own, other] = fault.after === undefined ? (['at', 'wait'] as const) : (['wait', 'at'] as const);
-    if (change[other] !== undefined)
+    if (change[other] !== undefined && !(other === 'wait' && fault.when))
       yield at.problemOfName(
         ['ci', 'faults', index, other],
         `fault "${fault.name}" has no \`${other}\`: change its \`${own}\``,
@@ -76,15 +79,27 @@ function findCycle(first: FaultPlan, faults: readonly FaultPlan[]): string[] | u
 
 function* sameTargets({ scenario: { faults }, manifest, at }: CheckInput): Iterable<Problem> {
   for (const [index, fault] of faults.entries()) {
-    if (!meansSame(fault)) continue;
+    const isSame = meansSame(fault) || picksOf(fault.groups).includes(SAME);
+    if ((!isSame && !meansOther(fault)) || fault.when !== undefined) continue;
     const { kind, after } = fault;
+    const word = isSame ? SAME : fault.target;
     const path = ['faults', index, kind];
     const before = faults.find(({ name }) => name === after?.fault);
-    if (after === undefined) yield at.problem(path, 'the target `same` needs `after`, the fault whose nodes it means');
+    if (after === undefined)
+      yield at.problem(
+        path,
+        `the target \`${word}\` needs \`after\` or \`when\`, the fault or event that it refers to`,
+      );
     else if (before === undefined || before.roll !== undefined) continue;
     else if (before.groups !== undefined || before.kind === 'silence')
-      yield at.problem(path, `fault "${before.name}" has no nodes as its target: name the nodes instead of \`same\``);
-    else if (before.isPermanent || after.waitMs < before.healAfterMs) {
+      yield at.problem(
+        path,
+        `fault "${before.name}" has no nodes as its target: name the nodes instead of \`${word}\``,
+      );
+    else if (!meansSame(fault)) {
+      if (before.target === 'all')
+        yield at.problem(path, `fault "${before.name}" strikes all nodes, so no other is left`);
+    } else if (before.isPermanent || after.waitMs < before.healAfterMs) {
       const why = whyNotDuring(before.kind, kind, manifest, before.isPermanent);
       if (why === undefined) continue;
       yield at.problem(path, `the nodes of "${before.name}" ${why}: choose others, or \`wait\` until it is healed`);
@@ -136,7 +151,7 @@ function* permanence({ scenario, manifest, at }: CheckInput): Iterable<Problem> 
 }
 
 function hasOverlap({ groups = [] }: FaultPlan): boolean {
-  const listed = groups.flatMap((group) => ('nodes' in group ? group.nodes : []));
+  const listed = groups.flatMap((group) => ('nodes' in group ? [...group.nodes, ...(group.picks ?? [])] : []));
   return new Set(listed).size < listed.length;
 }
 

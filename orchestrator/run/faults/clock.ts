@@ -14,6 +14,21 @@ export function untilOrSkipped(clock: Clock, epochMs: number, signal: AbortSigna
   return clock.until(epochMs, AbortSignal.any([signal, skip])).catch(() => signal.throwIfAborted());
 }
 
+/** Returns a signal that aborts at that time, or with one of the others. Disposing of it ends its timer. */
+export function signalAt(
+  clock: Clock,
+  epochMs: number,
+  others: readonly (AbortSignal | undefined)[],
+): Disposable & { readonly signal: AbortSignal } {
+  const own = new AbortController();
+  const signal = AbortSignal.any([own.signal, ...others.filter((other) => other !== undefined)]);
+  clock.until(epochMs, signal).then(
+    () => own.abort(new Error('too little of the load was left')),
+    () => undefined,
+  );
+  return { signal, [Symbol.dispose]: () => own.abort() };
+}
+
 export const systemClock: Clock = {
   now: () => Date.now(),
   async until(epochMs, signal) {

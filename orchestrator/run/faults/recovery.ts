@@ -23,6 +23,9 @@ export interface Wait {
 export class RecoveryWatch {
   readonly #clock: Clock;
   readonly #remaining: () => readonly ClusterNode[];
+  /** The number of probes that have begun. */
+  #probes = 0;
+  #lastProbe: Promise<boolean> | undefined;
   /** The number of polls of the nodes that have begun. */
   #polls = 0;
   #lastPoll: Promise<Look> | undefined;
@@ -38,9 +41,15 @@ export class RecoveryWatch {
   /** Resolves to whether a probe succeeded. */
   async service({ signal, isOver, note }: Wait): Promise<boolean> {
     const clock = this.#clock;
-    while (!isOver() && !signal.aborted) {
-      const nodes = this.#remaining().filter(({ service }) => service === undefined);
-      if (await isAnyServing(nodes, PROBE_TIMEOUT_MS, signal)) {
+    for (let seen = this.#probes; !isOver() && !signal.aborted; ) {
+      // A probe that began before the injection proves nothing. One that began later serves all who wait.
+      if (this.#probes === seen) {
+        const nodes = this.#remaining().filter(({ service }) => service === undefined);
+        this.#probes += 1;
+        this.#lastProbe = isAnyServing(nodes, PROBE_TIMEOUT_MS, signal);
+      }
+      seen = this.#probes;
+      if (await this.#lastProbe) {
         note({ serviceRecoveredAt: clock.now() });
         return true;
       }
@@ -79,6 +88,11 @@ export class RecoveryWatch {
   async health(timeout?: Promise<unknown>): Promise<string> {
     const late = timeout === undefined ? [] : [timeout.then(() => false)];
     return fraction(await Promise.all(this.#remaining().map((node) => Promise.race([node.isReady(), ...late]))));
+  }
+
+  /** As `health`, from what is known without asking the nodes. */
+  knownHealth(isReady: (node: ClusterNode) => boolean): string {
+    return fraction(this.#remaining().map(isReady));
   }
 
   async #poll(): Promise<Look> {

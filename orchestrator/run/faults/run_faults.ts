@@ -15,6 +15,7 @@ import { readyTimeoutMs } from '../cluster/readiness.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Tools } from '../options.ts';
 import { systemClock } from './clock.ts';
+import { ClusterWatch, type Observations } from './events/cluster_watch.ts';
 import { createFaults } from './injectors.ts';
 import { excusedByFaults } from './membership.ts';
 import type { Silencers } from './monitoring.ts';
@@ -31,6 +32,8 @@ export interface RunFaultsOptions {
   readonly silencers?: Silencers;
   /** Replaces the injectors that work differently on the run's backend. */
   readonly overrides?: ClusterDriver['faults'];
+  /** Whether to watch roles and readiness even if no fault waits for them. */
+  readonly isObserving?: boolean | undefined;
   readonly onChange: (outcome: FaultRecord) => void;
   /** Called when a node has become a member, or has ceased to be one. */
   readonly onMembers?: () => void;
@@ -60,6 +63,8 @@ export class RunFaults {
   #toxiproxy: Toxiproxy | undefined;
   #dialled: readonly LinkPlan[] = [];
   #scheduler: FaultScheduler | undefined;
+  #watch: ClusterWatch | undefined;
+  readonly #watchEnd = new AbortController();
   #running: Promise<void> = Promise.resolve();
   #hasFinished = false;
 
@@ -83,6 +88,11 @@ export class RunFaults {
     return this.#toxiproxy?.api.url;
   }
 
+  /** What was seen of roles and readiness. Undefined if nothing was watched. */
+  get observations(): Observations | undefined {
+    return this.#watch?.observations;
+  }
+
   /** Takes over the proxies of an orchestrator that was killed. */
   adopt(toxiproxy: Toxiproxy | undefined, links: readonly LinkPlan[] = []): void {
     this.#toxiproxy = toxiproxy;
@@ -104,7 +114,12 @@ export class RunFaults {
     };
     const peerPort = manifest.links?.port;
     const notPrepared = 'the cluster was started without support for it';
+    if (this.#options.isObserving || scenario.faults.some(({ when }) => when !== undefined)) {
+      this.#watch = new ClusterWatch(nodes, Object.keys(manifest.roles ?? {}), systemClock);
+      void this.#watch.run(AbortSignal.any([signal, this.#watchEnd.signal]));
+    }
     this.#scheduler = new FaultScheduler({
+      watch: this.#watch,
       plans: scenario.faults,
       earlier,
       nodes,
@@ -157,6 +172,7 @@ export class RunFaults {
   async finish(): Promise<void> {
     await this.#running;
     this.#hasFinished = true;
+    this.#watchEnd.abort();
   }
 
   /** Cancels the injections that are still planned. */
@@ -166,6 +182,7 @@ export class RunFaults {
 
   /** Heals all active faults. Never rejects: a failed heal is recorded in the fault's outcome. */
   async heal(): Promise<void> {
+    this.#watchEnd.abort();
     // A permanent fault looks for its effect when it is undone, which an abort would skip.
     if (!this.#hasFinished) this.#abort.abort();
     await this.#running.catch(() => undefined);

@@ -4,13 +4,18 @@ import type { Prng } from '../../../basics/prng.ts';
 import type { FaultGroup, FaultPlan } from '../../model/index.ts';
 import {
   FAULTS,
+  fillGroups,
+  isRolePick,
   NODE_GROUP,
   parseGroupTarget,
+  picksOf,
   processesIn,
   type QuorumTarget,
   quorumOf,
   quorumSize,
   remainingNodes,
+  SAME,
+  separatesAny,
   type Targeted,
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
@@ -102,6 +107,49 @@ export async function targetsOf<N extends TargetNode>(
   if (quorum === undefined) return chooseTargets(fault.target, members, random, lost, isFit);
   const nodes = members.filter(({ service }) => service === undefined);
   return drawQuorum(nodes, quorum, random, lost, isFit);
+}
+
+/** Resolves `other`: a running member of the subjects' kind that is none of them. */
+export function otherThan<N extends TargetNode>(
+  subjects: readonly N[],
+  members: readonly N[],
+  random: Prng,
+  lost: ReadonlySet<number>,
+): N[] {
+  const isOther = (node: N) =>
+    node.service === subjects[0]?.service && !subjects.includes(node) && !lost.has(node.index);
+  return pick(remainingNodes(members).filter(isOther).filter(isRunning), random);
+}
+
+/**
+ * Returns the positions in each of a fault's groups. Undefined while no node has a role that they name, or while they would leave a
+ * member out or cut nothing.
+ * @param subjects the nodes that `same` means
+ */
+export async function groupsAt<N extends TargetNode>(
+  groups: readonly FaultGroup[],
+  members: readonly N[],
+  subjects: readonly N[],
+  random: Prng,
+  lost: ReadonlySet<number>,
+): Promise<number[][] | undefined> {
+  const nodes = members.filter(({ service }) => service === undefined);
+  const picks = picksOf(groups);
+  if (picks.length === 0) return divide(groups, nodes.length, random);
+  const positions = (some: readonly N[]) => some.map(({ index }) => index);
+  const named = new Map(picks.includes(SAME) ? [[SAME, positions(subjects)]] : []);
+  for (const role of picks.filter(isRolePick))
+    named.set(role, positions(await chooseTargets(role, nodes, random, lost)));
+  if ([...named.values()].some((found) => found.length === 0)) return undefined;
+  // The links of a node that does not run carry nothing, so it is drawn last.
+  const drawn = remainingNodes(nodes)
+    .map((node) => ({ node, rank: random.float() + (isRunning(node) && !lost.has(node.index) ? 0 : 1) }))
+    .sort((one, other) => one.rank - other.rank)
+    .map(({ node }) => node.index);
+  const all = positions(members.filter(({ isOtherContainer }) => !isOtherContainer));
+  const filled = fillGroups(groups, named, drawn, all);
+  const isSound = filled?.[0]?.length && separatesAny(filled) && all.every((each) => filled.flat().includes(each));
+  return isSound ? filled.filter((group) => group.length > 0) : undefined;
 }
 
 function drawQuorum<N extends TargetNode>(

@@ -3,7 +3,7 @@
 import { Prng } from '../../../../basics/prng.ts';
 import type { LoadedScenario } from '../../../inputs/index.ts';
 import type { FaultPlan } from '../../../model/index.ts';
-import { GamedayError, injectionName, plannedInjections, waitsForCall } from '../../../model/index.ts';
+import { GamedayError, injectionName, picksOf, plannedInjections, waitsForCall } from '../../../model/index.ts';
 import { divide, sidesOf, targetsOf } from '../../../run/index.ts';
 import { podsOf, sizeOf } from '../layout.ts';
 import { CHAOS_MESH, isNetworkChaos, networkChaos, selection } from '../network_chaos.ts';
@@ -72,6 +72,9 @@ async function chaosOf(
   if (plan.after !== undefined)
     throw notExportable(plan, 'a Workflow cannot tell when another fault is in force: use `at`');
   if (waitsForCall(plan)) throw notExportable(plan, 'Chaos Mesh cannot wait for a call');
+  if (plan.when !== undefined) throw notExportable(plan, 'a Workflow cannot wait for an event: leave `when` out');
+  if (picksOf(plan.groups).length > 0)
+    throw notExportable(plan, 'its groups are known only during a run: name the nodes');
   if (plan.isPermanent) throw notExportable(plan, 'nothing would undo it: give `heal_after` a duration');
   const { nodes, servers } = podsOf(manifest, sizeOf(scenario, manifest), '');
   const everybody = [...nodes, ...servers].map(({ pod, set }, index) => ({

@@ -1,0 +1,36 @@
+/** Checks that the events for which faults wait can happen in the system. */
+import { messageOf } from '../../../basics/message_of.ts';
+import { suggestion } from '../../../basics/suggestion.ts';
+import type { FaultEvent, Problem } from '../../model/index.ts';
+import { LEADER } from '../../model/index.ts';
+import type { CheckInput } from './check_input.ts';
+
+export function* eventProblems({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
+  for (const [index, { when, withinMs }] of scenario.faults.entries()) {
+    const mistake = when && eventMistake(when.event, manifest);
+    if (mistake !== undefined) yield at.problem(['faults', index, 'when'], mistake);
+    if (withinMs === 0) yield at.problem(['faults', index, 'within'], '`within` is 0s: expected more');
+  }
+}
+
+function eventMistake(event: FaultEvent, { name, roles = {}, start }: CheckInput['manifest']): string | undefined {
+  if (event.type === 'ready') return undefined;
+  if (event.type === 'log')
+    return start === undefined
+      ? `Gameday follows only the logs of processes that it starts, and ${name} has no \`start\`: wait for \`ready\` or a role`
+      : patternMistake(event.pattern);
+  const known = [...new Set([...Object.keys(roles), ...(LEADER in roles ? ['follower'] : [])])];
+  if (known.length === 0)
+    return `${name} has no roles: give its manifest \`roles\`, or wait for \`ready\` or a \`log\` line`;
+  if (event.type === 'role_change' || known.includes(event.role)) return undefined;
+  return `unknown role "${event.role}": expected ${known.join(', ')}${suggestion(event.role, known)}`;
+}
+
+function patternMistake(pattern: string): string | undefined {
+  try {
+    new RegExp(pattern);
+    return undefined;
+  } catch (error) {
+    return `\`log\` is no regular expression (${messageOf(error).split(': ').at(-1)}): put \\ before a character such as ( or [`;
+  }
+}

@@ -1,0 +1,208 @@
+/** Injects and heals single faults: finds their targets, calls their injectors, and records what happened. */
+import { messageOf } from '../../../basics/message_of.ts';
+import type { Prng } from '../../../basics/prng.ts';
+import type { FaultPlan, FaultRecord, Scenario } from '../../model/index.ts';
+import { changesNode, NOT_HEALED, namesServices, quorumOf, roundingOf } from '../../model/index.ts';
+import type { ClusterNode } from '../cluster/types.ts';
+import { type Aim, lossFields, targetFields } from './aim.ts';
+import { Aiming } from './aiming.ts';
+import { type Clock, signalAt } from './clock.ts';
+import type { ClusterWatch } from './events/cluster_watch.ts';
+import type { Injection, Injections } from './injections.ts';
+import type { RecoveryWatch, Wait } from './recovery.ts';
+import { sidesOf } from './target.ts';
+import { type Release, Turns } from './turns.ts';
+import type { Faults, Heal, Strike } from './types.ts';
+
+export interface StrikingOptions {
+  readonly plans: readonly FaultPlan[];
+  readonly nodes: readonly ClusterNode[];
+  readonly faults: Faults;
+  readonly clock: Clock;
+  readonly random: Prng;
+  /** Whether the manifest has a `probe`. Without one, recovery depends only on the nodes' readiness. */
+  readonly probed: boolean;
+  /** Whether the manifest has the role `leader`. */
+  readonly hasLeaders?: boolean;
+  /** With `safety`, clients get some time between two rounds, and nobody waits for a dead node once the load is over. */
+  readonly judge?: Scenario['judge'];
+  /** Faults with `when` need it. */
+  readonly watch?: ClusterWatch | undefined;
+}
+
+/** How long an injection may wait, in epoch milliseconds. */
+export interface Limits {
+  readonly forTarget: number;
+  readonly forPoint: number;
+  /** Ends the wait for a point early. */
+  readonly cutShort: AbortSignal | undefined;
+}
+
+export interface Injected {
+  readonly injectedAt: number;
+  /** Resolves to whether clients were served again before the wait was over. */
+  readonly service: Promise<boolean>;
+}
+
+/** A strike whose targets are chosen, without the callbacks that the injection adds. */
+type TargetedStrike = Omit<Strike, 'struck' | 'note' | 'waitForPoint'>;
+
+/**
+ * Before a fault in rapid succession that overlaps another, nodes get this long to report their health and role. Waiting for a
+ * silent node would spoil the timing.
+ */
+const HEALTH_TIMEOUT_MS = 20;
+
+export class Striking {
+  readonly #options: StrikingOptions;
+  readonly #injections: Injections;
+  readonly #recovery: RecoveryWatch;
+  readonly #turns = new Turns<ClusterNode>();
+  readonly #aiming: Aiming;
+  /** The heal of each active fault. */
+  readonly #heals = new Map<Injection, Heal>();
+
+  constructor(options: StrikingOptions, injections: Injections, recovery: RecoveryWatch) {
+    this.#options = options;
+    this.#injections = injections;
+    this.#recovery = recovery;
+    this.#aiming = new Aiming(options.nodes, options.clock, injections, this.#turns);
+  }
+
+  /** Whether a fault is still to be healed, or a node is being changed. */
+  get isHealing(): boolean {
+    return [...this.#heals.keys()].some(({ plan }) => !plan.isPermanent) || this.#turns.isAnyTaken;
+  }
+
+  /** Returns the nodes that the injection would strike, without striking them. */
+  async targets(injection: Injection, deadline: number, signal: AbortSignal) {
+    const aimed = await this.#aiming.aim(injection, this.#options.random.fork(injection.name), deadline, signal);
+    aimed?.release();
+    return aimed?.aim.nodes;
+  }
+
+  /** Injects the fault and starts waiting for the service to recover. On failure, records why and returns undefined. */
+  async inject(injection: Injection, limits: Limits, wait: Wait): Promise<Injected | undefined> {
+    const { name, plan } = injection;
+    const { signal } = wait;
+    const injections = this.#injections;
+    const available = this.#options.faults[plan.kind].available();
+    if (available !== true) return injections.fail(name, `not available: ${available}`);
+    const down = plan.after === undefined ? undefined : injections.downByItself();
+    if (down !== undefined) return injections.fail(name, `${down.name} was ${down.state}, and no fault had struck it`);
+    const random = this.#options.random.fork(name);
+    const aimed = await this.#aiming.aim(injection, random, limits.forTarget, signal);
+    if (aimed === undefined) return injections.fail(name, `no running node matched the target "${plan.target}"`);
+    const turn = { release: aimed.release };
+    try {
+      await this.#noteAim(injection, aimed.aim, signal);
+      signal.throwIfAborted();
+      const { parameters, withinMs } = plan;
+      const strike = { name, parameters, withinMs, seed: random.fork('strike').seed, signal };
+      return await this.#strike(injection, this.#makeStrike(strike, plan, aimed.aim), turn, limits, wait);
+    } finally {
+      turn.release();
+    }
+  }
+
+  /** Never rejects: a failed heal is recorded in the fault's outcome. */
+  async heal(injection: Injection): Promise<void> {
+    const { name, plan } = injection;
+    const heal = this.#heals.get(injection);
+    if (heal === undefined) return;
+    this.#heals.delete(injection);
+    const release = await this.#takeTurn(injection);
+    const healedAt = this.#options.clock.now();
+    try {
+      await heal();
+      this.#injections.update(name, plan.isPermanent ? { undoneAt: healedAt } : { healedAt });
+    } catch (error) {
+      this.#injections.fail(name, `${NOT_HEALED}: ${messageOf(error)}`);
+    } finally {
+      release();
+    }
+  }
+
+  async healAll(): Promise<void> {
+    await Promise.all([...this.#heals.keys()].map((injection) => this.heal(injection)));
+  }
+
+  #takeTurn({ name, plan }: Injection): Promise<Release> {
+    return this.#turns.take(changesNode(plan.kind) ? this.#injections.targets(name) : []);
+  }
+
+  async #noteAim({ name, plan }: Injection, aim: Aim, signal: AbortSignal): Promise<void> {
+    const { clock, nodes, judge, watch } = this.#options;
+    const injections = this.#injections;
+    const isRapid = judge === 'safety' || plan.after?.isEachTime;
+    const isBusy = injections.outcomes.some(
+      ({ injectedAt, healthAfter, error }) => injectedAt && !(healthAfter ?? error),
+    );
+    const timeout =
+      plan.when || (isRapid && isBusy)
+        ? clock.until(clock.now() + HEALTH_TIMEOUT_MS, signal).catch(() => undefined)
+        : undefined;
+    injections.setTargets(name, aim.nodes);
+    const [leadership, healthBefore] = await Promise.all([
+      Promise.race([this.#leadership(plan, aim), ...(timeout === undefined ? [] : [timeout])]),
+      // A fault on an event has no time to ask the nodes.
+      plan.when ? this.#recovery.knownHealth((node) => watch!.isReady(node)) : this.#recovery.health(timeout),
+    ]);
+    injections.update(name, { ...targetFields(aim), ...(leadership ?? {}), healthBefore });
+    const deviation = roundingOf(plan.target, nodes.filter(({ service }) => service === undefined).length);
+    if (deviation !== undefined) injections.update(name, { deviation });
+  }
+
+  async #strike(
+    injection: Injection,
+    strike: TargetedStrike,
+    turn: { release: Release },
+    limits: Limits,
+    wait: Wait,
+  ): Promise<Injected | undefined> {
+    const { clock, faults, probed } = this.#options;
+    const { name, plan } = injection;
+    // Take the time first, so that every effect of the fault lies inside its window.
+    let injectedAt = clock.now();
+    let injected: Injected | undefined;
+    const struck = () => {
+      if (injected === undefined) wait.note({ injectedAt, ...(plan.isPermanent && lossFields(plan, strike)) });
+      injected ??= { injectedAt, service: probed ? this.#recovery.service(wait) : Promise.resolve(true) };
+      return injected;
+    };
+    const waitForPoint = async <T>(point: (over: AbortSignal) => Promise<T>) => {
+      this.#injections.remember(name, { armedAt: injectedAt });
+      using over = signalAt(clock, limits.forPoint, [wait.signal, limits.cutShort]);
+      turn.release();
+      injection.armed.resolve();
+      try {
+        return await point(over.signal);
+      } finally {
+        injectedAt = clock.now();
+        turn.release = await this.#takeTurn(injection);
+      }
+    };
+    try {
+      this.#heals.set(injection, await faults[plan.kind].inject({ ...strike, struck, waitForPoint, note: wait.note }));
+      if (!faults[plan.kind].isGradual && clock.now() > injectedAt) wait.note({ inForceAt: clock.now() });
+      return struck();
+    } catch (error) {
+      // A failed injection has undone itself.
+      if (plan.isPermanent) wait.note({ lost: undefined });
+      return this.#injections.fail(name, `could not be injected: ${messageOf(error)}`);
+    }
+  }
+
+  #makeStrike(strike: Omit<TargetedStrike, keyof Aim>, plan: FaultPlan, aim: Aim): TargetedStrike {
+    const { nodes, plans } = this.#options;
+    const others = nodes.filter((node) => !aim.nodes.includes(node)).map(({ index }) => index);
+    if (namesServices(plan, plans)) return { ...strike, ...aim, peers: plan.peers ?? others };
+    const groups = sidesOf(plan, aim.nodes, nodes);
+    return groups === undefined ? { ...strike, ...aim } : { ...strike, nodes, groups };
+  }
+
+  async #leadership(plan: FaultPlan, { nodes }: Aim): Promise<Pick<FaultRecord, 'hasLeader'>> {
+    if (quorumOf(plan) === undefined || !this.#options.hasLeaders) return {};
+    return { hasLeader: (await Promise.all(nodes.map((node) => node.hasRole('leader')))).includes(true) };
+  }
+}
