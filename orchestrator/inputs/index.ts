@@ -59,6 +59,7 @@ export {
   timedLine,
 } from './history/timings.ts';
 export { type LogLine, readLogLines } from './logs/lines.ts';
+export { gistOf, patternRegex } from './logs/pattern_regex.ts';
 export { isAlarming, isSerious, LogPatterns } from './logs/patterns.ts';
 export { readableLine } from './logs/readable.ts';
 export { type LogSource, listLogs } from './logs/sources.ts';

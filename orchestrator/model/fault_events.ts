@@ -21,7 +21,7 @@ export interface SeenEvent {
   readonly text: string;
 }
 
-/** How long a fault without `within` waits for its event. */
+/** How long a fault without `within` waits for its event, or for its call. */
 export const EVENT_WITHIN_MS = 10_000;
 
 /** Returns a clause such as `a node is ready again`. */

@@ -330,7 +330,7 @@ export interface FaultRecord {
   readonly lateMs?: number;
   /** For a fault with `when`: the event that set it off. */
   readonly event?: SeenEvent;
-  /** For a fault that waits for a point: when it began to wait. `healthBefore` is from that time. */
+  /** For a fault that waits for a call: when it began to wait. `healthBefore` is from that time. */
   readonly armedAt?: EpochMs;
   readonly injectedAt?: EpochMs;
   /** When the injection was complete. Absent for a fault that strikes step by step, and in older records. */

@@ -12,7 +12,7 @@ const LOSS = /\b(?:drop|discard|los[est]|skip|ignor|evict)/i;
 /** An HTTP status of failure, where access logs have it. It is the only number that belongs to a pattern. */
 const STATUS =
   /(?:HTTP\/[\d.]+"? |status(?:_?code)?["=: ]{1,3}|\b(?:GET|POST|PUT|PATCH|DELETE) \S+ (?:-> )?|\| )([45]\d\d)(?![\w.]| ?[mµ]?s\b)/i;
-const WORD = /[+-]?[\p{L}\d_][\p{L}\d_.-]*/gu;
+export const WORD = /[+-]?[\p{L}\d_][\p{L}\d_.-]*/gu;
 const MASK = '#';
 
 /** Only the beginning of a line counts. */
@@ -84,11 +84,16 @@ export class LogPatterns {
   }
 }
 
-/** A word with a digit is masked. Several in a row become one, so the length of a list does not matter. */
+/** Whether the word has a digit, or may be a hexadecimal number. */
+export function isMasked(word: string): boolean {
+  return /\d|^[a-f]{6,}$/.test(word);
+}
+
+/** Several masked words in a row become one, so the length of a list does not matter. */
 function maskedWords(line: string): string[] {
   const words: string[] = [];
   for (const word of line.match(WORD) ?? []) {
-    if (!/\d|^[a-f]{6,}$/.test(word)) words.push(word);
+    if (!isMasked(word)) words.push(word);
     else if (words.at(-1) !== MASK) words.push(MASK);
   }
   return words;

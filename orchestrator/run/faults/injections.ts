@@ -1,7 +1,7 @@
 /** The injections of a run: which follows which, whom each has struck, and the record of each. */
 import { type Deferred, deferred } from '../../../basics/deferred.ts';
 import type { FaultPlan, FaultRecord } from '../../model/index.ts';
-import { injectionName, lostBy, plannedInjections, struckMembers } from '../../model/index.ts';
+import { injectionName, lostBy, plannedInjections, struckMembers, waitsForCall } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Struck } from './holds.ts';
 import { isRunning } from './target.ts';
@@ -12,7 +12,7 @@ export interface Injection {
   readonly plan: FaultPlan;
   /** Its position among the injections of its fault. */
   readonly round: number;
-  /** Resolves when it is armed, and waits for its point. */
+  /** Resolves when it is armed, and waits for a call. */
   readonly armed: Deferred<void>;
   /** Resolves with the time from which it was in force, or with undefined if it never was. */
   readonly inForce: Deferred<number | undefined>;
@@ -99,6 +99,11 @@ export class Injections {
     const { event } = this.outcome(injection.name);
     if (event === undefined) return this.targets(this.before(injection)?.name);
     return this.#options.nodes.filter(({ index }) => index === event.node);
+  }
+
+  /** Whether the injection has waited for a call in vain. */
+  hasMissed({ name, plan }: Injection): boolean {
+    return waitsForCall(plan) && this.outcome(name).noEffect !== undefined;
   }
 
   /** Returns the members that should run. */

@@ -22,6 +22,7 @@ import {
   remainingNodes,
   rollsInOrder,
   unfinishedChanges,
+  waitsForCall,
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { TARGET_TIMEOUT_MS } from './aiming.ts';
@@ -213,16 +214,19 @@ export class FaultScheduler {
       isOver: () => this.#givesUp(schedule),
       note: (change) => this.#injections.update(name, change),
     };
-    const limits = { forTarget, forPoint: lastAt, cutShort: schedule.cutShort };
+    const limits = { forTarget, forCall: lastAt, cutShort: schedule.cutShort };
     const injected = await this.#striking.inject(injection, limits, wait);
     if (injected === undefined) return;
-    injection.inForce.resolve(clock.now());
-    const inForceAt = this.#options.faults[plan.kind].isGradual ? clock.now() : injected.injectedAt;
-    if (inForceAt > injected.injectedAt && inForceAt > lastAt)
+    const hasMissed = this.#injections.hasMissed(injection);
+    injection.inForce.resolve(hasMissed ? undefined : clock.now());
+    const { isGradual } = this.#options.faults[plan.kind];
+    const inForceAt = isGradual || waitsForCall(plan) ? clock.now() : injected.injectedAt;
+    if (isGradual && inForceAt > Math.max(injected.injectedAt, lastAt))
       this.#injections.fail(name, 'it took so long to inject that the load covered less than half of it');
     // A fault after the load tests no safety, and only delays the checkers.
     const healAt = Math.min(inForceAt + plan.healAfterMs, judge === 'safety' ? loadEndsAt : Number.POSITIVE_INFINITY);
-    if (!plan.isPermanent) await this.#healAt(injection, healAt, signal, schedule.cutShort);
+    if (hasMissed) await this.#striking.heal(injection);
+    else if (!plan.isPermanent) await this.#healAt(injection, healAt, signal, schedule.cutShort);
     injection.step?.onStarted();
     if (await injected.service) await this.#recovery.system(wait, () => this.#injections.struck(name));
     else this.#injections.update(name, { healthAfter: await this.#recovery.health() });

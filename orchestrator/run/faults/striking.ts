@@ -2,7 +2,7 @@
 import { messageOf } from '../../../basics/message_of.ts';
 import type { Prng } from '../../../basics/prng.ts';
 import type { FaultPlan, FaultRecord, Scenario } from '../../model/index.ts';
-import { changesNode, NOT_HEALED, namesServices, quorumOf, roundingOf } from '../../model/index.ts';
+import { changesNode, EVENT_WITHIN_MS, NOT_HEALED, waitsForCall, namesServices, quorumOf, roundingOf } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { type Aim, lossFields, targetFields } from './aim.ts';
 import { Aiming } from './aiming.ts';
@@ -12,7 +12,7 @@ import type { Injection, Injections } from './injections.ts';
 import type { RecoveryWatch, Wait } from './recovery.ts';
 import { sidesOf } from './target.ts';
 import { type Release, Turns } from './turns.ts';
-import type { Faults, Heal, Strike } from './types.ts';
+import type { Faults, Heal, Strike, Waiting } from './types.ts';
 
 export interface StrikingOptions {
   readonly plans: readonly FaultPlan[];
@@ -33,8 +33,8 @@ export interface StrikingOptions {
 /** How long an injection may wait, in epoch milliseconds. */
 export interface Limits {
   readonly forTarget: number;
-  readonly forPoint: number;
-  /** Ends the wait for a point early. */
+  readonly forCall: number;
+  /** Ends the wait for a call early. */
   readonly cutShort: AbortSignal | undefined;
 }
 
@@ -45,7 +45,7 @@ export interface Injected {
 }
 
 /** A strike whose targets are chosen, without the callbacks that the injection adds. */
-type TargetedStrike = Omit<Strike, 'struck' | 'note' | 'waitForPoint'>;
+type TargetedStrike = Omit<Strike, 'struck' | 'note'>;
 
 /**
  * Before a fault in rapid succession that overlaps another, nodes get this long to report their health and role. Waiting for a
@@ -93,15 +93,18 @@ export class Striking {
     const random = this.#options.random.fork(name);
     const aimed = await this.#aiming.aim(injection, random, limits.forTarget, signal);
     if (aimed === undefined) return injections.fail(name, `no running node matched the target "${plan.target}"`);
-    const turn = { release: aimed.release };
+    let release = aimed.release;
     try {
       await this.#noteAim(injection, aimed.aim, signal);
       signal.throwIfAborted();
-      const { parameters, withinMs } = plan;
-      const strike = { name, parameters, withinMs, seed: random.fork('strike').seed, signal };
-      return await this.#strike(injection, this.#makeStrike(strike, plan, aimed.aim), turn, limits, wait);
+      const given = { name, parameters: plan.parameters, seed: random.fork('strike').seed, signal };
+      const strike = this.#makeStrike(given, plan, aimed.aim);
+      if (!waitsForCall(plan)) return await this.#strike(injection, strike, wait);
+      release();
+      release = () => {};
+      return await this.#strikeAtCall(injection, strike, limits, wait);
     } finally {
-      turn.release();
+      release();
     }
   }
 
@@ -153,43 +156,57 @@ export class Striking {
     if (deviation !== undefined) injections.update(name, { deviation });
   }
 
-  async #strike(
-    injection: Injection,
-    strike: TargetedStrike,
-    turn: { release: Release },
-    limits: Limits,
-    wait: Wait,
-  ): Promise<Injected | undefined> {
+  /** Arms a fault that waits for a call. It holds no node meanwhile. */
+  async #strikeAtCall(injection: Injection, strike: TargetedStrike, limits: Limits, wait: Wait) {
+    const { clock } = this.#options;
+    const { name, plan } = injection;
+    const injections = this.#injections;
+    const armedAt = clock.now();
+    const endsAt = Math.min(armedAt + (plan.withinMs ?? EVENT_WITHIN_MS), limits.forCall);
+    using over = signalAt(clock, endsAt, [wait.signal, limits.cutShort]);
+    const waiting: Waiting = {
+      until: over.signal,
+      takeTurn: (node) => this.#turns.take([node]),
+      narrow: (nodes) => {
+        injections.setTargets(name, nodes);
+        const unnamed = { node: undefined, nodes: undefined, servers: undefined };
+        wait.note({ ...unnamed, ...targetFields({ nodes }), ...(plan.isPermanent && lossFields(plan, { nodes })) });
+      },
+    };
+    injections.remember(name, { armedAt });
+    injection.armed.resolve();
+    return await this.#strike(injection, { ...strike, waiting }, wait);
+  }
+
+  async #strike(injection: Injection, strike: TargetedStrike, wait: Wait): Promise<Injected | undefined> {
     const { clock, faults, probed } = this.#options;
     const { name, plan } = injection;
+    const injections = this.#injections;
     // Take the time first, so that every effect of the fault lies inside its window.
-    let injectedAt = clock.now();
+    const beganAt = clock.now();
     let injected: Injected | undefined;
     const struck = () => {
-      if (injected === undefined) wait.note({ injectedAt, ...(plan.isPermanent && lossFields(plan, strike)) });
-      injected ??= { injectedAt, service: probed ? this.#recovery.service(wait) : Promise.resolve(true) };
+      if (injected !== undefined) return injected;
+      const injectedAt = strike.waiting ? clock.now() : beganAt;
+      const aim = strike.waiting ? { nodes: injections.targets(name) } : strike;
+      wait.note({ injectedAt, ...(plan.isPermanent && lossFields(plan, aim)) });
+      injected = { injectedAt, service: probed ? this.#recovery.service(wait) : Promise.resolve(true) };
       return injected;
     };
-    const waitForPoint = async <T>(point: (over: AbortSignal) => Promise<T>) => {
-      this.#injections.remember(name, { armedAt: injectedAt });
-      using over = signalAt(clock, limits.forPoint, [wait.signal, limits.cutShort]);
-      turn.release();
-      injection.armed.resolve();
-      try {
-        return await point(over.signal);
-      } finally {
-        injectedAt = clock.now();
-        turn.release = await this.#takeTurn(injection);
-      }
-    };
     try {
-      this.#heals.set(injection, await faults[plan.kind].inject({ ...strike, struck, waitForPoint, note: wait.note }));
-      if (!faults[plan.kind].isGradual && clock.now() > injectedAt) wait.note({ inForceAt: clock.now() });
+      this.#heals.set(injection, await faults[plan.kind].inject({ ...strike, struck, note: wait.note }));
+      if (injected === undefined && injections.hasMissed(injection)) {
+        this.#heals.delete(injection);
+        injections.setTargets(name, []);
+        return undefined;
+      }
+      const hasTakenTime = clock.now() > (injected?.injectedAt ?? beganAt);
+      if (!faults[plan.kind].isGradual && hasTakenTime) wait.note({ inForceAt: clock.now() });
       return struck();
     } catch (error) {
       // A failed injection has undone itself.
       if (plan.isPermanent) wait.note({ lost: undefined });
-      return this.#injections.fail(name, `could not be injected: ${messageOf(error)}`);
+      return injections.fail(name, `could not be injected: ${messageOf(error)}`);
     }
   }
 

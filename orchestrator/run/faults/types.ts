@@ -26,13 +26,6 @@ export interface Strike {
   readonly seed: number;
   /** Aborted when the run is aborted. An injection that is waiting must then stop. */
   readonly signal: AbortSignal;
-  /** The scenario's `within`: how long an injection may wait for its moment. */
-  readonly withinMs?: number | undefined;
-  /**
-   * Runs the wait of an injection that is armed, such as for a system call. Other faults may strike its nodes meanwhile, and the
-   * injection is dated from the end of the wait. `over` aborts when the load or the run ends; the wait must then settle.
-   */
-  waitForPoint?<T>(wait: (over: AbortSignal) => Promise<T>): Promise<T>;
   /**
    * Call once the fault is applied, before it is verified, to start measuring the recovery. Otherwise that starts when
    * `inject` resolves.

@@ -18,6 +18,8 @@ export interface DatedRole {
 
 export interface Observations {
   readonly roles: readonly DatedRole[];
+  /** Each time that a member was ready again. */
+  readonly readyAgain: readonly Omit<DatedRole, 'role'>[];
   readonly timings: Timings;
 }
 
@@ -41,6 +43,7 @@ export class ClusterWatch {
   readonly #hasRoles: boolean;
   readonly #waiters = new Set<Waiter>();
   readonly #roles: DatedRole[] = [];
+  readonly #readyAgain: Omit<DatedRole, 'role'>[] = [];
   readonly #startMs: number[] = [];
   readonly #electionMs: number[] = [];
   #leaderlessSince: number | undefined;
@@ -57,7 +60,7 @@ export class ClusterWatch {
   }
 
   get observations(): Observations {
-    return { roles: [...this.#roles], timings: { startMs: [...this.#startMs], electionMs: [...this.#electionMs] } };
+    return { roles: [...this.#roles], readyAgain: [...this.#readyAgain], timings: { startMs: [...this.#startMs], electionMs: [...this.#electionMs] } };
   }
 
   /** Whether the member was ready when it was last asked. */
@@ -89,6 +92,7 @@ export class ClusterWatch {
   #changed(node: WatchedNode, change: Change): void {
     const at = this.#clock.now();
     const keep = <Entry>(list: Entry[], entry: Entry) => list.length < ENTRIES_MAX && list.push(entry);
+    if (change.type === 'ready') keep(this.#readyAgain, { at, node: node.index });
     if (change.type === 'ready' && change.startMs !== undefined) keep(this.#startMs, change.startMs);
     if (change.type === 'took' && change.role === LEADER && this.#leaderlessSince !== undefined)
       keep(this.#electionMs, at - this.#leaderlessSince);

@@ -1,0 +1,66 @@
+/** What a trial has seen of the system, apart from its checkers. A search draws its next trials from that. */
+import type { FaultRecord, RoleChange, RunRecord, TrialInjection, TrialResult } from '../../model/index.ts';
+import { changesNode, FAULTS, injectionName, struckMembers, tookEffect } from '../../model/index.ts';
+import type { ClusterNode } from '../cluster/types.ts';
+import type { Observations } from '../faults/events/cluster_watch.ts';
+import { DOWN } from '../faults/events/member_view.ts';
+import { readLogPatterns } from './log_patterns.ts';
+
+export type Observed = Pick<TrialResult, 'injections' | 'loadSeconds' | 'timings' | 'logPatterns' | 'roleChanges'>;
+
+type Recorded = Pick<RunRecord, 'faults' | 'load'>;
+
+/** @param seen undefined if the load did not begin */
+export async function observedIn(
+  record: Recorded,
+  seen: Observations | undefined,
+  members: readonly Pick<ClusterNode, 'index' | 'name'>[],
+  logDirectory: string,
+): Promise<Observed> {
+  const { faults, load } = record;
+  const from = load?.from ?? 0;
+  const roleChanges = (seen?.roles ?? []).map(({ at, node, role }) => ({ atMs: at - from, node, role }));
+  const injections = faults.map((fault) => injectionOf(fault, from, roleChanges));
+  if (seen === undefined || load?.to === undefined) return { injections };
+  const { to } = load;
+  const away = new Map(members.map(({ index, name }) => [name, timesAway(index, faults, seen)]));
+  const isUnderLoad = (member: string, at: number) =>
+    at >= from && at <= to && !away.get(member)!.some(([begin, end]) => begin <= at && at <= end);
+  const logPatterns = await readLogPatterns(logDirectory, [...away.keys()], isUnderLoad);
+  return { injections, loadSeconds: (to - from) / 1000, timings: seen.timings, logPatterns, roleChanges };
+}
+
+function injectionOf(fault: FaultRecord, loadFrom: number, changes: readonly RoleChange[]): TrialInjection {
+  const { kind, injectedAt, groups, noEffect, error } = fault;
+  const hasStruck = tookEffect(fault);
+  const atMs = injectedAt === undefined ? undefined : injectedAt - loadFrom;
+  const nodes = atMs === undefined ? [] : (groups?.[0] ?? struckMembers(fault));
+  // A node that dies at a call may be seen down before its fault is dated.
+  const counts = ({ role, atMs: since }: RoleChange) => since <= atMs! && !(role === DOWN && changesNode(kind));
+  const roleOf = (node: number) => {
+    const own = changes.filter((change) => change.node === node);
+    return (own.findLast(counts) ?? own[0])?.role ?? 'follower';
+  };
+  return {
+    name: injectionName(fault),
+    kind,
+    hasStruck,
+    ...(atMs !== undefined && { atMs }),
+    nodes,
+    roles: nodes.map(roleOf),
+    ...(groups && atMs !== undefined && { groups }),
+    ...(!hasStruck && { whyNot: noEffect ?? error ?? 'it could not start in time' }),
+  };
+}
+
+/** Returns the spans from each fault that has ended the member until it was ready again. */
+function timesAway(member: number, faults: readonly FaultRecord[], { readyAgain }: Observations): [number, number][] {
+  return faults.flatMap((fault): [number, number][] => {
+    const { kind, injectedAt, healedAt = injectedAt } = fault;
+    const endsNode = FAULTS[kind].restartsNode || FAULTS[kind].family === 'membership';
+    if (injectedAt === undefined || !endsNode || !struckMembers(fault).includes(member)) return [];
+    const since = FAULTS[kind].restartsNode ? healedAt! : injectedAt;
+    const back = readyAgain.find(({ node, at }) => node === member && at >= since);
+    return [[injectedAt, back?.at ?? Number.POSITIVE_INFINITY]];
+  });
+}
