@@ -12,12 +12,14 @@ import { type ConnectionMethods, errorRecord, GamedayError, LEADER, RUN_FILES } 
 import { askBridge } from '../../programs/index.ts';
 import type { RunContext } from '../backend.ts';
 import { expectedCheckers } from '../checkers/stage.ts';
+import { LogClock } from '../cluster/log_clock.ts';
 import type { Cluster } from '../cluster/types.ts';
 import { obtainRunTools, type PlannedRun, runRegistry } from '../conductor.ts';
 import { lockDirectory, type RunDirectories, type RunDirectory } from '../directory.ts';
 import { Experiment, runEveryStep, type Watcher } from '../experiment.ts';
 import { Journal, newRecord } from '../journal.ts';
 import type { RunOptions } from '../options.ts';
+import { type Observed, observedIn } from './observed.ts';
 import { trialResult } from './result.ts';
 
 export interface TrialOptions {
@@ -63,7 +65,7 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
       throw error;
     });
     const notAsked = new Set(unavailableCheckers(plan.loaded.manifest));
-    let capabilities: Capabilities = {};
+    let capabilities: Capabilities & Observed = {};
     await plan.source.drive!(run, async (driver) => {
       capabilities = await perform(run, new Experiment(run, driver, unaskedCheckerWatcher(notAsked)));
     });
@@ -111,20 +113,26 @@ function unavailableCheckers(manifest: SystemManifest): string[] {
   return CHECKER_NAMES.filter((name) => !expected.includes(name));
 }
 
-/** Returns a watcher that only collects the names of the checkers which have nothing to judge. */
+/** Returns a watcher that asks for observations, and collects the names of the checkers which have nothing to judge. */
 function unaskedCheckerWatcher(notAsked: Set<string>): Watcher {
   return {
     checkers: { concluded: nothing, gaveUp: nothing, notAsked: ({ name }) => void notAsked.add(name) },
+    isObserving: true,
     silence: () => async () => {},
   };
 }
 
 /** Runs the experiment, and records its failure if it has one. Rejects only if it cannot be stopped. */
-async function perform({ options, journal }: RunContext, experiment: Experiment): Promise<Capabilities> {
+async function perform({ options, journal }: RunContext, experiment: Experiment): Promise<Capabilities & Observed> {
+  const logDirectory = join(journal.directory.path, RUN_FILES.logs);
+  const logClock = new LogClock(logDirectory);
   let capabilities: Capabilities = {};
+  let members: Cluster['all'] = [];
   try {
     await experiment.start();
     const { cluster } = experiment;
+    members = cluster.all;
+    logClock.start();
     capabilities = await askCapabilities(cluster, options);
     await experiment.load();
     if (journal.record.scenario.load.sendTo === 'leader') capabilities = { ...capabilities, hasLeader: true };
@@ -134,9 +142,11 @@ async function perform({ options, journal }: RunContext, experiment: Experiment)
   } catch (error) {
     if (!options.signal.aborted) journal.update({ error: errorRecord(error) });
   } finally {
+    logClock.stop();
     await runEveryStep([() => experiment.enter('stopping', 0), () => experiment.heal(), () => experiment.discard()]);
   }
-  return capabilities;
+  if (options.signal.aborted) return capabilities;
+  return { ...capabilities, ...(await observedIn(journal.record, experiment.observations, members, logDirectory)) };
 }
 
 async function askCapabilities({ nodes, bridge }: Cluster, { loaded, signal }: RunOptions): Promise<Capabilities> {

@@ -60,7 +60,11 @@ export class ClusterWatch {
   }
 
   get observations(): Observations {
-    return { roles: [...this.#roles], readyAgain: [...this.#readyAgain], timings: { startMs: [...this.#startMs], electionMs: [...this.#electionMs] } };
+    return {
+      roles: [...this.#roles],
+      readyAgain: [...this.#readyAgain],
+      timings: { startMs: [...this.#startMs], electionMs: [...this.#electionMs] },
+    };
   }
 
   /** Whether the member was ready when it was last asked. */
