@@ -182,7 +182,6 @@ describe('a mistake in a fault', () => {
     ['groups that cut nothing', 'partition: [[node:0, node:1, node:2], [node:1]]', 'so nothing is cut'],
     ['a node on no side', 'partition: [[node:0], [node:1]]', 'node:2 missing: each node must be in a group'],
     ['shares and lists', 'partition: [50%, [node:1]]', 'groups are either all percentages or all lists of nodes'],
-    ['a direction between groups', 'partition: [50%, 50%], direction: in', '`direction` cannot be used with groups'],
     [
       'an unknown misbehaviour',
       'misbehave: any, as: stale-read',

@@ -1,7 +1,7 @@
 /** The injections of a run: which follows which, whom each has struck, and the record of each. */
 import { type Deferred, deferred } from '../../../basics/deferred.ts';
 import type { FaultPlan, FaultRecord } from '../../model/index.ts';
-import { injectionName, lostBy, plannedInjections, struckMembers } from '../../model/index.ts';
+import { injectionName, lostBy, plannedInjections, struckMembers, waitsForCall } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Struck } from './holds.ts';
 import { isRunning } from './target.ts';
@@ -29,11 +29,6 @@ export interface InjectionsOptions {
   readonly nodes: readonly ClusterNode[];
   /** Called whenever an outcome changes. */
   readonly onChange: (outcome: FaultRecord) => void;
-}
-
-/** Whether the fault strikes only when its target makes a call. */
-export function waitsForCall({ parameters }: FaultPlan): boolean {
-  return 'call' in parameters;
 }
 
 export class Injections {

@@ -22,13 +22,14 @@ import {
   remainingNodes,
   rollsInOrder,
   unfinishedChanges,
+  waitsForCall,
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { TARGET_TIMEOUT_MS } from './aiming.ts';
 import { signalAt, untilOrSkipped } from './clock.ts';
 import { hasLiveLog } from './events/log_follower.ts';
 import { nextEvent } from './events/next_event.ts';
-import { type Injection, Injections, type InjectionsOptions, waitsForCall } from './injections.ts';
+import { type Injection, Injections, type InjectionsOptions } from './injections.ts';
 import { RecoveryWatch, type Wait } from './recovery.ts';
 import { Roll, type RollHost } from './roll.ts';
 import { Striking, type StrikingOptions } from './striking.ts';

@@ -2,13 +2,21 @@
 import { messageOf } from '../../../basics/message_of.ts';
 import type { Prng } from '../../../basics/prng.ts';
 import type { FaultPlan, FaultRecord, Scenario } from '../../model/index.ts';
-import { changesNode, EVENT_WITHIN_MS, NOT_HEALED, namesServices, quorumOf, roundingOf } from '../../model/index.ts';
+import {
+  changesNode,
+  EVENT_WITHIN_MS,
+  NOT_HEALED,
+  namesServices,
+  quorumOf,
+  roundingOf,
+  waitsForCall,
+} from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { type Aim, lossFields, targetFields } from './aim.ts';
 import { Aiming } from './aiming.ts';
 import { type Clock, signalAt } from './clock.ts';
 import type { ClusterWatch } from './events/cluster_watch.ts';
-import { type Injection, type Injections, waitsForCall } from './injections.ts';
+import type { Injection, Injections } from './injections.ts';
 import type { RecoveryWatch, Wait } from './recovery.ts';
 import { sidesOf } from './target.ts';
 import { type Release, Turns } from './turns.ts';
