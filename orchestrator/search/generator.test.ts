@@ -3,25 +3,19 @@ import { Prng } from '../../basics/prng.ts';
 import { allFaults, callOf, chainsOf, type Design, TAIL_MS } from './design.ts';
 import { Forecast } from './draw/forecast.ts';
 import { Sampler } from './draw/sampler.ts';
-import { Generator } from './generator.ts';
+import { Generator, type Strategy } from './generator.ts';
 import { fakeManifest, learntCapabilities, METHODS } from './testing/fake_search.ts';
+import { HEALTHY } from './testing/healthy_trial.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
-/** What a healthy trial shows of a store that syncs its log often, and takes a snapshot now and then. */
-const HEALTHY = {
-  seconds: 12,
-  timings: { startMs: [300], electionMs: [1000] },
-  calls: [
-    { call: 'fsync', file: 'log', count: 3000 },
-    { call: 'rename', file: 'snapshot.tmp', count: 9 },
-    { call: 'unlink', file: 'snapshot-*', count: 6 },
-    { call: 'truncate', file: 'log', during: 'start', count: 12 },
-  ],
-  logPatterns: [{ regex: 'took a snapshot', count: 9, isUnderLoad: true }],
-};
-
-function drawn(count: number, seed = 1, capabilities = learntCapabilities(), shown = {}, strategy?): Design[] {
+function drawn(
+  count: number,
+  seed = 1,
+  capabilities = learntCapabilities(),
+  shown = {},
+  strategy?: Strategy,
+): Design[] {
   const generator = new Generator(seed, strategy);
   generator.learn(generator.plain(capabilities.space()), { ...HEALTHY, ...shown });
   return Array.from({ length: count }, () => generator.next(capabilities.space())!);
@@ -71,7 +65,7 @@ describe('over many trials', () => {
   test('faults overlap at one node and at several, and follow a heal before the recovery', () => {
     const pairs = designs
       .flatMap((design) => chainsOf(design.faults))
-      .flatMap(([first, next]) => (next && !next.when ? `${next.waitMs < first.lastsMs} ${next.target}` : []));
+      .flatMap(([first, next]) => (next && !next.when ? `${next.waitMs! < first!.lastsMs} ${next.target}` : []));
     expect(pairs).toEqual(expect.arrayContaining(['true same', 'true other', 'false same', 'false leader']));
   });
 
@@ -91,7 +85,7 @@ describe('over many trials', () => {
 
 test('no target has the first kill of most seeds', () => {
   const capabilities = learntCapabilities(fakeManifest(), { faults: ['kill'], nodes: 3 });
-  const firsts = Array.from({ length: 100 }, (_, seed) => drawn(1, seed, capabilities)[0].faults[0].target);
+  const firsts = Array.from({ length: 100 }, (_, seed) => drawn(1, seed, capabilities)[0]!.faults[0]!.target);
   for (const target of distinct(firsts)) expect(firsts.filter((each) => each === target).length).toBeLessThan(50);
 });
 
@@ -123,7 +117,7 @@ test('the lengths of faults follow the time that an election takes', () => {
 });
 
 test('a trial is long enough for the load to have 80 % of its time', () => {
-  expect(drawn(1, 1, learntCapabilities(), { seconds: 18 })[0].durationMs).toBeGreaterThanOrEqual(40_000);
+  expect(drawn(1, 1, learntCapabilities(), { seconds: 18 })[0]!.durationMs).toBeGreaterThanOrEqual(40_000);
 });
 
 test('the random strategy only kills and cuts off any node', () => {

@@ -1,5 +1,5 @@
 /** What the trials so far have shown about a system: its times, the calls that it makes, and the lines that it logs. */
-import type { TrialResult } from '../../model/index.ts';
+import type { CallCount, TrialResult } from '../../model/index.ts';
 import { callOf, type Design } from '../design.ts';
 
 /** The times of a system, beside which the faults are short or long. */
@@ -17,12 +17,6 @@ export interface Sighting<Place> {
   readonly everyMs: number;
   /** Whether a trial without faults had it. The others belong to elections, recoveries and catch-ups. */
   readonly isRoutine: boolean;
-}
-
-export interface Call {
-  readonly call: string;
-  readonly file?: string;
-  readonly during?: 'start';
 }
 
 /** The times of a system of which nothing was measured yet. */
@@ -65,7 +59,7 @@ class Tally<Place> {
 }
 
 export class Observations {
-  readonly calls = new Tally<Call>();
+  readonly calls = new Tally<Omit<CallCount, 'count'>>();
   /** The places are regular expressions. */
   readonly logLines = new Tally<string>();
   /** The time that a trial takes besides its load. */

@@ -4,7 +4,8 @@ import type { Fault } from '../design.ts';
 import type { Choices, FaultChoice } from '../space.ts';
 
 /** `one` leaves a majority and its leader alone. The other two stop the service for a while. */
-export type Scope = 'one' | 'leader' | 'many';
+export const SCOPES = ['one', 'leader', 'many'] as const;
+export type Scope = (typeof SCOPES)[number];
 
 export interface Target {
   readonly target: Fault['target'];

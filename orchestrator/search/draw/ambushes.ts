@@ -1,0 +1,48 @@
+/** Chooses the calls and the lines of the log for which faults wait. */
+import type { FaultKind } from '../../model/index.ts';
+import type { Fault } from '../design.ts';
+import type { Observations, Sighting } from './observations.ts';
+import { evenly, type Sampler } from './sampler.ts';
+
+export interface Ambush extends Pick<Fault, 'when' | 'settings'> {
+  /** Tells it from the others. */
+  readonly name: string;
+  readonly withinMs: number;
+  /** When it will probably strike. It is undefined for a rare place, at which it waits while other faults strike. */
+  readonly expectedMs: number | undefined;
+}
+
+const MOMENTS = ['before_call', 'after_call'];
+/** A place is rare if a healthy node passes it less often than this. */
+const RARE_MS = 3000;
+const WITHIN_MS_MIN = 1500;
+const WITHIN_MS_MAX = 15_000;
+
+export function nextPoint(kind: FaultKind, observations: Observations, sampler: Sampler): Ambush | undefined {
+  const sighting = observations.calls.next(({ place }) => place.during === undefined || kind !== 'io_error');
+  if (sighting === undefined) return undefined;
+  const { call, file, during } = sighting.place;
+  const name = [kind, call, file, during].join(' ');
+  const moment = kind === 'io_error' ? 'call' : sampler.draw(`moment of ${name}`, evenly(MOMENTS));
+  const settings = { [moment]: call, file, ...(during !== undefined && { during }) };
+  const { startMs } = observations.times;
+  return {
+    name,
+    settings,
+    ...(during === undefined ? waitFor(sighting) : { withinMs: withinFor(startMs), expectedMs: startMs }),
+  };
+}
+
+export function nextLine({ logLines }: Observations): Ambush | undefined {
+  const line = logLines.next(() => true);
+  return line && { name: 'a line', when: { log: line.place }, settings: {}, ...waitFor(line) };
+}
+
+function waitFor({ everyMs, isRoutine }: Sighting<unknown>): Pick<Ambush, 'withinMs' | 'expectedMs'> {
+  if (isRoutine && everyMs <= RARE_MS) return { withinMs: withinFor(everyMs), expectedMs: Math.round(everyMs / 2) };
+  return { withinMs: WITHIN_MS_MAX, expectedMs: undefined };
+}
+
+function withinFor(usualMs: number): number {
+  return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, Math.ceil((3 * usualMs) / 500) * 500));
+}
