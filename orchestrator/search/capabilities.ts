@@ -3,7 +3,7 @@
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
 import { isOffered, kindNamed, kindsOffered, WORKLOADS, type Workload } from '../../loadtests/workloads/list.ts';
-import { claimsOf, missingFor, searchSpaceOf } from '../inputs/index.ts';
+import { claimsOf, missingFor, searchSpaceOf, upgradesOf } from '../inputs/index.ts';
 import type { TrialResult, WithContainers } from '../model/index.ts';
 import {
   type ConnectionMethods,
@@ -115,6 +115,8 @@ export class Capabilities {
     return {
       sizes:
         this.#restrictions.nodes === undefined ? [...new Set([nodes.default, ...working])] : [this.#restrictions.nodes],
+      nodesMax: nodes.max,
+      upgrades: upgradesOf(this.#manifest, this.#parameters),
       hostNodes: hosting?.default ?? 1,
       parameters: this.#parameters,
       varied: this.#varied,
@@ -128,7 +130,9 @@ export class Capabilities {
     const others = Object.entries(varied).flatMap(([name, all]) =>
       all.map((value) => ({ ...parameters, [name]: value })),
     );
-    return [...new Set([parameters, ...others].flatMap((values) => this.#wantedFaults(values)))];
+    return [...new Set([parameters, ...others].flatMap((values) => this.#wantedFaults(values)))].filter((kind) =>
+      this.#isSupported(kind),
+    );
   }
 
   /** Whether any fault can be tried. */
@@ -207,6 +211,8 @@ export class Capabilities {
       return `${name} has no load to search with: give its manifest \`connect\`, or write a scenario whose script records a history`;
     if (connect !== undefined && this.#workloads(this.#parameters).length === 0)
       return `no workload can run: ${this.#lacks().join('; ') || '`search.workloads` is empty'}`;
+    if (this.#restrictions.faults?.includes('upgrade') && this.space().upgrades.length === 0)
+      return `--faults: "upgrade" needs \`search.upgrades\` in the manifest of ${name}, with an earlier release`;
     const unsupported = this.#restrictions.faults?.find((kind) => !this.#isSupported(kind));
     return (
       unsupported && `--faults: "${unsupported}" needs ${missingFor(unsupported, manifest)} in the manifest of ${name}`
@@ -227,6 +233,7 @@ export class Capabilities {
   }
 
   #isSupported(kind: FaultKind): boolean {
+    if (kind === 'upgrade' && upgradesOf(this.#manifest, this.#parameters).length === 0) return false;
     return missingFor(kind, this.#manifest) === undefined;
   }
 

@@ -1,7 +1,8 @@
 /** Draws the trials of a search. The same seed gives the same trials, as long as the trials show the same. */
 import { Prng } from '../../basics/prng.ts';
 import type { FaultKind, TrialResult } from '../model/index.ts';
-import { type Design, type Fault, wholeSeconds } from './design.ts';
+import { type Design, wholeSeconds } from './design.ts';
+import { Changes } from './draw/changes.ts';
 import { drawIdleTimes, drawLoad, plainLoad } from './draw/load.ts';
 import { drawMoves } from './draw/moves.ts';
 import { Observations } from './draw/observations.ts';
@@ -67,19 +68,36 @@ export class Generator {
     const isRacy = choices.workloads.some((each) => each.name === load.workload && each.isRacy);
     if (isRacy && sampler.draw('without faults', oneIn(3))) return { nodes, parameters, load, durationMs, faults: [] };
     const avoided = avoid.length > 0 && sampler.draw('avoids', oneIn(2)) ? avoid : [];
-    const faults = this.#faults(choices, nodes / space.hostNodes, durationMs, avoided);
-    const idle = drawIdleTimes(load, faults, durationMs, sampler, this.#random);
-    return { nodes, parameters, load: { ...load, idle }, durationMs, faults };
-  }
-
-  #faults(choices: Choices, processes: number, durationMs: number, avoided: readonly FaultKind[]): Fault[] {
-    const [sampler, random, observations] = [this.#sampler, this.#random, this.#observations];
+    const processes = nodes / space.hostNodes;
     const usable = choices.faults.filter(
       ({ kind }) => !avoided.includes(kind) && fits({ kind, target: 'any' }, processes, choices),
     );
-    const kinds = usable.map(({ kind }) => kind);
-    if (this.#strategy === 'random') return drawRandomFaults(kinds, durationMs, random);
-    const moves = drawMoves(usable, choices.hasCrashPoints && !observations.calls.isEmpty, sampler);
-    return new Sequence({ moves, choices, processes, durationMs, observations, sampler, random }).draw();
+    const design = { nodes, parameters, load, durationMs };
+    if (this.#strategy === 'random') return { ...design, faults: drawRandomFaults(usable, durationMs, this.#random) };
+    return this.#withFaults(design, { ...choices, faults: usable }, space);
+  }
+
+  #withFaults(design: Omit<Design, 'faults'>, choices: Choices, { hostNodes, nodesMax, upgrades }: Space): Design {
+    const [sampler, random, observations] = [this.#sampler, this.#random, this.#observations];
+    const { nodes, parameters, load, durationMs } = design;
+    const moves = drawMoves(choices.faults, choices.hasCrashPoints && !observations.calls.isEmpty, sampler);
+    const isUpgraded = moves.some(([{ kind }]) => kind === 'upgrade');
+    const upgrade = isUpgraded ? sampler.draw('upgrade', evenly(upgrades)) : undefined;
+    const changes = new Changes({ nodes, nodesMax, hasLeader: choices.hasLeader, upgrade }, random);
+    const processes = nodes / hostNodes;
+    const faults = new Sequence({
+      moves,
+      changes,
+      choices,
+      processes,
+      durationMs,
+      observations,
+      sampler,
+      random,
+    }).draw();
+    // A trial that never leaves the earlier release would report the bugs of that.
+    const from = faults.some(({ kind }) => kind === 'upgrade') ? upgrade!.from : {};
+    const idle = drawIdleTimes(load, faults, durationMs, sampler, random);
+    return { ...design, parameters: { ...parameters, ...from }, load: { ...load, idle }, faults };
   }
 }

@@ -1,11 +1,14 @@
 /** What a search may try. `capabilities.ts` reads it from the manifest and the connection. */
-import type { ParameterValues } from '../../api/system.ts';
+import type { ParameterValues, SearchUpgrade } from '../../api/system.ts';
 import type { FaultKind } from '../model/index.ts';
 import type { Load } from './design.ts';
 
 export interface Space {
   /** The numbers of nodes, the usual one first. */
   readonly sizes: readonly number[];
+  /** The most nodes that faults may make of a cluster. */
+  readonly nodesMax: number;
+  readonly upgrades: readonly Required<SearchUpgrade>[];
   /** The nodes in each process. Faults strike processes. */
   readonly hostNodes: number;
   /**

@@ -1,7 +1,7 @@
 /** The ways to make a trial smaller. Each try costs a whole trial, so large steps come first, and single faults last. */
 import { counted } from '../../basics/counted.ts';
-import { FAULTS } from '../model/index.ts';
 import { callOf, chainsOf, type Design, type Fault, type Load, shortestMs, timeText, wholeSeconds } from './design.ts';
+import { isChange } from './draw/changes.ts';
 import { fits } from './draw/targets.ts';
 import type { Space } from './space.ts';
 
@@ -43,10 +43,7 @@ export function stepsFrom(design: Design, space: Space, evidence: Evidence = {})
 /** Returns the design twice in a row, which gives a rare finding twice the chances. */
 export function doubled(design: Design): Design {
   const { faults, durationMs } = design;
-  const again = faults
-    .filter(({ kind }) => FAULTS[kind].family !== 'membership' && kind !== 'upgrade')
-    .map(({ name }) => name);
-  const later = keeping(design, (fault) => again.includes(fault.name)).faults.map((fault) => ({
+  const later = keeping(design, ({ kind }) => !isChange(kind)).faults.map((fault) => ({
     ...fault,
     name: `${fault.name}-at-${Math.round((fault.atMs + durationMs) / 1000)}`,
     atMs: fault.atMs + durationMs,
@@ -78,7 +75,7 @@ function keeping(design: Design, isKept: (fault: Fault) => boolean): Design {
       if (place === 0 || isKept(chain[place - 1]!)) return [fault];
       const { follows: _, when, waitMs, ...alone } = fault;
       const named = chain.slice(0, place).findLast(({ target }) => target !== 'same' && target !== 'other')?.target;
-      const same = when === undefined && typeof named === 'string' ? named : 'any';
+      const same = when === undefined && typeof named === 'string' && named !== 'node' ? named : 'any';
       const target = fault.target === 'same' ? same : fault.target === 'other' ? 'any' : fault.target;
       return [{ ...alone, target, withinMs: callOf(fault) === undefined ? undefined : fault.withinMs }];
     }),

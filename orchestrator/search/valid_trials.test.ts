@@ -8,7 +8,13 @@ import { doubled, stepsFrom } from './steps.ts';
 import { fakeManifest, learntCapabilities } from './testing/fake_search.ts';
 import { HEALTHY } from './testing/healthy_trial.ts';
 
-const manifest: SystemManifest = forWorkloads(fakeManifest());
+const manifest: SystemManifest = forWorkloads(
+  fakeManifest({
+    parameters: { version: '2' },
+    search: { upgrades: [{ from: { version: '1' }, reversible: true }] },
+    membership: { isMember: async () => true, join: async () => {}, leave: async () => {} },
+  }),
+);
 const space = learntCapabilities(manifest).space();
 const generator = new Generator(1);
 generator.learn(generator.plain(space), HEALTHY);
@@ -26,6 +32,8 @@ async function refusals(some: readonly Design[]): Promise<string[]> {
 
 test('each trial that is drawn is a valid scenario', async () => {
   expect(await refusals(designs)).toEqual([]);
+  const kinds = designs.flatMap(({ faults }) => faults.map(({ kind }) => kind));
+  expect(kinds).toEqual(expect.arrayContaining(['upgrade', 'add', 'remove', 'io_error']));
 });
 
 test('a trial stays valid when it is shrunk or repeated', async () => {

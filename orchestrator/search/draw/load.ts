@@ -13,11 +13,11 @@ const KEYS = [1, 3, undefined, 50, 1000];
  * slow one, logs stay level and nothing overwrites what a fault has left.
  */
 const RATES: Weights<number | undefined> = [
-  [undefined, 4],
-  [100, 1],
-  [5, 1],
+  [undefined, 1],
+  [300, 2],
+  [60, 2],
+  [10, 1],
 ];
-const SLOW_CLIENTS = 2;
 const VALUE_BYTES: Weights<number | undefined> = [
   [undefined, 6],
   [1000, 1],
@@ -51,8 +51,7 @@ export function drawLoad(choices: Choices, sampler: Sampler, random: Prng): Load
   const rateMax = valueBytes && Math.floor(BYTES_PER_SECOND_MAX / valueBytes);
   return {
     workload: name,
-    // All clients of a paced load begin together, so a slow one has few.
-    clients: rate !== undefined && rate < clients * 2 ? Math.max(SLOW_CLIENTS, workload.clientsMin) : clients,
+    clients,
     rate: rate === undefined ? rateMax : Math.min(rate, rateMax ?? rate),
     keys,
     valueBytes,
@@ -98,8 +97,9 @@ function drawMix({ name, writes, reads, core }: WorkloadChoice, sampler: Sampler
   const share = random.pick([0, 0.5, 0.5, 1]);
   const on = new Set([featured, ...kinds.filter((kind) => random.float() < share || kind === core)]);
   // Deletes need another write beside them.
-  const adding = writes.filter((kind) => kind !== 'delete');
-  if (adding.length > 0 && !adding.some((kind) => on.has(kind))) on.add(random.pick(adding));
+  const adding = writes.filter((kind) => kind !== 'delete' && kind !== 'compare_and_set');
+  const needsWrite = on.has('delete') || !writes.some((kind) => on.has(kind));
+  if (needsWrite && adding.length > 0 && !adding.some((kind) => on.has(kind))) on.add(random.pick(adding));
   const weightOf = (kind: string) =>
     on.size === 1 ? 1 : kind === featured || kind === core ? 8 : random.pick([1, 1, 2, 8]);
   return Object.fromEntries(kinds.filter((kind) => on.has(kind)).map((kind) => [kind, weightOf(kind)]));

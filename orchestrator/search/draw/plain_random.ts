@@ -2,13 +2,14 @@
 import type { Prng } from '../../../basics/prng.ts';
 import type { FaultKind } from '../../model/index.ts';
 import { type Fault, TAIL_MS } from '../design.ts';
+import type { FaultChoice } from '../space.ts';
 import { between } from './settings.ts';
 
 const KINDS: readonly FaultKind[] = ['kill', 'partition'];
 
 /** It strikes as often as the guided search, so that the two differ only in where they strike. */
-export function drawRandomFaults(allowed: readonly FaultKind[], durationMs: number, random: Prng): Fault[] {
-  const kinds = KINDS.filter((kind) => allowed.includes(kind));
+export function drawRandomFaults(allowed: readonly FaultChoice[], durationMs: number, random: Prng): Fault[] {
+  const kinds = KINDS.filter((kind) => allowed.some((each) => each.kind === kind));
   const faults: Fault[] = [];
   for (let atMs = 1000; kinds.length > 0 && atMs < durationMs - TAIL_MS - 200; atMs += between(random, 200, 2800)) {
     const kind = random.pick(kinds);

@@ -3,10 +3,11 @@
  * begins a chain or follows the last fault: while that lasts, at its end, while the node returns, or on an event.
  */
 import type { Prng } from '../../../basics/prng.ts';
-import { FAULTS, whyNotDuring } from '../../model/index.ts';
+import { FAULTS, type FaultKind, whyNotDuring } from '../../model/index.ts';
 import { type Fault, TAIL_MS, wholeSeconds } from '../design.ts';
 import type { Choices } from '../space.ts';
 import { type Ambush, nextLine, nextPoint } from './ambushes.ts';
+import { type Changes, isChange } from './changes.ts';
 import { Forecast } from './forecast.ts';
 import type { Move } from './moves.ts';
 import type { Observations, Times } from './observations.ts';
@@ -16,6 +17,7 @@ import { fits, SCOPES, type Scope, type Target, targetsOf } from './targets.ts';
 
 export interface SequenceOptions {
   readonly moves: Weights<Move>;
+  readonly changes: Changes;
   readonly choices: Choices;
   /** The number of processes that faults can strike. */
   readonly processes: number;
@@ -39,6 +41,8 @@ type Relation = 'during' | 'at its end' | 'on return' | 'ready' | 'elected';
 
 /** The mean time between two faults. */
 const PACE_MS = 1000;
+/** The load that is left after a change, at least. A change may have to wait for the cluster. */
+const CHANGE_MS = 10_000;
 const LEFT_MS_MIN = 200;
 const CHAIN_MAX = 4;
 const CHANCE_TO_FOLLOW = 0.6;
@@ -82,6 +86,7 @@ export class Sequence {
   #first(atMs: number, mayDisturb: boolean): Drawn | undefined {
     const { moves, processes, choices, observations, sampler, random } = this.#options;
     const move = pickWeighted(random, moves);
+    if (isChange(move.kind)) return this.#change(move, atMs);
     const scopes = this.#openScopes(move, atMs, mayDisturb);
     if (scopes.length === 0) return undefined;
     const isOnLine = !move.isAtCall && sampler.draw('on a line', oneIn(5));
@@ -98,6 +103,23 @@ export class Sequence {
     if ((scope === 'one' && !this.#forecast.isServing(atMs)) || (scope === 'many' && isRareCall)) aim = ANY_NODE;
     if (ambush?.when !== undefined && scope !== 'many') aim = { ...ANY_NODE, target: 'same' };
     return this.#add(move, aim, { atMs }, { ambush });
+  }
+
+  /** An operator changes only a cluster that is whole. Other faults then meet the change, or what it has left. */
+  #change({ kind }: Move, atMs: number): Drawn | undefined {
+    const { changes, processes, durationMs } = this.#options;
+    const { startMs, electionMs } = this.#times;
+    const strikesAtMs = atMs + startMs + electionMs;
+    const isWhole = this.#forecast.isServing(atMs) && this.#forecast.spare(atMs) === Math.floor(processes / 2);
+    const change = isWhole && strikesAtMs < durationMs - CHANGE_MS ? changes.take(kind) : undefined;
+    if (change === undefined) return undefined;
+    const fault = { name: this.#name(kind), kind, ...change, lastsMs: 0, atMs };
+    this.#faults.push(fault);
+    return { fault, aim: ANY_NODE, strikesAtMs };
+  }
+
+  #name(kind: FaultKind): string {
+    return `${kind.replaceAll('_', '-')}-${this.#faults.length + 1}`;
   }
 
   /** Returns the scopes that the move can have at that time, the mildest first. */
@@ -118,6 +140,7 @@ export class Sequence {
   #follower(before: Drawn, mayDisturb: boolean): Drawn | undefined {
     const { moves, observations, sampler, random } = this.#options;
     const move = pickWeighted(random, moves);
+    if (isChange(move.kind)) return undefined;
     const relation = sampler.draw(`relation to ${before.fault.kind}`, evenly(this.#relations(before)));
     const start = this.#startAfter(before, relation);
     const aims = this.#aimsAfter(before, move, start, mayDisturb);
@@ -136,7 +159,7 @@ export class Sequence {
       during: fault.lastsMs > 0,
       'at its end': fault.lastsMs >= 200 && !restartsNode,
       'on return': true,
-      ready: restartsNode,
+      ready: restartsNode && fault.lastsMs > 0,
       elected: losesLeader && !KEEPS_NODE.test(fault.kind),
     };
     return (Object.keys(isPossible) as Relation[]).filter((relation) => isPossible[relation]);
@@ -164,8 +187,9 @@ export class Sequence {
     const { processes, choices } = this.#options;
     const isElected = typeof start.when === 'object';
     const isOverlap = overlaps(before, start);
-    // After a partition into groups, `same` and `other` mean nothing.
-    const hasNodes = start.when !== undefined || typeof before.fault.target === 'string';
+    // After a partition into groups or a removal, `same` and `other` mean nothing.
+    const hasNodes =
+      start.when !== undefined || (typeof before.fault.target === 'string' && before.fault.kind !== 'remove');
     const aims: Target[] = [];
     if (hasNodes && !(isOverlap && whyNotDuring(before.fault.kind, kind, {}) !== undefined)) {
       const nodes = start.when === undefined ? before.aim.nodes : 1;
@@ -198,7 +222,7 @@ export class Sequence {
     const lastsMs = Math.min(leftMs, drawLength(kind, pool, this.#times, sampler, random));
     const withinMs = ambush && Math.min(leftMs, Math.max(ambush.withinMs, start.withinMs ?? 0));
     const fault: Fault = {
-      name: `${kind.replaceAll('_', '-')}-${this.#faults.length + 1}`,
+      name: this.#name(kind),
       kind,
       target: aim.target,
       settings: { ...drawSettings(move, random), ...ambush?.settings },

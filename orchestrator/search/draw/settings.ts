@@ -58,8 +58,8 @@ export function drawLength(
   sampler: Sampler,
   random: Prng,
 ): number {
-  const { needsNoHeal, mayHealAtOnce, restartsNode } = FAULTS[kind];
-  if (needsNoHeal || mayHealAtOnce) return 0;
+  const { needsNoHeal, restartsNode } = FAULTS[kind];
+  if (needsNoHeal) return 0;
   const length = sampler.draw(`length of ${pool}`, LENGTHS[restartsNode ? 'crash' : 'other']);
   if (length === 'brief') return restartsNode ? between(random, 50, 200) : between(random, 200, 500);
   if (length === 'short') return between(random, electionMs / 2, electionMs * 1.2);
