@@ -17,7 +17,7 @@ export const commands: Bench = {
   name: 'commands',
   summary: 'the time of --help and of check, and what a run spends on starting, stopping and judging',
   selectable: TASKS.map(({ metric }) => metric),
-  takesCheckout: true,
+  takes: ['against'],
   async run(context) {
     const { directory, signal, settings } = context;
     const { against, only } = settings;

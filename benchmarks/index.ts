@@ -13,6 +13,7 @@ export const benches: BenchRegistry = {
   kv: async () => (await import('./kv.ts')).kv,
   'kv-memory': async () => (await import('./kv_memory.ts')).kvMemory,
   network: async () => (await import('./network.ts')).network,
+  search: async () => (await import('./search.ts')).search,
   simulator: async () => (await import('./simulator.ts')).simulator,
   telemetry: async () => (await import('./telemetry.ts')).telemetry,
 };

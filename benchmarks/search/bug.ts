@@ -22,7 +22,7 @@ export interface Bug {
   /** The report of this bug or, if it is planted, of a real one of its kind. */
   readonly link: string;
   readonly manifest: string;
-  /** The manifest for the older search, if that cannot read `manifest`. */
+  /** The manifest for the older search. Without it, that takes its own file at the path `manifest`, or else this one. */
   readonly olderManifest?: string;
   readonly affected: Parameters;
   readonly mended: Parameters;

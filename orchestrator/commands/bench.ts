@@ -1,4 +1,4 @@
-/** `bench`: runs a benchmark and prints its figures. It gives no verdict. */
+/** `bench`: runs a benchmark and prints its figures. */
 
 import { randomBytes } from 'node:crypto';
 import { availableParallelism, totalmem } from 'node:os';
@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { IS_CLONE, MODULE_ENDING } from '../../basics/installation.ts';
 import { suggestion } from '../../basics/suggestion.ts';
 import { makeFolder, tidyAway } from '../files/index.ts';
-import type { Bench, BenchContext, BenchRegistry, BenchResult, BenchSettings, Metric } from '../model/index.ts';
+import type { Bench, BenchContext, BenchRegistry, BenchSettings, Metric } from '../model/index.ts';
 import { EXIT, type ExitCode, GamedayError } from '../model/index.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
 import { columns } from './cli/terminal.ts';
@@ -19,16 +19,13 @@ export async function loadBenchmarks(root: string): Promise<BenchRegistry> {
   return benches;
 }
 
-export interface BenchFlags {
+/** The settings as they were typed: a path may be relative. */
+export interface BenchFlags extends BenchSettings {
   readonly json: boolean;
-  /** The names of metrics, separated by commas. */
-  readonly only?: string;
-  readonly pairs?: number;
-  readonly seconds?: number;
-  readonly seeds?: number;
-  readonly profile?: string;
-  readonly against?: string;
 }
+
+/** The settings of every benchmark that has `selectable`. */
+const OF_SELECTABLE = ['only', 'pairs', 'seconds', 'seeds', 'profile'];
 
 export async function benchCommand(context: Context, name: string | undefined, flags: BenchFlags): Promise<ExitCode> {
   const benches = await loadBenchmarks(context.root);
@@ -56,29 +53,28 @@ export async function benchCommand(context: Context, name: string | undefined, f
   const directory = join(context.directories.base, 'bench', runId);
   makeFolder(directory);
   context.signals.watch(directory);
-  const result = await measure(context, bench, { directory, runId, settings });
-  if (flags.json) printJson(context, { ...result, notes: [machine(), ...result.notes] });
-  else print(context, table(result));
-  return EXIT.pass;
+  const { text, exitCode = EXIT.pass, ...result } = await measure(context, bench, { directory, runId, settings });
+  const notes = [machine(), ...result.notes];
+  if (flags.json) printJson(context, { ...result, notes });
+  else print(context, [text ?? table(result.metrics), '', ...notes].join('\n'));
+  return exitCode;
 }
 
 /** @throws USAGE for a flag that this benchmark does not take, and for a metric that it does not measure */
 function checkedSettings(
-  { name, selectable, takesCheckout }: Bench,
-  { json: _, only, profile, against, ...counts }: BenchFlags,
+  { name, selectable, takes = [] }: Bench,
+  { json: _, profile, against, results, ...others }: BenchFlags,
   workingDirectory: string,
 ): BenchSettings {
   const settings = {
-    ...counts,
-    ...(only === undefined ? {} : { only: only.split(',').map((word) => word.trim()) }),
+    ...others,
     ...(profile === undefined ? {} : { profile: resolve(workingDirectory, profile) }),
     ...(against === undefined ? {} : { against: resolve(workingDirectory, against) }),
+    ...(results === undefined ? {} : { results: resolve(workingDirectory, results) }),
   };
-  const [flag] = Object.keys(settings);
-  if (flag !== undefined && selectable === undefined)
-    throw new GamedayError('USAGE', `the benchmark ${name} has no option --${flag}`);
-  if (against !== undefined && !takesCheckout)
-    throw new GamedayError('USAGE', `the benchmark ${name} has no option --against`);
+  const taken = [...takes, ...(selectable === undefined ? [] : OF_SELECTABLE)];
+  const flag = Object.keys(settings).find((each) => !taken.includes(each));
+  if (flag !== undefined) throw new GamedayError('USAGE', `the benchmark ${name} has no option --${flag}`);
   const unknown = settings.only?.find((metric) => !selectable!.includes(metric));
   if (unknown === undefined) return settings;
   throw new GamedayError(
@@ -91,7 +87,7 @@ async function measure(
   context: Context,
   bench: Bench,
   given: Pick<BenchContext, 'directory' | 'runId' | 'settings'>,
-): Promise<BenchResult> {
+): ReturnType<Bench['run']> {
   const { signal } = context.signals;
   try {
     return await bench.run({ ...given, root: context.root, signal, onProgress: (what) => note(context, what) });
@@ -104,9 +100,8 @@ async function measure(
   }
 }
 
-function table({ metrics, notes }: BenchResult): string {
-  const rows = metrics.map((metric) => [metric.name, figure(metric.value), metric.unit, comparison(metric)]);
-  return [columns(rows), '', machine(), ...notes].join('\n');
+function table(metrics: readonly Metric[]): string {
+  return columns(metrics.map((metric) => [metric.name, figure(metric.value), metric.unit, comparison(metric)]));
 }
 
 function comparison({ peer, peer_value, ratio }: Metric): string {

@@ -1,0 +1,63 @@
+/** The bugs of `docs/known-bugs.md`, with which the first search was built. */
+import type { Bug } from './bug.ts';
+
+export const KNOWN: readonly Bug[] = [
+  {
+    id: 'known-etcd-skipped',
+    half: 'known',
+    title: 'A member of etcd skips a write after a kill',
+    link: 'https://github.com/etcd-io/etcd/issues/13766',
+    manifest: 'examples/etcd/system.ts',
+    affected: { version: '3.5.2' },
+    mended: { version: '3.5.5' },
+    nodes: 3,
+    scenario: 'tests/examples/known_bugs/etcd-skipped-write.yaml',
+    symptoms: [{ checker: 'convergence' }, { checker: 'states' }, { checker: 'durability' }],
+  },
+  {
+    id: 'known-etcd-lost',
+    half: 'known',
+    title: 'A single member of etcd loses an acknowledged write',
+    link: 'https://github.com/etcd-io/etcd/issues/14370',
+    manifest: 'examples/etcd/system.ts',
+    affected: { version: '3.5.2' },
+    mended: { version: '3.5.5' },
+    nodes: 1,
+    scenario: 'tests/examples/known_bugs/etcd-lost-write.yaml',
+    // In a register, a lost write shows as a history that is not linearizable.
+    symptoms: [{ checker: 'durability' }, { checker: 'linearizability' }],
+  },
+  {
+    id: 'known-nats',
+    half: 'known',
+    title: 'NATS JetStream loses messages in a power failure',
+    link: 'https://github.com/nats-io/nats-server/issues/7564',
+    manifest: 'examples/nats/system.ts',
+    affected: { version: '2.12.1' },
+    mended: { version: '2.12.1', sync_interval: 'always' },
+    scenario: 'tests/examples/known_bugs/nats-power-failure.yaml',
+    symptoms: [{ checker: 'durability' }, { checker: 'message_delivery' }],
+  },
+  {
+    id: 'known-postgres',
+    half: 'known',
+    title: "PostgreSQL's SERIALIZABLE allows G2-item",
+    link: 'https://jepsen.io/analyses/postgresql-12.3',
+    manifest: 'examples/postgres/system.ts',
+    affected: { version: '12.3' },
+    mended: { version: '13.2' },
+    scenario: 'tests/examples/known_bugs/postgres-g2-item.yaml',
+    symptoms: [{ checker: 'transactions', text: /G2-item/ }],
+  },
+  {
+    id: 'known-redis',
+    half: 'known',
+    title: 'Redis with Sentinel loses writes at a fail-over',
+    link: 'https://aphyr.com/posts/283-jepsen-redis',
+    manifest: 'examples/redis/system.ts',
+    affected: { wait: '0' },
+    mended: { wait: '2' },
+    scenario: 'tests/examples/known_bugs/redis-failover.yaml',
+    symptoms: [{ checker: 'durability' }],
+  },
+];

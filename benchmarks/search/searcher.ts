@@ -1,0 +1,113 @@
+/** Runs `gameday search` as a child process, with a data directory of its own. */
+import { cpSync, existsSync, mkdtempSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { globSync } from 'tinyglobby';
+import { LAUNCHER_VARIABLE } from '../../orchestrator/commands/cli/signals.ts';
+import { jsonOrUndefined, tidyAway } from '../../orchestrator/files/index.ts';
+import type { BenchContext } from '../../orchestrator/model/benchmark.ts';
+import { setWords } from '../../orchestrator/model/parameters.ts';
+import { Child } from '../../orchestrator/programs/process/child.ts';
+import type { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
+import type { Searcher } from './attempt.ts';
+import { readOutput } from './output.ts';
+import type { Task } from './plan.ts';
+import type { Sighting } from './results.ts';
+
+const POLL_MS = 250;
+/** A search ends within seven seconds of a signal. */
+const STOP_MS = 10_000;
+/** A search that has not ended so long after its time hangs. */
+const OVERTIME_MINUTES = 10;
+
+export interface Setting extends Pick<BenchContext, 'root' | 'directory' | 'signal'> {
+  readonly registry: ProcessRegistry;
+  /** The root of the Gameday that searches. */
+  readonly checkout: string;
+  readonly environment: Readonly<Record<string, string>>;
+  /** An existing folder for what is kept. */
+  readonly folder: string;
+}
+
+export function searcherFor(task: Task, setting: Setting): Searcher {
+  const { directory, checkout, environment, folder, registry, signal } = setting;
+  return async ({ seed, seconds, isWanted }) => {
+    const data = mkdtempSync(join(directory, 's'));
+    const logFile = join(folder, 'search.log');
+    const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
+    const child = await Child.start(
+      {
+        name: `the search of ${task.subject.id}`,
+        command: process.execPath,
+        arguments: [join(checkout, 'bin/gameday.mjs'), ...searchWords(task, setting, seed, seconds)],
+        // With the launcher, the search ends in order even if this process is killed.
+        environment: {
+          ...environment,
+          GAMEDAY_DIRECTORY: data,
+          [LAUNCHER_VARIABLE]: String(process.pid),
+          NO_COLOR: '1',
+        },
+        workingDirectory: checkout,
+        logFile,
+      },
+      registry,
+    );
+    try {
+      const giveUpAt = performance.now() + seconds * 1000 + OVERTIME_MINUTES * 60_000;
+      while (child.status === undefined && !findingsSoFar(data).some(isWanted)) {
+        if (performance.now() > giveUpAt)
+          return { problem: `it had not ended ${OVERTIME_MINUTES} minutes after its time` };
+        await delay(POLL_MS, undefined, { signal });
+      }
+      await child.stop(STOP_MS);
+      const searched = readOutput(readFileSync(logFile).subarray(logStart).toString());
+      const isFalseAlarm =
+        task.subject.symptoms === undefined && 'findings' in searched && searched.findings.length > 0;
+      if (isFalseAlarm) cpSync(join(data, 'searches'), folder, { recursive: true, filter: isCopyable });
+      return searched;
+    } finally {
+      await child.stop(STOP_MS);
+      tidyAway(data);
+    }
+  };
+}
+
+function searchWords(
+  { subject, contender }: Task,
+  { root, checkout }: Setting,
+  seed: number,
+  seconds: number,
+): string[] {
+  const { manifest, olderManifest, parameters, nodes } = subject;
+  const older = join(
+    olderManifest === undefined && existsSync(join(checkout, manifest)) ? checkout : root,
+    olderManifest ?? manifest,
+  );
+  return [
+    ...['search', '--system', contender === 'old' ? older : join(root, manifest), ...setWords(parameters)],
+    ...(nodes === undefined ? [] : ['--nodes', String(nodes)]),
+    ...[
+      '--seed',
+      String(seed),
+      '--minutes',
+      Math.max(seconds / 60, 0.001).toFixed(3),
+      '--shrink-minutes',
+      '0',
+      '--json',
+    ],
+    ...(contender === 'old' ? [] : ['--jobs', '1', '--keep-going']),
+    ...(contender === 'random' ? ['--strategy', 'random'] : []),
+  ];
+}
+
+/** A search with `--keep-going` replaces this file at each new kind of finding. */
+function findingsSoFar(data: string): Sighting[] {
+  const files = globSync('searches/*/findings.json', { cwd: data, absolute: true });
+  return files.flatMap((file) => jsonOrUndefined<Sighting[]>(file) ?? []);
+}
+
+/** The data of a node may hold sockets. */
+function isCopyable(path: string): boolean {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return stats !== undefined && (stats.isFile() || stats.isDirectory());
+}
