@@ -21,7 +21,7 @@ export function processSource(loaded: LoadedScenario): Source {
     async start(options, run) {
       if (diskBytes !== undefined) assertOwnMounts();
       const isWatched = watchesCalls || run.options.recordsCalls;
-      const callWatcher = isWatched ? await obtainCallWatcher({ signal: options.signal }) : undefined;
+      const callWatcher = isWatched ? await watcherFor(run) : undefined;
       return ProcessCluster.start({ ...options, diskBytes, callWatcher, earlier: await earlierManifest(run) });
     },
   };
@@ -42,6 +42,10 @@ export function processSource(loaded: LoadedScenario): Source {
       ...(diskBytes === undefined ? [] : ['mount' as const]),
     ],
   };
+}
+
+function watcherFor({ options: { signal, emit } }: RunContext): Promise<string> {
+  return obtainCallWatcher({ signal, onProgress: (progress) => emit({ type: 'tool', progress }) });
 }
 
 /** The manifest of the release that the nodes start from, if the scenario upgrades them. */

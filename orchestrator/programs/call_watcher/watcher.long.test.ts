@@ -2,12 +2,24 @@
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, expect, jest, test } from '@jest/globals';
 import { describeWith, testWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
+import { thisMachine } from '../../../tools/surroundings.ts';
 import { textOrEmpty } from '../../files/index.ts';
 import { signalGroup } from '../process/child.ts';
 import { findProgram } from '../process/mark.ts';
@@ -125,12 +137,39 @@ describeWith('linux', whyNoCallWatcher() === undefined)('the call watcher', () =
   );
 
   test('says so where the kernel gives no filter', async () => {
-    const [command, ...rest] = [...(await watcher.prefix()), program, 'probe'];
-    expect(spawnSync(command!, rest, { encoding: 'utf8' })).toMatchObject({
-      status: 1,
-      stderr: 'another program supervises the system calls here already\n',
-    });
+    const script = `const { obtainCallWatcher } = await import(${JSON.stringify(join(import.meta.dirname, 'availability.ts'))});
+      await obtainCallWatcher({}).catch(({ code, message }) => console.log(code, message));`;
+    const [command, ...rest] = [...(await watcher.prefix()), process.execPath, '--input-type=module', '-e', script];
+    expect(spawnSync(command!, rest, { encoding: 'utf8' }).stdout).toBe(
+      'FAULT_UNAVAILABLE the calls of nodes cannot be watched here: another program supervises the system calls here already\n',
+    );
   });
+
+  test('says what to install if it cannot be built', async () => {
+    const environment = { PATH: data(), XDG_CACHE_HOME: folder, GAMEDAY_MICROMAMBA: 'off' };
+    await expect(obtainCallWatcher({ surroundings: { ...thisMachine(), environment } })).rejects.toThrow(
+      /^cannot obtain the watcher that stops a node at a call: there is no go on the PATH.*What to do: install Go/s,
+    );
+  });
+
+  testWith('root', process.geteuid?.() === 0)(
+    'needs no root, and counts the calls that it may not look into',
+    async () => {
+      const asNobody = join(folder, 'as-nobody');
+      copyFileSync(program, join(folder, 'watcher'));
+      const script = `#!/bin/sh\nexec setpriv --reuid=65534 --regid=65534 --clear-groups ${join(folder, 'watcher')} "$@"`;
+      writeFileSync(asNobody, script, { mode: 0o755 });
+      // The memory of a program that its user may not read is closed to that user.
+      copyFileSync('/bin/rm', join(folder, 'rm'));
+      chmodSync(join(folder, 'rm'), 0o111);
+      for (const each of [folder, data()]) chmodSync(each, 0o777);
+      watcher = new CallWatcher(asNobody, 'node 0', data());
+      const point = await watcher.arm({ call: 'unlink', action: 'before' });
+      await start('sh', '-c', 'touch a b; ../rm a; rm b');
+      expect(await point.hit).toMatchObject({ files: ['b'] });
+      expect(await point.disarm()).toMatchObject({ hidden: 1 });
+    },
+  );
 
   test('a node that is stopped at a point runs again when Gameday is killed, and the watcher ends with it', async () => {
     const script = `const { CallWatcher } = await import(${JSON.stringify(join(import.meta.dirname, 'watcher.ts'))});
