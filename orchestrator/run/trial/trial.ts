@@ -13,6 +13,7 @@ import { askBridge } from '../../programs/index.ts';
 import type { RunContext } from '../backend.ts';
 import { expectedCheckers } from '../checkers/stage.ts';
 import { LogClock } from '../cluster/log_clock.ts';
+import { recordCalls } from '../cluster/node_calls.ts';
 import type { Cluster } from '../cluster/types.ts';
 import { obtainRunTools, type PlannedRun, runRegistry } from '../conductor.ts';
 import { lockDirectory, type RunDirectories, type RunDirectory } from '../directory.ts';
@@ -32,11 +33,13 @@ export interface TrialOptions {
   readonly signal: AbortSignal;
   /** See `RunRecord.manifestFile`. */
   readonly manifestFile?: string | undefined;
+  /** Asks for `calls` in the result. Set it only if `whyNoCrashPoints` has no reason. */
+  readonly recordsCalls?: boolean | undefined;
   /** Called with the trial's folder before any process starts. */
   readonly onDirectory?: (path: string) => void;
 }
 
-type Capabilities = Pick<TrialResult, 'methods' | 'hasLeader'>;
+type Capabilities = Pick<TrialResult, 'methods' | 'hasLeader' | 'calls'>;
 
 const METHODS_MS = 10_000;
 const nothing = () => {};
@@ -102,7 +105,15 @@ async function prepare(given: TrialOptions, directory: RunDirectory): Promise<Ru
     gamedayVersion: projectVersion(root),
   });
   const journal = new Journal(directory, record);
-  const options: RunOptions = { root, directories, loaded, seed, signal, emit: nothing };
+  const options: RunOptions = {
+    root,
+    directories,
+    loaded,
+    seed,
+    signal,
+    emit: nothing,
+    recordsCalls: given.recordsCalls,
+  };
   const tools = await obtainRunTools({ options, journal }, plan);
   return { options, journal, tools, registry: runRegistry(directory) };
 }
@@ -134,9 +145,11 @@ async function perform({ options, journal }: RunContext, experiment: Experiment)
     members = cluster.all;
     logClock.start();
     capabilities = await askCapabilities(cluster, options);
+    const endRecord = options.recordsCalls ? await recordCalls(cluster.all) : undefined;
     await experiment.load();
     if (journal.record.scenario.load.sendTo === 'leader') capabilities = { ...capabilities, hasLeader: true };
     await experiment.recover();
+    if (endRecord !== undefined) capabilities = { ...capabilities, calls: await endRecord() };
     await experiment.check();
     await cluster.bridge?.verify();
   } catch (error) {

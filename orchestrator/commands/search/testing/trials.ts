@@ -22,6 +22,7 @@ import { createLauncher } from '../../run/launcher.ts';
 interface Flags extends SystemFlags, SetFlags {
   readonly times: number;
   readonly keep: boolean;
+  readonly calls: boolean;
 }
 
 async function trials(called: Context, files: readonly string[], flags: Flags): Promise<ExitCode> {
@@ -40,7 +41,15 @@ async function trials(called: Context, files: readonly string[], flags: Flags): 
       const plan = await choice.plan(loaded, []);
       const onDirectory = (path: string) => signals.watch(path);
       const before = processorTimes();
-      const result = await runTrial({ root, directories, plan, seed, signal: signals.signal, onDirectory });
+      const result = await runTrial({
+        root,
+        directories,
+        plan,
+        seed,
+        signal: signals.signal,
+        onDirectory,
+        recordsCalls: flags.calls,
+      });
       const [own, children] = processorTimes().map((ms, place) => ms - before[place]!);
       const { phases } = readRecord({ id: '', path: result.directory });
       const phasesMs = Object.fromEntries(phases.map(({ name, from, to = from }) => [name, to - from]));
@@ -83,6 +92,7 @@ const exitCode = await runCommandLine((cli) =>
     .addOption(setOption())
     .option('--times <n>', 'Run each scenario so many times', Number, 1)
     .option('--keep', 'Keep the folders of the trials', false)
+    .option('--calls', 'Record the calls of the nodes', false)
     .exitOverride()
     .action((files: string[], flags: Flags) => cli.run((context) => trials(context, files, flags))),
 );
