@@ -10,8 +10,8 @@ const CALLS = ['write', 'read', 'readAll', 'compareAndSet', 'writes.batch', 'rea
 /** The store after 400 operations of one client. */
 function after(workload: Workload, mix: Mix, keys = 8): FakeWorkloadStore {
   const store = new FakeWorkloadStore(keys);
-  const shared = workload.setUp(store);
   const choices = choicesOf(workload, mix, CALLS);
+  const shared = workload.setUp(store, choices);
   for (let count = 0; count < 400; count++) workload.operate(store, shared, choose(choices, store.random.float()));
   return store;
 }
@@ -46,4 +46,20 @@ test.each([1, 1000])('with %i keys, comparisons succeed often and are refused of
 test('register gives up if its keys cannot be created', () => {
   const store = Object.assign(new FakeWorkloadStore(8), { performMany: () => [] });
   expect(() => register.setUp(store)).toThrow('could not create its keys: only 0 of 8');
+});
+
+test('set deletes only acknowledged keys, each once, and keeps many however heavy the deletes are', () => {
+  const acknowledged = after(set, { write: 1, delete: 100 }).lines.filter(({ outcome }) => outcome === 'ok');
+  const [written = [], deleted = []] = ['create', 'clear'].map((kind) =>
+    acknowledged.flatMap(({ operation, key }) => (operation === kind ? key : [])),
+  );
+  expect(written).toEqual(expect.arrayContaining(deleted));
+  expect(new Set(deleted).size).toBe(deleted.length);
+  expect(deleted.length).toBeGreaterThan(100);
+  expect(written.length - deleted.length).toBeGreaterThan(100);
+});
+
+test('with deletes, a write of register does not claim that its key was there', () => {
+  const kinds = after(register, { read: 1, write: 1, delete: 1 }).lines.map(({ operation }) => operation);
+  expect(new Set(kinds)).toEqual(new Set(['create', 'clear', 'read']));
 });

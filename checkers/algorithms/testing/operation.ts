@@ -28,7 +28,7 @@ export function operation(line: string): Operation {
     process: 0,
     operation: kind,
     key: 'k',
-    value: kind === 'delete' || outcome === 'absent' ? null : what,
+    value: kind === 'delete' || kind === 'clear' || outcome === 'absent' ? null : what,
     ...times,
     outcome,
     node: 0,

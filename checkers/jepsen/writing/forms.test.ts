@@ -95,3 +95,22 @@ describe('an exported history', () => {
     expect(await answerOf('queue', history('a'))).toBe(false);
   });
 });
+
+it.each([
+  ['set', {}, null, true],
+  ['set', {}, 'a', false],
+  ['set', UNKNOWN, null, true],
+  ['set', UNKNOWN, 'a', true],
+  ['register', {}, null, true],
+  ['register', {}, 'a', false],
+] as const)('an exported %s with a clear %j and then the value %s is valid: %s', async (model, rest, value, valid) => {
+  const kept = { key: 'kept' };
+  const operations = [
+    at(0, 'create', 'b', kept),
+    at(2, 'create', 'a'),
+    at(4, 'clear', null, rest),
+    at(6, 'read', 'b', { ...FINAL, ...kept }),
+    at(8, 'read', value, { ...FINAL, outcome: value === null ? 'absent' : 'ok' }),
+  ];
+  expect(await answerOf(model, operations)).toBe(valid);
+});

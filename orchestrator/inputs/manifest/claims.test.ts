@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Claims } from '../../../api/system.ts';
-import { checkPromises, claimsOf, searchSpaceOf } from './claims.ts';
+import { checkPromises, claimsOf, searchSpaceOf, upgradesOf } from './claims.ts';
 import { manifestProblems } from './schema.ts';
 
 const SYSTEM = { version: 1, name: 'db', parameters: { level: 'serializable', sync: 'on' } };
@@ -29,6 +29,11 @@ test.each<[object, string]>([
   [{ search: { faults: ['power-failure'] } }, 'did you mean "power_failure"?'],
   [{ search: { parameters: { sync: [1] } } }, '`search.parameters.sync[0]` is 1: expected a text in quotes'],
   [{ search: { parameters: { synk: ['on'] } } }, '`search.parameters`: unknown parameter "synk": db has level, sync'],
+  [{ search: { mix: { sett: ['write'] } } }, '`search.mix`: unknown workload "sett"'],
+  [{ search: { mix: { queue: ['tak'] } } }, 'did you mean "take"?'],
+  [{ search: { upgrades: [{ from: {} }] } }, '`from` is empty'],
+  [{ search: { upgrades: [{ from: { synk: 'on' } }] } }, '`search.upgrades.0.from`: unknown parameter "synk"'],
+  [{ search: { upgrades: [{ from: { sync: 'on' }, to: { sync: 'on' } }] } }, '`to` changes nothing'],
 ])('refuses %j', (fields, message) => {
   expect(problems(fields)).toEqual([expect.stringContaining(message)]);
 });
@@ -38,4 +43,10 @@ test('a claim that is wrong only for the values of a run names them', async () =
   await expect(checkPromises(byLevel, { level: 'high' })).rejects.toThrow(
     'the manifest of db, with level=high: `claims.isolation` is "high": expected read-uncommitted or',
   );
+});
+
+test('an upgrade without `to` leads to the values of the search, unless it starts from them', () => {
+  const system = { ...SYSTEM, search: { upgrades: [{ from: { sync: 'off' } }] } };
+  expect(upgradesOf(system)).toEqual([{ from: { sync: 'off' }, to: { sync: 'on' }, reversible: false }]);
+  expect(upgradesOf(system, { sync: 'off' })).toEqual([]);
 });

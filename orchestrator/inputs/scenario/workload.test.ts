@@ -72,3 +72,25 @@ test.each([
   const text = loop('workload: set, concurrency: 4').replace(', duration: 30s', fields);
   expect(await mistakes(text, {}, own)).toContain(message);
 });
+
+const SAFETY = 'judge: safety';
+const idling = (times: string) => `workload: set, concurrency: 4, idle: [${times}]`;
+
+test('idle times are shortened with the load', async () => {
+  const { load: plan } = (await load(scenario(idling('{ at: 10s, for: 4s }'), SAFETY), { timeScale: 0.5 }, own))
+    .scenario;
+  expect(plan.idle).toEqual([{ atMs: 5000, forMs: 2000 }]);
+});
+
+test.each([
+  [idling('{ at: 1s, for: 1s }'), '', 'while the clients are idle: add `judge: safety`'],
+  ['workload: set, idle: [{ at: 1s, for: 1s }]', SAFETY, 'give the load `concurrency`'],
+  ['script: kv/steady.ts, idle: [{ at: 1s, for: 1s }]', SAFETY, 'only a `workload` takes it'],
+  [idling('{ at: 1s }'), SAFETY, 'has no field "for"'],
+  [idling('{ at: 1s, for: 5s }, { at: 5s, for: 1s }'), SAFETY, 'the idle time before this one lasts until 6'],
+  [idling('{ at: 28s, for: 5s }'), SAFETY, 'ends after the load'],
+  [idling('{ at: 0s, for: 30s }'), SAFETY, 'idle for the whole load'],
+  ['workload: register, mix: { read: 1, delete: 1 }', '', 'give `write` a weight too'],
+])('refuses { %s } %s', async (fields, rest, message) => {
+  expect(await mistakes(scenario(fields, rest), {}, own)).toContain(message);
+});

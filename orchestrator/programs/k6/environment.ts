@@ -106,7 +106,25 @@ function closedInput({ count, concurrency, burst }: ClosedLoad): NonNullable<Loa
 
 /** Returns the variables that k6 gets in addition to the orchestrator's own environment. */
 export function loadEnvironment(options: LoadEnvironmentOptions): Record<string, string> {
-  const own = { GAMEDAY_LOAD: JSON.stringify(loadInput(options)), K6_NO_USAGE_REPORT: 'true' };
+  const own = {
+    GAMEDAY_LOAD: JSON.stringify(loadInput(options)),
+    K6_NO_USAGE_REPORT: 'true',
+    ...savings(options.scenario),
+  };
   if (options.prometheusUrl === undefined) return own;
   return { ...own, ...remoteWriteVariables(options.prometheusUrl) };
+}
+
+/** One thread of k6 makes several times this rate. */
+const ONE_THREAD_PER_SECOND_MAX = 500;
+
+/**
+ * Returns the variables with which a ready-made workload takes less of the processor. It uses no extension, and k6's search for
+ * them transpiles the script once more. Under a light load whose latency is not judged, further threads only wake each other.
+ */
+function savings({ load, judge }: Scenario): Record<string, string> {
+  if (load.workload === undefined) return {};
+  const isLight =
+    load.clients !== undefined && load.ratePerSecond > 0 && load.ratePerSecond <= ONE_THREAD_PER_SECOND_MAX;
+  return { K6_AUTO_EXTENSION_RESOLUTION: 'false', ...(isLight && judge === 'safety' && { GOMAXPROCS: '1' }) };
 }

@@ -32,3 +32,49 @@ test('a stopped node that an earlier attempt has taken out does not leave again'
   expect(steps).toEqual(['renew', 'beforeJoin', 'join']);
   expect(node).toMatchObject({ state: 'running', isOutside: false });
 });
+
+/** A running member whose `leave` fails at first, as without a quorum. It may have taken effect all the same. */
+function failingLeave({ takesEffect = false, isExcused = true }) {
+  let [calls, isListed] = [0, true];
+  const own: Partial<NodeMembership> = {
+    withinMs: 60_000,
+    has: () => true,
+    allowExit() {},
+    isMember: async () => isListed,
+    setOutside: async (isOutside) => void Object.assign(node, { isOutside }),
+    async run() {
+      calls += 1;
+      isListed = calls === 1 && !takesEffect;
+      if (calls === 1) throw new Error('no quorum');
+    },
+  };
+  const node = {
+    name: 'node 1',
+    state: 'running',
+    membership: own,
+    terminate: async () => {},
+    async outOfService() {},
+  };
+  const change = new MemberChange(
+    node as unknown as ClusterNode,
+    new AbortController().signal,
+    () => {},
+    () => isExcused,
+  );
+  return { change, calls: () => calls };
+}
+
+test.each([
+  [false, 2],
+  [true, 1],
+])('a hook that fails under another fault runs again unless it took effect (%s)', async (takesEffect, expected) => {
+  const { change, calls } = failingLeave({ takesEffect });
+  expect(await change.remove(false)).toContain('the other members no longer count it');
+  expect(calls()).toBe(expected);
+});
+
+test('a hook that fails without another fault ends the change', async () => {
+  const { change, calls } = failingLeave({ isExcused: false });
+  await expect(change.remove(false)).rejects.toThrow('no quorum');
+  expect(calls()).toBe(1);
+});

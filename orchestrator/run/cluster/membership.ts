@@ -104,12 +104,15 @@ export class MemberChange {
     const node = this.#node;
     const own = this.#own;
     const signal = this.#signal;
-    // A new node may give up if it finds no member.
-    if (this.#excuse) own.allowExit(true);
+    // A new node may give up if other faults keep it from the members.
+    let triedAt = Date.now();
+    const watch = this.#excuse && setInterval(() => own.allowExit(this.#excuse!(triedAt)), POLL_MS);
     try {
       await this.#run('beforeJoin', true);
       let hasJoined = false;
       await this.#despiteFaults(async () => {
+        triedAt = Date.now();
+        if (this.#excuse) own.allowExit(this.#excuse(triedAt));
         if (node.state === 'stopped') await own.start(signal);
         if (own.has('join')) await this.#untilListening();
         if (!hasJoined) await this.#run('join', true, () => node.state !== 'stopped');
@@ -121,7 +124,8 @@ export class MemberChange {
       await node.terminate(0);
       throw error;
     } finally {
-      own.allowExit(false);
+      clearInterval(watch);
+      if (this.#excuse) own.allowExit(false);
     }
     await this.#setOutside(false);
     return `started empty and became ready${own.has('isMember') ? ', and the other members count it' : ''}`;
