@@ -24,7 +24,7 @@ test.each([
   [0.75, { read: 1.5, write: 0.5, compare_and_set: 0 }],
   [0, { read: 0, write: 2, compare_and_set: 0 }],
 ])('register compares only if a mix asks for it, also with the read share %s', (share, mix) => {
-  expect(ownMix(register, share)).toEqual(mix);
+  expect(ownMix(register, share)).toEqual({ ...mix, delete: 0 });
 });
 
 test('kinds are chosen by their weights', () => {

@@ -3,24 +3,26 @@
  * has deleted it. A deleted entry must stay away.
  */
 import { remove, write } from '../calls.ts';
-import type { Workload } from '../workload.ts';
+import type { Store, Workload } from '../workload.ts';
 
 /** The share of the writes that a client may delete later. The others stay, so that many deletes cannot hide a loss. */
 const DELETABLE_SHARE = 0.5;
 /** A client remembers at most this many keys. */
 const DELETABLE_MAX = 10_000;
 
-/** This client's acknowledged keys that it may delete; null if the mix has no deletes. */
-type Deletable = string[] | null;
+/** The acknowledged keys that each client may delete. They cannot be part of the set-up's data, since k6 drops changes to its arrays. */
+const deletableOf = new WeakMap<Store, string[]>();
 
-export const set: Workload<Deletable> = {
+export const set: Workload<{ readonly hasDeletes: boolean }> = {
   name: 'set',
   model: 'set',
   needs: ['readAll'],
   kinds: { write: { method: 'write', weight: 1 }, delete: { method: 'delete', weight: 0 } },
   hasValueSize: true,
-  setUp: (_, mix = []) => (mix.some(({ kind }) => kind === 'delete') ? [] : null),
-  operate(store, deletable, { kind, method }) {
+  setUp: (_, mix = []) => ({ hasDeletes: mix.some(({ kind }) => kind === 'delete') }),
+  operate(store, { hasDeletes }, { kind, method }) {
+    if (hasDeletes && !deletableOf.has(store)) deletableOf.set(store, []);
+    const deletable = deletableOf.get(store);
     if (kind === 'delete' && deletable?.length) {
       const [key] = deletable.splice(store.random.below(deletable.length), 1);
       store.perform(() => remove(key!));
