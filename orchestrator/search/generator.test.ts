@@ -92,7 +92,8 @@ test('no target has the first kill of most seeds', () => {
 test('the rarest call is struck first, and each call on both sides', () => {
   const capabilities = learntCapabilities(fakeManifest(), { faults: ['kill'] });
   const points = drawn(4, 1, capabilities).flatMap(allFaults).filter(callOf);
-  expect(points.slice(0, 4).map(callOf)).toEqual(['unlink', 'rename', 'truncate', 'fsync']);
+  const running = points.filter(({ settings }) => settings.during === undefined);
+  expect(running.slice(0, 3).map(callOf)).toEqual(['unlink', 'rename', 'fsync']);
   expect(distinct(points.map(({ settings }) => JSON.stringify(settings)))).toHaveLength(8);
 });
 

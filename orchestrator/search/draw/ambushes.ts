@@ -2,7 +2,7 @@
 import type { FaultKind } from '../../model/index.ts';
 import type { Fault } from '../design.ts';
 import type { Observations, Sighting } from './observations.ts';
-import { evenly, type Sampler } from './sampler.ts';
+import { evenly, oneIn, type Sampler } from './sampler.ts';
 
 export interface Ambush extends Pick<Fault, 'when' | 'settings'> {
   /** Tells it from the others. */
@@ -19,7 +19,11 @@ const WITHIN_MS_MIN = 1500;
 const WITHIN_MS_MAX = 15_000;
 
 export function nextPoint(kind: FaultKind, observations: Observations, sampler: Sampler): Ambush | undefined {
-  const sighting = observations.calls.next(({ place }) => place.during === undefined || kind !== 'io_error');
+  // A start may touch every file, so its calls would crowd out those of a running node.
+  const isAtStart = kind !== 'io_error' && sampler.draw('at a start', oneIn(3));
+  const sighting =
+    observations.calls.next(({ place }) => (place.during === 'start') === isAtStart) ??
+    observations.calls.next(({ place }) => place.during === undefined || kind !== 'io_error');
   if (sighting === undefined) return undefined;
   const { call, file, during } = sighting.place;
   const name = [kind, call, file, during].join(' ');

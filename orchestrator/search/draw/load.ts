@@ -100,6 +100,8 @@ function drawMix({ name, writes, reads, core }: WorkloadChoice, sampler: Sampler
   const adding = writes.filter((kind) => kind !== 'delete' && kind !== 'compare_and_set');
   const needsWrite = on.has('delete') || !writes.some((kind) => on.has(kind));
   if (needsWrite && adding.length > 0 && !adding.some((kind) => on.has(kind))) on.add(random.pick(adding));
+  // Without reads, only the end of the trial shows anything.
+  if (reads.length > 0 && !reads.some((kind) => on.has(kind))) on.add(random.pick(reads));
   const weightOf = (kind: string) =>
     on.size === 1 ? 1 : kind === featured || kind === core ? 8 : random.pick([1, 1, 2, 8]);
   return Object.fromEntries(kinds.filter((kind) => on.has(kind)).map((kind) => [kind, weightOf(kind)]));
