@@ -6,6 +6,7 @@ import type { FaultRecord } from '../../../model/record.ts';
 import type { FaultPlan } from '../../../model/scenario.ts';
 import type { ClusterNode } from '../../cluster/types.ts';
 import type { Clock } from '../clock.ts';
+import { ClusterWatch } from '../events/cluster_watch.ts';
 import { createFaults } from '../injectors.ts';
 import { FaultScheduler, type SchedulerOptions } from '../scheduler.ts';
 import type { Faults } from '../types.ts';
@@ -79,6 +80,7 @@ class FakeCluster {
 
 class FakeNode {
   readonly index: number;
+  readonly name: string;
   readonly url = 'http://node';
   readonly log: string[] = [];
   state: 'stopped' | 'running' | 'paused' = 'running';
@@ -88,6 +90,7 @@ class FakeNode {
 
   constructor(index: number, cluster: FakeCluster) {
     this.index = index;
+    this.name = `node ${index}`;
     this.#cluster = cluster;
   }
 
@@ -161,9 +164,12 @@ export function setUp(
     hasFaultEndpoints: false,
     remedy: { links: 'no links', nodes: 'no token' },
   });
+  const nodes = cluster.nodes as unknown as ClusterNode[];
+  const watch = new ClusterWatch(nodes, ['leader'], clock);
   const scheduler = new FaultScheduler({
     plans,
-    nodes: cluster.nodes as unknown as ClusterNode[],
+    nodes,
+    watch,
     faults: { ...faults, ...change(faults, clock) },
     clock,
     random: new Prng(7),
@@ -172,8 +178,11 @@ export function setUp(
     onChange: (outcome) => changes.push(outcome),
   });
   const abort = new AbortController();
-  const run = () => scheduler.run({ loadStartedAt: clock.now(), loadEndsAt: 50_000, giveUpAt: 60_000 }, abort.signal);
-  return { clock, cluster, scheduler, changes, abort, run };
+  const run = ({ loadEndsAt = 50_000, isWatched = plans.some(({ when }) => when) } = {}) => {
+    if (isWatched) void watch.run(abort.signal);
+    return scheduler.run({ loadStartedAt: clock.now(), loadEndsAt, giveUpAt: 60_000 }, abort.signal);
+  };
+  return { clock, cluster, watch, scheduler, changes, abort, run };
 }
 
 export function errorsOf({ outcomes }: FaultScheduler): string[] {
