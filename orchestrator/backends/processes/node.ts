@@ -13,7 +13,7 @@ import { type Launch, launcher } from './launcher.ts';
 import { listeningPorts } from './listening.ts';
 import { type Commands, commandsOf, lastingOf } from './node_commands.ts';
 import { NodeData } from './node_data.ts';
-import { type StrayPort, whyPortIsNotHeld } from './own_port.ts';
+import { PortSearch, type StrayPort, whyPortIsNotHeld } from './own_port.ts';
 import { untilPidFilesAreStale } from './pid_files.ts';
 import { moveDataAside } from './replacement.ts';
 import { Roster } from './roster.ts';
@@ -59,6 +59,7 @@ export class ProcessNode implements ClusterNode {
   readonly membership: NodeMembership | undefined;
   readonly #options: NodeOptions & { readonly roster: Roster };
   readonly #client: NodeClient;
+  readonly #portSearch = new PortSearch(() => this.#client.listens());
   readonly #launch: Launch;
   readonly #data: NodeData;
   readonly #sidecars: Sidecars;
@@ -416,6 +417,8 @@ export class ProcessNode implements ClusterNode {
   }
 
   async isReady(): Promise<boolean> {
+    const isSought = this.#options.manifest.connect !== undefined && this.#listening !== this.#incarnation;
+    if (this.state === 'running' && isSought && !(await this.#portSearch.isDue())) return false;
     return this.state === 'running' && this.#obstacle() === undefined && (await this.#client.isReady());
   }
 

@@ -18,3 +18,23 @@ export function whyPortIsNotHeld(pids: readonly number[], { ports }: NodePlace, 
   const reason = `it listens on ${others.join(', ')}, but not on its port ${ports[name]}: pass \`node.ports.${name}\` to its command`;
   return { reason, isElsewhere: true };
 }
+
+/** The longest time between two searches. It matters only for a port that accepts no connection at the node's address. */
+const SEARCH_EVERY_MS = 500;
+
+/** Spares the processor while a node starts: a search for its ports reads all processes, and a refused connection costs little. */
+export class PortSearch {
+  readonly #accepts: () => Promise<boolean>;
+  #searchedAt = Number.NEGATIVE_INFINITY;
+
+  constructor(accepts: () => Promise<boolean>) {
+    this.#accepts = accepts;
+  }
+
+  /** Whether the node may hold its port by now. The caller then searches. */
+  async isDue(): Promise<boolean> {
+    if (performance.now() - this.#searchedAt < SEARCH_EVERY_MS && !(await this.#accepts())) return false;
+    this.#searchedAt = performance.now();
+    return true;
+  }
+}

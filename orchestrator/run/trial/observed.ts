@@ -1,6 +1,6 @@
 /** What a trial has seen of the system, apart from its checkers. A search draws its next trials from that. */
 import type { FaultRecord, RoleChange, RunRecord, TrialInjection, TrialResult } from '../../model/index.ts';
-import { changesNode, FAULTS, injectionName, struckMembers, tookEffect } from '../../model/index.ts';
+import { FAULTS, injectionName, struckMembers, tookEffect } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import type { Observations } from '../faults/events/cluster_watch.ts';
 import { DOWN } from '../faults/events/member_view.ts';
@@ -9,6 +9,9 @@ import { readLogPatterns } from './log_patterns.ts';
 export type Observed = Pick<TrialResult, 'injections' | 'loadSeconds' | 'timings' | 'logPatterns' | 'roleChanges'>;
 
 type Recorded = Pick<RunRecord, 'faults' | 'load'>;
+
+/** A node that dies at a call may be seen down so long before its fault is dated. */
+const DATED_WITHIN_MS = 100;
 
 /** @param seen undefined if the load did not begin */
 export async function observedIn(
@@ -35,8 +38,7 @@ function injectionOf(fault: FaultRecord, loadFrom: number, changes: readonly Rol
   const hasStruck = tookEffect(fault);
   const atMs = injectedAt === undefined ? undefined : injectedAt - loadFrom;
   const nodes = atMs === undefined ? [] : (groups?.[0] ?? struckMembers(fault));
-  // A node that dies at a call may be seen down before its fault is dated.
-  const counts = ({ role, atMs: since }: RoleChange) => since <= atMs! && !(role === DOWN && changesNode(kind));
+  const counts = ({ role, atMs: since }: RoleChange) => since <= atMs! - (role === DOWN ? DATED_WITHIN_MS : 0);
   const roleOf = (node: number) => {
     const own = changes.filter((change) => change.node === node);
     return (own.findLast(counts) ?? own[0])?.role ?? 'follower';
