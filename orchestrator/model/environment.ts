@@ -273,6 +273,12 @@ export const VARIABLES: readonly Variable[] = [
     meaning: 'The scenario that a process in namespaces of its own is to run.',
   },
   {
+    names: ['GAMEDAY_SEARCH_FOLDER', 'GAMEDAY_JOB'],
+    group: 'internal',
+    meaning:
+      'For a worker of `search --jobs`: the folder of the search, and which job of how many it is, such as `2/4`.',
+  },
+  {
     names: ['GAMEDAY_ADDRESSES'],
     group: 'internal',
     meaning: "For each node, the values of a script's address variables. Each virtual user gets those of one node.",

@@ -1,6 +1,7 @@
 /** The types, names and units that all rooms share. */
 export { type Answers, type AskedNode, askedClauses } from './asked.ts';
 export type { Bench, BenchContext, BenchRegistry, BenchResult, BenchSettings, Metric } from './benchmark.ts';
+export { type Breakdown, CRASH } from './breakdowns.ts';
 export {
   BRIDGE,
   type BridgeOrder,
@@ -273,7 +274,7 @@ export {
 } from './targets.ts';
 export type { SlowTraces, TraceSpan, Waterfall } from './traces.ts';
 export { ADDRESS_TAG, IS_SERVED, OUTSIDE_LOAD, PATH_TAG, type Tags } from './traffic.ts';
-export type { LogPattern, Objection, RoleChange, Timings, TrialInjection, TrialResult } from './trial.ts';
+export type { KeptData, LogPattern, Objection, RoleChange, Timings, TrialInjection, TrialResult } from './trial.ts';
 export { TRIAL_FAULTS } from './trial_faults.ts';
 export { durationLiteral, parseDataRate, parseObjective, parseOffset, parsePercent, parseRate } from './units.ts';
 export {

@@ -3,6 +3,7 @@
 import type { SystemManifest } from '../../api/system.ts';
 import type { Program } from '../../tools/programs/types.ts';
 import type { AskedNode } from './asked.ts';
+import type { Breakdown } from './breakdowns.ts';
 import type { BridgeRecord } from './bridge.ts';
 import type { CheckerName, CheckersRecord } from './checkers.ts';
 import type { ClientsRecord, NotBack } from './clients.ts';
@@ -235,6 +236,8 @@ export interface RunRecord {
    * there is none.
    */
   readonly casualties?: readonly string[];
+  /** The casualties that nothing excuses. They fail the run. Absent if there is none, and in older records. */
+  readonly breakdowns?: readonly Breakdown[];
   /** Only with `judge: safety`: set if all nodes were ready in the end, but none served a client. */
   readonly servesNobody?: true;
   /** Only with `judge: recovery`: what the clients saw of the fault. Absent if the load ended before the heal. */

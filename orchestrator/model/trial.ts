@@ -6,14 +6,26 @@ import type { FaultKind } from './fault_kinds.ts';
 
 /** What one checker found wrong. */
 export interface Objection {
-  /** The checker's name, such as `durability`. */
+  /** The checker's name, such as `durability`, or `crash` for a member that broke down. */
   readonly checker: string;
-  /** The alert that fires for it in an ordinary run. */
+  /** The alert that fires for it in an ordinary run. Empty for `crash`, which fails a run without one. */
   readonly alert: string;
   /** A clause such as `13 acknowledged writes are lost`. */
   readonly text: string;
   /** When the first operation that proves it began, in milliseconds from the start of the load. */
   readonly firstAtMs?: number;
+  /** What tells it from other objections of its checker: a type of anomaly, or the pattern of a crash's line. */
+  readonly anomaly?: string;
+  /** The kinds of fault that struck at about the time when it went wrong. */
+  readonly suspects?: readonly FaultKind[];
+}
+
+/** The nodes' data in the folder `nodes` of a trial. */
+export interface KeptData {
+  readonly bytes: number;
+  readonly bytesMax: number;
+  /** The members whose data did not fit. */
+  readonly leftOut: readonly string[];
 }
 
 /** What became of one planned injection. Times are milliseconds from the start of the load. */
@@ -82,6 +94,8 @@ export interface TrialResult {
   readonly problem?: string;
   /** A sentence for each node that ended by itself, or was not ready again. They are also in `problem`. */
   readonly casualties?: readonly string[];
+  /** Only if the trial was asked to keep the data, and has an objection. */
+  readonly data?: KeptData;
   /** What the manifest's `connect` offers; absent without it, or if the nodes did not start. */
   readonly methods?: ConnectionMethods;
   /** Whether a node was seen to lead. */

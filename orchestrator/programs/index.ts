@@ -76,6 +76,7 @@ export { runProgram, startProgram, systemProgram } from './namespaces/system_pro
 export { receiveSpans, type SpanReceiver } from './otlp/receiver.ts';
 export { AdoptedProcess, type NodeProcess } from './process/adopted.ts';
 export { Child, type ChildOptions } from './process/child.ts';
+export { CRASH_LINES, crashLineIn, exceptionLineIn } from './process/crash_line.ts';
 export type { ExitStatus } from './process/exit_status.ts';
 export { identify, isRunning, type ProcessIdentity } from './process/identity.ts';
 export { Incarnation } from './process/incarnation.ts';
@@ -88,7 +89,7 @@ export {
 } from './process/leftovers.ts';
 export { causeIn, tailOf } from './process/log_cause.ts';
 export { findProgram, markOf, newMark } from './process/mark.ts';
-export { freePort, isPortFree, type PortReservation, reservePorts } from './process/ports.ts';
+export { freePort, isPortFree, JOB_VARIABLE, type PortReservation, reservePorts } from './process/ports.ts';
 export { processStat } from './process/process_stat.ts';
 export { type ProcessTable, readProcessTable } from './process/process_table.ts';
 export { type Ending, isAlive, ProcessTree, send, type TreeRoot } from './process/process_tree.ts';

@@ -33,8 +33,8 @@ import { ImpactWatch } from './clients/impact_watch.ts';
 import { LoadFeed } from './clients/load_feed.ts';
 import { readTallies } from './clients/pushed_counts.ts';
 import { ClientWatch } from './clients/watch.ts';
+import { recordAftermath } from './cluster/aftermath.ts';
 import { ExitLog } from './cluster/exit_log.ts';
-import { checkFinalHealth } from './cluster/final_health.ts';
 import { assertWatched } from './cluster/node_calls.ts';
 import { nodeRecords } from './cluster/node_records.ts';
 import { assertInForeground, readyTimeoutMs } from './cluster/readiness.ts';
@@ -297,23 +297,17 @@ export class Experiment {
    */
   async #nodesToCheck(): Promise<{ readonly nodes: readonly ClusterNode[]; readonly unreadable?: string | undefined }> {
     const { options, journal } = this.#context;
-    const { scenario, manifest } = options.loaded;
-    const { faults, load } = journal.record;
+    const { scenario } = options.loaded;
+    const { faults } = journal.record;
     const nodes = remainingNodes(this.cluster.nodes, faults);
     if (wasStoppedUnrecovered(journal.record))
       return { nodes, unreadable: 'the run was cut short before the nodes had recovered' };
     const unfinished = unfinishedChanges(faults).find(
       (fault) => fault.kind !== 'add' && this.cluster.all[struckMembers(fault)[0]!]!.isOutside,
     );
-    if (unfinished !== undefined)
-      return { nodes, unreadable: `"${unfinished.name}" failed halfway, and its node may hold what the others lack` };
-    if (scenario.judge !== 'safety') return { nodes };
-    const giveUpAt = load!.to! + scenario.settleMs;
-    const health = await checkFinalHealth(this.cluster.all, faults, manifest, giveUpAt, options.signal);
-    const { casualties, servesNobody, ...toCheck } = health;
-    if (casualties.length > 0) journal.update({ casualties });
-    if (servesNobody) journal.update({ servesNobody });
-    return toCheck;
+    const toCheck = scenario.judge === 'safety' ? await recordAftermath(this.cluster.all, this.#context) : { nodes };
+    if (unfinished === undefined) return toCheck;
+    return { nodes, unreadable: `"${unfinished.name}" failed halfway, and its node may hold what the others lack` };
   }
 
   /** Starts the first k6 process. */

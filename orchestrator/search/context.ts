@@ -3,10 +3,13 @@ import type { TrialResult } from '../model/index.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { Design } from './design.ts';
 import type { SearchFolder } from './folder.ts';
+import type { Strategy } from './generator.ts';
 
 export interface SearchContext {
   readonly system: string;
   readonly seed: number;
+  /** The default is the generator's own. */
+  readonly strategy?: Strategy | undefined;
   readonly capabilities: Capabilities;
   readonly runner: TrialRunner;
   readonly folder: SearchFolder;
@@ -14,12 +17,24 @@ export interface SearchContext {
 }
 
 export interface TrialRunner {
+  /** How many trials may run at once. */
+  readonly jobs: number;
   /** Returns the milliseconds of a monotonic clock. */
   now(): number;
   /** Runs the design as a trial. Rejects when the search is interrupted. */
-  trial(design: Design, seed: number): Promise<TrialResult | Refusal>;
-  /** Runs a scenario file as `gameday run` does. Resolves with the path of its report if the alert has failed the run. */
+  trial(design: Design, seed: number, wishes?: TrialWishes): Promise<TrialResult | Refusal>;
+  /**
+   * Runs a scenario file as `gameday run` does. Resolves with the path of its report if the alert has failed the run.
+   * @param alert empty for a member that broke down
+   */
   report(file: string, alert: string, seed: number): Promise<string | undefined>;
+}
+
+export interface TrialWishes {
+  /** Whether the trial is one of the exploration. It then keeps the nodes' data if it has an objection. */
+  readonly explores?: boolean;
+  /** Ends this trial alone. It then rejects. */
+  readonly signal?: AbortSignal;
 }
 
 /** The checks of scenarios, or this machine, do not allow the design. Nothing was started. */
@@ -30,8 +45,15 @@ export interface Refusal {
 /** Gets told what a search is doing. */
 export interface Progress {
   began(label: string, text: string): void;
-  /** @param isBad whether a checker objected, or the trial broke off */
-  ended(text: string, isBad?: boolean): void;
+  /**
+   * @param isBad whether a checker objected, or the trial broke off
+   * @param label which trial has ended, if not the one that began last
+   */
+  ended(text: string, isBad?: boolean, label?: string): void;
+  /** A trial that began was refused, or is no longer needed. */
+  dropped?(label: string): void;
   /** @param scenario the path of the finding's file */
   found(scenario: string): void;
+  /** One of several findings is about to be repeated and shrunk. */
+  reducing?(scenario: string): void;
 }

@@ -1,12 +1,16 @@
 /** Counts what the trials of a search have covered, and says whether that is enough for a result. */
 import { counted } from '../../basics/counted.ts';
+import { groupBy } from '../../basics/group_by.ts';
 import type { TrialResult } from '../model/index.ts';
 import { allFaults, type Design } from './design.ts';
+import { seenPoints, struckPoints } from './points.ts';
 
 type Counts = Record<string, number>;
 
 /** A checker, a load or a kind of fault is a blind spot if so many trials with it had no result, and none had one. */
 const MISSES_MIN = 3;
+/** So is a kind of fault that never struck in so many trials, with at least this many injections. */
+const MISSED_INJECTIONS_MIN = 10;
 
 /** Whether the trial ran to its end, and a checker had a result. */
 export function isJudged({ problem, judged, objections, operations }: TrialResult): boolean {
@@ -54,6 +58,15 @@ export class Coverage {
   readonly checkers: Counts = {};
   /** The trials in which a checker had none, and the last reason. It counts all trials that ran to their end. */
   readonly undecided: Record<string, { readonly trials: number; readonly reason: string }> = {};
+  /** The time under load. It counts all trials. */
+  loadSeconds = 0;
+  /** The calls that the nodes were seen to make. */
+  readonly knownPoints = new Set<string>();
+  /** The number of faults that struck, by crash point. */
+  readonly struckPoints: Counts = {};
+  /** The planned injections that did not strike, by kind, and the last reason. */
+  readonly missed: Record<string, { readonly injections: number; readonly trials: number; readonly reason: string }> =
+    {};
   #hasPlannedFaults = false;
   readonly #loadsAndFaults = new BlindSpots();
   readonly #checkers = new BlindSpots();
@@ -69,7 +82,14 @@ export class Coverage {
     for (const [checker, reason] of Object.entries(result.problem === undefined ? result.undecided : {}))
       this.undecided[checker] = { trials: (this.undecided[checker]?.trials ?? 0) + 1, reason };
     this.#noteBlindSpots(design, result);
+    this.loadSeconds += result.loadSeconds ?? 0;
+    for (const name of seenPoints(result)) this.knownPoints.add(name);
     if (!isJudged(result)) return;
+    this.#noteMissed(result);
+    for (const { name } of struckPoints(design, result)) {
+      this.knownPoints.add(name);
+      increment(this.struckPoints, name);
+    }
     const { workload, script, mix = {} } = design.load;
     this.judgedTrials += 1;
     this.operations += result.operations;
@@ -96,6 +116,15 @@ export class Coverage {
     return this.#blindSpot();
   }
 
+  #noteMissed({ injections = [] }: TrialResult): void {
+    const missed = injections.filter(({ hasStruck }) => !hasStruck);
+    for (const [kind, own] of groupBy(missed, (injection) => injection.kind)) {
+      const { injections: before = 0, trials = 0 } = this.missed[kind] ?? {};
+      const reason = own.at(-1)!.whyNot ?? 'it had no effect';
+      this.missed[kind] = { injections: before + own.length, trials: trials + 1, reason };
+    }
+  }
+
   #noteBlindSpots(design: Design, result: TrialResult): void {
     const { workload, script } = design.load;
     for (const name of new Set([workload ?? script!, ...allFaults(design).map(({ kind }) => kind)]))
@@ -114,7 +143,15 @@ export class Coverage {
     const struck = this.#checkersUnderFaults.first();
     if (struck !== undefined) return `the checker ${struck.name} never had a result under a fault: ${struck.reason}`;
     const tried = this.#loadsAndFaults.first();
-    return tried && `none of the ${tried.trials} trials with ${tried.name} could be judged: ${tried.reason}`;
+    if (tried !== undefined)
+      return `none of the ${tried.trials} trials with ${tried.name} could be judged: ${tried.reason}`;
+    const [kind, missed] =
+      Object.entries(this.missed).find(
+        ([name, { injections, trials }]) =>
+          this.faults[name] === undefined && trials >= MISSES_MIN && injections >= MISSED_INJECTIONS_MIN,
+      ) ?? [];
+    const next = 'if it cannot strike this system, leave it out of `search.faults` or --faults';
+    return missed && `${kind} was planned ${missed.injections} times and never struck (${missed.reason}); ${next}`;
   }
 }
 

@@ -1,26 +1,16 @@
-/** The first part of a search: random trials, until a checker objects or the time is over. */
+/** The first part of a search: random trials, until one has an objection or the time is over. */
 import { join } from 'node:path';
-import { counted } from '../../basics/counted.ts';
 import { Prng } from '../../basics/prng.ts';
-import type { TrialResult } from '../model/index.ts';
 import { GamedayError } from '../model/index.ts';
-import type { SearchContext } from './context.ts';
+import type { Refusal, SearchContext } from './context.ts';
 import { Coverage, isJudged, whyUnjudged } from './coverage.ts';
 import { type Design, designText, scenarioText } from './design.ts';
+import type { FailedTrial } from './finding.ts';
+import type { Findings } from './findings.ts';
 import { Generator } from './generator.ts';
+import { outcomeText } from './outcome.ts';
 
-/** A trial in which a checker objected. */
-export interface FailedTrial {
-  readonly design: Design;
-  readonly result: TrialResult;
-  readonly seed: number;
-  /** The trial's number, from 1. */
-  readonly trial: number;
-  /** From the start of the first trial to the end of this one. */
-  readonly afterMs: number;
-}
-
-/** A trial that is no finding, and that a user should look at. */
+/** A trial that a user should look at. */
 export interface Incident {
   readonly trial: number;
   readonly text: string;
@@ -39,81 +29,126 @@ const FOLDERS_KEPT = 3;
 
 export class Exploration {
   readonly coverage = new Coverage();
-  /** The trials in which a node ended by itself, or did not come back. */
+  /** The trials in which a node ended by itself, or did not come back, whether that is a finding or not. */
   readonly nodeLosses: Incident[] = [];
   readonly unjudged: Incident[] = [];
   /** The time until the end of the last trial. */
   elapsedMs = 0;
+  /** The sum of the trials' times. It exceeds `elapsedMs` if they ran side by side. */
+  trialsMs = 0;
   readonly #context: SearchContext;
+  readonly #findings: Findings;
+  readonly #generator: Generator;
+  /** Ends the trials that are still under way. */
+  readonly #over = new AbortController();
+  #startedAt = 0;
+  #lastNumber = 0;
+  #refusals = 0;
 
-  constructor(context: SearchContext) {
+  constructor(context: SearchContext, findings: Findings) {
     this.#context = context;
+    this.#findings = findings;
+    this.#generator = new Generator(context.seed, context.strategy);
   }
 
   /**
-   * No trial begins after `budgetMs`, and the last one runs to its end.
+   * No trial begins after `budgetMs`, and the last ones run to their end.
    * @throws USAGE if the system allows no trial
    */
-  async run(budgetMs: number): Promise<FailedTrial | undefined> {
-    const { seed, capabilities, runner } = this.#context;
+  async run(budgetMs: number): Promise<void> {
+    const { capabilities, runner } = this.#context;
     const { coverage } = this;
-    const generator = new Generator(seed);
-    const startedAt = runner.now();
-    let refusals = 0;
-    while (coverage.trials === 0 || runner.now() - startedAt < budgetMs) {
-      const isPlain = coverage.judgedTrials === 0;
-      if (isPlain && coverage.trials === PLAIN_TRIALS_MAX) break;
-      const design = isPlain ? generator.plain(capabilities.space()) : generator.next(capabilities.space());
-      const outcome = design === undefined ? { refused: 'the system offers no load' } : await this.#try(design);
-      this.elapsedMs = runner.now() - startedAt;
-      if (outcome !== undefined && 'result' in outcome) return { ...outcome, afterMs: this.elapsedMs };
-      refusals = outcome === undefined ? 0 : refusals + 1;
-      if (outcome !== undefined && (isPlain || refusals === REFUSALS_IN_A_ROW_MAX))
-        throw new GamedayError('USAGE', `no trial of ${this.#context.system} can run: ${outcome.refused}`);
+    this.#startedAt = runner.now();
+    const goesOn = () =>
+      !this.#over.signal.aborted && (coverage.trials === 0 || runner.now() - this.#startedAt < budgetMs);
+    while (coverage.judgedTrials === 0) {
+      if (!goesOn() || coverage.trials === PLAIN_TRIALS_MAX) return;
+      const refusal = await this.#try(this.#generator.plain(capabilities.space()));
+      if (refusal !== undefined) throw this.#cannotRun(refusal);
     }
-    return undefined;
+    const errors: unknown[] = [];
+    const job = async () => {
+      try {
+        while (goesOn()) await this.#tryNext();
+      } catch (error) {
+        if (!this.#over.signal.aborted) errors.push(error);
+        this.#over.abort();
+      }
+    };
+    await Promise.all(Array.from({ length: runner.jobs }, job));
+    if (errors.length > 0) throw errors[0];
   }
 
-  async #try(design: Design) {
+  async #tryNext(): Promise<void> {
+    const space = this.#context.capabilities.space();
+    const refusal = await this.#try(this.#generator.next(space, { avoid: this.#findings.toAvoid }));
+    this.#refusals = refusal === undefined ? 0 : this.#refusals + 1;
+    if (this.#refusals >= REFUSALS_IN_A_ROW_MAX) throw this.#cannotRun(refusal!);
+  }
+
+  #cannotRun({ refused }: Refusal): GamedayError {
+    return new GamedayError('USAGE', `no trial of ${this.#context.system} can run: ${refused}`);
+  }
+
+  async #try(design: Design | undefined): Promise<Refusal | undefined> {
+    if (design === undefined) return { refused: 'the system offers no load' };
     const { capabilities, runner, folder, progress } = this.#context;
-    const trial = this.coverage.trials + 1;
-    const seed = new Prng(this.#context.seed).fork(`trial ${trial}`).nextUint32();
-    progress.began(`trial ${trial}`, designText(design));
-    const result = await runner.trial(design, seed);
-    if ('refused' in result) return result;
-    if (capabilities.learn(design, result)) {
-      progress.ended('the connection does not offer this workload');
-      folder.discard(result);
-      return undefined;
+    const trial = ++this.#lastNumber;
+    const label = `trial ${trial}`;
+    const seed = new Prng(this.#context.seed).fork(label).nextUint32();
+    const beganAt = runner.now();
+    const giveNumberBack = () => {
+      if (this.#lastNumber === trial) this.#lastNumber -= 1;
+    };
+    progress.began(label, designText(design));
+    const result = await runner
+      .trial(design, seed, { explores: true, signal: this.#over.signal })
+      .catch((error: unknown) => {
+        progress.dropped?.(label);
+        throw error;
+      });
+    if ('refused' in result) {
+      progress.dropped?.(label);
+      giveNumberBack();
+      return result;
     }
-    this.coverage.add(design, result);
-    progress.ended(outcomeText(result), result.objections.length > 0 || !isJudged(result));
-    if (result.objections.length > 0) return { design, result, seed, trial };
-    const { casualties = [] } = result;
-    const facts = { design, result, seed, trial };
-    if (casualties.length > 0) this.#note(this.nodeLosses, casualties.join('; '), facts);
-    else if (!isJudged(result)) this.#note(this.unjudged, whyUnjudged(result), facts);
-    folder.discard(result);
+    try {
+      if (this.#over.signal.aborted) progress.dropped?.(label);
+      else if (capabilities.learn(design, result)) {
+        progress.ended('the connection does not offer this workload', false, label);
+        giveNumberBack();
+      } else {
+        this.elapsedMs = runner.now() - this.#startedAt;
+        this.trialsMs += runner.now() - beganAt;
+        this.#take({ design, result, seed, trial, afterMs: this.elapsedMs }, label);
+      }
+    } finally {
+      folder.discard(result);
+    }
     return undefined;
   }
 
-  #note(list: Incident[], message: string, { design, result, seed, trial }: Omit<FailedTrial, 'afterMs'>): void {
+  #take(ended: FailedTrial, label: string): void {
+    const { design, result } = ended;
+    const { objections, casualties = [] } = result;
+    this.coverage.add(design, result);
+    this.#generator.learn(design, result);
+    this.#context.progress.ended(outcomeText(result, design), objections.length > 0 || !isJudged(result), label);
+    const directory = objections.length > 0 ? this.#findings.add(ended) : undefined;
+    if (this.#findings.isComplete) this.#over.abort();
+    if (casualties.length > 0) this.#note(this.nodeLosses, casualties.join('; '), ended, directory);
+    else if (!isJudged(result)) this.#note(this.unjudged, whyUnjudged(result), ended);
+  }
+
+  /** @param kept the folder that a finding has kept of the trial */
+  #note(list: Incident[], message: string, { design, result, seed, trial }: FailedTrial, kept?: string): void {
     const { system, folder } = this.#context;
     const name = `trial-${trial}`;
-    const text = message.replaceAll(result.directory, join(folder.path, name));
+    const text = message.replaceAll(result.directory, kept ?? join(folder.path, name));
     const heading = { id: `${system}-${name}`, title: `Trial ${trial} of a search`, system };
     const comment = [`With --seed ${seed}: ${text}`];
     const scenario = folder.write(`${name}.yaml`, scenarioText(design, { ...heading, comment }));
-    const directory = list.length < FOLDERS_KEPT ? folder.keep(name, result) : undefined;
+    const directory = kept ?? (list.length < FOLDERS_KEPT ? folder.keepLogs(name, result) : undefined);
     list.push({ trial, text, scenario, seed, ...(directory !== undefined && { directory }) });
   }
-}
-
-export function outcomeText(result: TrialResult): string {
-  const { objections, operations, faults, casualties = [] } = result;
-  if (objections.length > 0) return objections.map(({ checker, text }) => `${checker}: ${text}`).join('; ');
-  if (!isJudged(result)) return `not judged: ${whyUnjudged(result)}`;
-  const injections = Object.values(faults).reduce((sum, count) => sum + count, 0);
-  const counts = `ok: ${counted(operations, 'operation')}, ${counted(injections, 'fault')}`;
-  return [counts, ...casualties].join('; ');
 }

@@ -1,10 +1,23 @@
 /** What a search has found. Its scenario file is replaced with every change, so an interrupted search keeps what it has. */
+import { join } from 'node:path';
 import { listText } from '../../basics/list_text.ts';
 import { CHECKERS } from '../inputs/index.ts';
-import type { Objection } from '../model/index.ts';
+import type { FaultKind, KeptData, Objection, TrialResult } from '../model/index.ts';
+import { RUN_FILES } from '../model/index.ts';
 import type { SearchContext } from './context.ts';
 import { allFaults, type Design, scenarioText } from './design.ts';
-import type { FailedTrial } from './exploration.ts';
+import { isAlike, isSameKind, strongestOf } from './kinds.ts';
+
+/** A trial with an objection. */
+export interface FailedTrial {
+  readonly design: Design;
+  readonly result: TrialResult;
+  readonly seed: number;
+  /** The trial's number, from 1. */
+  readonly trial: number;
+  /** From the start of the first trial to the end of this one. */
+  readonly afterMs: number;
+}
 
 /** How many trials of one design were run, and in how many of them the checker objected. */
 export interface Reproduction {
@@ -18,12 +31,56 @@ export interface Counterexample {
   readonly objection: Objection;
 }
 
+export interface FindingResult {
+  /** The name of a checker, or `crash` for a node that ended by itself or did not come back. */
+  readonly checker: string;
+  /** Empty for `crash`. */
+  readonly alert: string;
+  readonly text: string;
+  /** The type of anomaly, the name of the manifest's own checker, or the pattern of a crash's line. */
+  readonly anomaly?: string;
+  /** The kind of fault that most likely brings it about. Empty if its trials have none in common at that time. */
+  readonly faults: readonly string[];
+  /** The number of trials that showed it before it was shrunk. It exceeds 1 only with `--keep-going`. */
+  readonly count: number;
+  /** The first of them. */
+  readonly trial: number;
+  readonly secondsToFinding: number;
+  /** Null if that was not settled. */
+  readonly hasRepeated: boolean | null;
+  readonly reproduces: Reproduction;
+  readonly steps: readonly string[];
+  readonly isSmallest: boolean;
+  /** The nodes' data at the end of the first trial. Null if they were not kept, as those of containers. */
+  readonly data: (KeptData & { readonly directory: string }) | null;
+  /** This and the following fields are paths. */
+  readonly scenario: string;
+  readonly report: string | null;
+  readonly original: string;
+  readonly directory: string;
+}
+
+export interface Origin {
+  /** The objections of the first trial that the finding may follow. */
+  readonly objections: readonly Objection[];
+  /** Ends the names of its files, such as `-2`. */
+  readonly suffix: string;
+  /** The kept folder of the first trial. */
+  readonly directory: string;
+  /** All findings of the search. */
+  readonly all: readonly Finding[];
+}
+
 export class Finding {
   readonly firstTrial: FailedTrial;
-  /** The folder with the history and the logs of the trial that objected first. */
+  /** The objection that defines its kind. */
+  readonly first: Objection;
+  /** The folder with the history, the logs and the data of the trial that objected first. */
   readonly directory: string;
   /** The scenario of that trial. */
   readonly original: string;
+  /** The number of trials of the exploration that showed it. */
+  count = 1;
   /** The smallest scenario so far. */
   scenario = '';
   counterexample: Counterexample;
@@ -38,16 +95,44 @@ export class Finding {
   /** The `report.html` of an ordinary run that shows it. */
   report: string | undefined;
   reportRuns = 0;
+  /** The kinds of fault that were suspects each time. */
+  #suspects: readonly FaultKind[];
+  readonly #origin: Origin;
   readonly #context: Pick<SearchContext, 'system' | 'seed' | 'folder'>;
 
-  constructor(firstTrial: FailedTrial, context: Pick<SearchContext, 'system' | 'seed' | 'folder'>) {
-    const { folder } = context;
+  constructor(firstTrial: FailedTrial, origin: Origin, context: Pick<SearchContext, 'system' | 'seed' | 'folder'>) {
     this.firstTrial = firstTrial;
+    this.first = origin.objections[0]!;
+    this.directory = origin.directory;
+    this.#suspects = this.first.suspects ?? [];
+    this.#origin = origin;
     this.#context = context;
-    this.counterexample = { design: firstTrial.design, objection: firstTrial.result.objections[0]! };
+    this.counterexample = { design: firstTrial.design, objection: this.first };
     this.record(this.counterexample);
-    this.original = folder.write('original.yaml', this.#text('original', `The trial had --seed ${firstTrial.seed}.`));
-    this.directory = folder.keep('original', firstTrial.result);
+    this.original = this.#write('original', `The trial had --seed ${firstTrial.seed}.`);
+  }
+
+  /** The kind of fault that most likely brings it about, if there is one. */
+  get faults(): FaultKind[] {
+    const strongest = strongestOf(this.#suspects);
+    return strongest === undefined ? [] : [strongest];
+  }
+
+  /** Counts a further trial of the exploration that showed it. */
+  addCase({ suspects = [] }: Objection): void {
+    this.count += 1;
+    this.#suspects = this.#suspects.filter((kind) => suspects.includes(kind));
+  }
+
+  /**
+   * Whether the objection shows this finding, and no other of the search. Until it has repeated, any objection of its
+   * first trial will do.
+   */
+  matches(objection: Objection): boolean {
+    const { objections, all } = this.#origin;
+    const followed = this.hasRepeated ? [this.counterexample.objection] : objections;
+    const isOther = all.some((other) => other !== this && isSameKind(other.first, objection));
+    return !isOther && followed.some((each) => isAlike(each, objection));
   }
 
   record(counterexample: Counterexample, reproduction: Reproduction = { objected: 0, trials: 0 }): void {
@@ -56,24 +141,47 @@ export class Finding {
     const { objected, trials } = reproduction;
     const often =
       trials === 0 ? 'How often it reproduces was not measured.' : `It reproduces in ${objected} of ${trials} trials.`;
-    this.scenario = this.#context.folder.write('finding.yaml', this.#text('finding', often));
+    this.scenario = this.#write('finding', often);
   }
 
-  #text(name: string, remark: string): string {
-    const { system, seed } = this.#context;
+  #write(stem: string, remark: string): string {
+    const { system, seed, folder } = this.#context;
     const { design, objection } = this.counterexample;
-    return scenarioText(design, {
-      id: `${system}-${name}`,
-      title: titleOf(this.counterexample),
-      system,
-      comment: [`Found by \`gameday search --seed ${seed}\`: ${objection.text}.`, remark],
-    });
+    const name = stem + this.#origin.suffix;
+    const comment = [`Found by \`gameday search --seed ${seed}\`: ${objection.text}.`, remark];
+    const heading = { id: `${system}-${name}`, title: titleOf(this.counterexample), system, comment };
+    return folder.write(`${name}.yaml`, scenarioText(design, heading));
   }
+}
+
+export function findingResult(finding: Finding): FindingResult {
+  const { firstTrial, counterexample, hasRepeated = null, reproduction, steps, isSmallest, report = null } = finding;
+  const { checker, alert, text, anomaly } = counterexample.objection;
+  const { data } = firstTrial.result;
+  return {
+    checker,
+    alert,
+    text,
+    anomaly,
+    faults: finding.faults,
+    count: finding.count,
+    trial: firstTrial.trial,
+    secondsToFinding: Math.round(firstTrial.afterMs / 100) / 10,
+    hasRepeated,
+    reproduces: reproduction,
+    steps,
+    isSmallest,
+    data: data === undefined ? null : { ...data, directory: join(finding.directory, RUN_FILES.nodes) },
+    scenario: finding.scenario,
+    report,
+    original: finding.original,
+    directory: finding.directory,
+  };
 }
 
 /** Returns a title such as `Acknowledged writes are lost under kill and partition faults`. Counts vary, so it has none. */
 function titleOf({ design, objection }: Counterexample): string {
-  const { failure } = CHECKERS.find(({ name }) => name === objection.checker)!;
+  const failure = CHECKERS.find(({ name }) => name === objection.checker)?.failure ?? 'A node breaks down';
   const kinds = [...new Set(allFaults(design).map(({ kind }) => kind.replaceAll('_', ' ')))];
   if (kinds.length === 0) return `${failure} without any fault`;
   return `${failure} under ${kinds.length > 3 ? `${kinds.length} kinds of` : listText(kinds)} faults`;

@@ -6,16 +6,18 @@ import type { TrialResult } from '../model/index.ts';
 import { RUN_FILES } from '../model/index.ts';
 
 export const SEARCHES = 'searches';
-/** The scenario of the trial under way. */
-const SCRATCH = 'trial.yaml';
 
 type Trial = Pick<TrialResult, 'directory'>;
 
 export class SearchFolder {
   readonly path: string;
+  /** The scenario of the trial under way. */
+  readonly #scratch: string;
 
-  constructor(path: string) {
+  /** @param job the number of the worker process that uses it */
+  constructor(path: string, job?: number) {
     this.path = path;
+    this.#scratch = job === undefined ? 'trial.yaml' : `job-${job}-trial.yaml`;
   }
 
   /** Replaces the file atomically, so that it is complete whenever the search ends. Returns its path. */
@@ -27,16 +29,21 @@ export class SearchFolder {
   }
 
   writeScratch(text: string): string {
-    return this.write(SCRATCH, text);
+    return this.write(this.#scratch, text);
   }
 
-  /** Moves the history and the logs of a trial here, and returns their folder. */
+  /** Moves the history, the logs and any data of a trial here, and returns their folder. */
   keep(name: string, { directory }: Trial): string {
     const place = join(this.path, name);
     makeFolder(this.path);
-    tidyAway(join(directory, RUN_FILES.nodes));
     renameSync(directory, place);
     return place;
+  }
+
+  /** As `keep`, without the nodes' data. */
+  keepLogs(name: string, trial: Trial): string {
+    tidyAway(join(trial.directory, RUN_FILES.nodes));
+    return this.keep(name, trial);
   }
 
   /** Removes the folder of a trial, unless it was kept. */
@@ -46,7 +53,7 @@ export class SearchFolder {
 
   /** Removes the folder if nothing was kept. */
   close(): void {
-    tidyAway(join(this.path, SCRATCH));
+    tidyAway(join(this.path, this.#scratch));
     tidy(`delete ${this.path}`, () => {
       if (existsSync(this.path) && readdirSync(this.path).length === 0) rmdirSync(this.path);
     });

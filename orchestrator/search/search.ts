@@ -1,10 +1,12 @@
 /** A whole search, and its result as `--json` prints it. */
+import { tidy } from '../files/index.ts';
 import { EXIT, type ExitCode, errorRecord, errorText, interruptedBy } from '../model/index.ts';
 import type { Capabilities } from './capabilities.ts';
 import type { SearchContext } from './context.ts';
 import type { Coverage } from './coverage.ts';
 import { Exploration, type Incident } from './exploration.ts';
-import { Finding, type Reproduction } from './finding.ts';
+import { type Finding, type FindingResult, findingResult } from './finding.ts';
+import { Findings } from './findings.ts';
 import { Reduction } from './reduction.ts';
 import type { Space } from './space.ts';
 
@@ -12,6 +14,8 @@ export interface Budgets {
   readonly searchMs: number;
   /** 0 stops at the finding. */
   readonly shrinkMs: number;
+  /** Whether the trials go on after a finding, until `searchMs` is over. */
+  readonly keepsGoing?: boolean;
 }
 
 export interface SearchResult {
@@ -23,13 +27,29 @@ export interface SearchResult {
   readonly interrupted?: string;
   readonly system: string;
   readonly seed: number;
-  /** This and the next four fields are about the trials until the finding. */
+  /** How many trials ran side by side. */
+  readonly jobs: number;
+  /** This and the next five fields are about the trials before any shrinking. */
   readonly seconds: number;
   readonly trials: number;
   readonly judgedTrials: number;
   readonly trialsPerMinute: number;
+  /** It counts the faults that struck in a trial that was judged. */
   readonly faultsPerMinute: number;
+  /** The share of the trials' time in which the load ran, from 0 to 1. */
+  readonly loadShare: number;
+  /** The first of `findings`. */
   readonly finding: FindingResult | null;
+  /** One for each kind, in the order in which they were found. There are several only with `--keep-going`. */
+  readonly findings: readonly FindingResult[];
+  readonly crashPoints: {
+    /** The number of different calls that the nodes were seen to make on their data. */
+    readonly known: number;
+    /** The number of those at which a node was ended. */
+    readonly struck: number;
+    /** The others. */
+    readonly neverStruck: readonly string[];
+  };
   readonly covered: Pick<
     Coverage,
     'operations' | 'faults' | 'loads' | 'operationKinds' | 'nodes' | 'parameters' | 'checkers'
@@ -40,28 +60,12 @@ export interface SearchResult {
     /** What it could not try, each with the reason. */
     readonly leftOut: readonly string[];
     readonly undecided: Coverage['undecided'];
+    /** The planned injections that did not strike, by kind, with the last reason. */
+    readonly missed: Coverage['missed'];
   };
-  /** The trials in which a node ended by itself, or did not come back. */
+  /** The trials in which a node ended by itself, or did not come back. Those that nothing excuses are findings, too. */
   readonly casualties: readonly Incident[];
   readonly unjudged: readonly Incident[];
-}
-
-export interface FindingResult {
-  readonly checker: string;
-  readonly alert: string;
-  readonly text: string;
-  readonly trial: number;
-  readonly secondsToFinding: number;
-  /** Null if that was not settled. */
-  readonly hasRepeated: boolean | null;
-  readonly reproduces: Reproduction;
-  readonly steps: readonly string[];
-  readonly isSmallest: boolean;
-  /** This and the following fields are paths. */
-  readonly scenario: string;
-  readonly report: string | null;
-  readonly original: string;
-  readonly directory: string;
 }
 
 /**
@@ -69,34 +73,50 @@ export interface FindingResult {
  * @throws USAGE if the system allows no trial
  */
 export async function search(context: SearchContext, budgets: Budgets, signal: AbortSignal): Promise<SearchResult> {
-  const exploration = new Exploration(context);
-  let finding: Finding | undefined;
+  const findings = new Findings(context, budgets.keepsGoing ?? false);
+  const exploration = new Exploration(context, findings);
   try {
-    const firstTrial = await exploration.run(budgets.searchMs);
-    finding = firstTrial && new Finding(firstTrial, context);
-    if (finding !== undefined) context.progress.found(finding.scenario);
-    if (finding !== undefined && budgets.shrinkMs > 0) await new Reduction(finding, context, budgets.shrinkMs).run();
+    await exploration.run(budgets.searchMs);
+    if (budgets.shrinkMs > 0) await reduceAll(findings.all, context, budgets.shrinkMs);
   } catch (error) {
-    if (!signal.aborted && finding === undefined) throw error;
+    if (!signal.aborted && findings.all.length === 0) throw error;
     if (!signal.aborted) context.progress.ended(`the search ends here: ${errorText(errorRecord(error))}`, true);
   } finally {
+    tidy('write findings.json', () => findings.save());
     context.folder.close();
   }
-  return summarize(context, exploration, finding, signal);
+  return summarize(context, exploration, findings.all.map(findingResult), signal);
+}
+
+/** Each finding gets an equal share of the time that is left. The rare ones go first, as they are less likely to be known. */
+async function reduceAll(findings: readonly Finding[], context: SearchContext, budgetMs: number): Promise<void> {
+  const { runner, progress } = context;
+  let leftMs = budgetMs;
+  for (const [place, finding] of findings.toSorted((a, b) => a.count - b.count).entries()) {
+    const shareMs = leftMs / (findings.length - place);
+    const beganAt = runner.now();
+    if (findings.length > 1) progress.reducing?.(finding.scenario);
+    await new Reduction(finding, context, shareMs).run();
+    // The last trial and the runs for the report come after a share, and are not taken from the next.
+    leftMs -= Math.min(shareMs, runner.now() - beganAt);
+  }
 }
 
 function summarize(
-  { system, seed, capabilities }: SearchContext,
-  { coverage, nodeLosses, unjudged, elapsedMs }: Exploration,
-  finding: Finding | undefined,
+  { system, seed, capabilities, runner }: SearchContext,
+  { coverage, nodeLosses, unjudged, elapsedMs, trialsMs }: Exploration,
+  findings: readonly FindingResult[],
   signal: AbortSignal,
 ): SearchResult {
+  const [finding = null] = findings;
   const space = capabilities.space();
   const interrupted = interruptedBy(signal);
   const reason = finding ? undefined : whyInconclusive(capabilities, coverage);
   const ownCode = finding ? EXIT.fail : reason === undefined ? EXIT.pass : EXIT.inconclusive;
   const perMinute = (count: number) => (elapsedMs === 0 ? 0 : Math.round((600_000 * count) / elapsedMs) / 10);
-  const { operations, faults, loads, operationKinds, nodes, parameters, checkers, undecided } = coverage;
+  const { operations, faults, loads, operationKinds, nodes, parameters, checkers, undecided, missed } = coverage;
+  const neverStruck = [...coverage.knownPoints].filter((name) => coverage.struckPoints[name] === undefined).sort();
+  const known = coverage.knownPoints.size;
   return {
     exitCode: interrupted === undefined ? ownCode : EXIT[interrupted],
     result: finding ? 'finding' : reason === undefined ? 'no finding' : 'inconclusive',
@@ -104,14 +124,18 @@ function summarize(
     interrupted,
     system,
     seed,
+    jobs: runner.jobs,
     seconds: toSeconds(elapsedMs),
     trials: coverage.trials,
     judgedTrials: coverage.judgedTrials,
     trialsPerMinute: perMinute(coverage.trials),
     faultsPerMinute: perMinute(coverage.injections),
-    finding: finding === undefined ? null : findingResult(finding),
+    loadShare: elapsedMs === 0 ? 0 : Math.round((100_000 * coverage.loadSeconds) / Math.max(elapsedMs, trialsMs)) / 100,
+    finding,
+    findings,
+    crashPoints: { known, struck: known - neverStruck.length, neverStruck },
     covered: { operations, faults, loads, operationKinds, nodes, parameters, checkers },
-    notCovered: { untried: untried(space, coverage), leftOut: capabilities.leftOut(), undecided },
+    notCovered: { untried: untried(space, coverage), leftOut: capabilities.leftOut(), undecided, missed },
     casualties: nodeLosses,
     unjudged,
   };
@@ -122,26 +146,6 @@ function whyInconclusive(capabilities: Capabilities, coverage: Coverage): string
   const reason = coverage.whyInconclusive(hasFaults);
   if (reason !== undefined || hasFaults || !capabilities.namesFaults()) return reason;
   return 'none of the named faults can be tried: name others with --faults, or `none` to search the load alone';
-}
-
-function findingResult(finding: Finding): FindingResult {
-  const { firstTrial, counterexample, hasRepeated = null, reproduction, steps, isSmallest, report = null } = finding;
-  const { checker, alert, text } = counterexample.objection;
-  return {
-    checker,
-    alert,
-    text,
-    trial: firstTrial.trial,
-    secondsToFinding: toSeconds(firstTrial.afterMs),
-    hasRepeated,
-    reproduces: reproduction,
-    steps,
-    isSmallest,
-    scenario: finding.scenario,
-    report,
-    original: finding.original,
-    directory: finding.directory,
-  };
 }
 
 function untried({ parameters, varied, choices }: Space, coverage: Coverage): string[] {

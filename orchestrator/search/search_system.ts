@@ -9,7 +9,9 @@ import { isInNamespaces } from '../programs/index.ts';
 import { enterTrialNamespaces, runId } from '../run/index.ts';
 import { Capabilities, type Restrictions } from './capabilities.ts';
 import { SEARCHES, SearchFolder } from './folder.ts';
-import { Generator } from './generator.ts';
+import { Generator, type Strategy } from './generator.ts';
+import { defaultJobs, TrialPool } from './jobs/pool.ts';
+import { serveTrials, workerPlace } from './jobs/worker.ts';
 import { scriptLoads } from './script_loads.ts';
 import { type SearchResult, search } from './search.ts';
 import type { Space } from './space.ts';
@@ -21,11 +23,15 @@ export interface SearchOptions extends Restrictions {
   /** The further time in which a finding is repeated and shrunk. */
   readonly shrinkMinutes: number;
   readonly seed?: number;
+  readonly keepGoing?: boolean;
+  readonly jobs?: number;
+  readonly strategy?: Strategy;
 }
 
 /**
  * Runs random trials until a safety checker objects, and shrinks the finding.
- * @returns the result, or only an exit code if a child process in namespaces has made the search and printed its result
+ * @returns the result, or only an exit code if a child process in namespaces has made the search and printed its result,
+ * or if this process is a worker
  * @throws USAGE if the system allows no trial
  */
 export async function searchSystem(
@@ -34,6 +40,8 @@ export async function searchSystem(
   options: SearchOptions,
 ): Promise<SearchResult | ExitCode> {
   const { systems, directories, launcher, progress } = host;
+  const place = workerPlace();
+  if (place !== undefined) return serveTrials(host, system, place);
   const manifest = forWorkloads(await systems.manifest(system));
   await checkPromises(manifest, parameterValues(manifest, options.set));
   const capabilities = new Capabilities(manifest, options, scriptLoads(host.catalogue, systems.home, system));
@@ -54,9 +62,17 @@ export async function searchSystem(
   if ('exitCode' in entered) return entered.exitCode;
   capabilities.exclude(entered.unavailable);
 
-  progress.started(openingText(system, capabilities, options, seed));
-  const budgets = { searchMs: options.minutes * 60_000, shrinkMs: options.shrinkMinutes * 60_000 };
-  return search({ system, seed, capabilities, runner, folder, progress }, budgets, host.signals.signal);
+  const { minutes, shrinkMinutes, keepGoing: keepsGoing, strategy, jobs = defaultJobs(manifest) } = options;
+  progress.started(openingText(system, capabilities, { ...options, jobs }, seed));
+  const budgets = { searchMs: minutes * 60_000, shrinkMs: shrinkMinutes * 60_000, keepsGoing };
+  const pool = jobs === 1 ? undefined : new TrialPool(jobs, runner, launcher, folder.path);
+  const context = { system, seed, strategy, capabilities, runner: pool ?? runner, folder, progress };
+  try {
+    return await search(context, budgets, host.signals.signal);
+  } finally {
+    await pool?.close();
+    folder.close();
+  }
 }
 
 /** Returns one set of parameters for each list of programs that the trials may need. */
@@ -73,10 +89,10 @@ function parametersByPrograms({ programs }: SystemManifest, space: Space): Param
 function openingText(
   system: string,
   capabilities: Capabilities,
-  { set, minutes }: SearchOptions,
+  { set, minutes, jobs }: SearchOptions,
   seed: number,
 ): string {
   const given = describeValues(set);
   const loadOnly = capabilities.hasFaults() ? '' : '; no fault can be tried, so only the load varies';
-  return `${system}${given && ` with ${given}`} for ${minutes} min, seed ${seed}${loadOnly}`;
+  return `${system}${given && ` with ${given}`} for ${minutes} min, seed ${seed}${jobs === 1 ? '' : `, ${jobs} trials at a time`}${loadOnly}`;
 }

@@ -7,7 +7,7 @@ import type { TrialResult } from '../model/index.ts';
 import { hasCode, RUN_FILES } from '../model/index.ts';
 import type { Launcher, PlannedRun, RunDirectories, StoredRun } from '../run/index.ts';
 import { runTrial } from '../run/index.ts';
-import type { Progress, Refusal, TrialRunner } from './context.ts';
+import type { Progress, Refusal, TrialRunner, TrialWishes } from './context.ts';
 import { type Design, scenarioText } from './design.ts';
 import type { SearchFolder } from './folder.ts';
 
@@ -39,6 +39,7 @@ export interface SearchHost {
 }
 
 export class LiveTrialRunner implements TrialRunner {
+  readonly jobs = 1;
   readonly #host: SearchHost;
   readonly #folder: SearchFolder;
   readonly #system: string;
@@ -68,9 +69,10 @@ export class LiveTrialRunner implements TrialRunner {
     }
   }
 
-  async trial(design: Design, seed: number): Promise<TrialResult | Refusal> {
+  async trial(design: Design, seed: number, wishes: TrialWishes = {}): Promise<TrialResult | Refusal> {
     const { root, directories, signals, systems } = this.#host;
-    signals.signal.throwIfAborted();
+    const signal = AbortSignal.any([signals.signal, ...(wishes.signal ? [wishes.signal] : [])]);
+    signal.throwIfAborted();
     const loaded = await this.load(design);
     if ('refused' in loaded) return loaded;
     const refused = await this.#host.refusal(loaded);
@@ -78,7 +80,7 @@ export class LiveTrialRunner implements TrialRunner {
     const plan = await this.#host.plan(loaded);
     const onDirectory = (path: string) => signals.watch(path);
     const { manifestFile } = systems;
-    return runTrial({ root, directories, plan, seed, manifestFile, signal: signals.signal, onDirectory });
+    return runTrial({ root, directories, plan, seed, manifestFile, signal, onDirectory, keepsData: wishes.explores });
   }
 
   async report(file: string, alert: string, seed: number): Promise<string | undefined> {
@@ -86,7 +88,9 @@ export class LiveTrialRunner implements TrialRunner {
     host.progress.note('\nAn ordinary run of the scenario, for its report:');
     const plan = await host.plan(await this.#loader.load(file, host.scenarioOptions));
     const { record, directory } = await host.run(plan, seed);
-    if (record.verdict?.criteria.some((each) => each.alert === alert && each.result === 'fail'))
+    const { result, criteria = [] } = record.verdict ?? {};
+    const hasFired = criteria.some((each) => each.alert === alert && each.result === 'fail');
+    if (alert === '' ? result === 'fail' && record.breakdowns !== undefined : hasFired)
       return join(directory.path, RUN_FILES.reportHtml);
     tidyAway(directory.path);
     host.signals.signal.throwIfAborted();

@@ -1,4 +1,4 @@
-/** `search`: random trials until a safety checker fails. */
+/** `search`: random trials until a safety checker fails or a node breaks down. */
 
 import type { ExitCode } from '../../model/index.ts';
 import { flagWords, GamedayError, setWords, shellWord } from '../../model/index.ts';
@@ -48,9 +48,14 @@ function show(context: Context, result: SearchResult, flags: SearchFlags): void 
     manifestFile === undefined
       ? own('search', ` --system ${result.system}`)
       : commandOn(context, 'search', manifestFile);
-  const { nodes, minutes, faults, workloads } = flags;
+  const { nodes, minutes, faults, workloads, jobs, strategy, keepGoing } = flags;
   const narrowed = { nodes, faults: faults && (faults.join() || 'none'), workloads: workloads?.join() };
-  const given = [...setWords(flags.set), ...flagWords({ ...narrowed, minutes, seed: result.seed })];
+  const chosen = { minutes, jobs, strategy: strategy === 'random' ? strategy : undefined, seed: result.seed };
+  const given = [
+    ...setWords(flags.set),
+    ...flagWords({ ...narrowed, ...chosen }),
+    ...(keepGoing ? ['--keep-going'] : []),
+  ];
   const words = {
     path: (path: string) => pathWord(context, path),
     run: (file: string) => `${runCommand} ${pathWord(context, file)}`,

@@ -1,5 +1,5 @@
 /** The command `search`, its flags and its help. */
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { WORKLOADS } from '../../../loadtests/workloads/list.ts';
 import { commaSeparated, integerFrom, TRIAL_FAULTS } from '../../model/index.ts';
@@ -10,6 +10,8 @@ import type { SearchFlags } from './command.ts';
 
 /** The longest search lasts a week. */
 const MINUTES_MAX = 10_080;
+/** The jobs share 10,000 ports. */
+const JOBS_MAX = 64;
 
 export function declareSearch(command: Command, cli: Cli): void {
   const workloads = WORKLOADS.map(({ name }) => name);
@@ -23,11 +25,18 @@ export function declareSearch(command: Command, cli: Cli): void {
       minutes(true),
       10,
     )
+    .option('--keep-going', 'Go on after a finding until the time is over, and list each kind of finding once', false)
+    .option('--jobs <count>', 'Trials to run side by side (default: one for every three cores, at most 8)', jobs)
     .option('--faults <kinds>', 'Kinds of fault to try, such as kill,partition, or none', (text) =>
       text === 'none' ? [] : parseNames(text, TRIAL_FAULTS),
     )
     .option('--workloads <names>', `Workloads to try, of ${workloads.join(', ')}`, (text) =>
       parseNames(text, workloads),
+    )
+    .addOption(
+      new Option('--strategy <name>', 'How trials are drawn; "random" is plain kills and partitions, to compare with')
+        .choices(['guided', 'random'])
+        .default('guided'),
     )
     .option('--seed <number>', 'Draw the trials of an earlier search again', integerFrom(0))
     .option('--json', JSON_ONLY, false)
@@ -41,6 +50,7 @@ export function declareSearch(command: Command, cli: Cli): void {
         examples(
           'gameday search --system kv',
           'gameday search --system ./redis/system.ts --set wait=1 --minutes 60',
+          'gameday search --keep-going --jobs 4 --minutes 60',
           'gameday search --faults kill,power_failure --shrink-minutes 0 --json',
         ),
       ].join('\n'),
@@ -57,6 +67,11 @@ function minutes(mayBeZero: boolean): (text: string) => number {
     const least = mayBeZero ? 'from 0' : 'above 0 and';
     throw new InvalidArgumentError(`Expected a number ${least} up to ${MINUTES_MAX}, such as 10 or 0.5.`);
   };
+}
+
+function jobs(text: string): number {
+  if (/^[1-9]\d*$/.test(text) && Number(text) <= JOBS_MAX) return Number(text);
+  throw new InvalidArgumentError(`Expected a whole number from 1 to ${JOBS_MAX}.`);
 }
 
 function parseNames(text: string, known: readonly string[]): readonly string[] {

@@ -11,7 +11,9 @@ const LIVE_MS = 1000;
 export class SearchProgress {
   readonly #context: Context;
   #startedAt = 0;
-  #current = { label: '', text: '' };
+  /** The texts of the trials under way, by their labels. */
+  readonly #open = new Map<string, string>();
+  #last = '';
   #timer: NodeJS.Timeout | undefined;
 
   constructor(context: Context) {
@@ -24,22 +26,40 @@ export class SearchProgress {
   }
 
   began(label: string, text: string): void {
-    const { stderr } = this.#context.terminal;
+    this.#open.set(label, text);
+    this.#last = label;
+    this.#showLive();
+  }
+
+  ended(outcome: string, isBad = false, label = this.#last): void {
+    const { stderr, errColors } = this.#context.terminal;
+    const paint = isBad ? errColors.red : errColors.dim;
+    const first = this.#open.has(label) ? `${this.#line(label, this.#open.get(label)!)}\n` : '';
     this.clear();
-    this.#current = { label, text };
-    if (!stderr.isTTY) return;
-    const show = () => stderr.write(CLEAR_LINE + shorten(this.#line(label, text), widthOf(stderr) - 1));
+    stderr.write(`${first}${' '.repeat(this.#line('', '').length)}${paint(printableLine(outcome))}\n`);
+    this.dropped(label);
+  }
+
+  dropped(label: string): void {
+    this.#open.delete(label);
+    this.#showLive();
+  }
+
+  /** Shows the oldest trial under way, and counts the others. */
+  #showLive(): void {
+    const { stderr } = this.#context.terminal;
+    const [oldest, ...others] = this.#open;
+    this.clear();
+    if (!stderr.isTTY || oldest === undefined) return;
+    const [label, text] = oldest;
+    const line = () => this.#line(label, others.length === 0 ? text : `and ${others.length} more: ${text}`);
+    const show = () => stderr.write(CLEAR_LINE + shorten(line(), widthOf(stderr) - 1));
     this.#timer = setInterval(show, LIVE_MS).unref();
     show();
   }
 
-  ended(outcome: string, isBad = false): void {
-    const { stderr, errColors } = this.#context.terminal;
-    const { label, text } = this.#current;
-    const paint = isBad ? errColors.red : errColors.dim;
-    const first = this.#line(label, text);
-    this.clear();
-    stderr.write(`${first}\n${' '.repeat(this.#line('', '').length)}${paint(printableLine(outcome))}\n`);
+  reducing(scenario: string): void {
+    this.#say('next', pathWord(this.#context, scenario));
   }
 
   found(scenario: string): void {
@@ -47,6 +67,7 @@ export class SearchProgress {
   }
 
   note(text: string): void {
+    this.clear();
     note(this.#context, text);
   }
 

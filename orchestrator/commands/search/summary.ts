@@ -1,6 +1,7 @@
 /** Formats the result of a search for the terminal. */
 import { dirname } from 'node:path';
 import { counted, grouped } from '../../../basics/counted.ts';
+import { listText } from '../../../basics/list_text.ts';
 import { printableLine } from '../../../basics/printable.ts';
 import { durationLiteral } from '../../model/index.ts';
 import type { FindingResult, Incident, SearchResult } from '../../search/index.ts';
@@ -10,6 +11,7 @@ import { SYMBOL } from '../run/verdict_table.ts';
 
 const LABEL_WIDTH = 13;
 const INCIDENTS_SHOWN = 5;
+const POINTS_SHOWN = 6;
 
 type Row = readonly [label: string, text: string | false | undefined];
 
@@ -25,19 +27,22 @@ export interface Words {
 }
 
 export function summaryText(result: SearchResult, words: Words, page: Page): string {
-  const { finding } = result;
+  const { findings, casualties, unjudged, trials } = result;
+  // Users copy paths and commands, so they are not broken.
+  const unbroken = { ...page, width: Number.POSITIVE_INFINITY };
+  const hasEndedEarly = findings.length === 1 && findings[0]!.trial > trials - result.jobs;
+  const lost = casualties.filter(({ trial }) => !findings.some((finding) => finding.trial === trial));
+  const files = findings.map((finding) => labelled(fileRows(finding, words), unbroken));
+  const repeat = labelled([['repeat', words.repeat]], unbroken);
   const blocks = [
-    labelled([...searchRows(result), ...(finding === null ? coverageRows(result) : [])], page),
-    labelled(
-      [...incidentRows('node lost', result.casualties, words), ...incidentRows('not judged', result.unjudged, words)],
-      page,
-    ),
-    [headline(result, page), ...labelled(finding === null ? [] : findingRows(finding, result), page)],
-    // Users copy paths and commands, so they are not broken.
-    labelled([...(finding === null ? [] : fileRows(finding, words)), ['repeat', words.repeat]], {
-      ...page,
-      width: Number.POSITIVE_INFINITY,
-    }),
+    labelled([...searchRows(result), ...(hasEndedEarly ? [] : coverageRows(result))], page),
+    labelled([...incidentRows('node lost', lost, words), ...incidentRows('not judged', unjudged, words)], page),
+    findings.length === 0 ? [headline(result, page)] : [],
+    ...findings.flatMap((finding, place) => [
+      [findingHeadline(result, place, page), ...labelled(findingRows(finding, result), page)],
+      findings.length === 1 ? [...files[place]!, ...repeat] : files[place]!,
+    ]),
+    findings.length === 1 ? [] : repeat,
   ];
   return blocks
     .filter((lines) => lines.length > 0)
@@ -45,16 +50,25 @@ export function summaryText(result: SearchResult, words: Words, page: Page): str
     .join('\n\n');
 }
 
-function searchRows({ trials, seconds, seed, trialsPerMinute, faultsPerMinute, covered }: SearchResult): Row[] {
+function searchRows(result: SearchResult): Row[] {
+  const { trials, seconds, seed, trialsPerMinute, faultsPerMinute, loadShare, covered, crashPoints } = result;
   const faults = Object.values(covered.faults).reduce((sum, count) => sum + count, 0);
   const counts = `${counted(trials, 'trial')}, ${counted(faults, 'fault')} and ${counted(covered.operations, 'operation')}`;
   return [
     ['searched', `${counts} in ${durationLiteral(seconds * 1000)}, with seed ${seed}`],
     ['a minute', `${trialsPerMinute.toFixed(1)} trials, ${faultsPerMinute.toFixed(1)} faults`],
+    ['under load', `${Math.round(100 * loadShare)} % of the time`],
+    ['crash points', crashPoints.known > 0 && `${crashPoints.struck} of ${crashPoints.known} struck`],
   ];
 }
 
-function coverageRows({ covered, notCovered: { untried, leftOut, undecided } }: SearchResult): Row[] {
+function coverageRows({
+  covered,
+  crashPoints,
+  notCovered: { untried, leftOut, undecided, missed },
+}: SearchResult): Row[] {
+  const more = crashPoints.neverStruck.length - POINTS_SHOWN;
+  const points = [...crashPoints.neverStruck.slice(0, POINTS_SHOWN), ...(more > 0 ? [`${more} more`] : [])];
   const listed = (counts: Readonly<Record<string, number>>) =>
     Object.entries(counts)
       .map(([name, count]) => `${name} (${grouped(count)})`)
@@ -69,6 +83,11 @@ function coverageRows({ covered, notCovered: { untried, leftOut, undecided } }: 
     ...Object.entries(undecided).map(
       ([checker, { trials, reason }]): Row => ['undecided', `${checker} in ${counted(trials, 'trial')}: ${reason}`],
     ),
+    ['missed', listed(Object.fromEntries(Object.entries(missed).map(([kind, each]) => [kind, each.injections])))],
+    ...Object.entries(missed).map(
+      ([kind, { reason }]): Row => ['never struck', !covered.faults[kind] && `${kind}: ${reason}`],
+    ),
+    ['never struck', points.join(', ')],
     ['not covered', untried.join(', ')],
     ...leftOut.map((text): Row => ['left out', text]),
   ];
@@ -84,13 +103,16 @@ function incidentRows(label: string, incidents: readonly Incident[], { path }: W
   ];
 }
 
+function findingHeadline({ system, findings, interrupted }: SearchResult, place: number, { colors }: Page): string {
+  const { text, alert } = findings[place]!;
+  const cut = interrupted === undefined || place > 0 ? '' : colors.yellow(`interrupted by ${interrupted}\n`);
+  const title = `${SYMBOL.fail} FINDING${findings.length === 1 ? '' : ` ${place + 1} of ${findings.length}`}`;
+  return `${cut}${colors.red(colors.bold(title))}  ${printableLine(`${system}: ${text}${alert && ` (${alert})`}`)}`;
+}
+
 function headline(result: SearchResult, { colors }: Page): string {
-  const { system, finding, reason, interrupted, casualties, unjudged } = result;
+  const { system, reason, interrupted, casualties, unjudged } = result;
   const cut = interrupted === undefined ? '' : colors.yellow(`interrupted by ${interrupted}\n`);
-  if (finding !== null) {
-    const text = printableLine(`${system}: ${finding.text} (${finding.alert})`);
-    return `${cut}${colors.red(colors.bold(`${SYMBOL.fail} FINDING`))}  ${text}`;
-  }
   if (reason !== undefined)
     return `${cut}${colors.yellow(colors.bold(`${SYMBOL.inconclusive} INCONCLUSIVE`))}  ${system}: ${printableLine(reason)}`;
   const lost = casualties.length === 0 ? '' : `; a node was lost in ${casualties.length}`;
@@ -100,13 +122,15 @@ function headline(result: SearchResult, { colors }: Page): string {
 }
 
 function findingRows(finding: FindingResult, { interrupted }: SearchResult): Row[] {
-  const { trial, secondsToFinding, hasRepeated, reproduces, steps, isSmallest, report } = finding;
+  const { trial, secondsToFinding, hasRepeated, reproduces, steps, isSmallest, report, count, faults } = finding;
   const often = `${reproduces.objected} of ${reproduces.trials}`;
-  const found: Row = ['found', `after ${durationLiteral(secondsToFinding * 1000)}, in trial ${trial}`];
+  const again =
+    count === 1 ? '' : ` and ${count - 1} more${faults.length === 0 ? '' : `, each time near ${faults[0]}`}`;
+  const found: Row = ['found', `after ${durationLiteral(secondsToFinding * 1000)}, in trial ${trial}${again}`];
   if (hasRepeated === false)
     return [
       found,
-      ['reproduces', `${often}: it did not repeat, so it was not shrunk. The trial's history shows that it happened`],
+      ['reproduces', `${often}: it did not repeat, so it was not shrunk. The trial's files show that it happened`],
     ];
   const rest = isSmallest || hasRepeated === null ? '' : '; it may get smaller with more --shrink-minutes';
   return [
@@ -120,14 +144,20 @@ function findingRows(finding: FindingResult, { interrupted }: SearchResult): Row
   ];
 }
 
-function fileRows({ scenario, report, directory }: FindingResult, { path, run, bundle }: Words): Row[] {
+function fileRows({ scenario, report, directory, data }: FindingResult, { path, run, bundle }: Words): Row[] {
   return [
     ['scenario', path(scenario)],
     ['report', report !== null && path(report)],
     ['first trial', path(directory)],
+    ['node data', data !== null && `${path(data.directory)} (${dataText(data)})`],
     ['send it', bundle(report === null ? directory : dirname(report))],
     ['run it', run(scenario)],
   ];
+}
+
+function dataText({ bytes, bytesMax, leftOut }: NonNullable<FindingResult['data']>): string {
+  const size = (count: number) => `${grouped(Math.ceil(count / 2 ** 20))} MiB`;
+  return leftOut.length === 0 ? size(bytes) : `without ${listText(leftOut)}, as at most ${size(bytesMax)} are kept`;
 }
 
 /** Leaves out the rows without a text. */

@@ -48,9 +48,9 @@ export async function read(reading: Reading): Promise<Buffer> {
   return outcome.output;
 }
 
-/** Answers a request in the process outside the namespace. It does not reject. */
+/** Answers the request of a child process, by asking on if this process is in a namespace, too. It does not reject. */
 export async function answerReading({ id, reading }: ReadingRequest, signal: AbortSignal): Promise<ReadingAnswer> {
-  return { type: 'read', id, ...(await readHere(reading, signal)) };
+  return { type: 'read', id, ...(await (readsOutside() ? askOutside(reading) : readHere(reading, signal))) };
 }
 
 async function readHere(reading: Reading, signal?: AbortSignal): Promise<Outcome> {

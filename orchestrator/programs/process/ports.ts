@@ -10,6 +10,16 @@ const LOWEST = 20_000;
 const HIGHEST = 30_000;
 const ATTEMPTS = 200;
 
+/** Says which of several processes of one command this is, such as `2/4`. */
+export const JOB_VARIABLE = 'GAMEDAY_JOB';
+
+/** Each job has a part of the range. Otherwise it might take the port of another's killed node, and get its peers' messages. */
+function randomPort(): number {
+  const [, job = 1, jobs = 1] = /^(\d+)\/(\d+)$/.exec(process.env[JOB_VARIABLE] ?? '')?.map(Number) ?? [];
+  const size = Math.floor((HIGHEST - LOWEST) / jobs);
+  return LOWEST + (job - 1) * size + randomInt(size);
+}
+
 export class PortReservation {
   readonly ports: readonly number[];
   readonly #servers: readonly Server[];
@@ -27,7 +37,7 @@ export class PortReservation {
 export async function reservePorts(count: number): Promise<PortReservation> {
   const servers: Server[] = [];
   for (let attempt = 0; servers.length < count; attempt += 1) {
-    const server = await tryListen(randomInt(LOWEST, HIGHEST));
+    const server = await tryListen(randomPort());
     if (server !== undefined) servers.push(server);
     else if (attempt >= ATTEMPTS) {
       await new PortReservation(servers).release();

@@ -1,7 +1,7 @@
 /** Derives the result of a trial from its record. */
 import { groupBy } from '../../../basics/group_by.ts';
 import { CHECKERS, recordedResult } from '../../inputs/index.ts';
-import type { Objection, TrialResult } from '../../model/index.ts';
+import type { TrialResult } from '../../model/index.ts';
 import {
   errorText,
   hasFailedToHeal,
@@ -10,8 +10,12 @@ import {
   type RunRecord,
   tookEffect,
 } from '../../model/index.ts';
+import { objectionsIn } from './objections.ts';
 
-type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'casualties' | 'exits' | 'servesNobody' | 'error'>;
+type Recorded = Pick<
+  RunRecord,
+  'checkers' | 'faults' | 'load' | 'casualties' | 'breakdowns' | 'exits' | 'servesNobody' | 'error'
+>;
 
 /** @param notAsked the checkers that had nothing to judge, such as that of equal states in a cluster of one */
 export function trialResult(
@@ -22,13 +26,7 @@ export function trialResult(
   // The checkers may have read through a bridge that had failed. An ordinary run has no verdict then, either.
   const checkers = error === undefined ? record.checkers : undefined;
   const judged = CHECKERS.filter((checker) => recordedResult(checkers, checker) != null);
-  const objections = judged.flatMap((checker): Objection[] => {
-    const finding = checker.finding(recordedResult(checkers, checker));
-    if (finding === null) return [];
-    const from = finding.dated?.occurrences.from;
-    const when = from === undefined ? {} : { firstAtMs: from - record.load!.from };
-    return [{ checker: checker.name, alert: checker.alert, text: finding.text, ...when }];
-  });
+  const objections = objectionsIn({ ...record, checkers });
   const undecided = Object.entries(checkers?.problems ?? {}).flatMap(([name, why]) =>
     why === undefined || notAsked.has(name) ? [] : [[name, why] as const],
   );

@@ -21,6 +21,8 @@ import { Experiment, runEveryStep, type Watcher } from '../experiment.ts';
 import { Journal, newRecord } from '../journal.ts';
 import type { RunOptions } from '../options.ts';
 import { type Observed, observedIn } from './observed.ts';
+import { keepData } from './kept_data.ts';
+import { objectionsIn } from './objections.ts';
 import { trialResult } from './result.ts';
 
 export interface TrialOptions {
@@ -35,6 +37,8 @@ export interface TrialOptions {
   readonly manifestFile?: string | undefined;
   /** Asks for `calls` in the result. Set it only if `whyNoCrashPoints` has no reason. */
   readonly recordsCalls?: boolean | undefined;
+  /** Whether the nodes' data stay in the trial's folder if it has an objection. */
+  readonly keepsData?: boolean | undefined;
   /** Called with the trial's folder before any process starts. */
   readonly onDirectory?: (path: string) => void;
 }
@@ -69,14 +73,27 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
     });
     const notAsked = new Set(unavailableCheckers(plan.loaded.manifest));
     let capabilities: Capabilities & Observed = {};
+    let kept: Awaited<ReturnType<typeof keepData>>;
+    const keep = async (cluster: Cluster) => {
+      const { record } = run.journal;
+      const isWanted = given.keepsData && !signal.aborted && !record.error && objectionsIn(record).length > 0;
+      // A finding counts even if its data cannot be kept.
+      if (isWanted) kept = await keepData(cluster.all).catch(() => undefined);
+    };
     await plan.source.drive!(run, async (driver) => {
-      capabilities = await perform(run, new Experiment(run, driver, unaskedCheckerWatcher(notAsked)));
+      capabilities = await perform(run, new Experiment(run, driver, unaskedCheckerWatcher(notAsked)), keep);
     });
     run.journal.enter('done');
-    tidyAway(signal.aborted ? directory.path : join(directory.path, RUN_FILES.nodes));
+    tidyAway(...(signal.aborted ? [directory.path] : (kept?.surplus ?? [join(directory.path, RUN_FILES.nodes)])));
     signal.throwIfAborted();
     const seconds = (performance.now() - began) / 1000;
-    return { ...trialResult(run.journal.record, notAsked), ...capabilities, seconds, directory: directory.path };
+    return {
+      ...trialResult(run.journal.record, notAsked),
+      ...capabilities,
+      ...(kept && { data: kept.data }),
+      seconds,
+      directory: directory.path,
+    };
   } finally {
     signal.removeEventListener('abort', abort);
     unlock();
@@ -134,7 +151,11 @@ function unaskedCheckerWatcher(notAsked: Set<string>): Watcher {
 }
 
 /** Runs the experiment, and records its failure if it has one. Rejects only if it cannot be stopped. */
-async function perform({ options, journal }: RunContext, experiment: Experiment): Promise<Capabilities & Observed> {
+async function perform(
+  { options, journal }: RunContext,
+  experiment: Experiment,
+  keep: (cluster: Cluster) => Promise<void>,
+): Promise<Capabilities & Observed> {
   const logDirectory = join(journal.directory.path, RUN_FILES.logs);
   const logClock = new LogClock(logDirectory);
   let capabilities: Capabilities = {};
@@ -156,7 +177,12 @@ async function perform({ options, journal }: RunContext, experiment: Experiment)
     if (!options.signal.aborted) journal.update({ error: errorRecord(error) });
   } finally {
     logClock.stop();
-    await runEveryStep([() => experiment.enter('stopping', 0), () => experiment.heal(), () => experiment.discard()]);
+    await runEveryStep([
+      () => experiment.enter('stopping', 0),
+      () => experiment.heal(),
+      () => keep(experiment.cluster),
+      () => experiment.discard(),
+    ]);
   }
   if (options.signal.aborted) return capabilities;
   return { ...capabilities, ...(await observedIn(journal.record, experiment.observations, members, logDirectory)) };

@@ -67,6 +67,7 @@ function cleanResult(design: Design, directory: string): TrialResult {
 
 export interface FakeOptions extends Partial<Budgets> {
   readonly seed?: number;
+  readonly jobs?: number;
   readonly manifest?: SystemManifest;
   readonly restrictions?: Restrictions;
   readonly signal?: AbortSignal;
@@ -84,6 +85,7 @@ export async function fakeSearch(parent: string, behaviour: Behaviour, options: 
   const designs: Design[] = [];
   let now = 0;
   const runner: TrialRunner = {
+    jobs: options.jobs ?? 1,
     now: () => now,
     async trial(design, trialSeed) {
       const changes = behaviour(design, new Prng(trialSeed), designs.push(design));
@@ -104,6 +106,6 @@ export async function fakeSearch(parent: string, behaviour: Behaviour, options: 
     folder: new SearchFolder(join(base, 'search')),
     progress: { began() {}, ended() {}, found() {} },
   };
-  const result = await search(context, { searchMs, shrinkMs }, signal);
+  const result = await search(context, { searchMs, shrinkMs, keepsGoing: options.keepsGoing }, signal);
   return { result, designs, base, elapsedMs: now };
 }

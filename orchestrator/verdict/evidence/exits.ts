@@ -5,10 +5,10 @@ import { durationLiteral, injectionName, loadedMs } from '../../model/index.ts';
 import { shown } from './inputs.ts';
 
 export function exitFindings(record: RunRecord): Finding[] {
-  const { exits = [], scenario, casualties } = record;
-  // Where only safety is judged, a crash is no violation, and the casualties already keep the run from passing.
+  const { exits = [], scenario, casualties, breakdowns = [] } = record;
+  // Where only safety is judged, each end was looked into. An excused one is a casualty, which keeps the run from passing.
   const isSafety = scenario.judge === 'safety';
-  if (isSafety && casualties !== undefined) return [];
+  if (isSafety && casualties !== undefined) return breakdowns.map(({ text }) => ({ result: 'fail', text }));
   return exits.map((exit) => {
     const what = `${exit.name} ${exit.how} ${whenText(exit, record)}${sequelText(exit)}`;
     if (exit.isAllowed) return shown(`${what}; \`may_exit\` allows that`);

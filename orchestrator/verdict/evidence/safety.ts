@@ -33,7 +33,10 @@ export function safetyFaultFindings({ name, kind, target }: FaultPlan, { faults 
 export function safetyFindings({ record, load }: EvidenceInput): Finding[] {
   const { scenario, checkers } = record;
   if (scenario.judge !== 'safety') return [];
-  const damage = lastingDamage(record).map(missing);
+  // `exitFindings` has the breakdowns.
+  const damage = lastingDamage(record)
+    .filter((text) => !record.breakdowns?.some((breakdown) => breakdown.text === text))
+    .map(missing);
   const names = CHECKERS.filter((checker) => recordedResult(checkers, checker) != null).map(({ name }) => name);
   if (names.length === 0) return [...damage, missing('only safety is judged, and no checker has a result')];
   if (load === null) return damage;

@@ -1,0 +1,30 @@
+/** Finds the line of a log in which a program reports its own crash. A dump of stacks or memory may follow it. */
+import { withoutColors } from '../../../basics/printable.ts';
+
+/** The reports of Go, Rust, C, zap, Redis, PostgreSQL and the JVM's own crash. */
+const CRASH =
+  /^(?:panic|fatal error): |\bPANIC\b|"level":"d?panic"|\bpanicked at\b|[Aa]ssert(?:ion)?\b.{0,200}\bfailed|AssertionError|' is not true|crashed by signal|[Ss]egmentation fault|^#\s+SIG[A-Z]+ \(/;
+/** The first line of an exception of Node, Python or the JVM. */
+const EXCEPTION = /^(?:Exception in thread |(?:Uncaught )?[\w.$]*(?:Error|Exception)(?: \[\w+\])?: )/;
+/** A program that logs exceptions and goes on has many of them, so only one near the end counts. */
+const EXCEPTION_LINES = 40;
+
+/** The number of lines at the end of a log that hold the report of a crash. */
+export const CRASH_LINES = 2000;
+
+/** Returns the last report of a panic, a failed assertion or a fatal signal. */
+export function crashLineIn(log: string): string | undefined {
+  return linesOf(log).findLast((line) => CRASH.test(line));
+}
+
+export function exceptionLineIn(log: string): string | undefined {
+  return linesOf(log)
+    .slice(-EXCEPTION_LINES)
+    .findLast((line) => EXCEPTION.test(line));
+}
+
+function linesOf(log: string): string[] {
+  return withoutColors(log)
+    .split(/[\r\n]+/)
+    .map((line) => line.trim());
+}

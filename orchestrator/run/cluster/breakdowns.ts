@@ -1,0 +1,171 @@
+/**
+ * Looks into the members that have ended by themselves or are not ready, once all faults are healed. It starts the first
+ * again, as a supervisor would, and waits longer for the others. What no fault and no busy machine excuses is a breakdown.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { messageOf } from '../../../basics/message_of.ts';
+import type { Breakdown, ExitRecord, FaultRecord } from '../../model/index.ts';
+import { remainingNodes } from '../../model/index.ts';
+import { watchStarvation } from '../machine/starvation.ts';
+import { type Ending, Excuses, endingOfExit, endingOfNode } from './endings.ts';
+import type { ClusterNode } from './types.ts';
+
+const POLL_MS = 100;
+const STARTS_MAX = 3;
+
+export type Patient = Pick<
+  ClusterNode,
+  'index' | 'name' | 'containerName' | 'hasFinished' | 'isOutside' | 'state' | 'exitStatus'
+> &
+  Pick<ClusterNode, 'logTail' | 'readiness' | 'start' | 'processIds'>;
+
+export interface Examination {
+  readonly members: readonly Patient[];
+  readonly faults: readonly FaultRecord[];
+  readonly exits: readonly ExitRecord[];
+  /** Whether the scenario's `may_exit` names the member. */
+  mayExit(member: Patient): boolean;
+  /** How long a member may take to be ready before that is a breakdown. */
+  readonly patienceMs: number;
+  /** How long to wait for the others once a breakdown is certain. */
+  readonly graceMs: number;
+  /** The pause before a member is started once more. */
+  readonly restartMs: number;
+  readonly signal: AbortSignal;
+  readonly watchStarvation?: typeof watchStarvation;
+}
+
+/** What is known of one member. It is a breakdown if it has a `kind`. */
+export type Casualty = Omit<Breakdown, 'kind'> & Partial<Pick<Breakdown, 'kind'>>;
+
+/** A member or a sidecar that has ended by itself. */
+interface Ended {
+  readonly name: string;
+  /** Absent for a sidecar. */
+  readonly member: Patient | undefined;
+  readonly position: number;
+  readonly at: number | undefined;
+  readonly first: Ending;
+  /** Whether Gameday starts it again. A container is left to Docker's restart policy. */
+  readonly isSupervised: boolean;
+  starts: number;
+  /** How it ended after its last start. */
+  last?: Ending;
+  /** Why it could not be started. */
+  obstacle?: string;
+}
+
+export async function examine(given: Examination): Promise<Casualty[]> {
+  const excuses = new Excuses(given.faults);
+  const expected = remainingNodes(given.members, given.faults).filter(({ hasFinished }) => !hasFinished);
+  const ended = listEnded(given, expected);
+  const pids = expected.flatMap((member) => member.processIds?.() ?? []);
+  const wasStarved = (given.watchStarvation ?? watchStarvation)(pids);
+  const isCertain = ended.some(({ position, first, at }) => excuses.forEnd(position, first, at) === undefined);
+  const unready = await supervise(given, expected, ended, isCertain || excuses.forUnready() !== undefined);
+  const casualties = ended.map((each) => {
+    const arePeersAway = expected.some((other) => other !== each.member && other.state !== 'running');
+    return judgeEnded(each, excuses, arePeersAway);
+  });
+  // A member may wait for one that is down, and then only the latter counts.
+  const isOtherDown = expected.some(({ state }) => state !== 'running') || ended.some(({ member }) => !member);
+  if (isOtherDown || isCertain) return casualties;
+  const excuse = excuses.forUnready() ?? (wasStarved() ? 'the machine was too busy to tell' : undefined);
+  return [...casualties, ...[...unready].map(([member, answer]) => judgeUnready(member, answer, excuse, given))];
+}
+
+function listEnded({ members, exits, mayExit }: Examination, expected: readonly Patient[]): Ended[] {
+  const isOf = (member: Patient, { name }: ExitRecord) => name === member.name || name === member.containerName;
+  const ofMembers = members.flatMap((member): Ended[] => {
+    const exit = exits.find((each) => isOf(member, each));
+    const isDown = expected.includes(member) && hasEnded(member);
+    if ((exit === undefined && !isDown) || mayExit(member)) return [];
+    const isSupervised = isDown && member.containerName === undefined;
+    const first = isSupervised || exit === undefined ? endingOfNode(member) : endingOfExit(exit);
+    const name = exit?.name ?? member.name;
+    return [{ name, member, position: member.index, at: exit?.at, first, isSupervised, starts: 0 }];
+  });
+  const ofSidecars = exits.flatMap((exit): Ended[] => {
+    const node = members.find(({ name }) => exit.name.endsWith(` of ${name}`));
+    // A sidecar may end because its node did.
+    if (node === undefined || exit.isAllowed || ofMembers.some(({ member }) => member === node)) return [];
+    const { name, at } = exit;
+    const first = endingOfExit(exit);
+    return [{ name, member: undefined, position: node.index, at, first, isSupervised: false, starts: 0 }];
+  });
+  // The first to end may have taken the others with it.
+  return [...ofMembers, ...ofSidecars].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+}
+
+function hasEnded({ state, exitStatus }: Patient): boolean {
+  return state === 'stopped' && exitStatus !== undefined;
+}
+
+/**
+ * Starts the ended members, and waits until all that run are ready. Returns the last answers of those that are not.
+ * @param isBrief whether a longer wait could change nothing
+ */
+async function supervise(
+  { patienceMs, graceMs, restartMs, signal }: Examination,
+  expected: readonly Patient[],
+  ended: readonly Ended[],
+  isBrief: boolean,
+): Promise<Map<Patient, string>> {
+  const began = performance.now();
+  const mayStart = ({ member, isSupervised, starts, obstacle }: Ended) =>
+    isSupervised && hasEnded(member!) && starts < STARTS_MAX && obstacle === undefined;
+  for (;;) {
+    const due = ended.filter(mayStart);
+    if (due.some(({ starts }) => starts > 0)) await delay(restartMs, undefined, { signal });
+    await Promise.all(due.map(startAgain));
+    const running = expected.filter(({ state }) => state === 'running');
+    const answers = await Promise.all(running.map((member) => member.readiness()));
+    const unready = running.flatMap((member, place) => {
+      const answer = answers[place]!;
+      return answer === true ? [] : [[member, answer] as const];
+    });
+    for (const each of ended)
+      each.last = each.starts > 0 && hasEnded(each.member!) ? endingOfNode(each.member!) : undefined;
+    const limitMs = isBrief || running.length < expected.length ? graceMs : patienceMs;
+    const isOver = unready.length === 0 || performance.now() - began >= limitMs;
+    if (isOver && !ended.some(mayStart)) return new Map(unready);
+    await delay(POLL_MS, undefined, { signal });
+  }
+}
+
+async function startAgain(ended: Ended): Promise<void> {
+  try {
+    await ended.member!.start();
+    ended.starts += 1;
+  } catch (error) {
+    ended.obstacle = messageOf(error).split('\n')[0]!;
+  }
+}
+
+function judgeEnded(ended: Ended, excuses: Excuses, arePeersAway: boolean): Casualty {
+  const { name, member, position, at, first, last, starts, obstacle } = ended;
+  const describe = (ending: Ending, sequel: string, kind: Breakdown['kind'], excuse: string | undefined): Casualty => {
+    const remark = excuse === undefined ? '' : `, which is no finding, as ${excuse}`;
+    const text = `${name} stopped by itself (it ${ending.how})${sequel}${remark}${ending.cause ? `: ${ending.cause}` : ''}`;
+    return { name, text, at, ...(ending.isTelling && { cause: ending.cause }), ...(excuse === undefined && { kind }) };
+  };
+  const forEnd = excuses.forEnd(position, first, at);
+  if (obstacle !== undefined) return describe(first, ` and could not be started (${obstacle})`, 'crash', forEnd);
+  if (last === undefined) {
+    const runs = member?.state === 'running' && (starts > 0 || member.containerName !== undefined);
+    return describe(first, runs ? ' and ran when it was started again' : '', 'crash', forEnd);
+  }
+  const sequel = ' and does not start again';
+  if (forEnd === undefined) return describe(first, sequel, 'no start', undefined);
+  return describe(last, sequel, 'no start', excuses.forNoStart(position, last, arePeersAway));
+}
+
+function judgeUnready(member: Patient, answer: string, excuse: string | undefined, given: Examination): Casualty {
+  const { name } = member;
+  const { cause, isTelling } = endingOfNode(member);
+  const log = isTelling ? `: ${cause}` : '';
+  if (excuse !== undefined)
+    return { name, text: `${name} was not ready again (${answer}), which is no finding, as ${excuse}${log}` };
+  const waited = `${Math.round(given.patienceMs / 1000)} s more`;
+  return { name, kind: 'not ready', text: `${name} was not ready again, even after ${waited} (${answer})${log}` };
+}

@@ -1,0 +1,137 @@
+/** Reads how a member has ended by itself, and says whether a sound system may end so. */
+import { isSerious, readableLine } from '../../inputs/index.ts';
+import type { ExitRecord, FaultKind, FaultRecord } from '../../model/index.ts';
+import { changesMembers, hasFailedToHeal, stopsNodes, struckMembers } from '../../model/index.ts';
+import { CRASH_LINES, causeIn, crashLineIn, exceptionLineIn } from '../../programs/index.ts';
+import { exitText, LOG_LINES } from './readiness.ts';
+import type { ClusterNode } from './types.ts';
+
+/** After these, a sound node may refuse its data for good. */
+const DAMAGING: readonly FaultKind[] = ['corrupt_file', 'flipped_bit', 'lying_fsync'];
+/** A sound node may answer these by ending, or by serving nobody until it is started again. */
+const REFUSING: readonly string[] = ['disk_full', 'disk_stall', 'io_error'];
+/** The heal of these only starts the node. If it fails, nothing else is left in force. */
+const HEALED_BY_START: readonly string[] = ['kill', 'restart', 'power_failure', 'upgrade', 'torn_write', 'io_error'];
+/** A node may take this long to end because of a fault that is over. */
+const AFTERMATH_MS = 10_000;
+const CAUSE_LENGTH_MAX = 300;
+
+const OF_MACHINE =
+  /EADDRINUSE|address already in use|ENOSPC|no space left|\bEIO\b|input\/output error|EMFILE|too many open files|ENOMEM|cannot allocate memory/i;
+const OF_PEERS =
+  /connection (?:was )?(?:refused|reset|closed|lost|terminated)|ECONN|EPIPE|unreachable|no route|timed? ?out|deadline exceeded|quorum|majority|\bpeers?\b|isolated|(?:no|lost(?: the| its)?) (?:leader|lease|contact|connection)|(?:cannot|could not|unable to|failed to) (?:connect|reach|join)|session.{0,20}expired/i;
+/** Signals that only another program sends, such as the kernel's killer when memory is short. Docker adds 128 to them. */
+const FROM_OUTSIDE = /^(?:was ended by SIG(?:KILL|TERM|INT|HUP)|exited with code (?:137|143))$/;
+const FATAL_SIGNAL = /^was ended by SIG|^exited with code (?:134|139)$|out of memory/;
+
+export interface Ending {
+  /** Words that follow the name, such as `exited with code 2`. */
+  readonly how: string;
+  /** The line of the log that most likely says why. */
+  readonly cause: string | undefined;
+  /** Whether it is a panic, a failed assertion or a fatal signal, and so not on purpose. */
+  readonly isCrash: boolean;
+  /** Whether `cause` reports an error. Otherwise it is only the end of the log. */
+  readonly isTelling: boolean;
+}
+
+export function endingOfNode(node: Pick<ClusterNode, 'exitStatus' | 'logTail'>): Ending {
+  const log = node.logTail(CRASH_LINES);
+  return endingOf(
+    exitText(node.exitStatus),
+    crashLineIn(log) ?? exceptionLineIn(log) ?? causeIn(node.logTail(LOG_LINES)),
+  );
+}
+
+export function endingOfExit({ how, cause }: ExitRecord): Ending {
+  return endingOf(how, cause);
+}
+
+function endingOf(how: string, line: string | undefined): Ending {
+  const isReported = line !== undefined && crashLineIn(line) !== undefined;
+  const cause = line && readableLine(line).slice(0, CAUSE_LENGTH_MAX);
+  const isCrash = isReported || (FATAL_SIGNAL.test(how) && !FROM_OUTSIDE.test(how));
+  return { how, cause, isCrash, isTelling: isReported || (line !== undefined && isSerious(line)) };
+}
+
+/** What the faults of a run excuse. Each method returns the excuse as a clause, or undefined if there is none. */
+export class Excuses {
+  readonly #faults: readonly FaultRecord[];
+
+  constructor(faults: readonly FaultRecord[]) {
+    this.#faults = faults.filter(({ injectedAt }) => injectedAt !== undefined);
+  }
+
+  /**
+   * For an end after which the member runs again.
+   * @param at undefined for an end that was not recorded, because a fault of the member's data was in force
+   */
+  forEnd(position: number, ending: Ending, at: number | undefined): string | undefined {
+    if (at === undefined) return 'a fault of its data was in force';
+    if (FROM_OUTSIDE.test(ending.how)) return 'another program ended it';
+    const leaves = (fault: FaultRecord) => fault.kind === 'remove' && strikes(fault, position);
+    if (this.#faults.some((fault) => leaves(fault) && fault.injectedAt! <= at)) return 'it had been removed';
+    const refusing = this.#around(at).find((fault) => REFUSING.includes(fault.kind) && strikes(fault, position));
+    if (refusing !== undefined) return `that is an answer to ${refusing.kind}`;
+    if (isForPeers(ending) && this.#around(at).length > 0) return 'it gave up while a fault kept it from its peers';
+    return this.#always(position, ending);
+  }
+
+  /** For a member that ends whenever it is started, after all heals. */
+  forNoStart(position: number, ending: Ending, arePeersAway: boolean): string | undefined {
+    if (FROM_OUTSIDE.test(ending.how)) return 'another program ended it';
+    if (isForPeers(ending) && (arePeersAway || this.#faults.some(({ isPermanent }) => isPermanent)))
+      return 'it lacks its peers';
+    return this.#leftInForce() ?? this.#always(position, ending);
+  }
+
+  /** For members that run and stay unready. A member may wait for another, so a fault of any of them counts. */
+  forUnready(): string | undefined {
+    const lasting = this.#faults.find(
+      (fault) =>
+        fault.isPermanent ||
+        DAMAGING.includes(fault.kind) ||
+        (REFUSING.includes(fault.kind) && fault.kind !== 'disk_stall') ||
+        (changesMembers(fault) && fault.healedAt === undefined),
+    );
+    if (lasting !== undefined) return `a sound node may stay so after ${lasting.kind}`;
+    const positions = this.#faults.flatMap(struckMembers);
+    return this.#leftInForce() ?? positions.map((position) => this.#cutShort(position)).find(Boolean);
+  }
+
+  #always(position: number, { cause = '' }: Ending): string | undefined {
+    if (OF_MACHINE.test(cause)) return 'it lacked a port, a disk or memory';
+    const damaging = this.#faults.find((fault) => DAMAGING.includes(fault.kind) && strikes(fault, position));
+    return damaging === undefined ? this.#cutShort(position) : `${damaging.kind} had damaged its data`;
+  }
+
+  #leftInForce(): string | undefined {
+    const fault = this.#faults.find((each) => hasFailedToHeal(each) && !HEALED_BY_START.includes(each.kind));
+    return fault && `${fault.kind} could not be healed`;
+  }
+
+  /** A new member that is ended before it has joined may be left with half of its first state. */
+  #cutShort(position: number): string | undefined {
+    const own = this.#faults.filter((fault) => strikes(fault, position));
+    const joins = own.filter(({ kind }) => kind === 'add' || kind === 'replace');
+    const ends = own.filter((fault) => stopsNodes(fault.kind) && !changesMembers(fault));
+    const isCut = joins.some(({ injectedAt: from, healedAt: to = Number.POSITIVE_INFINITY }) =>
+      ends.some(({ injectedAt }) => from! <= injectedAt! && injectedAt! <= to),
+    );
+    return isCut || joins.some(({ healedAt }) => healedAt === undefined) ? 'its joining was cut short' : undefined;
+  }
+
+  /** Returns the faults that were in force at that time, or shortly before. */
+  #around(at: number): FaultRecord[] {
+    return this.#faults.filter(({ injectedAt, healedAt = at }) => injectedAt! <= at && at <= healedAt + AFTERMATH_MS);
+  }
+}
+
+/** Whether the member ended in order, and either says that it lacks its peers or reports no failure. */
+function isForPeers({ how, cause = '', isCrash }: Ending): boolean {
+  return !isCrash && (OF_PEERS.test(cause) || how === 'exited with code 0');
+}
+
+function strikes(fault: FaultRecord, position: number): boolean {
+  return struckMembers(fault).includes(position);
+}

@@ -1,0 +1,70 @@
+/** Lists what went wrong in a run: the findings of the checkers, and then the members that broke down. */
+import { CHECKERS, recordedResult } from '../../inputs/index.ts';
+import type { Breakdown, FaultKind, FaultRecord, Objection, RunRecord } from '../../model/index.ts';
+import { CRASH, errorPattern } from '../../model/index.ts';
+
+/** A fault is a suspect if it was in force this shortly before what went wrong. */
+const BEFORE_MS = 2000;
+/** Or this shortly after: a lost write is acknowledged before the fault that loses it. */
+const AFTER_MS = 3000;
+/** The end of a long line has the values of one case. */
+const PATTERN_WORDS = 12;
+
+type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'breakdowns'>;
+
+export function objectionsIn({ checkers, faults, load, breakdowns = [] }: Recorded): Objection[] {
+  const struck = faults.filter(({ injectedAt }) => injectedAt !== undefined);
+  const since = (at: number | undefined) => (at === undefined ? {} : { firstAtMs: at - load!.from });
+  const ofCheckers = CHECKERS.flatMap((checker): Objection[] => {
+    const finding =
+      recordedResult(checkers, checker) == null ? null : checker.finding(recordedResult(checkers, checker));
+    if (finding === null) return [];
+    const { name, alert } = checker;
+    const span = finding.dated?.occurrences;
+    const anomaly = anomalyOf(name, checkers!);
+    const suspects = suspectsOf(struck, span && { from: span.from - BEFORE_MS, to: nextAfter(struck, span.to) });
+    return [{ checker: name, alert, text: finding.text, ...since(span?.from), ...(anomaly && { anomaly }), suspects }];
+  });
+  const ofMembers = breakdowns.map((breakdown): Objection => {
+    const { text, at } = breakdown;
+    const suspects = suspectsOf(struck, at === undefined ? undefined : { from: at - BEFORE_MS, to: at });
+    return { checker: CRASH, alert: '', text, ...since(at), anomaly: patternOf(breakdown), suspects };
+  });
+  return [...ofCheckers, ...ofMembers];
+}
+
+/** Names the kind of finding, for the checkers that have several. */
+function anomalyOf(checker: string, { transactions, own }: NonNullable<RunRecord['checkers']>): string | undefined {
+  if (checker === 'transactions') return transactions?.anomalies.find(({ isForbidden }) => isForbidden)?.type;
+  return checker === 'own' ? own?.checks.find(({ count }) => count > 0)?.name : undefined;
+}
+
+/** Returns what the breakdowns of one cause have in common: the line of the log without its numbers, ids and paths. */
+function patternOf({ kind, cause }: Breakdown): string {
+  if (kind === 'not ready') return kind;
+  if (cause === undefined) return 'no error in the log';
+  const masked = errorPattern(cause.replaceAll(/(?<![\w.])\/[\w./-]+/g, '0'));
+  return masked
+    .replaceAll(/#(?:\W+#)+/g, '#')
+    .split(/\s+/)
+    .slice(0, PATTERN_WORDS)
+    .join(' ');
+}
+
+/** Returns the time until which faults after `at` are suspects. That includes the next one, however late it came. */
+function nextAfter(struck: readonly FaultRecord[], at: number): number {
+  const later = struck.map(({ injectedAt }) => injectedAt!).filter((time) => time > at);
+  return Math.max(at + AFTER_MS, later.length === 0 ? 0 : Math.min(...later));
+}
+
+/** Without a time, every fault is a suspect. */
+function suspectsOf(
+  struck: readonly FaultRecord[],
+  span?: { readonly from: number; readonly to: number },
+): FaultKind[] {
+  const near = struck.filter(
+    ({ injectedAt, healedAt = Number.POSITIVE_INFINITY }) =>
+      span === undefined || (injectedAt! <= span.to && healedAt >= span.from),
+  );
+  return [...new Set(near.map(({ kind }) => kind))];
+}
