@@ -6,8 +6,8 @@ import { Prng } from '../../basics/prng.ts';
 import type { Objection } from '../model/index.ts';
 import type { SearchContext } from './context.ts';
 import { type Design, designText } from './design.ts';
-import { outcomeText } from './exploration.ts';
 import type { Counterexample, Finding, Reproduction } from './finding.ts';
+import { outcomeText } from './outcome.ts';
 import { doubled, type Evidence, type Step, stepsFrom } from './steps.ts';
 
 /** The finding is tried this many times as it is, and then as often with a longer load. */
@@ -70,12 +70,11 @@ export class Reduction {
    */
   async #repeat(): Promise<boolean> {
     const finding = this.#finding;
-    const { design: found, result, seed } = finding.firstTrial;
-    const checkers = result.objections.map(({ checker }) => checker);
+    const { design: found, seed } = finding.firstTrial;
     const longer = doubled(found);
     for (let trials = 1; trials <= 2 * REPEATS_EACH && (trials === 1 || this.#leftMs > 0); trials += 1) {
       const design = trials <= REPEATS_EACH ? found : longer;
-      const options = { checkers, seed: trials === 1 ? seed : undefined };
+      const options = { seed: trials === 1 ? seed : undefined };
       const objection = await this.#try(`repeat ${trials}`, designText(design), design, options);
       if (!objection) {
         finding.record(finding.counterexample, { objected: 0, trials });
@@ -196,7 +195,7 @@ export class Reduction {
     label: string,
     text: string,
     design: Design,
-    { checkers = [this.#finding.counterexample.objection.checker], seed = this.#seeds.nextUint32() }: TryOptions = {},
+    { seed = this.#seeds.nextUint32() }: TryOptions = {},
   ): Promise<Objection | undefined | null> {
     const { runner, folder, progress } = this.#context;
     progress.began(label, text);
@@ -204,15 +203,14 @@ export class Reduction {
     if ('refused' in result) return null;
     folder.discard(result);
     this.#overheadMs = Math.max(0, result.seconds * 1000 - design.durationMs);
-    progress.ended(outcomeText(result), result.objections.length > 0);
+    progress.ended(outcomeText(result, design), result.objections.length > 0);
     const struck = result.injections?.filter(({ hasStruck }) => hasStruck);
     for (const objection of result.objections)
       this.#struckAtMs.set(objection, struck && new Map(struck.map(({ name, atMs = 0 }) => [name, atMs])));
-    return result.objections.find(({ checker }) => checkers.includes(checker));
+    return result.objections.find((objection) => this.#finding.matches(objection));
   }
 }
 
 interface TryOptions {
-  readonly checkers?: readonly string[];
   readonly seed?: number;
 }

@@ -35,7 +35,7 @@ export function declareSearch(command: Command, cli: Cli): void {
     )
     .addOption(
       new Option('--strategy <name>', 'How trials are drawn; "random" is plain kills and partitions, to compare with')
-        .choices(['guided', 'random'])
+        .choices(['guided', 'random'] satisfies SearchFlags['strategy'][])
         .default('guided'),
     )
     .option('--seed <number>', 'Draw the trials of an earlier search again', integerFrom(0))

@@ -1,6 +1,7 @@
 /** Lists what went wrong in a run: the findings of the checkers, and then the members that broke down. */
+import type { TransactionsResult } from '../../../checkers/index.ts';
 import { CHECKERS, recordedResult } from '../../inputs/index.ts';
-import type { Breakdown, FaultKind, FaultRecord, Objection, RunRecord } from '../../model/index.ts';
+import type { Breakdown, FaultKind, FaultRecord, Objection, OwnCheckersResult, RunRecord } from '../../model/index.ts';
 import { CRASH, errorPattern } from '../../model/index.ts';
 
 /** A fault is a suspect if it was in force this shortly before what went wrong. */
@@ -21,7 +22,7 @@ export function objectionsIn({ checkers, faults, load, breakdowns = [] }: Record
     if (finding === null) return [];
     const { name, alert } = checker;
     const span = finding.dated?.occurrences;
-    const anomaly = anomalyOf(name, checkers!);
+    const anomaly = anomalyOf(name, recordedResult(checkers, checker));
     const suspects = suspectsOf(struck, span && { from: span.from - BEFORE_MS, to: nextAfter(struck, span.to) });
     return [{ checker: name, alert, text: finding.text, ...since(span?.from), ...(anomaly && { anomaly }), suspects }];
   });
@@ -34,9 +35,10 @@ export function objectionsIn({ checkers, faults, load, breakdowns = [] }: Record
 }
 
 /** Names the kind of finding, for the checkers that have several. */
-function anomalyOf(checker: string, { transactions, own }: NonNullable<RunRecord['checkers']>): string | undefined {
-  if (checker === 'transactions') return transactions?.anomalies.find(({ isForbidden }) => isForbidden)?.type;
-  return checker === 'own' ? own?.checks.find(({ count }) => count > 0)?.name : undefined;
+function anomalyOf(checker: string, result: unknown): string | undefined {
+  if (checker === 'own') return (result as OwnCheckersResult).checks.find(({ count }) => count > 0)?.name;
+  if (checker !== 'transactions') return undefined;
+  return (result as TransactionsResult).anomalies.find(({ isForbidden }) => isForbidden)?.type;
 }
 
 /** Returns what the breakdowns of one cause have in common: the line of the log without its numbers, ids and paths. */

@@ -1,0 +1,139 @@
+import { describe, expect, test } from '@jest/globals';
+import type { ExitRecord, FaultRecord } from '../../model/index.ts';
+import type { ExitStatus } from '../../programs/index.ts';
+import { type Examination, examine, type Patient } from './breakdowns.ts';
+
+const AT = 50_000;
+const PANIC = 'panic: tocommit(7) is out of range';
+const NO_PEERS = 'error: lost the quorum, giving up';
+const CUT = { kind: 'partition', node: 0, injectedAt: AT - 1000, healedAt: AT + 1000 };
+
+interface Life {
+  /** The log with which it has ended; without it, the node runs. */
+  readonly log?: string;
+  readonly status?: ExitStatus;
+  /** The logs with which its next starts end. After those it runs. */
+  readonly nextLogs?: readonly string[];
+  /** The number of questions after which it is ready. */
+  readonly readyAfter?: number;
+  readonly more?: Partial<Patient>;
+}
+
+function node(index: number, { log, status = { code: 1, signal: null }, nextLogs = [], readyAfter = 0, more }: Life) {
+  const logs = [log, ...nextLogs];
+  let questions = 0;
+  return {
+    index,
+    name: `node ${index}`,
+    get state() {
+      return logs[0] === undefined ? ('running' as const) : ('stopped' as const);
+    },
+    get exitStatus() {
+      return logs[0] === undefined ? undefined : status;
+    },
+    logTail: (lines: number) => (logs[0] ?? 'listening').split('\n').slice(-lines).join('\n'),
+    readiness: async () => ++questions > readyAfter || 'refused',
+    start: async () => void logs.shift(),
+    ...(more as object),
+  } satisfies Patient;
+}
+
+function look(lives: readonly Life[], faults: readonly object[] = [], more: Partial<Examination> = {}) {
+  const members = lives.map((life, index) => node(index, life));
+  const exits = members.filter(({ exitStatus }) => exitStatus).map(({ name }) => ({ name, at: AT }) as ExitRecord);
+  return examine({
+    members,
+    exits,
+    faults: faults as FaultRecord[],
+    mayExit: () => false,
+    patienceMs: 0,
+    graceMs: 0,
+    restartMs: 0,
+    signal: new AbortController().signal,
+    watchStarvation: () => () => false,
+    ...more,
+  });
+}
+
+const always = (log: string): Life => ({ log, nextLogs: [log, log, log] });
+const kinds = async (...given: Parameters<typeof look>) => (await look(...given)).map(({ kind = 'excused' }) => kind);
+
+describe('the line that says why', () => {
+  const dump = Array.from({ length: 100 }, () => '\t/src/errors.go:12 failed to unwind').join('\n');
+  test.each([
+    [`starting\n${PANIC}\n${dump}`, PANIC],
+    [`7:M 01 Jan 2026 10:00:00.123 # ==> aof.c:88 'len > 0' is not true\n${dump}`, "# ==> aof.c:88 'len > 0' is not true"],
+    ['file:///a.js:3\nTypeError: x is not a function\n    at f (a.js:3:1)\n\nNode.js v22.1.0', 'TypeError: x is not a function'],
+    ['{"level":"fatal","msg":"cannot read the log","error":"short read"}', 'cannot read the log: short read'],
+    ['listening\nbye', undefined],
+  ])('is found in %#', async (log, cause) => {
+    expect((await look([{ log }])).map((each) => each.cause)).toEqual([cause]);
+  });
+});
+
+describe('a node that has ended', () => {
+  test('is started again, and the sentence says whether it ran', async () => {
+    expect(await look([{ log: PANIC }, always(PANIC)])).toMatchObject([
+      { kind: 'crash', text: `node 0 stopped by itself (it exited with code 1) and ran when it was started again: ${PANIC}` },
+      { kind: 'no start', text: `node 1 stopped by itself (it exited with code 1) and does not start again: ${PANIC}` },
+    ]);
+  });
+
+  const earlier = (kind: string, position = 0) => [{ kind, node: position, injectedAt: 1000, healedAt: 2000 }];
+  test.each<[string, Life, readonly object[], string]>([
+    ['for lack of peers', { log: NO_PEERS }, [CUT], 'excused'],
+    ['for lack of peers, and needs a second start', { log: NO_PEERS, nextLogs: [NO_PEERS] }, [CUT], 'excused'],
+    ['for lack of peers that are all there', { log: NO_PEERS }, [], 'crash'],
+    ['for lack of peers, also after the heal', always(NO_PEERS), [CUT], 'no start'],
+    ['for lack of peers that are lost for good', always(NO_PEERS), [{ ...CUT, isPermanent: true }], 'excused'],
+    ['with a panic about a peer', { log: 'panic: peer 2 is ahead' }, [CUT], 'crash'],
+    ['with another error during a partition', { log: 'fatal: a gap in the log' }, [CUT], 'crash'],
+    ['by SIGSEGV', { log: NO_PEERS, status: { code: null, signal: 'SIGSEGV' } }, [CUT], 'crash'],
+    ["by the kernel's SIGKILL", { log: '', status: { code: null, signal: 'SIGKILL' } }, [], 'excused'],
+    ['just after a full disk', { log: PANIC }, [{ ...CUT, kind: 'disk_full', healedAt: AT - 10 }], 'excused'],
+    ['just after io_error', { log: PANIC }, [{ ...CUT, kind: 'io_error', healedAt: AT - 10 }], 'excused'],
+    ['for good after a full disk', always(PANIC), [{ ...CUT, kind: 'disk_full' }], 'no start'],
+    ['long after a full disk', { log: PANIC }, earlier('disk_full'), 'crash'],
+    ['for good after a flipped bit', always(PANIC), earlier('flipped_bit'), 'excused'],
+    ["for good after another node's damage", always(PANIC), earlier('corrupt_file', 1), 'no start'],
+    ['for good after a power failure', always(PANIC), earlier('power_failure'), 'no start'],
+    ['after its removal', { log: PANIC, more: { isOutside: true } }, earlier('remove'), 'excused'],
+    ['as its port is taken', always('listen: address already in use'), [], 'excused'],
+    ['after a kill while it joined', always(PANIC), [...earlier('add'), { kind: 'kill', node: 0, injectedAt: 1500 }], 'excused'],
+  ])('%s', async (_, life, faults, kind) => {
+    expect(await kinds([life, {}], faults)).toEqual([kind]);
+  });
+
+  test('is left alone if `may_exit` names it', async () => {
+    expect(await look([{ log: PANIC }], [], { mayExit: () => true })).toEqual([]);
+  });
+
+  test('is no breakdown if its end was excused and Gameday cannot start it', async () => {
+    const more = { start: () => Promise.reject(new Error('no disk')) };
+    expect(await kinds([{ log: NO_PEERS, more }], [CUT])).toEqual(['excused']);
+  });
+
+  test('is the only breakdown if the others wait for it', async () => {
+    expect(await kinds([always(PANIC), { readyAfter: Number.POSITIVE_INFINITY }])).toEqual(['no start']);
+  });
+});
+
+describe('a node that is not ready', () => {
+  const hung = { readyAfter: Number.POSITIVE_INFINITY };
+
+  test('is waited for', async () => {
+    expect(await look([{ readyAfter: 3 }], [], { patienceMs: 60_000 })).toEqual([]);
+  });
+
+  test('is a breakdown in the end, unless the machine was too busy to tell', async () => {
+    expect(await kinds([hung], [CUT])).toEqual(['not ready']);
+    expect(await kinds([hung], [CUT], { watchStarvation: () => () => true })).toEqual(['excused']);
+  });
+
+  test.each([{ kind: 'disk_full' }, { isPermanent: true }, { error: 'could not be healed: no nft' }])(
+    'is excused by %j',
+    async (fault) => {
+      expect(await kinds([hung], [{ ...CUT, ...fault }])).toEqual(['excused']);
+    },
+  );
+});

@@ -1,0 +1,80 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from '@jest/globals';
+import { temporaryFolder } from '../../basics/testing/folders.ts';
+import type { FaultKind, Objection } from '../model/index.ts';
+import { allFaults, type Design } from './design.ts';
+import { defaultJobs } from './jobs/pool.ts';
+import { type Behaviour, fakeManifest, fakeSearch, LOST } from './testing/fake_search.ts';
+
+const parent = temporaryFolder();
+
+const restrictions = { faults: ['kill', 'pause', 'partition', 'power_failure'] as FaultKind[] };
+const kindsOf = (design: Design) => [...new Set(allFaults(design).map(({ kind }) => kind))];
+const crash = (anomaly: string): Objection => ({ checker: 'crash', alert: '', text: `node 0: ${anomaly}`, anomaly });
+const losesBy =
+  (...causes: readonly FaultKind[]): Behaviour =>
+  (design) => {
+    const suspects = kindsOf(design);
+    return suspects.some((kind) => causes.includes(kind)) && { objections: [{ ...LOST, suspects }] };
+  };
+
+test('a crash is a finding, which is not shrunk into another crash', async () => {
+  const behaviour: Behaviour = (design, _, number) =>
+    number > 1 && { objections: [crash(kindsOf(design).includes('pause') ? 'bad lease' : 'bad log')] };
+  const { result } = await fakeSearch(parent, behaviour, { restrictions: { faults: ['pause'] } });
+  expect(result).toMatchObject({ exitCode: 1, finding: { anomaly: 'bad lease', hasRepeated: true } });
+  expect(readFileSync(result.finding!.scenario, 'utf8')).toContain('A node breaks down under pause faults');
+});
+
+test('a known loss does not hide another, and each is shrunk to its own cause', async () => {
+  const options = { restrictions, keepsGoing: true, searchMs: 1_200_000, shrinkMs: 2_400_000 };
+  const { result, base } = await fakeSearch(parent, losesBy('power_failure', 'kill'), options);
+  const causes = result.findings.map(({ faults }) => faults.join());
+  expect(causes.toSorted()).toEqual(['kill', 'power_failure']);
+  expect(result.finding).toEqual(result.findings[0]);
+  expect(result.seconds).toBeGreaterThanOrEqual(1200);
+  for (const [place, { count, scenario, directory }] of result.findings.entries()) {
+    expect(count).toBeGreaterThan(1);
+    expect(readFileSync(scenario, 'utf8')).toContain(`${causes[place]}:`);
+    expect(existsSync(join(directory, 'history'))).toBe(true);
+  }
+  expect(JSON.parse(readFileSync(join(base, 'search/findings.json'), 'utf8'))).toEqual(result.findings);
+  expect(readdirSync(join(base, 'runs'))).toEqual([]);
+});
+
+test('the fault of a known finding is drawn less often', async () => {
+  const options = { restrictions, keepsGoing: true, searchMs: 3_000_000, shrinkMs: 0 };
+  const share = async (behaviour: Behaviour) => {
+    const { designs } = await fakeSearch(parent, behaviour, options);
+    return designs.filter((design) => kindsOf(design).includes('power_failure')).length / designs.length;
+  };
+  expect(await share(losesBy('power_failure'))).toBeLessThan(0.75 * (await share(() => false)));
+});
+
+test('each objection of a trial counts for its own kind', async () => {
+  const behaviour: Behaviour = (_, __, number) =>
+    number > 1 && number < 5 && { objections: number === 2 ? [LOST] : [LOST, crash('bad log'), crash('bad log')] };
+  const { result } = await fakeSearch(parent, behaviour, { keepsGoing: true, shrinkMs: 0 });
+  expect(result.findings).toMatchObject([
+    { checker: 'durability', trial: 2, count: 3 },
+    { checker: 'crash', trial: 3, count: 2 },
+  ]);
+});
+
+test('of trials side by side, the first that objects ends the others', async () => {
+  const behaviour: Behaviour = (_, __, number) => number > 1 && { objections: [LOST] };
+  const { result, designs, base } = await fakeSearch(parent, behaviour, { jobs: 3, shrinkMs: 0 });
+  expect(designs).toHaveLength(4);
+  expect(result).toMatchObject({ jobs: 3, trials: 2, findings: [{ trial: 2, count: 1 }] });
+  expect(readdirSync(join(base, 'runs'))).toEqual([]);
+});
+
+test.each([
+  [2, 64, 1],
+  [8, 64, 2],
+  [64, 6, 3],
+  [64, 64, 8],
+])('%d cores and %d GiB give %d jobs', (cores, gibibytes, jobs) => {
+  expect(defaultJobs(fakeManifest(), cores, gibibytes * 2 ** 30)).toBe(jobs);
+});
