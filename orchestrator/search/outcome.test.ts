@@ -27,6 +27,9 @@ test('a kind that is planned often and never strikes is a blind spot', async () 
     loadSeconds: 1,
   });
   const { result } = await fakeSearch(parent, behaviour, { restrictions: { faults: ['kill', 'pause'] } });
-  expect(result).toMatchObject({ exitCode: 3, reason: expect.stringMatching(/^pause was planned \d+ times and never/) });
+  expect(result).toMatchObject({
+    exitCode: 3,
+    reason: expect.stringMatching(/^pause was planned \d+ times and never/),
+  });
   expect(result.loadShare).toBeCloseTo(result.trials / result.seconds, 1);
 });

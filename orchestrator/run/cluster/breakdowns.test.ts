@@ -62,8 +62,14 @@ describe('the line that says why', () => {
   const dump = Array.from({ length: 100 }, () => '\t/src/errors.go:12 failed to unwind').join('\n');
   test.each([
     [`starting\n${PANIC}\n${dump}`, PANIC],
-    [`7:M 01 Jan 2026 10:00:00.123 # ==> aof.c:88 'len > 0' is not true\n${dump}`, "# ==> aof.c:88 'len > 0' is not true"],
-    ['file:///a.js:3\nTypeError: x is not a function\n    at f (a.js:3:1)\n\nNode.js v22.1.0', 'TypeError: x is not a function'],
+    [
+      `7:M 01 Jan 2026 10:00:00.123 # ==> aof.c:88 'len > 0' is not true\n${dump}`,
+      "# ==> aof.c:88 'len > 0' is not true",
+    ],
+    [
+      'file:///a.js:3\nTypeError: x is not a function\n    at f (a.js:3:1)\n\nNode.js v22.1.0',
+      'TypeError: x is not a function',
+    ],
     ['{"level":"fatal","msg":"cannot read the log","error":"short read"}', 'cannot read the log: short read'],
     ['listening\nbye', undefined],
   ])('is found in %#', async (log, cause) => {
@@ -74,7 +80,10 @@ describe('the line that says why', () => {
 describe('a node that has ended', () => {
   test('is started again, and the sentence says whether it ran', async () => {
     expect(await look([{ log: PANIC }, always(PANIC)])).toMatchObject([
-      { kind: 'crash', text: `node 0 stopped by itself (it exited with code 1) and ran when it was started again: ${PANIC}` },
+      {
+        kind: 'crash',
+        text: `node 0 stopped by itself (it exited with code 1) and ran when it was started again: ${PANIC}`,
+      },
       { kind: 'no start', text: `node 1 stopped by itself (it exited with code 1) and does not start again: ${PANIC}` },
     ]);
   });
@@ -99,7 +108,12 @@ describe('a node that has ended', () => {
     ['for good after a power failure', always(PANIC), earlier('power_failure'), 'no start'],
     ['after its removal', { log: PANIC, more: { isOutside: true } }, earlier('remove'), 'excused'],
     ['as its port is taken', always('listen: address already in use'), [], 'excused'],
-    ['after a kill while it joined', always(PANIC), [...earlier('add'), { kind: 'kill', node: 0, injectedAt: 1500 }], 'excused'],
+    [
+      'after a kill while it joined',
+      always(PANIC),
+      [...earlier('add'), { kind: 'kill', node: 0, injectedAt: 1500 }],
+      'excused',
+    ],
   ])('%s', async (_, life, faults, kind) => {
     expect(await kinds([life, {}], faults)).toEqual([kind]);
   });

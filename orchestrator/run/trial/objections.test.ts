@@ -6,7 +6,12 @@ const fault = (kind: string, injectedAt: number) => ({ kind, injectedAt, healedA
 test('the suspects of a loss are the faults at its time, and the next one', () => {
   const occurrences = { from: 10_000, to: 11_000 };
   const durability = { durable: false, isExact: true, lostWrites: 3, writes: 100, lost: [], occurrences };
-  const faults = [fault('pause', 2000), fault('partition', 9800), fault('power_failure', 18_000), fault('kill', 19_000)];
+  const faults = [
+    fault('pause', 2000),
+    fault('partition', 9800),
+    fault('power_failure', 18_000),
+    fault('kill', 19_000),
+  ];
   expect(objectionsIn({ checkers: { durability }, faults, load: { from: 0 } } as never)).toMatchObject([
     { suspects: ['partition', 'power_failure'] },
   ]);
