@@ -76,7 +76,7 @@ export { runProgram, startProgram, systemProgram } from './namespaces/system_pro
 export { receiveSpans, type SpanReceiver } from './otlp/receiver.ts';
 export { AdoptedProcess, type NodeProcess } from './process/adopted.ts';
 export { Child, type ChildOptions } from './process/child.ts';
-export { CRASH_LINES, crashLineIn, exceptionLineIn } from './process/crash_line.ts';
+export { CRASH_LINES, causeOfEnd, crashLineIn } from './process/crash_line.ts';
 export type { ExitStatus } from './process/exit_status.ts';
 export { identify, isRunning, type ProcessIdentity } from './process/identity.ts';
 export { Incarnation } from './process/incarnation.ts';

@@ -1,8 +1,7 @@
 /** Reports each container that ends by itself, with its exit code and the cause from its log. */
 
-import { causeIn, docker } from '../../programs/index.ts';
+import { CRASH_LINES, causeOfEnd, docker } from '../../programs/index.ts';
 import type { ClusterOptions } from '../../run/index.ts';
-import { LOG_LINES } from '../../run/index.ts';
 import type { ContainerEvent } from './container_events.ts';
 import type { ContainerNode } from './container_node.ts';
 import { logTail } from './running_copy.ts';
@@ -77,8 +76,7 @@ export class ContainerExits {
 async function causeOf({ container }: ContainerNode, dockerTime: string | undefined): Promise<string | undefined> {
   // Docker takes the last lines first and applies the time to them, so the lines of a new start must fit in as well.
   const until = dockerTime === undefined ? [] : ['--until', dockerTime];
-  const log = await logTail(container.id, 5 * LOG_LINES, until).catch(() => '');
-  return causeIn(log.split('\n').slice(-LOG_LINES).join('\n'));
+  return causeOfEnd(await logTail(container.id, CRASH_LINES, until).catch(() => ''));
 }
 
 function stateOf({ container }: ContainerNode): Promise<State> {

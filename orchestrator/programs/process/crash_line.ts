@@ -1,5 +1,6 @@
 /** Finds the line of a log in which a program reports its own crash. A dump of stacks or memory may follow it. */
 import { withoutColors } from '../../../basics/printable.ts';
+import { causeIn } from './log_cause.ts';
 
 /** The reports of Go, Rust, C, zap, Redis, PostgreSQL and the JVM's own crash. */
 const CRASH =
@@ -7,7 +8,7 @@ const CRASH =
 /** The first line of an exception of Node, Python or the JVM. */
 const EXCEPTION = /^(?:Exception in thread |(?:Uncaught )?[\w.$]*(?:Error|Exception)(?: \[\w+\])?: )/;
 /** A program that logs exceptions and goes on has many of them, so only one near the end counts. */
-const EXCEPTION_LINES = 40;
+const LAST_LINES = 40;
 
 /** The number of lines at the end of a log that hold the report of a crash. */
 export const CRASH_LINES = 2000;
@@ -17,9 +18,14 @@ export function crashLineIn(log: string): string | undefined {
   return linesOf(log).findLast((line) => CRASH.test(line));
 }
 
-export function exceptionLineIn(log: string): string | undefined {
+/** Returns the line that most likely says why a process has ended, from the last `CRASH_LINES` of its log. */
+export function causeOfEnd(log: string): string | undefined {
+  return crashLineIn(log) ?? exceptionLineIn(log) ?? causeIn(log.split('\n').slice(-LAST_LINES).join('\n'));
+}
+
+function exceptionLineIn(log: string): string | undefined {
   return linesOf(log)
-    .slice(-EXCEPTION_LINES)
+    .slice(-LAST_LINES)
     .findLast((line) => EXCEPTION.test(line));
 }
 

@@ -2,8 +2,8 @@
 import { isSerious, readableLine } from '../../inputs/index.ts';
 import type { ExitRecord, FaultKind, FaultRecord } from '../../model/index.ts';
 import { changesMembers, hasFailedToHeal, stopsNodes, struckMembers } from '../../model/index.ts';
-import { CRASH_LINES, causeIn, crashLineIn, exceptionLineIn } from '../../programs/index.ts';
-import { exitText, LOG_LINES } from './readiness.ts';
+import { CRASH_LINES, causeOfEnd, crashLineIn } from '../../programs/index.ts';
+import { exitText } from './readiness.ts';
 import type { ClusterNode } from './types.ts';
 
 /** After these, a sound node may refuse its data for good. */
@@ -36,11 +36,7 @@ export interface Ending {
 }
 
 export function endingOfNode(node: Pick<ClusterNode, 'exitStatus' | 'logTail'>): Ending {
-  const log = node.logTail(CRASH_LINES);
-  return endingOf(
-    exitText(node.exitStatus),
-    crashLineIn(log) ?? exceptionLineIn(log) ?? causeIn(node.logTail(LOG_LINES)),
-  );
+  return endingOf(exitText(node.exitStatus), causeOfEnd(node.logTail(CRASH_LINES)));
 }
 
 export function endingOfExit({ how, cause }: ExitRecord): Ending {
