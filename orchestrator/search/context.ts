@@ -10,6 +10,8 @@ export interface SearchContext {
   readonly seed: number;
   /** The default is the generator's own. */
   readonly strategy?: Strategy | undefined;
+  /** Whether the trials of the exploration record the nodes' calls, from which crash points are drawn. */
+  readonly recordsCalls?: boolean;
   readonly capabilities: Capabilities;
   readonly runner: TrialRunner;
   readonly folder: SearchFolder;
@@ -31,8 +33,9 @@ export interface TrialRunner {
 }
 
 export interface TrialWishes {
-  /** Whether the trial is one of the exploration. It then keeps the nodes' data if it has an objection. */
-  readonly explores?: boolean;
+  /** Whether the nodes' data stay in the trial's folder if it has an objection. */
+  readonly keepsData?: boolean | undefined;
+  readonly recordsCalls?: boolean | undefined;
   /** Ends this trial alone. It then rejects. */
   readonly signal?: AbortSignal;
 }

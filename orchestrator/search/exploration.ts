@@ -102,7 +102,7 @@ export class Exploration {
     };
     progress.began(label, designText(design));
     const result = await runner
-      .trial(design, seed, { explores: true, signal: this.#over.signal })
+      .trial(design, seed, { keepsData: true, recordsCalls: this.#context.recordsCalls, signal: this.#over.signal })
       .catch((error: unknown) => {
         progress.dropped?.(label);
         throw error;

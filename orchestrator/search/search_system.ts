@@ -2,11 +2,11 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import type { ParameterValues, SystemManifest } from '../../api/system.ts';
-import { checkPromises, forWorkloads } from '../inputs/index.ts';
-import type { ExitCode } from '../model/index.ts';
+import { checkPromises, forWorkloads, type LoadedScenario } from '../inputs/index.ts';
+import type { ExitCode, FaultKind } from '../model/index.ts';
 import { describeValues, GamedayError, parameterValues } from '../model/index.ts';
 import { isInNamespaces } from '../programs/index.ts';
-import { enterTrialNamespaces, runId } from '../run/index.ts';
+import { enterTrialNamespaces, runId, whyNoCrashPoints } from '../run/index.ts';
 import { Capabilities, type Restrictions } from './capabilities.ts';
 import { SEARCHES, SearchFolder } from './folder.ts';
 import { Generator, type Strategy } from './generator.ts';
@@ -16,6 +16,8 @@ import { scriptLoads } from './script_loads.ts';
 import { type SearchResult, search } from './search.ts';
 import type { Space } from './space.ts';
 import { LiveTrialRunner, type SearchHost } from './trial_runner.ts';
+
+const WAITING_FOR_CALLS: readonly FaultKind[] = ['kill', 'power_failure', 'io_error'];
 
 export interface SearchOptions extends Restrictions {
   /** No trial begins after this time. */
@@ -58,6 +60,7 @@ export async function searchSystem(
     for (const parameters of parametersByPrograms(manifest, capabilities.space()))
       await launcher.obtainPrograms(manifest, parameters);
   const wanted = capabilities.kindsOfFaults();
+  const recordsCalls = await prepareCrashPoints(host, plain, capabilities, options);
   const entered = await enterTrialNamespaces(launcher, plain, (loaded) => host.plan(loaded), wanted);
   if ('exitCode' in entered) return entered.exitCode;
   capabilities.exclude(entered.unavailable);
@@ -66,13 +69,31 @@ export async function searchSystem(
   progress.started(openingText(system, capabilities, { ...options, jobs }, seed));
   const budgets = { searchMs: minutes * 60_000, shrinkMs: shrinkMinutes * 60_000, keepsGoing };
   const pool = jobs === 1 ? undefined : new TrialPool(jobs, runner, launcher, folder.path);
-  const context = { system, seed, strategy, capabilities, runner: pool ?? runner, folder, progress };
+  const context = { system, seed, strategy, recordsCalls, capabilities, runner: pool ?? runner, folder, progress };
   try {
     return await search(context, budgets, host.signals.signal);
   } finally {
     await pool?.close();
     folder.close();
   }
+}
+
+/** Obtains what watches the nodes' calls, and returns whether trials should record them. */
+async function prepareCrashPoints(
+  { launcher, plan }: SearchHost,
+  plain: LoadedScenario,
+  capabilities: Capabilities,
+  { strategy }: SearchOptions,
+): Promise<boolean> {
+  const isWanted = capabilities.kindsOfFaults().some((kind) => WAITING_FOR_CALLS.includes(kind));
+  if (!isWanted || strategy === 'random') return false;
+  const { backend } = await plan(plain);
+  let reason: string | undefined;
+  await launcher.withProgress(async (options) => {
+    reason = await whyNoCrashPoints(backend, options);
+  });
+  if (reason !== undefined) capabilities.excludeCrashPoints(reason);
+  return reason === undefined;
 }
 
 /** Returns one set of parameters for each list of programs that the trials may need. */

@@ -80,7 +80,8 @@ export class LiveTrialRunner implements TrialRunner {
     const plan = await this.#host.plan(loaded);
     const onDirectory = (path: string) => signals.watch(path);
     const { manifestFile } = systems;
-    return runTrial({ root, directories, plan, seed, manifestFile, signal, onDirectory, keepsData: wishes.explores });
+    const { keepsData, recordsCalls } = wishes;
+    return runTrial({ root, directories, plan, seed, manifestFile, signal, onDirectory, keepsData, recordsCalls });
   }
 
   async report(file: string, alert: string, seed: number): Promise<string | undefined> {

@@ -6,7 +6,15 @@ import { portOwner } from '../../../basics/port_owner.ts';
 import type { GamedayError, Member } from '../../model/index.ts';
 import { hasSecret, manifestOfGroup, REMAINS_GRACE_MS, readyPath, urlOfPlace } from '../../model/index.ts';
 import type { Child, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
-import { AdoptedProcess, CRASH_LINES, causeOfEnd, Disk, Incarnation, isRunning, type NodeProcess } from '../../programs/index.ts';
+import {
+  AdoptedProcess,
+  CRASH_LINES,
+  causeOfEnd,
+  Disk,
+  Incarnation,
+  isRunning,
+  type NodeProcess,
+} from '../../programs/index.ts';
 import type { ClusterNode, ClusterOptions, NodeMembership, NodeNetwork, NodeState } from '../../run/index.ts';
 import { NodeCalls, NodeClient, untilOutOfService } from '../../run/index.ts';
 import { type Launch, launcher } from './launcher.ts';

@@ -1,7 +1,7 @@
 /** Reads how a member has ended by itself, and says whether a sound system may end so. */
 import { isSerious, readableLine } from '../../inputs/index.ts';
 import type { ExitRecord, FaultKind, FaultRecord } from '../../model/index.ts';
-import { changesMembers, hasFailedToHeal, stopsNodes, struckMembers } from '../../model/index.ts';
+import { changesMembers, hasFailedToHeal, stopsNodes, struckMembers, unfinishedChanges } from '../../model/index.ts';
 import { CRASH_LINES, causeOfEnd, crashLineIn } from '../../programs/index.ts';
 import { exitText } from './readiness.ts';
 import type { ClusterNode } from './types.ts';
@@ -95,7 +95,8 @@ export class Excuses {
     return this.#leftInForce() ?? positions.map((position) => this.#cutShort(position)).find(Boolean);
   }
 
-  #always(position: number, { cause = '' }: Ending): string | undefined {
+  #always(position: number, { cause = '', isCrash }: Ending): string | undefined {
+    if (!isCrash && unfinishedChanges(this.#faults).length > 0) return 'a change of the members failed halfway';
     if (OF_MACHINE.test(cause)) return 'it lacked a port, a disk or memory';
     const damaging = this.#faults.find((fault) => DAMAGING.includes(fault.kind) && strikes(fault, position));
     return damaging === undefined ? this.#cutShort(position) : `${damaging.kind} had damaged its data`;

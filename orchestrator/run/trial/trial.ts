@@ -20,9 +20,9 @@ import { lockDirectory, type RunDirectories, type RunDirectory } from '../direct
 import { Experiment, runEveryStep, type Watcher } from '../experiment.ts';
 import { Journal, newRecord } from '../journal.ts';
 import type { RunOptions } from '../options.ts';
-import { type Observed, observedIn } from './observed.ts';
 import { keepData } from './kept_data.ts';
 import { objectionsIn } from './objections.ts';
+import { type Observed, observedIn } from './observed.ts';
 import { trialResult } from './result.ts';
 
 export interface TrialOptions {

@@ -28,9 +28,11 @@ const read = (file: string) => orUndefined(() => readFileSync(file, 'utf8')) ?? 
 const workers = () =>
   readdirSync('/proc').filter((pid) => read(`/proc/${pid}/environ`).includes(`_FOLDER=${playground.directory}/`));
 const disks = () =>
-  readdirSync('/sys/block').filter((name) => read(`/sys/block/${name}/loop/backing_file`).includes(playground.directory));
+  readdirSync('/sys/block').filter((name) =>
+    read(`/sys/block/${name}/loop/backing_file`).includes(playground.directory),
+  );
 
-testWith('root')(
+testWith('root', process.platform === 'linux' && process.getuid?.() === 0)(
   'a node that does not start again is a finding that keeps its disk, and fails an ordinary run',
   async () => {
     const flags = ['--set', 'fragile=yes', '--faults', 'power_failure', '--jobs', '2', '--shrink-minutes', '0'];
@@ -52,10 +54,10 @@ for (const signal of ['SIGINT', 'SIGKILL'] as const)
     async () => {
       const started = search('--faults', 'pause', '--jobs', '2');
       const isLoading = (id: string) => read(join(playground.directory, 'runs', id, 'run.json')).includes('"loading"');
-      await until('two trials have load', () => runs().filter(isLoading).length === 2, 5 * MINUTE_MS);
+      await until(() => runs().filter(isLoading).length === 2, { withinMs: 5 * MINUTE_MS, everyMs: 200 });
       started.signal(signal);
       expect((await started.ended).code).toBe(signal === 'SIGINT' ? 130 : null);
-      await until('the workers have ended', () => workers().length === 0, MINUTE_MS);
+      await until(() => workers().length === 0, { everyMs: 200 });
       expect([playground.processes(), runs(), disks()]).toEqual([[], [], []]);
     },
     10 * MINUTE_MS,

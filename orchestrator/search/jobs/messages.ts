@@ -1,7 +1,7 @@
 /** The messages between a search and its worker processes. */
 import type { ErrorRecord, TrialResult } from '../../model/index.ts';
 import type { ReadingAnswer, ReadingRequest } from '../../programs/index.ts';
-import type { Refusal } from '../context.ts';
+import type { Refusal, TrialWishes } from '../context.ts';
 import type { Design } from '../design.ts';
 
 /** This variable names the folder of the search for which a process works. */
@@ -9,7 +9,12 @@ export const FOLDER_VARIABLE = 'GAMEDAY_SEARCH_FOLDER';
 
 export type ToWorker =
   | ReadingAnswer
-  | { readonly type: 'trial'; readonly design: Design; readonly seed: number; readonly explores: boolean }
+  | {
+      readonly type: 'trial';
+      readonly design: Design;
+      readonly seed: number;
+      readonly wishes: Omit<TrialWishes, 'signal'>;
+    }
   /** Ends the trial under way, which then answers with `failed`. */
   | { readonly type: 'cancel' };
 

@@ -54,11 +54,15 @@ export class TrialPool implements TrialRunner {
     return this.#own.now();
   }
 
-  async trial(design: Design, seed: number, wishes: TrialWishes = {}): Promise<TrialResult | Refusal> {
+  async trial(
+    design: Design,
+    seed: number,
+    { signal: own, ...wishes }: TrialWishes = {},
+  ): Promise<TrialResult | Refusal> {
     const worker = this.#workers.find(({ isBusy }) => !isBusy);
     if (worker === undefined) throw new Error(`more than ${this.jobs} trials were started at once`);
-    const signal = AbortSignal.any([this.#launcher.signals.signal, ...(wishes.signal ? [wishes.signal] : [])]);
-    return worker.run({ type: 'trial', design, seed, explores: wishes.explores ?? false }, signal);
+    const signal = AbortSignal.any([this.#launcher.signals.signal, ...(own ? [own] : [])]);
+    return worker.run({ type: 'trial', design, seed, wishes }, signal);
   }
 
   report(...given: Parameters<TrialRunner['report']>): Promise<string | undefined> {

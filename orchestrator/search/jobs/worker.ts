@@ -29,7 +29,7 @@ export async function serveTrials(host: SearchHost, system: string, place: Worke
     if (message.type === 'cancel') cancel.abort();
     if (message.type !== 'trial') return;
     cancel = new AbortController();
-    running = runner.trial(message.design, message.seed, { explores: message.explores, signal: cancel.signal }).then(
+    running = runner.trial(message.design, message.seed, { ...message.wishes, signal: cancel.signal }).then(
       async (result) => (await send({ type: 'ended', result })) || 'refused' in result || folder.discard(result),
       (error: unknown) => send({ type: 'failed', error: errorRecord(error) }),
     );
