@@ -83,3 +83,24 @@ test.each([
   expect(stdout + stderr).toContain(message);
   expect([code, playground.record().load]).toEqual([4, null]);
 });
+
+test('a delete that does nothing is found, and no client begins an operation in an idle time', async () => {
+  const scenario = `version: 2
+id: load
+title: Deletes and an idle time
+system: lines
+judge: safety
+load: { workload: set, concurrency: 4, rate: 40/s, duration: 12s, mix: { write: 2, delete: 1 }, idle: [{ at: 2s, for: 6s }] }
+`;
+  const manifest = linesHome(join(playground.directory, 'home'), '{ ...good, delete: async () => {} }', {
+    load: scenario,
+  });
+  const { code, stdout } = await playground.runScenario('load', '--system', manifest);
+  expect([code, stdout]).toEqual([1, expect.stringMatching(/deleted entries have come back/)]);
+  // These lines have the time at which each operation began, without its further attempts.
+  const starts = readFileSync(historyFile(), 'utf8')
+    .split('\n')
+    .flatMap((line) => (line.startsWith('{"timed":"write"') ? (JSON.parse(line).start as number) : []))
+    .sort((a, b) => a - b);
+  expect(Math.max(...starts.slice(1).map((start, place) => start - starts[place]!))).toBeGreaterThan(5500);
+});

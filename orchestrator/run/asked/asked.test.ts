@@ -126,3 +126,8 @@ test('what a node answered while the fault was being injected does not count', a
 test('nothing is said of nodes if the driver chooses them', async () => {
   expect(await askedOf([answered('read', 11_000, { node: -1 })])).toBeUndefined();
 });
+
+test('no read is needed while the clients are idle', async () => {
+  const asked = await askedOf([answered('read', 11_000)], { load: { idle: [{ atMs: 12_000, forMs: 15_000 }] } });
+  expect(asked!.reading!.neededMs).toBe(2000);
+});
