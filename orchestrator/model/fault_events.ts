@@ -1,5 +1,4 @@
 /** The events for which a fault with `when` waits. */
-import type { FaultPlan } from './scenario.ts';
 
 export type FaultEvent =
   /** A node takes the role. For `follower`, a leader steps down. */
@@ -32,6 +31,6 @@ export function describeEvent(event: FaultEvent): string {
 }
 
 /** The least time from the moment at which a fault is due until it is injected. */
-export function eventWaitMs({ when }: Pick<FaultPlan, 'when'>): number {
+export function eventWaitMs({ when }: { readonly when?: { readonly waitMs: number } }): number {
   return when?.waitMs ?? 0;
 }
