@@ -18,9 +18,7 @@ test(
   'ends a search at its bug, shows one that cannot run, and goes on from its file',
   async () => {
     const results = join(folder, 'whole');
-    // In a register, a lost write shows as a history that is not linearizable.
-    const symptoms = [{ checker: 'durability' }, { checker: 'linearizability' }];
-    const bugs = [sampleBug({ symptoms }), sampleBug({ id: 'wrong', nodes: 999 })];
+    const bugs = [sampleBug(), sampleBug({ id: 'wrong', nodes: 999 })];
     // The test's own time is over long before that of the search.
     using context = testContext({ results, seeds: 1, minutes: 60, contenders: ['current'] });
     const first = await measureSearches(bugs, context);

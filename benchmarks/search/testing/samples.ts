@@ -7,7 +7,7 @@ export function sampleBug(fields: Partial<Bug> = {}): Bug {
     half: 'tuning',
     title: 'The store forgets a write',
     link: '',
-    manifest: 'orchestrator/testing/lines/system.ts',
+    manifest: 'benchmarks/search/testing/system.ts',
     affected: { defect: 'lost-write' },
     mended: { defect: 'none' },
     nodes: 1,
