@@ -126,13 +126,14 @@ test('the random strategy only kills and cuts off any node', () => {
   expect(distinct(faults.map(({ kind, target }) => `${kind} ${target}`))).toEqual(['kill any', 'partition any']);
 });
 
-test('the forecast has no service without a majority, until an election is over', () => {
+test('the forecast counts the nodes that are away, and the time of an election', () => {
   const forecast = new Forecast(3, { startMs: 500, electionMs: 2000 });
   const kill = { lastsMs: 1000, nodes: 1, isStopped: true, restarts: true, hasLeader: false };
   forecast.add({ ...kill, fromMs: 1000 });
   expect([forecast.isServing(2000), forecast.spare(2000), forecast.running(2600)]).toEqual([true, 0, 3]);
-  forecast.add({ ...kill, fromMs: 2000 });
-  expect([1900, 2000, 4400, 4600].map((atMs) => forecast.isServing(atMs))).toEqual([true, false, false, true]);
+  forecast.add({ ...kill, fromMs: 2000, hasLeader: true });
+  expect([1900, 2000, 3900, 4000].map((atMs) => forecast.isServing(atMs))).toEqual([true, false, false, true]);
+  expect([forecast.spare(2000), forecast.outageShare(8000)]).toEqual([-1, 0.25]);
 });
 
 describe('faults that a correct system need not survive', () => {

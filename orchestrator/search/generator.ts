@@ -4,7 +4,7 @@ import type { FaultKind, TrialResult } from '../model/index.ts';
 import { type Design, wholeSeconds } from './design.ts';
 import { Changes } from './draw/changes.ts';
 import { drawIdleTimes, drawLoad, plainLoad } from './draw/load.ts';
-import { drawMoves } from './draw/moves.ts';
+import { allMoves } from './draw/moves.ts';
 import { Observations } from './draw/observations.ts';
 import { drawRandomFaults } from './draw/plain_random.ts';
 import { evenly, oneIn, Sampler } from './draw/sampler.ts';
@@ -19,7 +19,7 @@ const PLAIN_MS = 8000;
 /** A trial's load is so many times as long as its start and its end, within limits. */
 const LOAD_PER_OVERHEAD = 6;
 const DURATION_MS_MIN = 20_000;
-const DURATION_MS_MAX = 90_000;
+const DURATION_MS_MAX = 60_000;
 /** The weight of the usual number of nodes. Each other number has the weight 1. */
 const USUAL_SIZE_WEIGHT = 5;
 
@@ -80,8 +80,11 @@ export class Generator {
   #withFaults(design: Omit<Design, 'faults'>, choices: Choices, { hostNodes, nodesMax, upgrades }: Space): Design {
     const [sampler, random, observations] = [this.#sampler, this.#random, this.#observations];
     const { nodes, parameters, load, durationMs } = design;
-    const moves = drawMoves(choices.faults, choices.hasCrashPoints && !observations.calls.isEmpty, sampler);
-    const isUpgraded = moves.some(([{ kind }]) => kind === 'upgrade');
+    const isUpgraded =
+      choices.faults.some(({ kind }) => kind === 'upgrade') &&
+      (choices.faults.length === 1 || sampler.draw('upgrades', oneIn(3)));
+    const kinds = choices.faults.filter(({ kind }) => isUpgraded || kind !== 'upgrade');
+    const moves = allMoves(kinds, choices.hasCrashPoints && !observations.calls.isEmpty);
     const upgrade = isUpgraded ? sampler.draw('upgrade', evenly(upgrades)) : undefined;
     const changes = new Changes({ nodes, nodesMax, hasLeader: choices.hasLeader, upgrade }, random);
     const processes = nodes / hostNodes;

@@ -23,7 +23,7 @@ export class Forecast {
   readonly #processes: number;
   readonly #times: Times;
   readonly #absences: (Absence & { readonly untilMs: number })[] = [];
-  /** The steps of time in which no client is served. */
+  /** The steps of time in which nobody leads. A majority that is only lost for a moment does not count. */
   readonly #outage = new Set<number>();
 
   constructor(processes: number, times: Times) {
@@ -36,11 +36,14 @@ export class Forecast {
     const { startMs, electionMs } = this.#times;
     const untilMs = fromMs + lastsMs + (restarts ? startMs : 0);
     this.#absences.push({ ...absence, untilMs });
-    if (hasLeader) this.#addOutage(fromMs, fromMs + (restarts ? electionMs : Math.min(lastsMs, electionMs)));
-    // Without a majority nobody leads, and an election follows its return. A single node needs none.
-    const afterMs = this.#processes > 1 && (restarts || lastsMs > electionMs) ? electionMs : 0;
-    for (let atMs = fromMs; atMs < untilMs; atMs += STEP_MS)
-      if (this.spare(atMs) < 0) this.#addOutage(atMs, atMs + STEP_MS + afterMs);
+    const isNoticed = restarts || lastsMs > electionMs;
+    if (hasLeader) this.#addOutage(fromMs, fromMs + (isNoticed ? electionMs : lastsMs));
+    for (let atMs = fromMs; atMs < untilMs; atMs += STEP_MS) {
+      // An election needs a majority. And a leader steps down if it has had none for long.
+      const needsElection = hasLeader || this.#processes === 1 || atMs - fromMs > electionMs || !this.isServing(atMs);
+      const afterMs = this.#processes > 1 && isNoticed ? electionMs / 2 : 0;
+      if (this.spare(atMs) < 0 && needsElection) this.#addOutage(atMs, atMs + STEP_MS + afterMs);
+    }
   }
 
   /** Returns how many more nodes can go before the majority is lost. */

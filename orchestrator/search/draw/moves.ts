@@ -1,4 +1,4 @@
-/** Chooses the moves of a trial: the kinds of fault that it has, each at a time or at a call. */
+/** Chooses the moves of one phase of a trial: the kinds of fault that it has, each at a time or at a call. */
 import type { FaultKind } from '../../model/index.ts';
 import type { FaultChoice } from '../space.ts';
 import { evenly, type Sampler, type Weights } from './sampler.ts';
@@ -8,25 +8,29 @@ export interface Move extends FaultChoice {
   readonly isAtCall: boolean;
 }
 
-/** These take a node or its links away, which every replicated system is built to survive. They count three times. */
-const CORE: readonly FaultKind[] = ['kill', 'power_failure', 'pause', 'partition'];
+const CRASHES: readonly FaultKind[] = ['kill', 'power_failure'];
+/** Every replicated system is built to survive these, and most bugs need one. They count three times. */
+const CORE: readonly FaultKind[] = [...CRASHES, 'pause', 'partition'];
 const CORE_WEIGHT = 3;
-const MAY_WAIT_FOR_CALL: readonly FaultKind[] = ['kill', 'power_failure', 'io_error'];
-/** Few moves strike often, and many meet each other. */
-const MOVES_IN_A_TRIAL = [3, 5, 8];
+/** Few moves strike often, and more meet each other. */
+const OTHER_MOVES = [1, 2, 3];
 
-/** Each trial has only some of the moves, as in swarm testing (Groce et al., ISSTA 2012). */
-export function drawMoves(faults: readonly FaultChoice[], hasCalls: boolean, sampler: Sampler): Weights<Move> {
-  const all = faults.flatMap((choice) => [
+export function allMoves(faults: readonly FaultChoice[], hasCalls: boolean): Move[] {
+  return faults.flatMap((choice) => [
     ...(choice.kind === 'io_error' ? [] : [{ ...choice, isAtCall: false }]),
-    ...(hasCalls && MAY_WAIT_FOR_CALL.includes(choice.kind) ? [{ ...choice, isAtCall: true }] : []),
+    ...(hasCalls && [...CRASHES, 'io_error'].includes(choice.kind) ? [{ ...choice, isAtCall: true }] : []),
   ]);
-  const weighted = all.map((move) => [move, CORE.includes(move.kind) ? CORE_WEIGHT : 1] as const);
-  const count = Math.min(all.length, sampler.draw('moves in a trial', evenly(MOVES_IN_A_TRIAL)));
-  const drawn: Move[] = [];
-  while (drawn.length < count) {
-    const left = weighted.filter(([move]) => !drawn.includes(move));
-    drawn.push(sampler.draw('move', left, 1));
+}
+
+/** A phase has one kind of crash and only a few other moves, as in swarm testing (Groce et al., ISSTA 2012). */
+export function drawMoves(moves: readonly Move[], sampler: Sampler): Weights<Move> {
+  const weighted = moves.map((move) => [move, CORE.includes(move.kind) ? CORE_WEIGHT : 1] as const);
+  const crashes = moves.filter(({ kind }) => CRASHES.includes(kind));
+  const drawn = crashes.length === 0 ? [] : [sampler.draw('crash', evenly(crashes))];
+  for (let count = sampler.draw('other moves', evenly(OTHER_MOVES)); count > 0; count -= 1) {
+    const left = weighted.filter(([move]) => !drawn.includes(move) && !crashes.includes(move));
+    if (left.length > 0) drawn.push(sampler.draw('move', left));
   }
-  return weighted.filter(([move]) => drawn.includes(move));
+  // An upgrade takes many steps, so it goes on in every phase.
+  return weighted.filter(([move]) => drawn.includes(move) || move.kind === 'upgrade');
 }

@@ -62,13 +62,16 @@ export class Observations {
   readonly calls = new Tally<Omit<CallCount, 'count'>>();
   /** The places are regular expressions. */
   readonly logLines = new Tally<string>();
-  /** The time that a trial takes besides its load. */
-  overheadMs = 0;
   readonly #overheadsMs: number[] = [];
   readonly #startsMs: number[] = [];
   readonly #electionsMs: number[] = [];
   /** The longest time for which a leader was struck and kept its role. */
   #outlastedMs = 0;
+
+  /** The time that a trial takes besides its load. */
+  get overheadMs(): number {
+    return median(this.#overheadsMs) ?? 0;
+  }
 
   get times(): Times {
     const electionMs = median(this.#electionsMs) ?? Math.max(ASSUMED.electionMs, this.#outlastedMs);
@@ -81,7 +84,6 @@ export class Observations {
   add({ nodes, durationMs, faults }: Design, result: TrialResult): void {
     const { timings, calls = [], logPatterns = [], loadSeconds, seconds, injections = [] } = result;
     this.#overheadsMs.push(seconds * 1000 - (loadSeconds === undefined ? durationMs : loadSeconds * 1000));
-    this.overheadMs = Math.max(0, median(this.#overheadsMs)!);
     this.#startsMs.push(...(timings?.startMs ?? []));
     this.#electionsMs.push(...(timings?.electionMs ?? []));
     const struck = faults.filter(({ name }) => injections.some((each) => each.name === name && each.hasStruck));

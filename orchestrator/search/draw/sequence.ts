@@ -9,14 +9,14 @@ import type { Choices } from '../space.ts';
 import { type Ambush, nextLine, nextPoint } from './ambushes.ts';
 import { type Changes, isChange } from './changes.ts';
 import { Forecast } from './forecast.ts';
-import type { Move } from './moves.ts';
+import { drawMoves, type Move } from './moves.ts';
 import type { Observations, Times } from './observations.ts';
 import { evenly, oneIn, pickWeighted, type Sampler, type Weights } from './sampler.ts';
-import { between, drawLength, drawSettings } from './settings.ts';
+import { between, drawLength, drawSettings, type Pace } from './settings.ts';
 import { fits, SCOPES, type Scope, type Target, targetsOf } from './targets.ts';
 
 export interface SequenceOptions {
-  readonly moves: Weights<Move>;
+  readonly moves: readonly Move[];
   readonly changes: Changes;
   readonly choices: Choices;
   /** The number of processes that faults can strike. */
@@ -37,13 +37,25 @@ interface Drawn {
   readonly strikesAtMs: number;
 }
 
+interface Extras {
+  readonly pace: Pace;
+  readonly ambush?: Ambush | undefined;
+  /** Whether the fault before it has taken its nodes away already. */
+  readonly isAway?: boolean;
+}
+
 type Relation = 'during' | 'at its end' | 'on return' | 'ready' | 'elected';
 
-/** The mean time between two faults. */
-const PACE_MS = 1000;
+/** The mean time between two faults, if the cluster can take them, and at the slowest. */
+const PACE_MS = 900;
+const PACE_MS_MAX = 1300;
 /** The load that is left after a change, at least. A change may have to wait for the cluster. */
 const CHANGE_MS = 10_000;
+const SERVED_MS = 300;
 const LEFT_MS_MIN = 200;
+/** The time after which other moves are drawn. */
+const PHASE_MS = 8000;
+const OTHERS_MS_MAX = 6000;
 const CHAIN_MAX = 4;
 const CHANCE_TO_FOLLOW = 0.6;
 /** The most time without service that the faults may cost. Only what is acknowledged in between can be lost. */
@@ -57,6 +69,7 @@ export class Sequence {
   readonly #times: Times;
   readonly #forecast: Forecast;
   readonly #faults: Fault[] = [];
+  #moves: Weights<Move> = [];
 
   constructor(options: SequenceOptions) {
     this.#options = options;
@@ -68,7 +81,12 @@ export class Sequence {
     const { sampler, random, durationMs, moves } = this.#options;
     const outageShare = sampler.draw('outage share', evenly(OUTAGE_SHARES));
     let atMs = between(random, 1000, 2000);
+    let phaseEndsAtMs = 0;
     while (moves.length > 0 && atMs < durationMs - TAIL_MS) {
+      if (atMs >= phaseEndsAtMs) {
+        this.#moves = drawMoves(moves, sampler);
+        phaseEndsAtMs = atMs + PHASE_MS;
+      }
       const mayDisturb = this.#forecast.outageShare(atMs) < outageShare;
       const before = this.#faults.length;
       const first = this.#first(atMs, mayDisturb);
@@ -82,27 +100,51 @@ export class Sequence {
     return this.#faults;
   }
 
-  /** Draws the first fault of a chain. Returns undefined if the cluster can take none now. */
-  #first(atMs: number, mayDisturb: boolean): Drawn | undefined {
-    const { moves, processes, choices, observations, sampler, random } = this.#options;
-    const move = pickWeighted(random, moves);
-    if (isChange(move.kind)) return this.#change(move, atMs);
-    const scopes = this.#openScopes(move, atMs, mayDisturb);
-    if (scopes.length === 0) return undefined;
-    const isOnLine = !move.isAtCall && sampler.draw('on a line', oneIn(5));
-    const ambush = move.isAtCall
-      ? nextPoint(move.kind, observations, sampler)
-      : isOnLine
-        ? nextLine(observations)
-        : undefined;
+  /** Draws the first fault of a chain. Returns undefined if the cluster can take none. */
+  #first(fromMs: number, mayDisturb: boolean): Drawn | undefined {
+    const { processes, choices, observations, sampler, random } = this.#options;
+    const move = pickWeighted(random, this.#moves);
+    if (isChange(move.kind)) return this.#change(move, fromMs);
+    const isHarmless = this.#forecast.spare(fromMs) > 0 || KEEPS_NODE.test(move.kind);
+    const allowed = mayDisturb ? SCOPES : isHarmless ? (['one'] as const) : [];
+    const scopes = allowed.filter((scope) => targetsOf(move, scope, processes, choices).length > 0);
+    if (scopes.length === 0) return this.#filler(move, fromMs);
+    const line = !move.isAtCall && sampler.draw('on a line', oneIn(5)) ? nextLine(observations) : undefined;
+    const ambush = move.isAtCall ? nextPoint(move.kind, observations, sampler) : line;
     if (move.isAtCall && ambush === undefined) return undefined;
-    const scope = mayDisturb ? sampler.draw(`scope of ${ambush?.name ?? move.kind}`, evenly(scopes)) : scopes[0]!;
+    const scope = mayDisturb ? sampler.draw(`scope of ${ambush?.name ?? move.kind}`, evenly(scopes)) : 'one';
+    const atMs = this.#whenOpen(scope, fromMs);
     let aim = sampler.draw(`target of ${move.kind} ${scope}`, evenly(targetsOf(move, scope, processes, choices)));
-    // During an election nobody has a role. And the first node that reaches a rare call would wait long for the others.
-    const isRareCall = move.isAtCall && ambush?.expectedMs === undefined;
-    if ((scope === 'one' && !this.#forecast.isServing(atMs)) || (scope === 'many' && isRareCall)) aim = ANY_NODE;
-    if (ambush?.when !== undefined && scope !== 'many') aim = { ...ANY_NODE, target: 'same' };
-    return this.#add(move, aim, { atMs }, { ambush });
+    if (scope === 'one' && !this.#forecast.isServing(atMs)) aim = ANY_NODE;
+    if (line !== undefined && scope !== 'many') aim = { ...ANY_NODE, target: 'same' };
+    return this.#add(move, aim, { atMs }, { ambush, pace: line === undefined ? 'lasting' : 'sudden' });
+  }
+
+  /** Returns the first time at which the scope has its nodes. A leader is struck only when clients have used it for a moment. */
+  #whenOpen(scope: Scope, fromMs: number): number {
+    const forecast = this.#forecast;
+    const isOpen = (atMs: number) => {
+      if (scope === 'one') return forecast.running(atMs) > 0;
+      const hasNodes = scope === 'leader' || forecast.running(atMs) === this.#options.processes;
+      return hasNodes && forecast.isServing(atMs) && forecast.isServing(atMs - SERVED_MS);
+    };
+    let atMs = fromMs;
+    while (!isOpen(atMs)) atMs += 100;
+    return atMs;
+  }
+
+  /** Keeps up the pace while the cluster can take no more than a brief fault of any node. */
+  #filler(move: Move, atMs: number): Drawn | undefined {
+    const isBehind = this.#faults.length < atMs / PACE_MS_MAX;
+    const hasMajority = this.#options.processes > 1 && this.#forecast.spare(atMs) >= 0;
+    if (!isBehind || !hasMajority || move.isAtCall) return undefined;
+    return this.#add(move, this.#minorNode(atMs), { atMs }, { pace: 'brief' });
+  }
+
+  /** Returns a follower, or any node while nobody has a role. */
+  #minorNode(atMs: number): Target {
+    const hasRoles = this.#options.choices.hasLeader && this.#forecast.isServing(atMs);
+    return hasRoles ? { ...ANY_NODE, target: 'follower' } : ANY_NODE;
   }
 
   /** An operator changes only a cluster that is whole. Other faults then meet the change, or what it has left. */
@@ -122,24 +164,10 @@ export class Sequence {
     return `${kind.replaceAll('_', '-')}-${this.#faults.length + 1}`;
   }
 
-  /** Returns the scopes that the move can have at that time, the mildest first. */
-  #openScopes(move: Move, atMs: number, mayDisturb: boolean): Scope[] {
-    const { processes, choices } = this.#options;
-    const forecast = this.#forecast;
-    const isServing = forecast.isServing(atMs);
-    const running = forecast.running(atMs);
-    const isOpen: Record<Scope, boolean> = {
-      one: running > 0 && (mayDisturb || forecast.spare(atMs) > 0 || KEEPS_NODE.test(move.kind)),
-      leader: mayDisturb && isServing,
-      many: mayDisturb && running === processes && (isServing || !move.isAtCall),
-    };
-    return SCOPES.filter((scope) => isOpen[scope] && targetsOf(move, scope, processes, choices).length > 0);
-  }
-
   /** Draws a fault that follows another. Returns undefined if the chain ends. */
   #follower(before: Drawn, mayDisturb: boolean): Drawn | undefined {
-    const { moves, observations, sampler, random } = this.#options;
-    const move = pickWeighted(random, moves);
+    const { observations, sampler, random } = this.#options;
+    const move = pickWeighted(random, this.#moves);
     if (isChange(move.kind)) return undefined;
     const relation = sampler.draw(`relation to ${before.fault.kind}`, evenly(this.#relations(before)));
     const start = this.#startAfter(before, relation);
@@ -147,9 +175,9 @@ export class Sequence {
     if (aims.length === 0) return undefined;
     const aim = random.pick(aims);
     const ambush = move.isAtCall ? nextPoint(move.kind, observations, sampler) : undefined;
-    if (move.isAtCall && (ambush === undefined || (ambush.expectedMs === undefined && aim.nodes > 1))) return undefined;
+    if (move.isAtCall && ambush === undefined) return undefined;
     const isAway = aim.target === 'same' && overlaps(before, start) && !KEEPS_NODE.test(before.fault.kind);
-    return this.#add(move, aim, start, { ambush, isAway });
+    return this.#add(move, aim, start, { ambush, isAway, pace: 'sudden' });
   }
 
   #relations({ fault, aim }: Drawn): Relation[] {
@@ -205,22 +233,20 @@ export class Sequence {
 
   /**
    * Completes the fault, and adds it to the forecast. Returns undefined if it does not fit into the load.
-   * @param options.isAway whether the fault before it has taken its nodes away already
    */
-  #add(
-    move: Move,
-    aim: Target,
-    start: Start,
-    { ambush, isAway }: { ambush?: Ambush | undefined; isAway?: boolean },
-  ): Drawn | undefined {
+  #add(move: Move, aim: Target, start: Start, { pace, ambush, isAway }: Extras): Drawn | undefined {
     const { sampler, random, durationMs } = this.#options;
     const { kind } = move;
     const strikesAtMs = start.atMs + (ambush?.expectedMs ?? 0);
     const leftMs = Math.floor((durationMs - TAIL_MS - strikesAtMs) / 10) * 10;
     if (leftMs < LEFT_MS_MIN) return undefined;
-    const pool = `${kind} ${aim.hasLeader} ${aim.nodes}`;
-    const lastsMs = Math.min(leftMs, drawLength(kind, pool, this.#times, sampler, random));
-    const withinMs = ambush && Math.min(leftMs, Math.max(ambush.withinMs, start.withinMs ?? 0));
+    const pool = `${pace} ${kind} ${aim.hasLeader} ${aim.nodes}`;
+    const lastsMs = Math.min(leftMs, drawLength(kind, pace, pool, this.#times, sampler, random));
+    // The first of several nodes that reaches a rare call stays down until the others have, so they get little time.
+    const waitsForOthers = move.isAtCall && aim.nodes > 1;
+    const withinMs =
+      ambush &&
+      Math.min(leftMs, waitsForOthers ? OTHERS_MS_MAX : leftMs, Math.max(ambush.withinMs, start.withinMs ?? 0));
     const fault: Fault = {
       name: this.#name(kind),
       kind,

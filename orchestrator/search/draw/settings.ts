@@ -26,19 +26,21 @@ const SETTINGS: Readonly<
  */
 type Length = 'brief' | 'short' | 'long';
 
-/** A crash has its effect at once. Any other fault needs time for it. */
-const LENGTHS: Readonly<Record<'crash' | 'other', Weights<Length>>> = {
-  crash: [
-    ['brief', 4],
+/** A crash has its effect at once, and so has a fault that is timed to meet another. Any other needs time for it. */
+const LENGTHS = {
+  brief: [['brief', 1]],
+  sudden: [
+    ['brief', 6],
     ['short', 1],
     ['long', 1],
   ],
-  other: [
+  lasting: [
     ['brief', 1],
     ['short', 1],
     ['long', 2],
   ],
-};
+} satisfies Record<string, Weights<Length>>;
+export type Pace = keyof typeof LENGTHS;
 
 export function drawSettings({ kind, variants }: FaultChoice, random: Prng): Fault['settings'] {
   const values = {
@@ -53,6 +55,7 @@ export function drawSettings({ kind, variants }: FaultChoice, random: Prng): Fau
 /** @param pool names the faults among which each length gets its turn */
 export function drawLength(
   kind: FaultKind,
+  pace: Pace,
   pool: string,
   { electionMs }: Times,
   sampler: Sampler,
@@ -60,10 +63,13 @@ export function drawLength(
 ): number {
   const { needsNoHeal, restartsNode } = FAULTS[kind];
   if (needsNoHeal) return 0;
-  const length = sampler.draw(`length of ${pool}`, LENGTHS[restartsNode ? 'crash' : 'other']);
+  const length = sampler.draw<Length>(
+    `length of ${pool}`,
+    LENGTHS[restartsNode && pace === 'lasting' ? 'sudden' : pace],
+  );
   if (length === 'brief') return restartsNode ? between(random, 50, 200) : between(random, 200, 500);
   if (length === 'short') return between(random, electionMs / 2, electionMs * 1.2);
-  return between(random, electionMs * 1.5 + 500, electionMs * 1.5 + 4000);
+  return between(random, electionMs * 1.5 + 500, electionMs * 1.5 + 3000);
 }
 
 /** Draws a time in milliseconds, rounded to ten. */

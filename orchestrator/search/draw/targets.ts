@@ -45,7 +45,7 @@ function namedTargets({ takesServers }: FaultChoice, scope: Scope, processes: nu
   if (scope === 'one') return processes === 1 ? [] : [hasLeader ? 'follower' : 'any', ...roles].map(single);
   const ofServers = (takesServers ? servers : []).map((target) => ({ target, nodes: processes, hasLeader: false }));
   if (processes === 1) return [single('any'), ...ofServers];
-  const some = { target: 'majority', nodes: majority, hasLeader: false };
+  const some = { target: 'majority', nodes: majority, hasLeader };
   return [{ target: 'all', nodes: processes, hasLeader }, some, ...ofServers];
 }
 
