@@ -5,6 +5,7 @@ import { describeExample, expectationText } from '../report/index.ts';
 
 const EXAMPLES_SHOWN = 3;
 const THRESHOLDS_HOLD = "The load script's thresholds hold.";
+const KEEPS_RUNNING = 'The system keeps running, and serves its clients.';
 const TITLE_LENGTH_MAX = 160;
 
 export interface Failure {
@@ -30,7 +31,7 @@ export function failuresOf(record: RunRecord, worst: readonly (readonly [string,
 }
 
 function recordedFailures(record: RunRecord): Failure[] {
-  const { verdict, error } = record;
+  const { verdict, error, breakdowns = [] } = record;
   const ofCheckers = checkerFailures(record);
   const general = (seen: string, expected: string) => ({
     headline: seen.split(/\n|; | \(if /)[0]!,
@@ -40,13 +41,17 @@ function recordedFailures(record: RunRecord): Failure[] {
   });
   // A trial of a search has no verdict.
   if (verdict === undefined)
-    return [...ofCheckers.values(), ...(error ? [general(error.message, 'The test runs to its end.')] : [])];
+    return [
+      ...ofCheckers.values(),
+      ...breakdowns.map(({ text }) => general(text, KEEPS_RUNNING)),
+      ...(error ? [general(error.message, 'The test runs to its end.')] : []),
+    ];
   const reasons = withCausesOnce(reasonsOf(verdict)).filter(({ result }) => result === verdict.result);
   return reasons.map(({ text, criterion, result }) => {
     if (result === 'inconclusive') return general(text, 'The test has a result. This run was inconclusive.');
     if (criterion === undefined) {
       const isThreshold = /\bthreshold\b/.test(text);
-      return general(text, isThreshold ? THRESHOLDS_HOLD : 'The system keeps running, and serves its clients.');
+      return general(text, isThreshold ? THRESHOLDS_HOLD : KEEPS_RUNNING);
     }
     const found = ofCheckers.get(criterion.alert);
     return found === undefined ? alertFailure(criterion) : { ...found, seen: criterion.reason };

@@ -69,7 +69,7 @@ export class Excuses {
     if (this.#faults.some((fault) => leaves(fault) && fault.injectedAt! <= at)) return 'it had been removed';
     const refusing = this.#around(at).find((fault) => REFUSING.includes(fault.kind) && strikes(fault, position));
     if (refusing !== undefined) return `that is an answer to ${refusing.kind}`;
-    if (isForPeers(ending) && this.#around(at).length > 0) return 'it gave up while a fault kept it from its peers';
+    if (isForPeers(ending) && this.#around(at).length > 0) return 'it gave up for lack of peers at the time of a fault';
     return this.#always(position, ending);
   }
 

@@ -42,6 +42,8 @@ testWith('root', process.platform === 'linux' && process.getuid?.() === 0)(
     expect(finding).toMatchObject({ checker: 'crash', faults: ['power_failure'] });
     expect(existsSync(join(finding.data!.directory, 'node_0/entries'))).toBe(true);
     expect([runs(), workers(), disks()]).toEqual([[], [], []]);
+    const bundle = join(playground.directory, 'finding.zip');
+    expect((await playground.run('report', finding.directory, '--bundle', bundle)).code).toBe(0);
     expect((await playground.run('run', ...system, finding.scenario)).code).toBe(1);
     expect(playground.record().verdict!.reasons[0]).toContain('panic: the log is torn');
   },
