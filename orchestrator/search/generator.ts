@@ -63,7 +63,8 @@ export class Generator {
       space.sizes.map((size, place) => [size, place === 0 ? USUAL_SIZE_WEIGHT : 1]),
     );
     const load = drawLoad(choices, sampler, this.#random);
-    const wantedMs = wholeSeconds(LOAD_PER_OVERHEAD * this.#observations.overheadMs);
+    // The first trial with faults is short, since it has to guess the system's times.
+    const wantedMs = this.#observations.hasTimes ? wholeSeconds(LOAD_PER_OVERHEAD * this.#observations.overheadMs) : 0;
     const durationMs = Math.min(DURATION_MS_MAX, Math.max(DURATION_MS_MIN, wantedMs));
     const isRacy = choices.workloads.some((each) => each.name === load.workload && each.isRacy);
     if (isRacy && sampler.draw('without faults', oneIn(3))) return { nodes, parameters, load, durationMs, faults: [] };

@@ -73,6 +73,11 @@ export class Observations {
     return median(this.#overheadsMs) ?? 0;
   }
 
+  /** Whether a trial had the chance to measure them. */
+  get hasTimes(): boolean {
+    return this.#overheadsMs.length > 1 || this.#startsMs.length > 0;
+  }
+
   get times(): Times {
     const electionMs = median(this.#electionsMs) ?? Math.max(ASSUMED.electionMs, this.#outlastedMs);
     return {

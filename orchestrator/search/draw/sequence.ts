@@ -219,7 +219,8 @@ export class Sequence {
     const hasNodes =
       start.when !== undefined || (typeof before.fault.target === 'string' && before.fault.kind !== 'remove');
     const aims: Target[] = [];
-    if (hasNodes && !(isOverlap && whyNotDuring(before.fault.kind, kind, {}) !== undefined)) {
+    const isBlocked = before.fault.kind === kind || whyNotDuring(before.fault.kind, kind, {}) !== undefined;
+    if (hasNodes && !(isOverlap && isBlocked)) {
       const nodes = start.when === undefined ? before.aim.nodes : 1;
       aims.push({ target: 'same', nodes, hasLeader: isElected || (isOverlap && before.aim.hasLeader) });
     }
