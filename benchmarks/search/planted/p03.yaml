@@ -8,8 +8,8 @@ parameters: { bug: p03 }
 judge: safety
 settle: 2s
 
-load: { workload: set, rate: 100/s, duration: 15s, idle: [{ at: 5s, for: 8s }] }
+load: { workload: set, concurrency: 16, rate: 100/s, duration: 24s, idle: [{ at: 12s, for: 10s }] }
 
 faults:
-  - { name: away, at: 1s, kill: follower, heal_after: 5s }
-  - { name: blackout, after: away, wait: 7500ms, power_failure: same, heal_after: 200ms }
+  - { name: away, at: 1s, kill: follower, heal_after: 12s }
+  - { name: blackout, after: away, when: { log: installed the }, wait: 500ms, within: 19s, power_failure: same, heal_after: 200ms }

@@ -8,7 +8,7 @@ parameters: { bug: p05 }
 judge: safety
 settle: 2s
 
-load: { workload: set, rate: 40/s, duration: 8s }
+load: { workload: set, concurrency: 16, rate: 100/s, duration: 12s }
 
 faults:
-  - { name: dies, at: 500ms, kill: follower, after_call: fsync, file: wal, within: 6s, heal_after: 200ms }
+  - { name: dies, at: 500ms, kill: follower, after_call: fsync, file: wal, within: 10s, heal_after: 200ms }

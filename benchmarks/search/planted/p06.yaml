@@ -8,7 +8,7 @@ parameters: { bug: p06 }
 judge: safety
 settle: 2s
 
-load: { workload: set, rate: 70/s, duration: 9s }
+load: { workload: set, concurrency: 16, rate: 100/s, duration: 16s }
 
 faults:
-  - { name: dies, at: 1s, kill: follower, before_call: rename, file: 'snap/*.tmp', within: 7s, heal_after: 200ms }
+  - { name: dies, at: 1s, kill: follower, before_call: rename, file: 'snap/*.tmp', within: 14s, heal_after: 200ms }

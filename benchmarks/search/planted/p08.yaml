@@ -8,8 +8,8 @@ parameters: { bug: p08 }
 judge: safety
 settle: 2s
 
-load: { workload: set, rate: 80/s, duration: 12s }
+load: { workload: set, concurrency: 16, rate: 100/s, duration: 20s }
 
 faults:
-  - { name: away, at: 1s, partition: follower, heal_after: 5s }
-  - { name: dies, after: away, wait: 2s, kill: same, before_call: rename, file: 'snap/*.tmp', within: 8s, heal_after: 200ms }
+  - { name: away, at: 1s, partition: follower, heal_after: 12s }
+  - { name: dies, after: away, wait: 8s, kill: same, before_call: rename, file: 'snap/*.tmp', within: 9s, heal_after: 200ms }

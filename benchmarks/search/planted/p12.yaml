@@ -8,7 +8,7 @@ parameters: { bug: p12 }
 judge: safety
 settle: 2s
 
-load: { workload: set, rate: 100/s, duration: 11s, mix: { write: 3, delete: 1 } }
+load: { workload: set, concurrency: 16, rate: 100/s, duration: 17s, mix: { write: 2, delete: 1 } }
 
 faults:
-  - { name: away, at: 4s, kill: follower, heal_after: 5s }
+  - { name: away, at: 1500ms, kill: follower, heal_after: 13s }

@@ -8,7 +8,11 @@ parameters: { bug: p14 }
 judge: safety
 settle: 2s
 
-load: { workload: register, rate: 40/s, duration: 16s, keys: 4, send_to: any }
+load: { workload: register, concurrency: 12, rate: 60/s, duration: 20s, keys: 6, send_to: any, mix: { read: 1, write: 1 } }
 
 faults:
-  - { name: deaf, at: 1s, every: 3s, count: 4, partition: follower, direction: in, heal_after: 1200ms }
+  - { name: slow, at: 500ms, latency: all, delay: 80ms, heal_after: 18s }
+  - { name: alone-1, after: slow, wait: 1s, partition: follower, heal_after: 1100ms }
+  - { name: alone-2, after: slow, wait: 5s, partition: follower, heal_after: 1100ms }
+  - { name: alone-3, after: slow, wait: 9s, partition: follower, heal_after: 1100ms }
+  - { name: alone-4, after: slow, wait: 13s, partition: follower, heal_after: 1100ms }
