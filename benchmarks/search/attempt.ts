@@ -1,12 +1,11 @@
 /** Decides whether a search has found its bug in time. */
+import { Prng } from '../../basics/prng.ts';
 import type { Failure, Searched } from './output.ts';
 import type { Subject, Task } from './plan.ts';
 import { type Attempt, notRun, type Sighting } from './results.ts';
 
 /** The name of the checker in a finding of a dead node. */
 const CRASH = 'crash';
-/** A search that is started again gets a seed that is this much higher, so that it draws other trials. */
-const SEED_STEP = 1_000_000;
 
 /** Calls `gameday search` once. It may end the search as soon as that has a finding for which `isWanted` holds. */
 export type Searcher = (call: {
@@ -25,8 +24,10 @@ export async function attempt({ subject, seed, minutes }: Task, search: Searcher
   const spent = { seconds: 0, faults: 0, loadSeconds: 0 };
   const findings: Sighting[] = [];
   let listedCrash = false;
-  for (let restarts = 0; ; restarts++) {
-    const searched = await search({ seed: seed + restarts * SEED_STEP, seconds: limit - spent.seconds, isWanted });
+  // Each bug has seeds of its own. Otherwise one lucky sequence of trials would count for all bugs of a system.
+  const seeds = new Prng(seed).fork(subject.id);
+  for (;;) {
+    const searched = await search({ seed: seeds.nextUint32(), seconds: limit - spent.seconds, isWanted });
     if ('problem' in searched) return notRun(searched.problem);
     for (const finding of searched.findings)
       findings.push({ ...finding, secondsToFinding: spent.seconds + finding.secondsToFinding });

@@ -1,6 +1,6 @@
 /** What the trials so far have shown about a system: its times, the calls that it makes, and the lines that it logs. */
 import type { CallCount, TrialResult } from '../../model/index.ts';
-import { callOf, type Design } from '../design.ts';
+import type { Design } from '../design.ts';
 
 /** The times of a system, beside which the faults are short or long. */
 export interface Times {
@@ -65,21 +65,21 @@ export class Observations {
   readonly #overheadsMs: number[] = [];
   readonly #startsMs: number[] = [];
   readonly #electionsMs: number[] = [];
-  /** The longest time for which a leader was struck and kept its role. */
-  #outlastedMs = 0;
-
+  #faultyTrials = 0;
   /** The time that a trial takes besides its load. */
   get overheadMs(): number {
     return median(this.#overheadsMs) ?? 0;
   }
 
-  /** Whether a trial had the chance to measure them. */
+  /** Whether the times were measured, or two trials have tried in vain. */
   get hasTimes(): boolean {
-    return this.#overheadsMs.length > 1 || this.#startsMs.length > 0;
+    return this.#startsMs.length + this.#electionsMs.length > 0 || this.#faultyTrials > 1;
   }
 
   get times(): Times {
-    const electionMs = median(this.#electionsMs) ?? Math.max(ASSUMED.electionMs, this.#outlastedMs);
+    // Only the first election was left alone. Other faults prolong the later ones.
+    const [firstMs = ASSUMED.electionMs] = this.#electionsMs;
+    const electionMs = Math.min(firstMs, median(this.#electionsMs) ?? firstMs);
     return {
       startMs: median(this.#startsMs) ?? ASSUMED.startMs,
       electionMs: Math.min(ELECTION_MS_MAX, Math.max(ELECTION_MS_MIN, electionMs)),
@@ -87,15 +87,12 @@ export class Observations {
   }
 
   add({ nodes, durationMs, faults }: Design, result: TrialResult): void {
-    const { timings, calls = [], logPatterns = [], loadSeconds, seconds, injections = [] } = result;
+    const { timings, calls = [], logPatterns = [], loadSeconds, seconds } = result;
     this.#overheadsMs.push(seconds * 1000 - (loadSeconds === undefined ? durationMs : loadSeconds * 1000));
     this.#startsMs.push(...(timings?.startMs ?? []));
     this.#electionsMs.push(...(timings?.electionMs ?? []));
-    const struck = faults.filter(({ name }) => injections.some((each) => each.name === name && each.hasStruck));
-    for (const fault of struck)
-      if (fault.target === 'leader' && callOf(fault) === undefined)
-        this.#outlastedMs = Math.max(this.#outlastedMs, fault.lastsMs);
     const isRoutine = faults.length === 0;
+    this.#faultyTrials += isRoutine ? 0 : 1;
     for (const { call, file, during, count } of calls)
       this.calls.add({ call, file, during }, count, nodes * durationMs, isRoutine);
     for (const { regex, count, isUnderLoad } of logPatterns)

@@ -55,6 +55,8 @@ const SERVED_MS = 300;
 const LEFT_MS_MIN = 200;
 /** The time after which other moves are drawn. */
 const PHASE_MS = 8000;
+const MEASURING: readonly FaultKind[] = ['kill', 'power_failure', 'pause', 'partition'];
+const MEASURING_MS = 7000;
 const OTHERS_MS_MAX = 6000;
 const CHAIN_MAX = 4;
 const CHANCE_TO_FOLLOW = 0.6;
@@ -80,7 +82,7 @@ export class Sequence {
   draw(): Fault[] {
     const { sampler, random, durationMs, moves } = this.#options;
     const outageShare = sampler.draw('outage share', evenly(OUTAGE_SHARES));
-    let atMs = between(random, 1000, 2000);
+    let atMs = this.#measureTimes() ?? between(random, 1000, 2000);
     let phaseEndsAtMs = 0;
     while (moves.length > 0 && atMs < durationMs - TAIL_MS) {
       if (atMs >= phaseEndsAtMs) {
@@ -98,6 +100,22 @@ export class Sequence {
       atMs += Math.max(waitedMs, between(random, paceMs / 2, paceMs * 1.5));
     }
     return this.#faults;
+  }
+
+  /** Begins with the loss of the leader and nothing else, unless its times are known. Returns when other faults may follow. */
+  #measureTimes(): number | undefined {
+    const { moves, choices, processes, observations } = this.#options;
+    const kind = MEASURING.find((each) => moves.some((move) => move.kind === each));
+    if (observations.hasTimes || kind === undefined || !choices.hasLeader || processes === 1) return undefined;
+    this.#faults.push({
+      name: this.#name(kind),
+      kind,
+      target: 'leader',
+      settings: {},
+      atMs: 1000,
+      lastsMs: MEASURING_MS,
+    });
+    return 1000 + MEASURING_MS + this.#times.startMs;
   }
 
   /** Draws the first fault of a chain. Returns undefined if the cluster can take none. */
@@ -238,13 +256,19 @@ export class Sequence {
   #add(move: Move, aim: Target, start: Start, { pace, ambush, isAway }: Extras): Drawn | undefined {
     const { sampler, random, durationMs } = this.#options;
     const { kind } = move;
-    const strikesAtMs = start.atMs + (ambush?.expectedMs ?? 0);
-    const leftMs = Math.floor((durationMs - TAIL_MS - strikesAtMs) / 10) * 10;
-    if (leftMs < LEFT_MS_MIN) return undefined;
-    const pool = `${pace} ${kind} ${aim.hasLeader} ${aim.nodes}`;
-    const lastsMs = Math.min(leftMs, drawLength(kind, pace, pool, this.#times, sampler, random));
     // The first of several nodes that reaches a rare call stays down until the others have, so they get little time.
     const waitsForOthers = move.isAtCall && aim.nodes > 1;
+    const expectedMs =
+      ambush === undefined ? 0 : (ambush.expectedMs ?? (waitsForOthers ? OTHERS_MS_MAX / 2 : undefined));
+    const strikesAtMs = start.atMs + (expectedMs ?? 0);
+    const leftMs = Math.floor((durationMs - TAIL_MS - strikesAtMs) / 10) * 10;
+    if (leftMs < LEFT_MS_MIN) return undefined;
+    const pool = `${kind} ${aim.hasLeader} ${aim.nodes}`;
+    // The forecast cannot make room for a fault whose time is unknown.
+    const lastsMs = Math.min(
+      leftMs,
+      drawLength(kind, expectedMs === undefined ? 'brief' : pace, pool, this.#times, sampler, random),
+    );
     const withinMs =
       ambush &&
       Math.min(leftMs, waitsForOthers ? OTHERS_MS_MAX : leftMs, Math.max(ambush.withinMs, start.withinMs ?? 0));
@@ -258,8 +282,7 @@ export class Sequence {
       ...(ambush !== undefined && { when: ambush.when ?? start.when, withinMs }),
     };
     this.#faults.push(fault);
-    const isTimed = ambush === undefined || ambush.expectedMs !== undefined;
-    if (isTimed && !KEEPS_NODE.test(kind)) {
+    if (expectedMs !== undefined && !KEEPS_NODE.test(kind)) {
       const restarts = FAULTS[kind].restartsNode === true;
       const taken = { nodes: isAway ? 0 : aim.nodes, hasLeader: aim.hasLeader };
       this.#forecast.add({ fromMs: strikesAtMs, lastsMs, ...taken, restarts, isStopped: restarts || kind === 'pause' });

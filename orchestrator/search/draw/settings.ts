@@ -64,7 +64,7 @@ export function drawLength(
   const { needsNoHeal, restartsNode } = FAULTS[kind];
   if (needsNoHeal) return 0;
   const length = sampler.draw<Length>(
-    `length of ${pool}`,
+    `length of ${pace} ${pool}`,
     LENGTHS[restartsNode && pace === 'lasting' ? 'sudden' : pace],
   );
   if (length === 'brief') return restartsNode ? between(random, 50, 200) : between(random, 200, 500);
