@@ -68,7 +68,7 @@ export async function searchSystem(
   const { minutes, shrinkMinutes, keepGoing: keepsGoing, strategy, jobs = defaultJobs(manifest) } = options;
   progress.started(openingText(system, capabilities, { ...options, jobs }, seed));
   const budgets = { searchMs: minutes * 60_000, shrinkMs: shrinkMinutes * 60_000, keepsGoing };
-  const pool = jobs === 1 ? undefined : new TrialPool(jobs, runner, launcher, folder.path);
+  const pool = jobs === 1 ? undefined : new TrialPool(jobs, runner, host, folder.path);
   const context = { system, seed, strategy, recordsCalls, capabilities, runner: pool ?? runner, folder, progress };
   try {
     return await search(context, budgets, host.signals.signal);

@@ -76,7 +76,8 @@ export class ContainerExits {
 async function causeOf({ container }: ContainerNode, dockerTime: string | undefined): Promise<string | undefined> {
   // Docker takes the last lines first and applies the time to them, so the lines of a new start must fit in as well.
   const until = dockerTime === undefined ? [] : ['--until', dockerTime];
-  return causeOfEnd(await logTail(container.id, CRASH_LINES, until).catch(() => ''));
+  const log = await logTail(container.id, CRASH_LINES, until).catch(() => '');
+  return causeOfEnd({ logTail: () => log });
 }
 
 function stateOf({ container }: ContainerNode): Promise<State> {

@@ -6,15 +6,7 @@ import { portOwner } from '../../../basics/port_owner.ts';
 import type { GamedayError, Member } from '../../model/index.ts';
 import { hasSecret, manifestOfGroup, REMAINS_GRACE_MS, readyPath, urlOfPlace } from '../../model/index.ts';
 import type { Child, Ending, ExitStatus, ProcessRegistry, ProcessTable } from '../../programs/index.ts';
-import {
-  AdoptedProcess,
-  CRASH_LINES,
-  causeOfEnd,
-  Disk,
-  Incarnation,
-  isRunning,
-  type NodeProcess,
-} from '../../programs/index.ts';
+import { AdoptedProcess, causeOfEnd, Disk, Incarnation, isRunning, type NodeProcess } from '../../programs/index.ts';
 import type { ClusterNode, ClusterOptions, NodeMembership, NodeNetwork, NodeState } from '../../run/index.ts';
 import { NodeCalls, NodeClient, untilOutOfService } from '../../run/index.ts';
 import { type Launch, launcher } from './launcher.ts';
@@ -247,7 +239,7 @@ export class ProcessNode implements ClusterNode {
     void incarnation.command.exited.then((status) => {
       incarnation.commandEnded();
       if (!this.#isLeaving && incarnation !== this.#ending && incarnation !== this.#endExpected)
-        this.#options.onUnexpectedExit(this, status, { cause: causeOfEnd(this.logTail(CRASH_LINES)) });
+        this.#options.onUnexpectedExit(this, status, { cause: causeOfEnd(this) });
     });
   }
 

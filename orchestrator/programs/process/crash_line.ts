@@ -18,8 +18,9 @@ export function crashLineIn(log: string): string | undefined {
   return linesOf(log).findLast((line) => CRASH.test(line));
 }
 
-/** Returns the line that most likely says why a process has ended, from the last `CRASH_LINES` of its log. */
-export function causeOfEnd(log: string): string | undefined {
+/** Returns the line that most likely says why a process has ended. */
+export function causeOfEnd(source: { logTail(lines: number): string }): string | undefined {
+  const log = source.logTail(CRASH_LINES);
   return crashLineIn(log) ?? exceptionLineIn(log) ?? causeIn(log.split('\n').slice(-LAST_LINES).join('\n'));
 }
 

@@ -2,7 +2,7 @@
 import { isSerious, readableLine } from '../../inputs/index.ts';
 import type { ExitRecord, FaultKind, FaultRecord } from '../../model/index.ts';
 import { changesMembers, hasFailedToHeal, stopsNodes, struckMembers, unfinishedChanges } from '../../model/index.ts';
-import { CRASH_LINES, causeOfEnd, crashLineIn } from '../../programs/index.ts';
+import { causeOfEnd, crashLineIn } from '../../programs/index.ts';
 import { exitText } from './readiness.ts';
 import type { ClusterNode } from './types.ts';
 
@@ -36,7 +36,7 @@ export interface Ending {
 }
 
 export function endingOfNode(node: Pick<ClusterNode, 'exitStatus' | 'logTail'>): Ending {
-  return endingOf(exitText(node.exitStatus), causeOfEnd(node.logTail(CRASH_LINES)));
+  return endingOf(exitText(node.exitStatus), causeOfEnd(node));
 }
 
 export function endingOfExit({ how, cause }: ExitRecord): Ending {

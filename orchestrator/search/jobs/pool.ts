@@ -4,6 +4,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
+import { createInterface } from 'node:readline';
 import type { SystemManifest } from '../../../api/system.ts';
 import { type Deferred, deferred } from '../../../basics/deferred.ts';
 import { memoryLimitBytes } from '../../../basics/memory_limit.ts';
@@ -13,6 +14,7 @@ import { answerReading, inOwn, isInOwn, JOB_VARIABLE } from '../../programs/inde
 import type { Launcher } from '../../run/index.ts';
 import type { Refusal, TrialRunner, TrialWishes } from '../context.ts';
 import type { Design } from '../design.ts';
+import type { SearchHost } from '../trial_runner.ts';
 import { FOLDER_VARIABLE, type ToPool, type ToWorker } from './messages.ts';
 
 /** What a trial of three nodes needs, with its load and its checkers. */
@@ -30,6 +32,8 @@ export function defaultJobs(
   return Math.max(1, Math.floor(Math.min(cores / CORES_EACH, bytes / BYTES_EACH, DEFAULT_JOBS_MAX)));
 }
 
+type WorkerHost = Pick<SearchHost, 'launcher' | 'progress'>;
+
 export class TrialPool implements TrialRunner {
   readonly jobs: number;
   readonly #own: TrialRunner;
@@ -40,13 +44,13 @@ export class TrialPool implements TrialRunner {
    * Starts the workers. This process has no disk mounted now, so their namespaces hold none that is not theirs.
    * @param own runs the scenarios for the reports
    */
-  constructor(jobs: number, own: TrialRunner, launcher: Launcher, folder: string) {
+  constructor(jobs: number, own: TrialRunner, host: WorkerHost, folder: string) {
     this.jobs = jobs;
     this.#own = own;
-    this.#launcher = launcher;
+    this.#launcher = host.launcher;
     this.#workers = Array.from(
       { length: jobs },
-      (_, place) => new Worker(launcher, { [FOLDER_VARIABLE]: folder, [JOB_VARIABLE]: `${place + 1}/${jobs}` }),
+      (_, place) => new Worker(host, { [FOLDER_VARIABLE]: folder, [JOB_VARIABLE]: `${place + 1}/${jobs}` }),
     );
   }
 
@@ -83,18 +87,20 @@ class Worker {
   readonly #gone = deferred<GamedayError>();
   #answer: Deferred<Extract<ToPool, { type: 'ended' | 'failed' }>> | undefined;
 
-  constructor({ command, environment: followsParent, signals }: Launcher, variables: Readonly<Record<string, string>>) {
+  constructor({ launcher, progress }: WorkerHost, variables: Readonly<Record<string, string>>) {
+    const { command, environment: followsParent, signals } = launcher;
     if (command === undefined) throw new Error('a command that is no process of its own cannot have workers');
     const namespaces = (['network', 'mount'] as const).filter(isInOwn);
     const { words, environment } =
       namespaces.length === 0 ? { words: command, environment: process.env } : inOwn(namespaces, command);
     // In a process group of its own, the worker outlives a SIGKILL to the search's group, and removes its nodes.
     this.#child = spawn(words[0]!, words.slice(1), {
-      stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
       serialization: 'advanced',
       detached: true,
       env: { ...environment, ...followsParent, ...variables },
     });
+    createInterface({ input: this.#child.stderr! }).on('line', (line) => progress.note(line));
     const lose = (how: string) =>
       this.#gone.resolve(
         new GamedayError(
