@@ -26,7 +26,7 @@ export async function attempt({ subject, seed, minutes }: Task, search: Searcher
   let listedCrash = false;
   // Each bug has seeds of its own. Otherwise one lucky sequence of trials would count for all bugs of a system.
   const seeds = new Prng(seed).fork(subject.id);
-  for (;;) {
+  for (let isFirst = true; ; isFirst = false) {
     const searched = await search({ seed: seeds.nextUint32(), seconds: limit - spent.seconds, isWanted });
     if ('problem' in searched) return notRun(searched.problem);
     for (const finding of searched.findings)
@@ -43,7 +43,7 @@ export async function attempt({ subject, seed, minutes }: Task, search: Searcher
     if (times.length > 0) return { outcome: 'found', secondsToFinding: Math.min(...times), ...facts };
     if (searched.isInterrupted && spent.seconds < limit) return notRun('it was interrupted');
     if (searched.findings.length > 0 && spent.seconds < limit) continue;
-    if (searched.findings.length === 0 && searched.judgedTrials === 0 && restarts === 0)
+    if (searched.findings.length === 0 && searched.judgedTrials === 0 && isFirst)
       return notRun(searched.reason ?? 'no trial was judged');
     return { outcome: 'missed', problem: searched.reason, listedCrash, ...facts };
   }
