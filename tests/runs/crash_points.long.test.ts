@@ -23,7 +23,7 @@ beforeEach(() => {
 afterEach(() => playground.remove());
 
 /** Writes a scenario, and returns its file. Each fault is as in a scenario, without the braces. */
-function scenario(defect: string, faults: readonly string[], duration = '10s'): string {
+function scenario(defect: string, faults: readonly string[], duration = '12s'): string {
   const file = join(playground.directory, `${defect}.yaml`);
   const lines = [
     `version: 2\nid: points\ntitle: Crash points\nsystem: snapshots\njudge: safety\nsettle: 60s`,
@@ -48,7 +48,7 @@ async function trials(...words: string[]) {
 async function expectToTellApart(defect: string, faults: readonly string[], effect: RegExp): Promise<void> {
   const [broken, sound] = await trials(scenario(defect, faults), scenario('none', faults));
   for (const { records } of [broken!, sound!])
-    expect(records[0]).toMatchObject({ effect: expect.stringMatching(effect) });
+    expect(records.at(-1)).toMatchObject({ effect: expect.stringMatching(effect) });
   expect(broken!.objectors).toEqual(['durability']);
   expect(sound).toMatchObject({ objectors: [], judged: expect.arrayContaining(['durability']) });
   expect(sound!.problem).toBeUndefined();
@@ -70,10 +70,13 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
       /^node 0, before rename of snapshot-\d+\.tmp to snapshot: its 2 processes ended by SIGKILL$/,
     ));
 
-  test('a kill during the start finds that in the recovery', () =>
+  test('a kill during the start finds a recovery that deletes the old snapshot first', () =>
     expectToTellApart(
       'start',
-      ['name: a, at: 3s, kill: any, before_call: rename, during: start, heal_after: 200ms'],
+      [
+        'name: written, at: 0s, kill: any, after_call: fsync, file: log, nth: 30, heal_after: 100ms',
+        'name: a, after: written, wait: 2s, kill: any, before_call: rename, during: start, heal_after: 200ms',
+      ],
       /^node 0, before rename of \S+ to snapshot in its start: /,
     ));
 
@@ -124,7 +127,7 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
   test('a call that is never made has no effect, names those that were, and leaves the node running', async () => {
     const faults = [
       'name: a, at: 1s, kill: any, before_call: unlink, within: 5s, heal_after: 200ms',
-      'name: b, after: a, pause: same, heal_after: 200ms',
+      'name: b, after: a, wait: 1s, pause: same, heal_after: 200ms',
     ];
     const { code, stdout } = await playground.run('run', scenario('none', faults), ...SYSTEM);
     const { faults: records, exits } = playground.record();
@@ -164,7 +167,6 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
     await until(() => snapshot() > before);
     for (const pid of playground.processes())
       expect(textOrEmpty(`/proc/${pid}/status`)).not.toMatch(/^State:\s[Tt]|^TracerPid:\s[1-9]/m);
-    expect((await playground.run('resume')).stderr).toContain('it has a crash point');
     expect((await playground.run('down', '--all')).code).toBe(0);
     await until(() => playground.processes().length + watchers().length === 0);
   });

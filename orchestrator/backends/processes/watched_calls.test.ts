@@ -4,7 +4,7 @@ import { Systems } from '../../inputs/index.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import { whyNoCallWatcher } from '../../programs/index.ts';
 import type { Host } from '../../run/index.ts';
-import { whyNoCrashPoints } from '../../run/index.ts';
+import { whyNoCrashPoints, whyNotResumable } from '../../run/index.ts';
 import { BackendChoice } from '../choice.ts';
 import { elsewhere } from '../elsewhere/backend.ts';
 import { callObstacle } from './watched_calls.ts';
@@ -32,4 +32,11 @@ test('a backend that kills nodes but sees no calls refuses a crash point', async
   const choice = new BackendChoice({ backend: 'kubernetes' }, {} as Host);
   expect(await choice.refusal(loaded, systems)).toMatch(/waits for a call, .*: use the backend processes$/);
   expect(await whyNoCrashPoints(elsewhere)).toBe('the backend elsewhere does not see the calls of nodes');
+});
+
+test('a run with a crash point is not resumed', () => {
+  expect([whyNotResumable(plain.scenario), whyNotResumable(loaded.scenario)]).toEqual([
+    undefined,
+    'it has a crash point',
+  ]);
 });

@@ -11,6 +11,7 @@ import {
   openSync,
   readFileSync,
   renameSync,
+  rmSync,
   writeFileSync,
   writeSync,
 } from 'node:fs';
@@ -29,16 +30,17 @@ function syncFolder(): void {
   closeSync(folder);
 }
 
-function snapshot(emptiesLogFirst: boolean): void {
+function snapshot(): void {
   const temporary = `snapshot-${lines.length}.tmp`;
   writeFileSync(temporary, lines.join(''), { flush: true });
-  if (emptiesLogFirst) ftruncateSync(log);
+  if (defect === 'order') ftruncateSync(log);
   renameSync(temporary, 'snapshot');
   syncFolder();
   ftruncateSync(log);
 }
 
-snapshot(defect === 'start');
+if (defect === 'start') rmSync('snapshot', { force: true });
+snapshot();
 createServer((request, response) => {
   if (request.method === 'GET') return void response.end(lines.join(''));
   const line = `${request.url!.slice(1)}\n`;
@@ -51,5 +53,5 @@ createServer((request, response) => {
   }
   lines.push(line);
   response.end();
-  if (lines.length % WRITES_PER_SNAPSHOT === 0 && defect !== 'ignores-errors') snapshot(defect === 'order');
+  if (lines.length % WRITES_PER_SNAPSHOT === 0 && defect !== 'ignores-errors') snapshot();
 }).listen(Number(port), '127.0.0.1');
