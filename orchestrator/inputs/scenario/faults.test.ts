@@ -147,7 +147,7 @@ describe('a mistake in a fault', () => {
       'latency: all, dellay: 5ms',
       'unknown field "dellay" in `faults.0` — did you mean "delay"?',
     ],
-    ['a parameter of another kind', 'kill: any, delay: 5ms', '`delay`: it has only a target'],
+    ['a parameter of another kind', 'pause: any, delay: 5ms', '`delay`: it has only a target'],
     ['a parameter that is missing', 'latency: all', 'x.yaml:7:51: latency needs `delay`'],
     ['no skew at all', 'clock_skew: leader', 'clock_skew needs `offset` or `rate`'],
     ['a probability of nothing', 'stall: all, probability: 0%', 'the probability is 0%: expected more than 0%'],
