@@ -8,7 +8,7 @@ export type {
   ReportedState,
   SystemCheckers,
 } from './checkers.ts';
-export type { ByParameters, Claims, IsolationLevel, SearchSpace } from './claims.ts';
+export type { ByParameters, Claims, IsolationLevel, SearchSpace, SearchUpgrade } from './claims.ts';
 export type { CommandHost, CommandModule } from './commands.ts';
 export type {
   Balances,
