@@ -25,7 +25,7 @@ import (
 // A request has one of its fields, or none if it only asks whether the watcher is there.
 type request struct {
 	Arm *point
-	// Disarm is the id of a point. A node that was stopped at it runs again.
+	// Disarm is the id of a point. A node that is stopped at it stays so, since a pause may have begun meanwhile.
 	Disarm int
 	// Release is the pid of a command that is shutting down. Its calls no longer count.
 	Release int

@@ -15,7 +15,7 @@ import (
 type node struct {
 	pid, filter int
 	isReleased  bool
-	// stoppedAt is the point at which the node is stopped, and stopped has the processes.
+	// stoppedAt is the point at which the node is stopped, and stopped has the processes of the last such stop.
 	stoppedAt *point
 	stopped   map[int]bool
 }

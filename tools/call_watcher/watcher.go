@@ -40,7 +40,9 @@ type outcome struct {
 	// SinceMs is the time since the last call that matched.
 	SinceMs int64   `json:"sinceMs"`
 	Calls   []count `json:"calls"`
-	last    time.Time
+	// IsStopped says that the node was left stopped at the point.
+	IsStopped bool `json:"isStopped"`
+	last      time.Time
 }
 
 type hit struct {
@@ -107,8 +109,11 @@ func (w *watcher) answer(asked request) {
 	}
 	for _, n := range w.nodes {
 		n.isReleased = n.isReleased || n.pid == asked.Release
-		if n.stoppedAt != nil && (n.isReleased || n.stoppedAt.ID == asked.Disarm) {
+		if n.stoppedAt != nil && n.isReleased {
 			n.resume()
+		}
+		if n.stoppedAt != nil && n.stoppedAt.ID == asked.Disarm {
+			n.stoppedAt, reply.IsStopped = nil, true
 		}
 	}
 	if asked.Count {
@@ -189,7 +194,7 @@ func (w *watcher) handle(n *node, call notification) {
 // stopAt stops the node, and reports the hit. The thread stops on its way back from the kernel, with or without the call.
 func (w *watcher) stopAt(p *point, n *node, call notification, errno syscall.Errno, found hit) {
 	caller := int(call.thread)
-	n.stoppedAt = p
+	n.stoppedAt, n.stopped = p, map[int]bool{}
 	n.stop(caller)
 	if p.Action == "before" {
 		respond(n.filter, call, errRestart)

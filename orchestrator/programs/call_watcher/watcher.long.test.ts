@@ -69,13 +69,15 @@ describeWith('linux', whyNoCallWatcher() === undefined)('the call watcher', () =
   test.each([
     ['before', ['a']],
     ['after', ['b']],
-  ] as const)('stops all processes %s a rename, and lets them go on', async (action, files) => {
+  ] as const)('stops all processes %s a rename, and they go on after SIGCONT', async (action, files) => {
     const point = await watcher.arm({ call: 'rename', action, file: 'b' });
     const { pid, code } = await start('sh', '-c', 'touch a; mv a b && touch went-on');
     expect(await point.hit).toMatchObject({ pid, files: ['a', 'b'] });
     await untilStopped(pid);
     expect(readdirSync(data())).toEqual(files);
-    await point.disarm();
+    expect(await point.disarm()).toMatchObject({ isStopped: true });
+    expect(isStopped(readProcess(pid)!)).toBe(true);
+    signalGroup(pid, 'SIGCONT');
     expect(await code).toBe(0);
     expect(readdirSync(data())).toEqual(['b', 'went-on']);
   });
@@ -128,10 +130,18 @@ describeWith('linux', whyNoCallWatcher() === undefined)('the call watcher', () =
     'works on a node with a tracer of its own',
     async () => {
       const point = await watcher.arm({ call: 'rename', action: 'after' });
-      const { code } = await start('strace', '-f', '-o', '/dev/null', 'sh', '-c', 'touch a; mv a b && touch went-on');
+      const { pid, code } = await start(
+        'strace',
+        '-f',
+        '-o',
+        '/dev/null',
+        'sh',
+        '-c',
+        'touch a; mv a b && touch went-on',
+      );
       await point.hit;
       expect(readdirSync(data())).toEqual(['b']);
-      await point.disarm();
+      watcher.release(pid);
       expect(await code).toBe(0);
     },
   );

@@ -37,12 +37,14 @@ export interface Seen {
   readonly outside: number;
   /** The number of calls whose file the watcher had no right to read. */
   readonly hidden: number;
+  /** Whether the node is still stopped at the point. */
+  readonly isStopped: boolean;
 }
 
 export interface ArmedPoint {
   /** Resolves when the point is reached. Rejects if the watcher ends. */
   readonly hit: Promise<Hit>;
-  /** Lets the node run again if it is stopped at the point. It may be called more than once. */
+  /** A node that is stopped at the point stays so. */
   disarm(): Promise<Seen>;
 }
 
@@ -86,8 +88,7 @@ export class CallWatcher {
     hit.promise.catch(() => undefined);
     this.#armed.set(id, hit);
     await this.#ask({ arm: { id, call, action, nth, file: expressionOf(file) } });
-    let seen: Promise<Seen> | undefined;
-    const disarm = () => (seen ??= this.#ask({ disarm: id }).finally(() => this.#armed.delete(id)));
+    const disarm = () => this.#ask({ disarm: id }).finally(() => this.#armed.delete(id));
     return { hit: hit.promise, disarm };
   }
 

@@ -1,7 +1,8 @@
-import { expect, test } from '@jest/globals';
-import { describeMiss } from './points.ts';
+import { expect, jest, test } from '@jest/globals';
+import type { ClusterNode } from '../../cluster/types.ts';
+import { arm, describeMiss } from './points.ts';
 
-const NOTHING = { matched: 0, sinceMs: 0, calls: [], outside: 0, hidden: 0 };
+const NOTHING = { matched: 0, sinceMs: 0, calls: [], outside: 0, hidden: 0, isStopped: false };
 const SYNCS = { call: 'fsync', file: 'wal/*', count: 90 } as const;
 
 test.each([
@@ -15,4 +16,16 @@ test.each([
 ])('a point that is missed after %j says why', (seen, text) => {
   const point = { call: 'rename', file: 'snap/*', nth: 3 } as const;
   expect(describeMiss({ name: 'node 1' }, point, { ...NOTHING, ...seen }, 5000)).toContain(text);
+});
+
+test.each([
+  ['running', 1],
+  ['paused', 0],
+  ['stopped', 0],
+])('a node that is held at a point and is %s is resumed %i times when that is disarmed', async (state, times) => {
+  const resume = jest.fn();
+  const watcher = { arm: async () => ({ disarm: async () => ({ ...NOTHING, isStopped: true }) }) };
+  const point = await arm({ state, resume, calls: { watcher } } as unknown as ClusterNode, { call: 'fsync' });
+  await Promise.all([point.disarm(), point.disarm()]);
+  expect(resume).toHaveBeenCalledTimes(times);
 });

@@ -7,9 +7,17 @@ import type { ClusterNode } from '../../cluster/types.ts';
 
 const CALLS_NAMED_MAX = 8;
 
-export function arm({ name, calls }: ClusterNode, { call, moment, file, nth }: FaultParameters): Promise<ArmedPoint> {
-  if (calls === undefined) throw new Error(`the calls of ${name} are not watched`);
-  return calls.watcher.arm({ call: call!, action: moment ?? 'fail', file, nth });
+/** Arms the point. Disarming it lets a node that is stopped there run again, unless another fault has paused it meanwhile. */
+export async function arm(node: ClusterNode, { call, moment, file, nth }: FaultParameters): Promise<ArmedPoint> {
+  if (node.calls === undefined) throw new Error(`the calls of ${node.name} are not watched`);
+  const point = await node.calls.watcher.arm({ call: call!, action: moment ?? 'fail', file, nth });
+  const disarm = async () => {
+    const seen = await point.disarm();
+    if (seen.isStopped && node.state === 'running') await node.resume();
+    return seen;
+  };
+  let disarmed: Promise<Seen> | undefined;
+  return { hit: point.hit, disarm: () => (disarmed ??= disarm()) };
 }
 
 /** Resolves with undefined if `until` aborts first. */
