@@ -1,4 +1,91 @@
 /** Published bugs of real systems. `README.md` says how each was reproduced. */
 import type { Bug } from '../bug.ts';
 
-export const PUBLISHED: readonly Bug[] = [];
+const HOME = 'benchmarks/search/published';
+const ETCD = 'examples/etcd/system.ts';
+const ZOOKEEPER = { manifest: `${HOME}/zookeeper/system.ts`, olderManifest: `${HOME}/older/zookeeper.ts` };
+
+export const PUBLISHED: readonly Bug[] = [
+  {
+    id: 'r1',
+    half: 'tuning',
+    title: 'A member of etcd does not start after a learner was promoted and removed',
+    link: 'https://github.com/etcd-io/etcd/pull/20051',
+    manifest: ETCD,
+    affected: { version: '3.6.0' },
+    mended: { version: '3.6.18' },
+    nodes: 3,
+    scenario: `${HOME}/r1.yaml`,
+    symptoms: [{ crash: /nil pointer dereference|execute job failed/ }],
+  },
+  {
+    id: 'r2',
+    half: 'tuning',
+    title: 'A member of etcd does not start after another was removed',
+    link: 'https://github.com/etcd-io/etcd/issues/13119',
+    manifest: ETCD,
+    affected: { version: '3.5.0' },
+    mended: { version: '3.5.5' },
+    nodes: 3,
+    scenario: `${HOME}/r2.yaml`,
+    symptoms: [{ crash: /unexpected removal of unknown remote peer/ }],
+  },
+  {
+    id: 'r3',
+    half: 'unseen',
+    title: 'A leader of ZooKeeper passes on a gap in its cache of the log',
+    link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-4925',
+    ...ZOOKEEPER,
+    affected: { version: '3.9.3' },
+    mended: { version: '3.9.4' },
+    scenario: `${HOME}/r3.yaml`,
+    symptoms: [{ checker: 'convergence' }, { checker: 'durability' }],
+  },
+  {
+    id: 'r4',
+    half: 'unseen',
+    title: 'A server of ZooKeeper does not start with an empty log file',
+    link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-2332',
+    ...ZOOKEEPER,
+    affected: { version: '3.9.2' },
+    mended: { version: '3.9.4' },
+    scenario: `${HOME}/r4.yaml`,
+    symptoms: [{ crash: /EOFException/ }],
+  },
+  {
+    id: 'r5',
+    half: 'tuning',
+    title: 'A member of etcd does not start after it stored a commit index, and not yet its snapshot',
+    link: 'https://github.com/etcd-io/etcd/pull/11888',
+    manifest: `${HOME}/etcd_from_conda.ts`,
+    olderManifest: `${HOME}/older/etcd_from_conda.ts`,
+    affected: { version: '3.4.7' },
+    mended: { version: '3.4.9' },
+    nodes: 3,
+    scenario: `${HOME}/r5.yaml`,
+    symptoms: [{ crash: /state\.commit \d+ is out of range/ }],
+  },
+  {
+    id: 'r6',
+    half: 'unseen',
+    title: 'ZooKeeper loses writes when a follower stores the new epoch before them',
+    link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-4785',
+    ...ZOOKEEPER,
+    affected: { version: '3.9.1' },
+    mended: { version: '3.9.4' },
+    scenario: `${HOME}/r6.yaml`,
+    symptoms: [{ checker: 'durability' }],
+  },
+  {
+    id: 'r7',
+    half: 'tuning',
+    title: 'A member of etcd panics when it installs a snapshot at its start',
+    link: 'https://github.com/etcd-io/etcd/pull/13501',
+    manifest: ETCD,
+    affected: { version: '3.5.0' },
+    mended: { version: '3.5.5' },
+    nodes: 3,
+    scenario: `${HOME}/r7.yaml`,
+    symptoms: [{ crash: /assertion failed: tx closed/ }],
+  },
+];
