@@ -45,7 +45,7 @@ test.each(SEEDS)('seed %d soon tries each workload, operation and fault', (seed)
   expect(distinct(designs.slice(0, 2).map(({ load }) => load.workload))).toEqual(['register', 'set']);
   const operations = designs.flatMap(({ load }) => Object.keys(load.mix ?? {}));
   expect(distinct(operations)).toEqual(['batch', 'compare_and_set', 'read', 'scan', 'write']);
-  expect(kindsOf(designs)).toHaveLength(10);
+  expect(kindsOf(designs)).toHaveLength(11);
 });
 
 describe('over many trials', () => {

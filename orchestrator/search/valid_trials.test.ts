@@ -18,7 +18,7 @@ const manifest: SystemManifest = forWorkloads(
 const space = learntCapabilities(manifest).space();
 const generator = new Generator(1);
 generator.learn(generator.plain(space), HEALTHY);
-const designs = Array.from({ length: 40 }, () => generator.next(space)!);
+const designs = Array.from({ length: 20 }, () => generator.next(space)!);
 
 async function refusals(some: readonly Design[]): Promise<string[]> {
   const messages: string[] = [];

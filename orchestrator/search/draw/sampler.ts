@@ -41,8 +41,8 @@ export class Sampler {
   }
 }
 
-/** Picks a value with a probability in proportion to its weight, whatever was picked before. */
-export function pickWeighted<T>(random: Prng, weights: Weights<T>): T {
+/** Picks a value with a probability in proportion to its weight. */
+function pickWeighted<T>(random: Prng, weights: Weights<T>): T {
   return random.pick(weights.flatMap(([value, weight]) => Array.from({ length: weight }, () => value)));
 }
 

@@ -11,7 +11,7 @@ import { type Changes, isChange } from './changes.ts';
 import { Forecast } from './forecast.ts';
 import { drawMoves, type Move } from './moves.ts';
 import type { Observations, Times } from './observations.ts';
-import { evenly, oneIn, pickWeighted, type Sampler, type Weights } from './sampler.ts';
+import { evenly, oneIn, Sampler, type Weights } from './sampler.ts';
 import { between, drawLength, drawSettings, type Pace } from './settings.ts';
 import { fits, SCOPES, type Scope, type Target, targetsOf } from './targets.ts';
 
@@ -71,7 +71,8 @@ export class Sequence {
   readonly #times: Times;
   readonly #forecast: Forecast;
   readonly #faults: Fault[] = [];
-  #moves: Weights<Move> = [];
+  /** The moves of the current phase, with a sampler that gives each its turn. */
+  #phase: { readonly moves: Weights<Move>; readonly sampler: Sampler; readonly endsAtMs: number } | undefined;
 
   constructor(options: SequenceOptions) {
     this.#options = options;
@@ -83,12 +84,9 @@ export class Sequence {
     const { sampler, random, durationMs, moves } = this.#options;
     const outageShare = sampler.draw('outage share', evenly(OUTAGE_SHARES));
     let atMs = this.#measureTimes() ?? between(random, 1000, 2000);
-    let phaseEndsAtMs = 0;
     while (moves.length > 0 && atMs < durationMs - TAIL_MS) {
-      if (atMs >= phaseEndsAtMs) {
-        this.#moves = drawMoves(moves, sampler);
-        phaseEndsAtMs = atMs + PHASE_MS;
-      }
+      if (atMs >= (this.#phase?.endsAtMs ?? 0))
+        this.#phase = { moves: drawMoves(moves, sampler), sampler: new Sampler(random), endsAtMs: atMs + PHASE_MS };
       const mayDisturb = this.#forecast.outageShare(atMs) < outageShare;
       const before = this.#faults.length;
       const first = this.#first(atMs, mayDisturb);
@@ -100,6 +98,11 @@ export class Sequence {
       atMs += Math.max(waitedMs, between(random, paceMs / 2, paceMs * 1.5));
     }
     return this.#faults;
+  }
+
+  #nextMove(): Move {
+    const { moves, sampler } = this.#phase!;
+    return sampler.draw('move', moves, 1);
   }
 
   /** Begins with the loss of the leader and nothing else, unless its times are known. Returns when other faults may follow. */
@@ -120,8 +123,8 @@ export class Sequence {
 
   /** Draws the first fault of a chain. Returns undefined if the cluster can take none. */
   #first(fromMs: number, mayDisturb: boolean): Drawn | undefined {
-    const { processes, choices, observations, sampler, random } = this.#options;
-    const move = pickWeighted(random, this.#moves);
+    const { processes, choices, observations, sampler } = this.#options;
+    const move = this.#nextMove();
     if (isChange(move.kind)) return this.#change(move, fromMs);
     const isHarmless = this.#forecast.spare(fromMs) > 0 || KEEPS_NODE.test(move.kind);
     const allowed = mayDisturb ? SCOPES : isHarmless ? (['one'] as const) : [];
@@ -185,7 +188,7 @@ export class Sequence {
   /** Draws a fault that follows another. Returns undefined if the chain ends. */
   #follower(before: Drawn, mayDisturb: boolean): Drawn | undefined {
     const { observations, sampler, random } = this.#options;
-    const move = pickWeighted(random, this.#moves);
+    const move = this.#nextMove();
     if (isChange(move.kind)) return undefined;
     const relation = sampler.draw(`relation to ${before.fault.kind}`, evenly(this.#relations(before)));
     const start = this.#startAfter(before, relation);
