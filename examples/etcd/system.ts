@@ -13,6 +13,7 @@ const PARAMETERS = {
   snapshot_count: 'default',
   backend_batch_interval: 'default',
   backend_batch_limit: 'default',
+  log_level: 'warn',
 };
 
 /** The kinds of write that a search uses: etcd's Put, a Put in a Txn, and DeleteRange. */
@@ -44,7 +45,6 @@ function flagsOf(node: NodePlace, plan: ClusterPlan): Readonly<Record<string, st
     ...flagsOfParameters(plan),
     // With histograms of how long calls take.
     metrics: 'extensive',
-    'log-level': 'warn',
   };
 }
 
@@ -136,7 +136,7 @@ export default {
   checkers,
   search: ({ version }) => ({
     // The default quota is there for a drill, and a search would fill it. A low snapshot count lets a short trial have snapshots.
-    parameters: { quota_backend_bytes: ['2147483648'], snapshot_count: ['default', '100'] },
+    parameters: { quota_backend_bytes: ['2147483648'], snapshot_count: ['default', '100'], log_level: ['info'] },
     mix: {
       register: [...WRITES, 'compare_and_set', 'read', 'get_by_range', 'get_in_transaction'],
       set: WRITES,

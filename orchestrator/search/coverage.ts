@@ -34,9 +34,12 @@ class BlindSpots {
     else this.#misses.set(name, { name, trials: (this.#misses.get(name)?.trials ?? 0) + 1, reason });
   }
 
-  /** Returns the first blind spot, with the reason of its last trial. */
+  /** Returns the blind spot with the most trials, and the reason of its last trial. */
   first() {
-    return [...this.#misses.values()].find(({ name, trials }) => trials >= MISSES_MIN && !this.#seen.has(name));
+    const spots = [...this.#misses.values()].filter(
+      ({ name, trials }) => trials >= MISSES_MIN && !this.#seen.has(name),
+    );
+    return spots.sort((a, b) => b.trials - a.trials)[0];
   }
 }
 
@@ -108,7 +111,8 @@ export class Coverage {
   whyInconclusive(hasFaults: boolean): string | undefined {
     const { trials, judgedTrials } = this;
     if (judgedTrials === 0) return 'no trial could be judged';
-    if (judgedTrials < trials / 2) return `only ${judgedTrials} of ${counted(trials, 'trial')} could be judged`;
+    if (judgedTrials < trials / 2)
+      return this.#spoiler() ?? `only ${judgedTrials} of ${counted(trials, 'trial')} could be judged`;
     if (hasFaults && this.injections === 0)
       return this.#hasPlannedFaults
         ? 'no fault took effect in a trial that was judged'
@@ -137,14 +141,19 @@ export class Coverage {
     }
   }
 
+  /** Names a load or a kind of fault with which no trial could be judged. */
+  #spoiler(): string | undefined {
+    const tried = this.#loadsAndFaults.first();
+    return tried && `none of the ${tried.trials} trials with ${tried.name} could be judged: ${tried.reason}`;
+  }
+
   #blindSpot(): string | undefined {
     const always = this.#checkers.first();
     if (always !== undefined) return `the checker ${always.name} never had a result: ${always.reason}`;
     const struck = this.#checkersUnderFaults.first();
     if (struck !== undefined) return `the checker ${struck.name} never had a result under a fault: ${struck.reason}`;
-    const tried = this.#loadsAndFaults.first();
-    if (tried !== undefined)
-      return `none of the ${tried.trials} trials with ${tried.name} could be judged: ${tried.reason}`;
+    const spoiler = this.#spoiler();
+    if (spoiler !== undefined) return spoiler;
     const [kind, missed] =
       Object.entries(this.missed).find(
         ([name, { injections, trials }]) =>

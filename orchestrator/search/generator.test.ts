@@ -153,7 +153,14 @@ describe('faults that a correct system need not survive', () => {
 test('one node gets no fault of the network, and the machine none that it cannot inject', () => {
   const capabilities = learntCapabilities(fakeManifest(), { nodes: 1 });
   capabilities.exclude([{ kind: 'disk_full', reason: 'needs root' }]);
-  expect(kindsOf(drawn(50, 1, capabilities))).toEqual(['disk_stall', 'kill', 'pause', 'power_failure', 'restart']);
+  expect(kindsOf(drawn(50, 1, capabilities))).toEqual([
+    'disk_stall',
+    'io_error',
+    'kill',
+    'pause',
+    'power_failure',
+    'restart',
+  ]);
   expect(capabilities.leftOut()).toContain('disk_full: needs root');
 });
 

@@ -4,7 +4,7 @@ import type { FaultKind, TrialResult } from '../model/index.ts';
 import { type Design, wholeSeconds } from './design.ts';
 import { Changes } from './draw/changes.ts';
 import { drawIdleTimes, drawLoad, plainLoad } from './draw/load.ts';
-import { allMoves } from './draw/moves.ts';
+import { allMoves, drawKinds } from './draw/moves.ts';
 import { Observations } from './draw/observations.ts';
 import { drawRandomFaults } from './draw/plain_random.ts';
 import { evenly, oneIn, Sampler } from './draw/sampler.ts';
@@ -81,10 +81,8 @@ export class Generator {
   #withFaults(design: Omit<Design, 'faults'>, choices: Choices, { hostNodes, nodesMax, upgrades }: Space): Design {
     const [sampler, random, observations] = [this.#sampler, this.#random, this.#observations];
     const { nodes, parameters, load, durationMs } = design;
-    const isUpgraded =
-      choices.faults.some(({ kind }) => kind === 'upgrade') &&
-      (choices.faults.length === 1 || sampler.draw('upgrades', oneIn(3)));
-    const kinds = choices.faults.filter(({ kind }) => isUpgraded || kind !== 'upgrade');
+    const kinds = drawKinds(choices.faults, sampler);
+    const isUpgraded = kinds.some(({ kind }) => kind === 'upgrade');
     const moves = allMoves(kinds, choices.hasCrashPoints && !observations.calls.isEmpty);
     const upgrade = isUpgraded ? sampler.draw('upgrade', evenly(upgrades)) : undefined;
     const changes = new Changes({ nodes, nodesMax, hasLeader: choices.hasLeader, upgrade }, random);

@@ -168,12 +168,14 @@ function* shorter(design: Design, { firstAtMs }: Evidence): Iterable<Step> {
 function* plainer(design: Design, space: Space): Iterable<Step> {
   const { load, parameters } = design;
   const changes: [name: string, load: Partial<Load>, parameters?: Design['parameters']][] = [];
+  const isUpgraded = (name: string) =>
+    design.faults.some(({ kind }) => kind === 'upgrade') && space.upgrades.some(({ from }) => name in from);
   if (load.valueBytes !== undefined) changes.push(['small values', { valueBytes: undefined, rate: undefined }]);
   if (load.idle !== undefined) changes.push(['no idle times', { idle: undefined }]);
   if ((load.keys ?? 0) > FEW_KEYS) changes.push(['the default keys', { keys: undefined }]);
   if (load.readShare !== undefined) changes.push(['the default share of reads', { readShare: undefined }]);
   for (const [name, value] of Object.entries(space.parameters))
-    if (parameters[name] !== value) changes.push([`${name}=${value}`, {}, { [name]: value }]);
+    if (parameters[name] !== value && !isUpgraded(name)) changes.push([`${name}=${value}`, {}, { [name]: value }]);
   const applied = (some: typeof changes): Design => ({
     ...design,
     load: Object.assign({}, load, ...some.map((change) => change[1])),

@@ -18,7 +18,7 @@ const manifest: SystemManifest = forWorkloads(
 const space = learntCapabilities(manifest).space();
 const generator = new Generator(1);
 generator.learn(generator.plain(space), HEALTHY);
-const designs = Array.from({ length: 20 }, () => generator.next(space)!);
+const designs = Array.from({ length: 30 }, () => generator.next(space)!);
 
 async function refusals(some: readonly Design[]): Promise<string[]> {
   const messages: string[] = [];
@@ -37,7 +37,10 @@ test('each trial that is drawn is a valid scenario', async () => {
 });
 
 test('a trial stays valid when it is shrunk or repeated', async () => {
-  const steps = designs.slice(0, 2).flatMap((design) => stepsFrom(design, space, { firstAtMs: 9000 }));
+  const steps = designs
+    .filter(({ parameters }) => parameters.version === '2')
+    .slice(0, 2)
+    .flatMap((design) => stepsFrom(design, space, { firstAtMs: 9000 }));
   expect(await refusals([...steps.map(({ design }) => design), ...designs.slice(0, 5).map(doubled)])).toEqual([]);
 });
 

@@ -14,7 +14,7 @@ export interface ChangeOptions {
   readonly upgrade: Required<SearchUpgrade> | undefined;
 }
 
-/** A smaller cluster survives no fault. */
+/** Of fewer members, none can go: one that is dead would take the majority with it. */
 const MEMBERS_MIN = 3;
 /** Nodes that are added to the cluster in one trial, at most. */
 const ADDED_MAX = 2;
@@ -52,7 +52,7 @@ export class Changes {
       return { target: 'node', settings: {} };
     }
     const members = nodes + this.#added - this.#removed;
-    if (members - (kind === 'remove' ? 1 : 0) < MEMBERS_MIN) return undefined;
+    if (members < MEMBERS_MIN) return undefined;
     if (kind === 'remove') this.#removed += 1;
     const target = this.#random.pick(hasLeader ? ['leader', 'follower'] : ['any']);
     return { target, settings: { as: this.#random.pick(['planned', 'dead']) } };

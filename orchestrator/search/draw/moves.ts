@@ -1,7 +1,7 @@
-/** Chooses the moves of one phase of a trial: the kinds of fault that it has, each at a time or at a call. */
+/** Chooses the kinds of fault of a trial, and the moves of each of its phases. A move is a kind, at a time or at a call. */
 import type { FaultKind } from '../../model/index.ts';
 import type { FaultChoice } from '../space.ts';
-import { evenly, type Sampler, type Weights } from './sampler.ts';
+import { evenly, oneIn, type Sampler, type Weights } from './sampler.ts';
 
 export interface Move extends FaultChoice {
   /** Whether the fault waits for a system call. */
@@ -14,6 +14,16 @@ const CORE: readonly FaultKind[] = [...CRASHES, 'pause', 'partition'];
 const CORE_WEIGHT = 3;
 /** Few moves strike often, and more meet each other. */
 const OTHER_MOVES = [1, 2, 3];
+
+/** Leaves some kinds out of a trial, since one kind may repair or hide what another has done. */
+export function drawKinds(faults: readonly FaultChoice[], sampler: Sampler): readonly FaultChoice[] {
+  const isKept = (kind: FaultKind) =>
+    CORE.includes(kind)
+      ? !sampler.draw(`without ${kind}`, oneIn(5))
+      : sampler.draw(`with ${kind}`, oneIn(kind === 'upgrade' ? 4 : 2));
+  const kept = faults.filter(({ kind }) => isKept(kind));
+  return kept.some(({ kind }) => CORE.includes(kind)) ? kept : faults;
+}
 
 export function allMoves(faults: readonly FaultChoice[], hasCalls: boolean): Move[] {
   return faults.flatMap((choice) => [

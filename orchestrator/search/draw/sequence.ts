@@ -50,7 +50,7 @@ type Relation = 'during' | 'at its end' | 'on return' | 'ready' | 'elected';
 const PACE_MS = 900;
 const PACE_MS_MAX = 1300;
 /** The load that is left after a change, at least. A change may have to wait for the cluster. */
-const CHANGE_MS = 10_000;
+const CHANGE_MS = 8000;
 const SERVED_MS = 300;
 const LEFT_MS_MIN = 200;
 /** The time after which other moves are drawn. */
@@ -169,12 +169,12 @@ export class Sequence {
   }
 
   /** An operator changes only a cluster that is whole. Other faults then meet the change, or what it has left. */
-  #change({ kind }: Move, atMs: number): Drawn | undefined {
-    const { changes, processes, durationMs } = this.#options;
+  #change({ kind }: Move, fromMs: number): Drawn | undefined {
+    const { changes, durationMs } = this.#options;
     const { startMs, electionMs } = this.#times;
+    const atMs = this.#whenOpen('many', fromMs);
     const strikesAtMs = atMs + startMs + electionMs;
-    const isWhole = this.#forecast.isServing(atMs) && this.#forecast.spare(atMs) === Math.floor(processes / 2);
-    const change = isWhole && strikesAtMs < durationMs - CHANGE_MS ? changes.take(kind) : undefined;
+    const change = strikesAtMs < durationMs - CHANGE_MS ? changes.take(kind) : undefined;
     if (change === undefined) return undefined;
     const fault = { name: this.#name(kind), kind, ...change, lastsMs: 0, atMs };
     this.#faults.push(fault);
