@@ -1,6 +1,7 @@
 /** A filter is a container that drops or delays what another container sends. `tools/link_filter/main.go` has its program. */
 
 import { Readable } from 'node:stream';
+import { LINK_FILTER } from '../../../../tools/programs/obtain.ts';
 import { docker, LinkFilter } from '../../../programs/index.ts';
 import { filterLabel } from '../removal.ts';
 

@@ -19,7 +19,8 @@ export default {
     return {
       write: async (key, value) =>
         (await fetch(`${url}/${new URLSearchParams({ [key]: value })}`, { method: 'PUT' })).text(),
-      readAll: async () => new Map(new URLSearchParams((await (await fetch(url)).text()).replaceAll('\n', '&'))),
+      readAll: async () =>
+        Object.fromEntries(new URLSearchParams((await (await fetch(url)).text()).replaceAll('\n', '&'))),
     };
   },
 } satisfies System;
