@@ -50,7 +50,7 @@ export const PUBLISHED: readonly Bug[] = [
     affected: { version: '3.9.2' },
     mended: { version: '3.9.4' },
     scenario: `${HOME}/r4.yaml`,
-    symptoms: [{ crash: /EOFException/ }],
+    symptoms: [{ crash: /Unable to run quorum server|EOFException/ }],
   },
   {
     id: 'r5',

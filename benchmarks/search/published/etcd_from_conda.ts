@@ -1,5 +1,5 @@
 /** The etcd example with the builds of conda-forge, which has releases of 3.4. Those are no Go modules. */
-import type { SystemManifest } from '../../../api/system.ts';
+import type { System } from '../../../api/system.ts';
 import etcd from '../../../examples/etcd/system.ts';
 
 // The example's rules and scenarios are in its own folder, and it accepts only releases from 3.5 on.
@@ -9,4 +9,4 @@ export default {
   ...common,
   parameters: { ...etcd.parameters, version: '3.4.16' },
   programs: ({ version }) => [`conda:etcd@${version}`],
-} satisfies SystemManifest;
+} satisfies System;

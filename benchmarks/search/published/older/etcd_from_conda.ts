@@ -1,5 +1,5 @@
 /** `../etcd_from_conda.ts` for the older search, without the fields that it does not know. */
-import type { SystemManifest } from '../../../../api/system.ts';
+import type { System } from '../../../../api/system.ts';
 import etcd from '../etcd_from_conda.ts';
 
 const { membership, ...common } = etcd;
@@ -9,4 +9,4 @@ export default {
   ...common,
   metrics,
   search: { parameters: etcd.search(etcd.parameters).parameters },
-} satisfies SystemManifest;
+} satisfies System;

@@ -1,5 +1,5 @@
 /** An ensemble of Apache ZooKeeper, 3.6 to 3.9. A write is acknowledged when a majority has synced it. */
-import type { ClusterPlan, NodePlace, System } from '../../../../api/system.ts';
+import type { NodePlace, Plan, System } from '../../../../api/system.ts';
 import { connect } from './connection.ts';
 
 /** A small heap and the quick compiler alone make a server start sooner. */
@@ -17,7 +17,7 @@ const LOG_SETTINGS = {
     </configuration>`,
 };
 
-function settings({ host, ports, dataDirectory }: NodePlace, { nodes, parameters }: ClusterPlan): string {
+function settings({ host, ports, dataDirectory }: NodePlace, { nodes, parameters }: Plan): string {
   const servers = nodes.map(
     (node) => `server.${node.index + 1}=${node.host}:${node.ports.peer}:${node.ports.election}`,
   );
