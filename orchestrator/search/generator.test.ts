@@ -58,7 +58,7 @@ describe('over many trials', () => {
     expect(distinct(designs.map(({ nodes }) => nodes))).toEqual([1, 3, 5]);
     const events = faults.flatMap(({ when }) => (when === undefined ? [] : JSON.stringify(when)));
     expect(distinct(events)).toEqual(['"ready"', '{"log":"took a snapshot"}', '{"role":"leader"}']);
-    expect(designs.map(({ load }) => load.rate)).toEqual(expect.arrayContaining([10, 300, undefined]));
+    expect(designs.map(({ load }) => load.rate)).toEqual(expect.arrayContaining([15, 300, undefined]));
     expect(designs.some(({ load }) => load.idle !== undefined)).toBe(true);
   });
 
@@ -127,7 +127,7 @@ test('the random strategy only kills and cuts off any node', () => {
 });
 
 test('the forecast counts the nodes that are away, and the time of an election', () => {
-  const forecast = new Forecast(3, { startMs: 500, electionMs: 2000 });
+  const forecast = new Forecast(3, { startMs: 500, electionMs: 2000, recoveryMs: 2000 });
   const kill = { lastsMs: 1000, nodes: 1, isStopped: true, restarts: true, hasLeader: false };
   forecast.add({ ...kill, fromMs: 1000 });
   expect([forecast.isServing(2000), forecast.spare(2000), forecast.running(2600)]).toEqual([true, 0, 3]);

@@ -62,7 +62,7 @@ export class Generator {
       'nodes',
       space.sizes.map((size, place) => [size, place === 0 ? USUAL_SIZE_WEIGHT : 1]),
     );
-    const load = drawLoad(choices, sampler, this.#random);
+    const load = drawLoad(choices, this.#observations.times, sampler, this.#random);
     // The first trial with faults is short, since it has to guess the system's times.
     const wantedMs = this.#observations.hasTimes ? wholeSeconds(LOAD_PER_OVERHEAD * this.#observations.overheadMs) : 0;
     const durationMs = Math.min(DURATION_MS_MAX, Math.max(DURATION_MS_MIN, wantedMs));
@@ -87,9 +87,7 @@ export class Generator {
     const upgrade = isUpgraded ? sampler.draw('upgrade', evenly(upgrades)) : undefined;
     const changes = new Changes({ nodes, nodesMax, hasLeader: choices.hasLeader, upgrade }, random);
     const processes = nodes / hostNodes;
-    const faults = new Sequence({
-      moves,
-      changes,
+    const faults = new Sequence(moves, changes, {
       choices,
       processes,
       durationMs,

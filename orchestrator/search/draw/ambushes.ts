@@ -37,8 +37,9 @@ export function nextPoint(kind: FaultKind, observations: Observations, sampler: 
   };
 }
 
-export function nextLine({ logLines }: Observations): Ambush | undefined {
-  const line = logLines.next(() => true);
+/** After a fault, only the lines are awaited that a healthy cluster does not write. */
+export function nextLine({ logLines }: Observations, time: 'at any time' | 'after a fault'): Ambush | undefined {
+  const line = logLines.next(({ isRoutine }) => time === 'at any time' || !isRoutine);
   return line && { name: 'a line', when: { log: line.place }, settings: {}, ...waitFor(line) };
 }
 

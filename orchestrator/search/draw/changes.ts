@@ -40,8 +40,11 @@ export class Changes {
       for (let node = 0; node < nodes; node += 1) this.#steps.push({ target: `node:${node}`, settings: { to } });
   }
 
-  /** Returns the next change of this kind, and counts it as made. Returns undefined if the cluster allows none. */
-  take(kind: FaultKind): Change | undefined {
+  /**
+   * Returns the next change of this kind, and counts it as made. Returns undefined if the cluster allows none.
+   * @param isLate whether the cluster may shrink so far that it serves nobody under a fault
+   */
+  take(kind: FaultKind, isLate: boolean): Change | undefined {
     const { nodes, nodesMax, hasLeader, upgrade } = this.#options;
     if (kind === 'upgrade') return this.#steps.shift();
     // A new node has the old version, which need not be able to join. And the steps name the nodes by their places.
@@ -52,7 +55,7 @@ export class Changes {
       return { target: 'node', settings: {} };
     }
     const members = nodes + this.#added - this.#removed;
-    if (members < MEMBERS_MIN) return undefined;
+    if (members < MEMBERS_MIN || (members === MEMBERS_MIN && kind === 'remove' && !isLate)) return undefined;
     if (kind === 'remove') this.#removed += 1;
     const target = this.#random.pick(hasLeader ? ['leader', 'follower'] : ['any']);
     return { target, settings: { as: this.#random.pick(['planned', 'dead']) } };

@@ -33,22 +33,26 @@ export class Forecast {
 
   add(absence: Absence): void {
     const { fromMs, lastsMs, restarts, hasLeader } = absence;
-    const { startMs, electionMs } = this.#times;
+    const { startMs, electionMs, recoveryMs } = this.#times;
     const untilMs = fromMs + lastsMs + (restarts ? startMs : 0);
     this.#absences.push({ ...absence, untilMs });
     const isNoticed = restarts || lastsMs > electionMs;
-    if (hasLeader) this.#addOutage(fromMs, fromMs + (isNoticed ? electionMs : lastsMs));
+    if (hasLeader) this.#addOutage(fromMs, fromMs + (isNoticed ? recoveryMs : lastsMs));
     for (let atMs = fromMs; atMs < untilMs; atMs += STEP_MS) {
       // An election needs a majority. And a leader steps down if it has had none for long.
       const needsElection = hasLeader || this.#processes === 1 || atMs - fromMs > electionMs || !this.isServing(atMs);
-      const afterMs = this.#processes > 1 && isNoticed ? electionMs / 2 : 0;
+      const afterMs = this.#processes > 1 && isNoticed ? recoveryMs / 2 : 0;
       if (this.spare(atMs) < 0 && needsElection) this.#addOutage(atMs, atMs + STEP_MS + afterMs);
     }
   }
 
   /** Returns how many more nodes can go before the majority is lost. */
   spare(atMs: number): number {
-    return Math.floor(this.#processes / 2) - this.#count(atMs, () => true);
+    return Math.floor(this.#processes / 2) - this.away(atMs);
+  }
+
+  away(atMs: number): number {
+    return this.#count(atMs, () => true);
   }
 
   /** Returns the number of processes that run. */

@@ -1,7 +1,8 @@
 /** Draws the load of a trial. */
 import type { Prng } from '../../../basics/prng.ts';
-import type { Fault, Load } from '../design.ts';
+import { type Fault, type Load, timeText, wholeSeconds } from '../design.ts';
 import type { Choices, WorkloadChoice } from '../space.ts';
+import type { Times } from './observations.ts';
 import { evenly, oneIn, type Sampler, type Weights } from './sampler.ts';
 import { between } from './settings.ts';
 
@@ -9,15 +10,20 @@ const CLIENTS = [4, 8, 16, 32];
 /** Few keys make clients collide, and many make the system's own work slow. Undefined is the workload's default. */
 const KEYS = [1, 3, undefined, 50, 1000];
 /**
- * The operations per second; undefined is as many as the clients can make. A fast load brings snapshots and races. Under a
- * slow one, logs stay level and nothing overwrites what a fault has left.
+ * A fast load brings snapshots and races. Under a slow one, nothing overwrites what a fault has left. A patient one has no
+ * fixed clients: it goes on while some operations wait for a node that is away, and hears what that answers on its return.
  */
-const RATES: Weights<number | undefined> = [
-  [undefined, 1],
-  [300, 2],
-  [60, 2],
-  [10, 1],
+const PACES: readonly { readonly rate?: number; readonly isPatient?: true }[] = [
+  {},
+  { rate: 300 },
+  { rate: 60 },
+  { rate: 50, isPatient: true },
+  { rate: 15, isPatient: true },
 ];
+/** A call is awaited for 40 % of the deadline, and that of a patient load outlasts an election. */
+const PATIENT_ELECTIONS = 5;
+const PATIENT_MS_MIN = 6000;
+const PATIENT_MS_MAX = 15_000;
 const VALUE_BYTES: Weights<number | undefined> = [
   [undefined, 6],
   [1000, 1],
@@ -38,7 +44,7 @@ export function plainLoad({ workloads: [workload], scripts: [script] }: Choices)
   return workload === undefined ? withDeadline(script!) : { workload: workload.name, clients: PLAIN_CLIENTS };
 }
 
-export function drawLoad(choices: Choices, sampler: Sampler, random: Prng): Load {
+export function drawLoad(choices: Choices, { electionMs }: Times, sampler: Sampler, random: Prng): Load {
   if (choices.workloads.length === 0)
     return variedScript(sampler.draw('script', evenly(choices.scripts)), sampler, random);
   const name = sampler.draw('workload', evenly(choices.workloads.map((each) => each.name)));
@@ -46,22 +52,23 @@ export function drawLoad(choices: Choices, sampler: Sampler, random: Prng): Load
   const keys = drawKeys(workload, sampler);
   const sizes = VALUE_BYTES.filter(([bytes = 0]) => bytes * (keys ?? 1) <= SET_UP_BYTES_MAX);
   const valueBytes = workload.hasValueSize ? sampler.draw('value size', sizes) : undefined;
-  const rate = workload.isRacy ? undefined : sampler.draw('rate', RATES);
+  const { rate, isPatient } = workload.isRacy ? PACES[0]! : sampler.draw(`pace of ${name}`, evenly(PACES));
+  const patientMs = Math.min(PATIENT_MS_MAX, Math.max(PATIENT_MS_MIN, wholeSeconds(PATIENT_ELECTIONS * electionMs)));
   const clients = sampler.draw(`clients of ${name}`, evenly(CLIENTS));
   const rateMax = valueBytes && Math.floor(BYTES_PER_SECOND_MAX / valueBytes);
   return {
     workload: name,
-    clients,
+    clients: isPatient ? undefined : clients,
     rate: rate === undefined ? rateMax : Math.min(rate, rateMax ?? rate),
     keys,
     valueBytes,
     mix: drawMix(workload, sampler, random),
     sendTo: choices.hasLeader ? sampler.draw(`route of ${name}`, evenly(['leader', 'any'] as const)) : undefined,
-    deadline: random.float() < 0.75 ? SHORT_DEADLINE : undefined,
+    deadline: isPatient ? timeText(patientMs) : SHORT_DEADLINE,
   };
 }
 
-/** In some trials the clients are idle around a few of the faults. Returns undefined if they never are. */
+/** In some trials the clients are idle around the start or the end of a few faults. Returns undefined if they never are. */
 export function drawIdleTimes(
   load: Load,
   faults: readonly Fault[],
@@ -69,12 +76,15 @@ export function drawIdleTimes(
   sampler: Sampler,
   random: Prng,
 ): Load['idle'] {
-  if (load.workload === undefined || !sampler.draw('idle', oneIn(4))) return undefined;
+  if (load.workload === undefined || load.clients === undefined || !sampler.draw('idle', oneIn(2))) return undefined;
   const idle: { atMs: number; forMs: number }[] = [];
   let freeAtMs = 2000;
   for (const fault of faults) {
-    const time = { atMs: fault.atMs - between(random, 200, 1000), forMs: between(random, 1000, 3000) };
-    if (fault.follows || time.atMs < freeAtMs || time.atMs + time.forMs >= durationMs) continue;
+    const time = {
+      atMs: fault.atMs + random.pick([0, fault.lastsMs]) - between(random, 200, 1000),
+      forMs: between(random, 1000, 3000),
+    };
+    if (time.atMs < freeAtMs || time.atMs + time.forMs >= durationMs) continue;
     idle.push(time);
     freeAtMs = time.atMs + 4 * time.forMs;
   }

@@ -1,6 +1,7 @@
 /** Chooses the kinds of fault of a trial, and the moves of each of its phases. A move is a kind, at a time or at a call. */
 import type { FaultKind } from '../../model/index.ts';
 import type { FaultChoice } from '../space.ts';
+import { isChange } from './changes.ts';
 import { evenly, oneIn, type Sampler, type Weights } from './sampler.ts';
 
 export interface Move extends FaultChoice {
@@ -8,7 +9,7 @@ export interface Move extends FaultChoice {
   readonly isAtCall: boolean;
 }
 
-const CRASHES: readonly FaultKind[] = ['kill', 'power_failure'];
+export const CRASHES: readonly FaultKind[] = ['kill', 'power_failure'];
 /** Every replicated system is built to survive these, and most bugs need one. They count three times. */
 const CORE: readonly FaultKind[] = [...CRASHES, 'pause', 'partition'];
 const CORE_WEIGHT = 3;
@@ -20,7 +21,7 @@ export function drawKinds(faults: readonly FaultChoice[], sampler: Sampler): rea
   const isKept = (kind: FaultKind) =>
     CORE.includes(kind)
       ? !sampler.draw(`without ${kind}`, oneIn(5))
-      : sampler.draw(`with ${kind}`, oneIn(kind === 'upgrade' ? 4 : 2));
+      : sampler.draw(`with ${kind}`, oneIn(kind === 'upgrade' ? 4 : isChange(kind) ? 3 : 2));
   const kept = faults.filter(({ kind }) => isKept(kind));
   return kept.some(({ kind }) => CORE.includes(kind)) ? kept : faults;
 }
@@ -41,6 +42,6 @@ export function drawMoves(moves: readonly Move[], sampler: Sampler): Weights<Mov
     const left = weighted.filter(([move]) => !drawn.includes(move) && !crashes.includes(move));
     if (left.length > 0) drawn.push(sampler.draw('move', left));
   }
-  // An upgrade takes many steps, so it goes on in every phase.
-  return weighted.filter(([move]) => drawn.includes(move) || move.kind === 'upgrade');
+  // Changes are few, and an upgrade takes many steps, so they go on in every phase.
+  return weighted.filter(([move]) => drawn.includes(move) || isChange(move.kind));
 }

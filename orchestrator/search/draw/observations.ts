@@ -8,6 +8,8 @@ export interface Times {
   readonly startMs: number;
   /** From the loss of a leader until there is another. */
   readonly electionMs: number;
+  /** The same while other faults get in the way. */
+  readonly recoveryMs: number;
 }
 
 /** A place at which a fault can wait: a call, or a line of the log. */
@@ -20,7 +22,7 @@ export interface Sighting<Place> {
 }
 
 /** The times of a system of which nothing was measured yet. */
-const ASSUMED: Times = { startMs: 1000, electionMs: 3000 };
+const ASSUMED = { startMs: 1000, electionMs: 3000 };
 const ELECTION_MS_MIN = 500;
 const ELECTION_MS_MAX = 12_000;
 
@@ -79,10 +81,12 @@ export class Observations {
   get times(): Times {
     // Only the first election was left alone. Other faults prolong the later ones.
     const [firstMs = ASSUMED.electionMs] = this.#electionsMs;
-    const electionMs = Math.min(firstMs, median(this.#electionsMs) ?? firstMs);
+    const usualMs = median(this.#electionsMs) ?? firstMs;
+    const bounded = (ms: number) => Math.round(Math.min(ELECTION_MS_MAX, Math.max(ELECTION_MS_MIN, ms)));
     return {
-      startMs: median(this.#startsMs) ?? ASSUMED.startMs,
-      electionMs: Math.min(ELECTION_MS_MAX, Math.max(ELECTION_MS_MIN, electionMs)),
+      startMs: Math.round(median(this.#startsMs) ?? ASSUMED.startMs),
+      electionMs: bounded(Math.min(firstMs, usualMs)),
+      recoveryMs: bounded(Math.max(firstMs, usualMs)),
     };
   }
 

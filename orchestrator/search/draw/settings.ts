@@ -21,7 +21,7 @@ const SETTINGS: Readonly<
 
 /**
  * - `brief`: over before the others notice.
- * - `short`: about as long as an election, so that the two race.
+ * - `short`: about as long as an election, so that the node returns during it or just after.
  * - `long`: the others go on without the node, and it has to catch up.
  */
 type Length = 'brief' | 'short' | 'long';
@@ -36,7 +36,7 @@ const LENGTHS = {
   ],
   lasting: [
     ['brief', 1],
-    ['short', 1],
+    ['short', 2],
     ['long', 2],
   ],
 } satisfies Record<string, Weights<Length>>;
@@ -68,8 +68,8 @@ export function drawLength(
     LENGTHS[restartsNode && pace === 'lasting' ? 'sudden' : pace],
   );
   if (length === 'brief') return restartsNode ? between(random, 50, 200) : between(random, 200, 500);
-  if (length === 'short') return between(random, electionMs / 2, electionMs * 1.2);
-  return between(random, electionMs * 1.5 + 500, electionMs * 1.5 + 3000);
+  if (length === 'short') return between(random, electionMs * 0.7, electionMs * 1.5 + 500);
+  return between(random, electionMs * 1.5 + 1000, electionMs * 1.5 + 4000);
 }
 
 /** Draws a time in milliseconds, rounded to ten. */

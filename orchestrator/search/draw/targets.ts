@@ -14,6 +14,8 @@ export interface Target {
   readonly hasLeader: boolean;
 }
 
+export const ANY_NODE: Target = { target: 'any', nodes: 1, hasLeader: false };
+
 /** Whether a cluster of so many processes has the target of the fault. */
 export function fits(
   { kind, target }: Pick<Fault, 'kind' | 'target'>,

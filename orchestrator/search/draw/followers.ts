@@ -1,0 +1,112 @@
+/** Draws a fault that follows another: while that lasts, at its end, while the node returns, or on an event. */
+import { FAULTS, whyNotDuring } from '../../model/index.ts';
+import { type Fault, wholeSeconds } from '../design.ts';
+import { nextLine, nextPoint } from './ambushes.ts';
+import { isChange } from './changes.ts';
+import type { Move } from './moves.ts';
+import type { Times } from './observations.ts';
+import { evenly } from './sampler.ts';
+import { between } from './settings.ts';
+import { ANY_NODE, fits, type Target } from './targets.ts';
+import { type Drawing, type Drawn, keepsNode, type Start, type Timeline } from './timeline.ts';
+
+type Relation = 'during' | 'at its end' | 'on return' | 'ready' | 'elected' | 'logged';
+type Before = Drawn & { readonly strikesAtMs: number };
+
+/**
+ * Returns undefined if the chain ends.
+ * @param mayDisturb whether other nodes may be struck, too
+ */
+export function drawFollower(
+  last: Drawn,
+  move: Move,
+  mayDisturb: boolean,
+  timeline: Timeline,
+  drawing: Drawing,
+): Drawn | undefined {
+  const { observations, sampler, random } = drawing;
+  const { strikesAtMs } = last;
+  if (strikesAtMs === undefined || isChange(move.kind)) return undefined;
+  const before = { ...last, strikesAtMs };
+  const relation = sampler.draw(
+    `relation to ${last.fault.kind}`,
+    evenly(relationsTo(before, move, observations.times)),
+  );
+  const start = startAfter(before, relation, drawing);
+  const line = relation === 'logged' ? nextLine(observations, 'after a fault') : undefined;
+  const ambush = move.isAtCall ? nextPoint(move.kind, observations, sampler) : line;
+  if ((move.isAtCall || relation === 'logged') && ambush === undefined) return undefined;
+  const aims = aimsAfter(before, move, { ...start, when: line?.when ?? start.when }, mayDisturb, timeline, drawing);
+  if (aims.length === 0) return undefined;
+  const aim = random.pick(aims);
+  const isAway = aim.target === 'same' && overlaps(before, start) && !keepsNode(last.fault.kind);
+  return timeline.draw(move, aim, start, { ambush, isAway, pace: 'sudden' });
+}
+
+function relationsTo({ fault, aim }: Before, { isAtCall }: Move, { electionMs }: Times): Relation[] {
+  const { restartsNode = false } = FAULTS[fault.kind];
+  const isNoticed = fault.lastsMs > electionMs && !keepsNode(fault.kind);
+  const isPossible: Record<Relation, boolean> = {
+    during: fault.lastsMs > 0,
+    'at its end': fault.lastsMs >= 200 && !restartsNode,
+    'on return': true,
+    ready: restartsNode && fault.lastsMs > 0,
+    elected: aim.hasLeader && (restartsNode || isNoticed),
+    logged: isNoticed && !isAtCall,
+  };
+  return (Object.keys(isPossible) as Relation[]).filter((relation) => isPossible[relation]);
+}
+
+function startAfter(
+  { fault: { lastsMs }, strikesAtMs }: Before,
+  relation: Relation,
+  { random, observations }: Drawing,
+): Start {
+  const { startMs, electionMs, recoveryMs } = observations.times;
+  const after = (waitMs: number): Start => ({ follows: true, waitMs, atMs: strikesAtMs + waitMs });
+  const onEvent = (when: Fault['when'], expectedMs: number): Start => ({
+    follows: true,
+    when,
+    waitMs: random.pick([0, between(random, 0, 300)]),
+    withinMs: wholeSeconds(2 * Math.max(expectedMs, recoveryMs)) + 1000,
+    atMs: strikesAtMs + Math.round(expectedMs),
+  });
+  if (relation === 'during') return after(between(random, 0, lastsMs - 10));
+  if (relation === 'at its end') return after(lastsMs - 100);
+  if (relation === 'on return') return after(lastsMs + between(random, 0, startMs + electionMs / 2));
+  if (relation === 'elected') return onEvent({ role: 'leader' }, electionMs);
+  return onEvent(relation === 'ready' ? 'ready' : undefined, lastsMs + startMs);
+}
+
+/** Returns the targets to pick from. Half of the picks are the same nodes, and the others another node or the leader. */
+function aimsAfter(
+  before: Before,
+  { kind }: Move,
+  start: Start,
+  mayDisturb: boolean,
+  { forecast }: Timeline,
+  { processes, choices }: Drawing,
+): Target[] {
+  const isElected = typeof start.when === 'object' && 'role' in start.when;
+  const isOverlap = overlaps(before, start);
+  // After a partition into groups or a removal, `same` and `other` mean nothing.
+  const hasNodes =
+    start.when !== undefined || (typeof before.fault.target === 'string' && before.fault.kind !== 'remove');
+  const isBlocked = before.fault.kind === kind || whyNotDuring(before.fault.kind, kind, {}) !== undefined;
+  const aims: Target[] = [];
+  if (hasNodes && !(isOverlap && isBlocked)) {
+    const nodes = start.when === undefined ? before.aim.nodes : 1;
+    const same = { target: 'same', nodes, hasLeader: isElected || (isOverlap && before.aim.hasLeader) };
+    aims.push(same, same);
+  }
+  if (mayDisturb && forecast.running(start.atMs) > 0 && before.aim.nodes < processes) {
+    aims.push(hasNodes ? { ...ANY_NODE, target: 'other' } : ANY_NODE);
+    if (choices.hasLeader && !isElected && forecast.isServing(start.atMs))
+      aims.push({ target: 'leader', nodes: 1, hasLeader: true });
+  }
+  return aims.filter(({ target, nodes }) => fits({ kind, target: nodes > 1 ? 'all' : target }, processes, choices));
+}
+
+function overlaps({ fault, strikesAtMs }: Before, { when, atMs }: Start): boolean {
+  return when === undefined && atMs < strikesAtMs + fault.lastsMs;
+}
