@@ -88,4 +88,15 @@ export const PUBLISHED: readonly Bug[] = [
     scenario: `${HOME}/r7.yaml`,
     symptoms: [{ crash: /assertion failed: tx closed/ }],
   },
+  {
+    id: 'r8',
+    half: 'unseen',
+    title: 'A server of ZooKeeper does not start after it stored a snapshot, and not yet its epoch',
+    link: 'https://issues.apache.org/jira/browse/ZOOKEEPER-4269',
+    ...ZOOKEEPER,
+    affected: { version: '3.6.2' },
+    mended: { version: '3.9.4' },
+    scenario: `${HOME}/r8.yaml`,
+    symptoms: [{ crash: /Unable to run quorum server|is older than the last zxid/ }],
+  },
 ];
