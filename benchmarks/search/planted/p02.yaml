@@ -11,4 +11,12 @@ settle: 2s
 load: { workload: set, concurrency: 16, rate: 100/s, duration: 16s }
 
 faults:
-  - { name: blackout, at: 1s, when: { log: deleted segment }, wait: 300ms, within: 14s, power_failure: same, heal_after: 200ms }
+  - {
+      name: blackout,
+      at: 1s,
+      when: { log: deleted segment },
+      wait: 300ms,
+      within: 14s,
+      power_failure: same,
+      heal_after: 200ms,
+    }

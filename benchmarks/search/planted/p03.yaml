@@ -12,4 +12,12 @@ load: { workload: set, concurrency: 16, rate: 100/s, duration: 24s, idle: [{ at:
 
 faults:
   - { name: away, at: 1s, kill: follower, heal_after: 12s }
-  - { name: blackout, after: away, when: { log: installed the }, wait: 500ms, within: 19s, power_failure: same, heal_after: 200ms }
+  - {
+      name: blackout,
+      after: away,
+      when: { log: installed the },
+      wait: 500ms,
+      within: 19s,
+      power_failure: same,
+      heal_after: 200ms,
+    }

@@ -13,5 +13,5 @@ load: { workload: set, rate: 15/s, duration: 14s, send_to: any }
 faults:
   - { name: slow, at: 1s, latency: all, delay: 150ms, heal_after: 4s }
   - { name: leader-dies, after: slow, wait: 500ms, kill: leader, heal_after: 3500ms }
-  - { name: voter-dies, after: leader-dies, when: { log: 'cast MsgVote for' }, within: 4s, kill: same, heal_after: 2s }
-  - { name: alone, after: leader-dies, when: { log: 'became leader' }, within: 4s, partition: same, heal_after: 6s }
+  - { name: voter-dies, after: leader-dies, when: { log: "cast MsgVote for" }, within: 4s, kill: same, heal_after: 2s }
+  - { name: alone, after: leader-dies, when: { log: "became leader" }, within: 4s, partition: same, heal_after: 6s }

@@ -11,4 +11,4 @@ settle: 2s
 load: { workload: set, concurrency: 16, rate: 100/s, duration: 16s }
 
 faults:
-  - { name: dies, at: 1s, kill: follower, before_call: rename, file: 'snap/*.tmp', within: 14s, heal_after: 200ms }
+  - { name: dies, at: 1s, kill: follower, before_call: rename, file: "snap/*.tmp", within: 14s, heal_after: 200ms }

@@ -12,4 +12,13 @@ load: { workload: set, rate: 80/s, duration: 12s }
 
 faults:
   - { name: away, at: 1s, partition: follower, heal_after: 5s }
-  - { name: dies, after: away, wait: 2s, kill: same, before_call: rename, file: 'snap/*.tmp', within: 8s, heal_after: 200ms }
+  - {
+      name: dies,
+      after: away,
+      wait: 2s,
+      kill: same,
+      before_call: rename,
+      file: "snap/*.tmp",
+      within: 8s,
+      heal_after: 200ms,
+    }

@@ -12,4 +12,13 @@ load: { workload: set, concurrency: 16, rate: 100/s, duration: 20s }
 
 faults:
   - { name: away, at: 1s, partition: follower, heal_after: 12s }
-  - { name: dies, after: away, wait: 8s, kill: same, before_call: rename, file: 'snap/*.tmp', within: 9s, heal_after: 200ms }
+  - {
+      name: dies,
+      after: away,
+      wait: 8s,
+      kill: same,
+      before_call: rename,
+      file: "snap/*.tmp",
+      within: 9s,
+      heal_after: 200ms,
+    }

@@ -11,5 +11,5 @@ settle: 2s
 load: { workload: set, rate: 50/s, duration: 13s }
 
 faults:
-  - { name: fails, at: 1s, io_error: follower, call: fsync, file: 'snap/*.tmp', within: 8s, heal_after: 300ms }
+  - { name: fails, at: 1s, io_error: follower, call: fsync, file: "snap/*.tmp", within: 8s, heal_after: 300ms }
   - { name: dies, after: fails, wait: 2s, kill: same, heal_after: 200ms }
