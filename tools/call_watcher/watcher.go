@@ -166,29 +166,39 @@ func (w *watcher) handle(n *node, call notification) {
 		return
 	}
 	names := w.note(call)
-	var errno syscall.Errno
-	var reached *point
-	for _, p := range w.points {
-		if p.Call != systemCalls[call.number].family || !slices.ContainsFunc(names, p.File.MatchString) {
-			continue
+	known := systemCalls[call.number]
+	// isDue counts the call for a point that means it, and says whether it is the nth or a later one.
+	isDue := func(p *point) bool {
+		if p.Call != known.family || !slices.ContainsFunc(names, p.File.MatchString) {
+			return false
 		}
 		p.outcome.Matched++
 		p.outcome.last = time.Now()
-		if p.Action == "fail" && p.outcome.Matched >= p.Nth {
-			errno = syscall.EIO
-		}
-		if p.Action == "fail" && p.outcome.Matched == p.Nth {
-			w.output.Encode(hit{p.ID, n.pid, systemCalls[call.number].name, names})
-		}
-		if p.Action != "fail" && p.outcome.Matched >= p.Nth && reached == nil {
+		return p.outcome.Matched >= p.Nth
+	}
+	var reached *point
+	for _, p := range w.points {
+		if p.Action != "fail" && isDue(p) && reached == nil {
 			reached = p
+		}
+	}
+	// A call that is not made does not fail either.
+	isMade := reached == nil || reached.Action == "after"
+	var errno syscall.Errno
+	for _, p := range w.points {
+		if p.Action != "fail" || !isMade || !isDue(p) {
+			continue
+		}
+		errno = syscall.EIO
+		if p.outcome.Matched == p.Nth {
+			w.output.Encode(hit{p.ID, n.pid, known.name, names})
 		}
 	}
 	if reached == nil {
 		respond(n.filter, call, errno)
 		return
 	}
-	w.stopAt(reached, n, call, errno, hit{reached.ID, n.pid, systemCalls[call.number].name, names})
+	w.stopAt(reached, n, call, errno, hit{reached.ID, n.pid, known.name, names})
 }
 
 // stopAt stops the node, and reports the hit. The thread stops on its way back from the kernel, with or without the call.

@@ -118,6 +118,14 @@ describeWith('linux', whyNoCallWatcher() === undefined)('the call watcher', () =
     expect(await (await start('rm', 'b', 'c')).code).toBe(0);
   });
 
+  test('reports no error for a call that a crash point keeps from being made', async () => {
+    const failing = await watcher.arm({ call: 'unlink', action: 'fail' });
+    const point = await watcher.arm({ call: 'unlink', action: 'before' });
+    await start('sh', '-c', 'touch a; rm a');
+    await point.hit;
+    expect(await Promise.race([failing.hit, failing.disarm()])).toMatchObject({ matched: 0 });
+  });
+
   test('lets a node shut down that is stopped at a point', async () => {
     const point = await watcher.arm({ call: 'unlink', action: 'before' });
     const { pid, code } = await start('sh', '-c', 'touch a b; rm a b');
