@@ -9,6 +9,7 @@
  */
 
 import { deferred } from '../../../basics/deferred.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import type { FaultPlan, FaultRecord } from '../../model/index.ts';
 import {
   describeEvent,
@@ -248,7 +249,8 @@ export class FaultScheduler {
       return refuse(`this backend cannot tell when ${describeEvent(event)}`);
     const leftMs = lastStart(plan, schedule) - waitMs - clock.now();
     using over = signalAt(clock, clock.now() + Math.min(withinMs, leftMs), [signal, schedule.cutShort]);
-    const seen = await nextEvent(event, { members, watch, clock }, over.signal);
+    const seen = await nextEvent(event, { members, watch, clock }, over.signal).catch(messageOf);
+    if (typeof seen === 'string') return refuse(seen);
     if (seen !== undefined) {
       this.#injections.remember(name, { event: seen });
       await untilOrSkipped(clock, seen.at + waitMs, signal, schedule.cutShort);

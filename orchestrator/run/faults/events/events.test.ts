@@ -88,6 +88,19 @@ describe('a fault with `when`', () => {
     }
   });
 
+  test('gives up an expression that would never finish', async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'gameday-events-'));
+    try {
+      const logFile = join(directory, 'node_0.log');
+      const { clock, cluster, scheduler, run } = setUp([on({ type: 'log', pattern: '(\\w+ ?)+ sent' })]);
+      Object.assign(cluster.nodes[0]!, { pid: 1, logFile });
+      await clock.drive(run(), { 6100: () => appendFileSync(logFile, `${'snapshot'.repeat(10)}\n`) });
+      expect(errorsOf(scheduler)).toEqual([expect.stringMatching(/^not injected: .* without a repeated group$/)]);
+    } finally {
+      rmSync(directory, { recursive: true });
+    }
+  });
+
   test('says so if the logs are not on this machine', async () => {
     const { clock, scheduler, run } = setUp([on({ type: 'log', pattern: 'x' })]);
     await clock.drive(run());

@@ -1,6 +1,7 @@
 /** Follows the logs of some members from their present ends, and finds the first line that matches. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { type Context, createContext, runInContext } from 'node:vm';
 import { withoutColors } from '../../../../basics/printable.ts';
 import { orUndefined } from '../../../files/index.ts';
 import { listLogs } from '../../../inputs/index.ts';
@@ -13,6 +14,10 @@ const LINE_BYTES_MAX = 4000;
 /** What one look reads of a log, so that a flood of lines does not hold up the other faults. */
 const READ_BYTES_MAX = 1 << 18;
 const NEWLINE = 10;
+/** An expression that repeats a group, such as `(\w+ ?)+!`, may take years for one line. */
+const REPEATED_GROUP = /\)[*+{]/;
+const MATCH_MS_MAX = 2000;
+let sandbox: Context | undefined;
 
 interface Followed<Node> {
   readonly node: Node;
@@ -42,13 +47,25 @@ export class LogFollower<Node extends Logging> {
     });
   }
 
-  /** Reads the lines that have come since the last call, and returns the first that matches. */
+  /** Reads the lines that have come since the last call, and returns the first that matches. Throws if that takes too long. */
   find(pattern: RegExp): { readonly node: Node; readonly line: string } | undefined {
     for (const log of this.#logs) {
-      const line = newLines(log).find((each) => pattern.test(each));
+      const line = firstMatch(newLines(log), pattern);
       if (line !== undefined) return { node: log.node, line };
     }
     return undefined;
+  }
+}
+
+/** Nothing else runs meanwhile, not even a heal or Ctrl-C. The time limit costs a thread, so a plain expression gets none. */
+function firstMatch(lines: readonly string[], pattern: RegExp): string | undefined {
+  const find = () => lines.find((line) => pattern.test(line));
+  if (lines.length === 0 || !REPEATED_GROUP.test(pattern.source)) return find();
+  sandbox ??= createContext();
+  try {
+    return runInContext('find()', Object.assign(sandbox, { find }), { timeout: MATCH_MS_MAX });
+  } catch {
+    throw new Error(`${pattern} took more than ${MATCH_MS_MAX / 1000} s to match: write it without a repeated group`);
   }
 }
 

@@ -21,7 +21,7 @@ export interface EventSource {
   readonly clock: Clock;
 }
 
-/** Resolves with the first such event from now on, or with undefined when `over` aborts. */
+/** Resolves with the first such event from now on, or with undefined when `over` aborts. Rejects if a log cannot be searched. */
 export function nextEvent(event: FaultEvent, source: EventSource, over: AbortSignal): Promise<SeenEvent | undefined> {
   return event.type === 'log' ? nextLine(new RegExp(event.pattern), source, over) : nextChange(event, source, over);
 }
