@@ -101,7 +101,7 @@ const LINK_FAULT = { ...STATELESS, family: 'link', takesServers: true, unhealed:
 const NODE_FAULT = { ...STATELESS, family: 'node', unhealed: 'serving' } as const;
 const DISK_FAULT = { family: 'disk', needsOwnDisk: true, takesServers: true, unhealed: 'useless' } as const;
 /** The parameters that make a fault a crash point. */
-const POINT = ['before_call', 'after_call', 'file', 'nth', 'during'] as const;
+export const POINT_PARAMETERS = ['before_call', 'after_call', 'file', 'nth', 'during'] as const;
 const CHANGE = { family: 'membership', needsNoHeal: true, takesServers: true } as const;
 const DEPARTURE = {
   ...CHANGE,
@@ -115,7 +115,7 @@ const TABLE = {
     ...PROCESS_FAULT,
     description:
       'SIGKILL, at once or at the call that `before_call` or `after_call` names. Healing starts the node on the same data.',
-    takes: POINT,
+    takes: POINT_PARAMETERS,
     hooks: ['kill', 'start'],
     restartsNode: true,
   },
@@ -211,7 +211,7 @@ const TABLE = {
     ...DISK_FAULT,
     description:
       'Ends the target, at once or at a call, and drops what it has not synced. `all` includes backing servers. Healing starts it again. Needs root.',
-    takes: POINT,
+    takes: POINT_PARAMETERS,
     allIncludesServers: true,
     restartsNode: true,
     unhealed: 'stopped',

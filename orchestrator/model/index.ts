@@ -94,6 +94,7 @@ export {
   hasFamily,
   PARAMETER_NAMES,
   type ParameterName,
+  POINT_PARAMETERS,
 } from './fault_kinds.ts';
 export { objectiveSpans, objectivesAt } from './fault_objectives.ts';
 export { commaSeparated, duration, integerFrom, share } from './flag_values.ts';

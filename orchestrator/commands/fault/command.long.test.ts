@@ -68,6 +68,12 @@ test('what the list calls available is not refused, and the rest is', async () =
   });
 });
 
+test('the flags of a crash point are neither listed nor asked for', async () => {
+  expect((await gameday('fault', 'list')).stdout).toMatch(/^kill +yes$/m);
+  const { code, stderr } = await gameday('fault', 'inject', 'kill', 'any', '--file', 'wal/*');
+  expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining('crash points work only in scenarios') });
+});
+
 test('a mistake is refused as in a scenario', async () => {
   const { code, stderr } = await gameday('fault', 'inject', 'latency', 'all');
   expect({ code, stderr }).toEqual({ code: 2, stderr: expect.stringContaining('latency needs --delay') });

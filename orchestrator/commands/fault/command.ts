@@ -16,6 +16,7 @@ import {
   FAULTS,
   GamedayError,
   PARAMETER_NAMES,
+  POINT_PARAMETERS,
 } from '../../model/index.ts';
 import { readProcessTable, ToxiproxyApi } from '../../programs/index.ts';
 import { noteFault } from '../../report/index.ts';
@@ -43,7 +44,8 @@ export async function faultListCommand(
 ): Promise<ExitCode> {
   const attached = await attach(context, flags);
   const rows = FAULT_KINDS.map((kind) => {
-    const { needs = [], takes = [] } = FAULTS[kind];
+    const { needs = [] } = FAULTS[kind];
+    const takes = (FAULTS[kind].takes ?? []).filter((name) => !isOfCrashPoint(kind, name));
     const parameters = [...needs.map((name) => `--${name}`), ...takes.map((name) => `[--${name}]`)].join(' ');
     return { kind, available: availability(attached, kind), parameters };
   });
@@ -189,12 +191,19 @@ function availability({ manifest, faults }: Attached, kind: FaultPlan['kind']): 
   return FAULTS[kind].byHand === undefined ? 'only in scenarios' : faults[kind].available();
 }
 
+/** Whether the parameter belongs to a crash point of this kind, which cannot be injected by hand. */
+function isOfCrashPoint(kind: FaultPlan['kind'], name: ParameterName): boolean {
+  return FAULTS[kind].takes?.includes('before_call') === true && POINT_PARAMETERS.some((each) => each === name);
+}
+
 function parseFault(
   { manifest, standing }: Attached,
   kind: FaultPlan['kind'],
   target: string,
   flags: InjectFlags,
 ): FaultPlan {
+  if (flags.file !== undefined && isOfCrashPoint(kind, 'file'))
+    throw new GamedayError('USAGE', `${kind} has no --file: crash points work only in scenarios`);
   const { system: _, for: healAfter = FAULTS[kind].needsNoHeal ? undefined : '1s', ...parameters } = flags;
   const rate = kind === 'clock_skew' && flags.rate !== undefined ? { rate: Number(flags.rate) } : {};
   const fault = { name: 'by-hand', [kind]: target, heal_after: healAfter, ...parameters, ...rate };
