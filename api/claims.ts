@@ -49,6 +49,8 @@ export interface SearchSpace {
   readonly mix?: Readonly<Record<string, readonly string[]>>;
   /** The upgrades that the system claims to survive under load. Without them a search tries none. */
   readonly upgrades?: readonly SearchUpgrade[];
+  /** What may end without a fault, as in a scenario's `may_exit`, such as `node` or `worker`. It must still start again. */
+  readonly mayExit?: readonly string[];
 }
 
 /** Nodes that start with the parameters `from` may be restarted, one at a time and on their data, with those of `to`. */

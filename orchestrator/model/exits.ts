@@ -40,7 +40,9 @@ export function exitTargets({ index, name }: Exiting, scenario: Scenario, manife
   const { name: group, takesLoad, sidecars = {} } = member.group;
   const sidecar = Object.keys(sidecars).filter((each) => name.startsWith(`${each} of `));
   const inGroup = group === NODE_GROUP ? [] : [group, `${group}:${member.index}`];
-  return [...sidecar, ...(takesLoad ? [...ofService, `node:${index}`] : []), ...inGroup];
+  // A service may have the name that otherwise stands for every node.
+  const every = manifest.containers?.members.some((each) => each.service === NODE_GROUP) ? [] : [NODE_GROUP];
+  return [...sidecar, ...(takesLoad ? [...ofService, `node:${index}`, ...every] : []), ...inGroup];
 }
 
 /** Whether the scenario lets a member end without a fault. */

@@ -33,7 +33,7 @@ import { ImpactWatch } from './clients/impact_watch.ts';
 import { LoadFeed } from './clients/load_feed.ts';
 import { readTallies } from './clients/pushed_counts.ts';
 import { ClientWatch } from './clients/watch.ts';
-import { recordAftermath } from './cluster/aftermath.ts';
+import { recordAftermath, recordLateBreakdowns } from './cluster/aftermath.ts';
 import { ExitLog } from './cluster/exit_log.ts';
 import { assertWatched } from './cluster/node_calls.ts';
 import { nodeRecords } from './cluster/node_records.ts';
@@ -259,6 +259,7 @@ export class Experiment {
       onProgress: (what) => emit({ type: 'checking', what }),
     });
     journal.update({ checkers });
+    if (loaded.scenario.judge === 'safety') recordLateBreakdowns(this.cluster.all, this.#context);
     emit({ type: 'checked', checkers });
   }
 

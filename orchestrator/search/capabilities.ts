@@ -135,6 +135,11 @@ export class Capabilities {
     );
   }
 
+  /** Returns what the manifest lets end without a fault. */
+  mayExit(parameters: ParameterValues): readonly string[] | undefined {
+    return searchSpaceOf(this.#manifest, parameters).mayExit;
+  }
+
   /** Whether any fault can be tried. */
   hasFaults(): boolean {
     const { sizes, hostNodes } = this.space();

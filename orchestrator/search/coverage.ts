@@ -1,7 +1,7 @@
 /** Counts what the trials of a search have covered, and says whether that is enough for a result. */
 import { counted } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
-import type { TrialResult } from '../model/index.ts';
+import { FAULTS, type FaultKind, type TrialResult } from '../model/index.ts';
 import { allFaults, type Design } from './design.ts';
 import { seenPoints, struckPoints } from './points.ts';
 
@@ -107,8 +107,9 @@ export class Coverage {
   /**
    * Says why the lack of a finding proves nothing, or returns undefined if the search was thorough enough.
    * @param hasFaults whether there are faults to try
+   * @param areNamed whether the flags or the manifest name them. If not, the system may keep nothing on a disk.
    */
-  whyInconclusive(hasFaults: boolean): string | undefined {
+  whyInconclusive(hasFaults: boolean, areNamed: boolean): string | undefined {
     const { trials, judgedTrials } = this;
     if (judgedTrials === 0) return 'no trial could be judged';
     if (judgedTrials < trials / 2)
@@ -117,7 +118,7 @@ export class Coverage {
       return this.#hasPlannedFaults
         ? 'no fault took effect in a trial that was judged'
         : 'the time was over before the first fault: raise --minutes';
-    return this.#blindSpot();
+    return this.#blindSpot(areNamed);
   }
 
   #noteMissed({ injections = [] }: TrialResult): void {
@@ -147,7 +148,7 @@ export class Coverage {
     return tried && `none of the ${tried.trials} trials with ${tried.name} could be judged: ${tried.reason}`;
   }
 
-  #blindSpot(): string | undefined {
+  #blindSpot(areNamed: boolean): string | undefined {
     const always = this.#checkers.first();
     if (always !== undefined) return `the checker ${always.name} never had a result: ${always.reason}`;
     const struck = this.#checkersUnderFaults.first();
@@ -157,7 +158,10 @@ export class Coverage {
     const [kind, missed] =
       Object.entries(this.missed).find(
         ([name, { injections, trials }]) =>
-          this.faults[name] === undefined && trials >= MISSES_MIN && injections >= MISSED_INJECTIONS_MIN,
+          (areNamed || FAULTS[name as FaultKind].family !== 'disk') &&
+          this.faults[name] === undefined &&
+          trials >= MISSES_MIN &&
+          injections >= MISSED_INJECTIONS_MIN,
       ) ?? [];
     const next = 'if it cannot strike this system, leave it out of `search.faults` or --faults';
     return missed && `${kind} was planned ${missed.injections} times and never struck (${missed.reason}); ${next}`;

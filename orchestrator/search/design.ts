@@ -15,6 +15,8 @@ export interface Design {
   readonly durationMs: number;
   /** In the order of their chains. */
   readonly faults: readonly Fault[];
+  /** What may end without a fault. */
+  readonly mayExit?: readonly string[] | undefined;
 }
 
 /** A load has either `workload` or `script`. An absent field has its default. */
@@ -113,7 +115,7 @@ export interface Heading {
 }
 
 export function scenarioText(design: Design, { comment = [], ...heading }: Heading): string {
-  const { nodes, parameters, faults } = design;
+  const { nodes, parameters, faults, mayExit } = design;
   const document = new Document(
     {
       version: 2,
@@ -121,6 +123,7 @@ export function scenarioText(design: Design, { comment = [], ...heading }: Headi
       nodes,
       ...(Object.keys(parameters).length > 0 && { parameters }),
       judge: 'safety',
+      may_exit: mayExit,
       load: loadSource(design),
       settle: SETTLE,
       ...(faults.length > 0 && { faults: faults.map(faultSource) }),

@@ -90,9 +90,10 @@ export class Exploration {
     return new GamedayError('USAGE', `no trial of ${this.#context.system} can run: ${refused}`);
   }
 
-  async #try(design: Design | undefined): Promise<Refusal | undefined> {
-    if (design === undefined) return { refused: 'the system offers no load' };
+  async #try(drawn: Design | undefined): Promise<Refusal | undefined> {
+    if (drawn === undefined) return { refused: 'the system offers no load' };
     const { capabilities, runner, folder, progress } = this.#context;
+    const design = { ...drawn, mayExit: capabilities.mayExit(drawn.parameters) };
     const trial = ++this.#lastNumber;
     const label = `trial ${trial}`;
     const seed = new Prng(this.#context.seed).fork(label).nextUint32();

@@ -27,6 +27,32 @@ test('a crash is a finding, which is not shrunk into another crash', async () =>
   expect(readFileSync(result.finding!.scenario, 'utf8')).toContain('A node breaks down under pause faults');
 });
 
+test("the manifest's `mayExit` is in every trial, and in the finding", async () => {
+  const manifest = fakeManifest({ search: { mayExit: ['node'] } });
+  const { result, designs } = await fakeSearch(parent, losesBy('kill'), { manifest, restrictions });
+  expect(new Set(designs.map(({ mayExit }) => String(mayExit)))).toEqual(new Set(['node']));
+  expect(readFileSync(result.finding!.scenario, 'utf8')).toMatch(/^may_exit:\s+- node$/m);
+});
+
+test('a fault of the disk that never strikes is a blind spot only if it was named', async () => {
+  const inMemory: Behaviour = ({ faults }) => {
+    const injections = faults.map(({ name, kind }) => ({
+      name,
+      kind,
+      hasStruck: kind !== 'power_failure',
+      nodes: [],
+      roles: [],
+    }));
+    return {
+      injections,
+      faults: Object.fromEntries(injections.flatMap(({ kind, hasStruck }) => (hasStruck ? [[kind, 1]] : []))),
+    };
+  };
+  const { result } = await fakeSearch(parent, inMemory);
+  expect(result).toMatchObject({ exitCode: 0, notCovered: { missed: { power_failure: {} } } });
+  expect((await fakeSearch(parent, inMemory, { restrictions })).result.reason).toContain('power_failure was planned');
+});
+
 test('a known loss does not hide another, and each is shrunk to its own cause', async () => {
   const options = { restrictions, keepsGoing: true, searchMs: 1_200_000, shrinkMs: 2_400_000 };
   const { result, base } = await fakeSearch(parent, losesBy('power_failure', 'kill'), options);

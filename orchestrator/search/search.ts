@@ -143,7 +143,7 @@ function summarize(
 
 function whyInconclusive(capabilities: Capabilities, coverage: Coverage): string | undefined {
   const hasFaults = capabilities.hasFaults();
-  const reason = coverage.whyInconclusive(hasFaults);
+  const reason = coverage.whyInconclusive(hasFaults, capabilities.namesFaults());
   if (reason !== undefined || hasFaults || !capabilities.namesFaults()) return reason;
   return 'none of the named faults can be tried: name others with --faults, or `none` to search the load alone';
 }

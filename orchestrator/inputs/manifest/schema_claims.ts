@@ -29,6 +29,7 @@ const SHAPES = {
     faults: optional(list(oneOf(FAULT_KINDS))),
     parameters: optional(record(list(VALUE, 1))),
     mix: optional(record(list(text("the name of a kind of operation, such as 'write'", /./), 1))),
+    mayExit: optional(list(text("the name of a group, a service or a sidecar, or 'node'", /./))),
     upgrades: optional(
       list(
         object({ from: record(VALUE), to: optional(record(VALUE)), reversible: optional(boolean('true or false')) }),

@@ -54,6 +54,7 @@ export function* allowedExits({ scenario, manifest, at }: CheckInput): Iterable<
   const names = [...new Set([...services, ...groupNames(manifest), ...sidecars])];
   const members = membersOf(manifest, sizeOfScenario(scenario));
   const known = [
+    'node',
     ...names,
     ...members.flatMap(({ name, group, index }) => [name.replace(' ', ':'), `${group.name}:${index}`]),
   ];

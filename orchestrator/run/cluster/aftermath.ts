@@ -1,8 +1,9 @@
 /** The state of a cluster after the faults of a run with `judge: safety`, in which no alert reports a node that has died. */
-import type { Breakdown } from '../../model/index.ts';
-import { mayExit } from '../../model/index.ts';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type Exiting, mayExit, recoveryStart } from '../../model/index.ts';
 import type { RunContext } from '../backend.ts';
-import { examine } from './breakdowns.ts';
+import { leadershipOf } from '../bridge/leaders.ts';
+import { breakdownsAmongExits, examine, isBreakdown } from './breakdowns.ts';
 import { checkFinalHealth } from './final_health.ts';
 import { readyTimeoutMs } from './readiness.ts';
 import type { ClusterNode } from './types.ts';
@@ -11,28 +12,33 @@ import type { ClusterNode } from './types.ts';
 const PATIENCE_MS_MIN = 40_000;
 const GRACE_MS = 10_000;
 const RESTART_MS = 1000;
+const POLL_MS = 100;
+
+type Context = Pick<RunContext, 'options' | 'journal'>;
 
 /** Records the casualties and breakdowns, and returns the nodes that the checkers can read from. */
 export async function recordAftermath(
   members: readonly ClusterNode[],
-  { options, journal }: Pick<RunContext, 'options' | 'journal'>,
+  context: Context,
 ): Promise<{ readonly nodes: readonly ClusterNode[]; readonly unreadable: string | undefined }> {
+  const { options, journal } = context;
   const { loaded, signal } = options;
   const { scenario, manifest } = loaded;
-  const { faults, load, exits = [] } = journal.record;
+  const { faults, load } = journal.record;
   const settledAt = load!.to! + scenario.settleMs;
   const settleMs = Math.max(0, settledAt - Date.now());
+  const hasAllowedEnd = members.some(
+    (member) => member.exitStatus !== undefined && !member.hasFinished && mayExit(member, scenario, manifest),
+  );
   const examined = await examine({
-    members,
-    faults,
-    exits,
+    ...endsOf(members, context),
     signal,
-    mayExit: (member) => mayExit(member, scenario, manifest),
     patienceMs: settleMs + Math.max(PATIENCE_MS_MIN, readyTimeoutMs(manifest)),
     graceMs: Math.max(settleMs, GRACE_MS),
     restartMs: RESTART_MS,
   });
-  const giveUpAt = examined.length === 0 ? settledAt : Math.max(settledAt, Date.now() + RESTART_MS);
+  const moreMs = examined.length > 0 ? RESTART_MS : hasAllowedEnd ? GRACE_MS : 0;
+  const giveUpAt = Math.max(settledAt, Date.now() + moreMs);
   const { nodes, unreadable, servesNobody, ...health } = await checkFinalHealth(
     members,
     faults,
@@ -42,9 +48,43 @@ export async function recordAftermath(
   );
   const others = health.casualties.filter((text) => !examined.some(({ name }) => text.startsWith(`${name} `)));
   const casualties = [...examined.map(({ text }) => text), ...others];
-  const breakdowns = examined.filter((each): each is Breakdown => each.kind !== undefined);
+  const breakdowns = examined.filter(isBreakdown);
   if (casualties.length > 0) journal.update({ casualties });
   if (breakdowns.length > 0) journal.update({ breakdowns });
   if (servesNobody) journal.update({ servesNobody });
+  if (hasAllowedEnd && casualties.length === 0 && !servesNobody) await recordRecovery(nodes, giveUpAt, context);
   return { nodes, unreadable };
+}
+
+/** Adds the members that have crashed since `recordAftermath`, as when the checkers read from them. */
+export function recordLateBreakdowns(members: readonly ClusterNode[], context: Context): void {
+  const { journal } = context;
+  const { breakdowns = [], casualties = [] } = journal.record;
+  const late = breakdownsAmongExits(endsOf(members, context)).filter(
+    ({ name }) => !breakdowns.some((known) => known.name === name),
+  );
+  if (late.length === 0) return;
+  const others = casualties.filter((text) => !late.some(({ name }) => text.startsWith(`${name} `)));
+  journal.update({ breakdowns: [...breakdowns, ...late], casualties: [...others, ...late.map(({ text }) => text)] });
+}
+
+function endsOf(members: readonly ClusterNode[], { options: { loaded }, journal }: Context) {
+  return {
+    members,
+    faults: journal.record.faults,
+    exits: () => journal.record.exits ?? [],
+    mayExit: (member: Exiting) => mayExit(member, loaded.scenario, loaded.manifest),
+  };
+}
+
+/** No fault counts as recovered while a member is down. So the wait for that ends here, once all are ready again. */
+async function recordRecovery(nodes: readonly ClusterNode[], giveUpAt: number, context: Context): Promise<void> {
+  const { options, journal } = context;
+  while (!(await leadershipOf(nodes)).isSettled) {
+    if (Date.now() >= giveUpAt) return;
+    await delay(POLL_MS, undefined, { signal: options.signal });
+  }
+  for (const fault of journal.record.faults)
+    if (recoveryStart(fault) !== undefined && fault.recoveredAt === undefined)
+      journal.fault({ ...fault, recoveredAt: Date.now() });
 }

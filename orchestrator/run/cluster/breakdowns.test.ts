@@ -1,7 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import type { ExitRecord, FaultRecord } from '../../model/index.ts';
 import type { ExitStatus } from '../../programs/index.ts';
-import { type Examination, examine, type Patient } from './breakdowns.ts';
+import { breakdownsAmongExits, type Examination, examine, type Patient } from './breakdowns.ts';
 
 const AT = 50_000;
 const PANIC = 'panic: tocommit(7) is out of range';
@@ -40,7 +40,8 @@ function node(index: number, { log, status = { code: 1, signal: null }, nextLogs
 
 function look(lives: readonly Life[], faults: readonly object[] = [], more: Partial<Examination> = {}) {
   const members = lives.map((life, index) => node(index, life));
-  const exits = members.filter(({ exitStatus }) => exitStatus).map(({ name }) => ({ name, at: AT }) as ExitRecord);
+  const exits = () =>
+    members.filter(({ exitStatus }) => exitStatus).map(({ name }) => ({ name, at: AT }) as ExitRecord);
   return examine({
     members,
     exits,
@@ -118,8 +119,37 @@ describe('a node that has ended', () => {
     expect(await kinds([life, {}], faults)).toEqual([kind]);
   });
 
-  test('is left alone if `may_exit` names it', async () => {
-    expect(await look([{ log: PANIC }], [], { mayExit: () => true })).toEqual([]);
+  test('must only start again if `may_exit` names it', async () => {
+    const allowed = { mayExit: () => true };
+    expect(await look([{ log: PANIC }], [], allowed)).toEqual([]);
+    expect(await kinds([always(PANIC)], [], allowed)).toEqual(['no start']);
+    expect(await kinds([{ ...always('done'), status: { code: 0, signal: null } }], [], allowed)).toEqual(['excused']);
+  });
+
+  test('counts if it ends while it is waited for', async () => {
+    const [running, dead] = [node(0, {}), node(0, always(PANIC))];
+    let current = running;
+    const readiness = async () => {
+      current = dead;
+      return 'refused';
+    };
+    const member = new Proxy(running, {
+      get: (_, name) => (name === 'readiness' ? readiness : Reflect.get(current, name)),
+    });
+    const exits = () => (current === dead ? [{ name: 'node 0', at: AT } as ExitRecord] : []);
+    expect(await kinds([], [], { members: [member], exits, patienceMs: 60_000 })).toEqual(['no start']);
+  });
+
+  test('counts if it ends while the checkers read', () => {
+    const members = [node(0, { log: PANIC }), node(1, { log: NO_PEERS })];
+    const exits = () =>
+      [PANIC, NO_PEERS].map(
+        (cause, index) => ({ name: `node ${index}`, at: AT, how: 'exited with code 1', cause }) as ExitRecord,
+      );
+    const faults = [CUT] as FaultRecord[];
+    expect(breakdownsAmongExits({ members, exits, faults, mayExit: () => false })).toMatchObject([
+      { name: 'node 0', kind: 'crash', cause: PANIC },
+    ]);
   });
 
   test('is no breakdown if its end was excused and Gameday cannot start it', async () => {
@@ -142,6 +172,13 @@ describe('a node that is not ready', () => {
   test('is a breakdown in the end, unless the machine was too busy to tell', async () => {
     expect(await kinds([hung], [CUT])).toEqual(['not ready']);
     expect(await kinds([hung], [CUT], { watchStarvation: () => () => true })).toEqual(['excused']);
+  });
+
+  test('is no breakdown if it lacks a sidecar that may end', async () => {
+    const exits = () => [
+      { name: 'exporter of node 0', at: AT, how: 'exited with code 0', isAllowed: true } as ExitRecord,
+    ];
+    expect(await kinds([hung], [], { exits })).toEqual([]);
   });
 
   test.each([{ kind: 'disk_full' }, { isPermanent: true }, { error: 'could not be healed: no nft' }])(

@@ -22,7 +22,8 @@ export type Patient = Pick<
 export interface Examination {
   readonly members: readonly Patient[];
   readonly faults: readonly FaultRecord[];
-  readonly exits: readonly ExitRecord[];
+  /** Returns the ends that are recorded by now. */
+  exits(): readonly ExitRecord[];
   /** Whether the scenario's `may_exit` names the member. */
   mayExit(member: Patient): boolean;
   /** How long a member may take to be ready before that is a breakdown. */
@@ -35,6 +36,8 @@ export interface Examination {
   readonly watchStarvation?: typeof watchStarvation;
 }
 
+type Findable = Pick<Examination, 'members' | 'exits' | 'mayExit'>;
+
 /** What is known of one member. It is a breakdown if it has a `kind`. */
 export type Casualty = Omit<Breakdown, 'kind'> & Partial<Pick<Breakdown, 'kind'>>;
 
@@ -46,6 +49,8 @@ interface Ended {
   readonly position: number;
   readonly at: number | undefined;
   readonly first: Ending;
+  /** Whether `may_exit` names it. It must still start again. */
+  readonly isAllowed: boolean;
   /** Whether Gameday starts it again. A container is left to Docker's restart policy. */
   readonly isSupervised: boolean;
   starts: number;
@@ -61,37 +66,53 @@ export async function examine(given: Examination): Promise<Casualty[]> {
   const ended = listEnded(given, expected);
   const pids = expected.flatMap((member) => member.processIds?.() ?? []);
   const wasStarved = (given.watchStarvation ?? watchStarvation)(pids);
-  const isCertain = ended.some(({ position, first, at }) => excuses.forEnd(position, first, at) === undefined);
-  const unready = await supervise(given, expected, ended, isCertain || excuses.forUnready() !== undefined);
-  const casualties = ended.map((each) => {
+  const isCertain = () =>
+    ended.some(({ isAllowed, position, first, at }) => !isAllowed && excuses.forEnd(position, first, at) === undefined);
+  const unready = await supervise(given, expected, ended, () => isCertain() || excuses.forUnready() !== undefined);
+  const casualties = ended.flatMap((each) => {
     const arePeersAway = expected.some((other) => other !== each.member && other.state !== 'running');
     return judgeEnded(each, excuses, arePeersAway);
   });
   // A member may wait for one that is down, and then only the latter counts.
   const isOtherDown = expected.some(({ state }) => state !== 'running') || ended.some(({ member }) => !member);
-  if (isOtherDown || isCertain) return casualties;
+  if (isOtherDown || isCertain()) return casualties;
   const excuse = excuses.forUnready() ?? (wasStarved() ? 'the machine was too busy to tell' : undefined);
   return [...casualties, ...[...unready].map(([member, answer]) => judgeUnready(member, answer, excuse, given))];
 }
 
-function listEnded({ members, exits, mayExit }: Examination, expected: readonly Patient[]): Ended[] {
+/** Judges the recorded ends as they are. It starts nothing, and waits for nothing. */
+export function breakdownsAmongExits(given: Findable & Pick<Examination, 'faults'>): Breakdown[] {
+  const excuses = new Excuses(given.faults);
+  return listEnded(given, [])
+    .flatMap((each) => judgeEnded(each, excuses, false))
+    .filter(isBreakdown);
+}
+
+export function isBreakdown(casualty: Casualty): casualty is Breakdown {
+  return casualty.kind !== undefined;
+}
+
+function listEnded(given: Findable, expected: readonly Patient[]): Ended[] {
+  const { members, mayExit } = given;
+  const exits = given.exits();
   const isOf = (member: Patient, { name }: ExitRecord) => name === member.name || name === member.containerName;
   const ofMembers = members.flatMap((member): Ended[] => {
     const exit = exits.find((each) => isOf(member, each));
     const isDown = expected.includes(member) && hasEnded(member);
-    if ((exit === undefined && !isDown) || mayExit(member)) return [];
+    if (exit === undefined && !isDown) return [];
     const isSupervised = isDown && member.containerName === undefined;
     const first = isSupervised || exit === undefined ? endingOfNode(member) : endingOfExit(exit);
     const name = exit?.name ?? member.name;
-    return [{ name, member, position: member.index, at: exit?.at, first, isSupervised, starts: 0 }];
+    const isAllowed = mayExit(member);
+    return [{ name, member, position: member.index, at: exit?.at, first, isAllowed, isSupervised, starts: 0 }];
   });
   const ofSidecars = exits.flatMap((exit): Ended[] => {
     const node = members.find(({ name }) => exit.name.endsWith(` of ${name}`));
     // A sidecar may end because its node did.
-    if (node === undefined || exit.isAllowed || ofMembers.some(({ member }) => member === node)) return [];
-    const { name, at } = exit;
+    if (node === undefined || ofMembers.some(({ member }) => member === node)) return [];
+    const { name, at, isAllowed = false } = exit;
     const first = endingOfExit(exit);
-    return [{ name, member: undefined, position: node.index, at, first, isSupervised: false, starts: 0 }];
+    return [{ name, member: undefined, position: node.index, at, first, isAllowed, isSupervised: false, starts: 0 }];
   });
   // The first to end may have taken the others with it.
   return [...ofMembers, ...ofSidecars].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
@@ -103,18 +124,23 @@ function hasEnded({ state, exitStatus }: Patient): boolean {
 
 /**
  * Starts the ended members, and waits until all that run are ready. Returns the last answers of those that are not.
+ * @param ended gets those that end meanwhile
  * @param isBrief whether a longer wait could change nothing
  */
 async function supervise(
-  { patienceMs, graceMs, restartMs, signal }: Examination,
+  given: Examination,
   expected: readonly Patient[],
-  ended: readonly Ended[],
-  isBrief: boolean,
+  ended: Ended[],
+  isBrief: () => boolean,
 ): Promise<Map<Patient, string>> {
+  const { patienceMs, graceMs, restartMs, signal } = given;
   const began = performance.now();
   const mayStart = ({ member, isSupervised, starts, obstacle }: Ended) =>
     isSupervised && hasEnded(member!) && starts < STARTS_MAX && obstacle === undefined;
   for (;;) {
+    const isNew = ({ name, member, at }: Ended) =>
+      at !== undefined && !ended.some((each) => (member ? each.member === member : each.name === name));
+    ended.push(...listEnded(given, expected).filter(isNew));
     const due = ended.filter(mayStart);
     if (due.some(({ starts }) => starts > 0)) await delay(restartMs, undefined, { signal });
     await Promise.all(due.map(startAgain));
@@ -126,7 +152,7 @@ async function supervise(
     });
     for (const each of ended)
       each.last = each.starts > 0 && hasEnded(each.member!) ? endingOfNode(each.member!) : undefined;
-    const limitMs = isBrief || running.length < expected.length ? graceMs : patienceMs;
+    const limitMs = isBrief() || running.length < expected.length ? graceMs : patienceMs;
     const isOver = unready.length === 0 || performance.now() - began >= limitMs;
     if (isOver && !ended.some(mayStart)) return new Map(unready);
     await delay(POLL_MS, undefined, { signal });
@@ -142,21 +168,23 @@ async function startAgain(ended: Ended): Promise<void> {
   }
 }
 
-function judgeEnded(ended: Ended, excuses: Excuses, arePeersAway: boolean): Casualty {
-  const { name, member, position, at, first, last, starts, obstacle } = ended;
+function judgeEnded(ended: Ended, excuses: Excuses, arePeersAway: boolean): Casualty | [] {
+  const { name, member, position, at, first, last, isAllowed, starts, obstacle } = ended;
   const describe = (ending: Ending, sequel: string, kind: Breakdown['kind'], excuse: string | undefined): Casualty => {
     const remark = excuse === undefined ? '' : `, which is no finding, as ${excuse}`;
     const text = `${name} stopped by itself (it ${ending.how})${sequel}${remark}${ending.cause ? `: ${ending.cause}` : ''}`;
     return { name, text, at, ...(ending.isTelling && { cause: ending.cause }), ...(excuse === undefined && { kind }) };
   };
-  const forEnd = excuses.forEnd(position, first, at);
+  const forEnd = isAllowed ? '`may_exit` names it' : excuses.forEnd(position, first, at);
   if (obstacle !== undefined) return describe(first, ` and could not be started (${obstacle})`, 'crash', forEnd);
   if (last === undefined) {
+    if (isAllowed) return [];
     const runs = member?.state === 'running' && (starts > 0 || member.containerName !== undefined);
     return describe(first, runs ? ' and ran when it was started again' : '', 'crash', forEnd);
   }
   const sequel = ' and does not start again';
   if (forEnd === undefined) return describe(first, sequel, 'no start', undefined);
+  if (isAllowed && last.how === 'exited with code 0') return describe(last, sequel, 'no start', forEnd);
   return describe(last, sequel, 'no start', excuses.forNoStart(position, last, arePeersAway));
 }
 

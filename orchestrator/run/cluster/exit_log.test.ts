@@ -43,6 +43,8 @@ test('an end fails the run with its time, code and cause, and counts once', () =
 test.each([
   ['node:0', NODE, 'pass'],
   ['node:1', NODE, 'fail'],
+  ['node', NODE, 'pass'],
+  ['node', SERVER, 'fail'],
   ['exporter', SIDECAR, 'pass'],
   ['exporter', NODE, 'fail'],
   ['nats', SERVER, 'pass'],
