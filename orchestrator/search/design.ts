@@ -50,10 +50,12 @@ export interface Fault {
   readonly settings: Readonly<Record<string, unknown>>;
   /** It is 0 for a fault that has nothing to heal. */
   readonly lastsMs: number;
-  /** When it is due, from the start of the load. For a fault that follows another, this is a forecast. */
+  /** When it is due, from the start of the load. With `follows` or `calmMs`, this is a forecast. */
   readonly atMs: number;
   /** Set if it follows the fault before it in the list. The two then belong to one chain. */
   readonly follows?: true;
+  /** Set if it waits for its turn, and then until the cluster has been calm for this long. */
+  readonly calmMs?: number;
   readonly when?: FaultTrigger;
   /** The pause after the event, or else after the fault that it follows. */
   readonly waitMs?: number;
@@ -167,10 +169,13 @@ function loadSource({ load, durationMs }: Design): object {
 }
 
 function faultSource(fault: Fault, place: number, faults: readonly Fault[]): object {
-  const { name, kind, target, settings, lastsMs, atMs, follows, when, waitMs = 0, withinMs } = fault;
+  const { name, kind, target, settings, lastsMs, atMs, follows, calmMs, when, waitMs = 0, withinMs } = fault;
+  // The cluster sets the pace. Half of the forecast does not hold it up, and leaves some load before a fault that is shrunk to.
+  const dueMs = calmMs === undefined ? atMs : Math.round(atMs / 200) * 100;
   return {
     name,
-    ...(follows ? { after: faults[place - 1]!.name } : { at: timeText(atMs) }),
+    ...(follows ? { after: faults[place - 1]!.name } : { at: timeText(dueMs) }),
+    calm: calmMs && timeText(calmMs),
     when,
     wait: waitMs > 0 ? timeText(waitMs) : undefined,
     [kind]: target,

@@ -130,10 +130,10 @@ test('the forecast counts the nodes that are away, and the time of an election',
   const forecast = new Forecast(3, { startMs: 500, electionMs: 2000, recoveryMs: 2000 });
   const kill = { lastsMs: 1000, nodes: 1, isStopped: true, restarts: true, hasLeader: false };
   forecast.add({ ...kill, fromMs: 1000 });
-  expect([forecast.isServing(2000), forecast.spare(2000), forecast.running(2600)]).toEqual([true, 0, 3]);
+  expect([forecast.running(2000), forecast.running(2600), forecast.wholeFrom(1000)]).toEqual([2, 3, 2500]);
   forecast.add({ ...kill, fromMs: 2000, hasLeader: true });
   expect([1900, 2000, 3900, 4000].map((atMs) => forecast.isServing(atMs))).toEqual([true, false, false, true]);
-  expect([forecast.spare(2000), forecast.outageShare(8000)]).toEqual([-1, 0.25]);
+  expect(forecast.wholeFrom(2000)).toBe(4000);
 });
 
 describe('faults that a correct system need not survive', () => {

@@ -200,7 +200,10 @@ export class Reduction {
     const { runner, folder, progress } = this.#context;
     progress.began(label, text);
     const result = await runner.trial(design, seed);
-    if ('refused' in result) return null;
+    if ('refused' in result) {
+      progress.dropped?.(label);
+      return null;
+    }
     folder.discard(result);
     this.#overheadMs = Math.max(0, result.seconds * 1000 - design.durationMs);
     progress.ended(outcomeText(result, design), result.objections.length > 0);

@@ -77,7 +77,14 @@ function keeping(design: Design, isKept: (fault: Fault) => boolean): Design {
       const named = chain.slice(0, place).findLast(({ target }) => target !== 'same' && target !== 'other')?.target;
       const same = when === undefined && typeof named === 'string' && named !== 'node' ? named : 'any';
       const target = fault.target === 'same' ? same : fault.target === 'other' ? 'any' : fault.target;
-      return [{ ...alone, target, withinMs: callOf(fault) === undefined ? undefined : fault.withinMs }];
+      return [
+        {
+          ...alone,
+          target,
+          calmMs: chain[0]!.calmMs,
+          withinMs: callOf(fault) === undefined ? undefined : fault.withinMs,
+        },
+      ];
     }),
   );
   return { ...design, faults };

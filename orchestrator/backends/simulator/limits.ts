@@ -47,6 +47,7 @@ export async function whyNotSimulated(loaded: LoadedScenario): Promise<string | 
   if (load.closed !== undefined) return 'it needs a load with `rate` and `duration`';
   for (const fault of faults) {
     const { name, kind, parameters } = fault;
+    if (fault.calmMs !== undefined) return `fault "${name}" has \`calm\`, and simulated faults keep their times`;
     if (fault.when !== undefined) return `fault "${name}" has \`when\`, and simulated nodes have no logs or roles`;
     if (kind === 'message_duplication' && mode === 'scaled') return `fault "${name}" needs --mode exact`;
     if (kind !== 'misbehave') continue;

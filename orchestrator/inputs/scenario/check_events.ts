@@ -6,9 +6,14 @@ import { LEADER } from '../../model/index.ts';
 import type { CheckInput } from './check_input.ts';
 
 export function* eventProblems({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  for (const [index, { when, withinMs }] of scenario.faults.entries()) {
+  for (const [index, { when, withinMs, calmMs, after, repeat }] of scenario.faults.entries()) {
     const mistake = when && eventMistake(when.event, manifest);
     if (mistake !== undefined) yield at.problem(['faults', index, 'when'], mistake);
+    if (calmMs !== undefined && (after ?? repeat) !== undefined)
+      yield at.problemOfName(
+        ['faults', index, 'calm'],
+        '`calm` is for the first fault of a chain, and goes with neither `after` nor `every`',
+      );
     if (withinMs === 0) yield at.problem(['faults', index, 'within'], '`within` is 0s: expected more');
   }
 }

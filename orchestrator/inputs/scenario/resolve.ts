@@ -190,6 +190,7 @@ function faultPlan(
     ...(fault.after && { after: { fault: fault.after, waitMs: fault.when ? 0 : waitMs } }),
     ...(fault.when && { when: { event: faultEvent(fault.when), waitMs } }),
     // The system's events do not come sooner with a time scale.
+    ...(fault.calm && { calmMs: duration(fault.calm) }),
     ...(fault.within && { withinMs: duration(fault.within) }),
     healAfterMs: isPermanent ? 0 : scaled(changes?.heal_after ?? fault.heal_after ?? '0'),
     ...(isPermanent && { isPermanent }),

@@ -114,7 +114,7 @@ export class RunFaults {
     };
     const peerPort = manifest.links?.port;
     const notPrepared = 'the cluster was started without support for it';
-    if (this.#options.isObserving || scenario.faults.some(({ when }) => when !== undefined)) {
+    if (this.#options.isObserving || scenario.faults.some(({ when, calmMs }) => (when ?? calmMs) !== undefined)) {
       this.#watch = new ClusterWatch(nodes, Object.keys(manifest.roles ?? {}), systemClock);
       void this.#watch.run(AbortSignal.any([signal, this.#watchEnd.signal]));
     }

@@ -27,6 +27,7 @@ import {
 } from '../../model/index.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { TARGET_TIMEOUT_MS } from './aiming.ts';
+import { CalmTurns } from './calm.ts';
 import { signalAt, untilOrSkipped } from './clock.ts';
 import { hasLiveLog } from './events/log_follower.ts';
 import { nextEvent } from './events/next_event.ts';
@@ -59,18 +60,23 @@ export interface Schedule {
 const LATE_MS_MIN = 250;
 /** The longest pause between a recovery and a round that is already overdue. */
 const REST_MS_MAX = 500;
+/** A fault with `calm` is left out unless this much of the load follows its heal. */
+const CALM_TAIL_MS = 1000;
 
 export class FaultScheduler {
   readonly #options: SchedulerOptions;
   readonly #injections: Injections;
   readonly #recovery: RecoveryWatch;
   readonly #striking: Striking;
+  readonly #calm: CalmTurns;
 
   constructor(options: SchedulerOptions) {
     this.#options = options;
     this.#injections = new Injections(options);
     this.#recovery = new RecoveryWatch(options.clock, () => this.#remaining());
     this.#striking = new Striking(options, this.#injections, this.#recovery);
+    const isCalm = () => !this.#striking.isHealing && options.watch!.isWhole(this.#remaining());
+    this.#calm = new CalmTurns(options.plans, options.clock, isCalm);
   }
 
   get outcomes(): readonly FaultRecord[] {
@@ -86,7 +92,8 @@ export class FaultScheduler {
     const planned = this.#options.plans.map(({ name }) => this.#injections.of(name));
     const running = planned.map((injections) =>
       this.#runPlan(injections, schedule, signal).finally(() => {
-        for (const { inForce, over } of injections) {
+        for (const { plan, inForce, over } of injections) {
+          this.#calm.end(plan);
           inForce.resolve(undefined);
           over.resolve();
         }
@@ -121,6 +128,7 @@ export class FaultScheduler {
         const dueAt = await this.#dueAt(injection, schedule);
         signal.throwIfAborted();
         if (schedule.cutShort?.aborted) return;
+        if (plan.calmMs !== undefined && !(await this.#untilCalm(injection, dueAt!, schedule, signal))) return;
         if (dueAt !== undefined && plan.roll) await this.#roll(injection, dueAt, schedule, signal);
         else if (dueAt !== undefined)
           await this.#runOne(injection, Math.max(dueAt, schedule.notBefore ?? dueAt), schedule, signal);
@@ -229,8 +237,27 @@ export class FaultScheduler {
     if (hasMissed) await this.#striking.heal(injection);
     else if (!plan.isPermanent) await this.#healAt(injection, healAt, signal, schedule.cutShort);
     injection.step?.onStarted();
+    if (injection.step === undefined) this.#calm.end(plan);
     if (await injected.service) await this.#recovery.system(wait, () => this.#injections.struck(name));
     else this.#injections.update(name, { healthAfter: await this.#recovery.health() });
+  }
+
+  /** Waits for the fault's turn in a calm cluster. Returns false if it is not to be injected. */
+  async #untilCalm(
+    { name, plan }: Injection,
+    dueAt: number,
+    schedule: Schedule,
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    const { clock, watch } = this.#options;
+    const refuse = (why: string) => this.#injections.fail(name, `not injected: ${why}`) ?? false;
+    if (watch === undefined) return refuse('this backend cannot tell when the cluster is calm');
+    await untilOrSkipped(clock, dueAt, signal, schedule.cutShort);
+    const lastAt = schedule.loadEndsAt - (plan.isPermanent ? 0 : plan.healAfterMs) - CALM_TAIL_MS;
+    if (await this.#calm.wait(plan, lastAt, signal, schedule.cutShort)) return true;
+    return (
+      !schedule.cutShort?.aborted && refuse('its turn in a calm cluster did not come while enough of the load was left')
+    );
   }
 
   /** Waits for the fault's event, and then for its `wait`. Returns false if it is not to be injected. */

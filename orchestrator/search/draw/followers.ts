@@ -40,7 +40,7 @@ export function drawFollower(
   if (aims.length === 0) return undefined;
   const aim = random.pick(aims);
   const isAway = aim.target === 'same' && overlaps(before, start) && !keepsNode(last.fault.kind);
-  return timeline.draw(move, aim, start, { ambush, isAway, pace: 'sudden' });
+  return timeline.draw(move, aim, start, { ambush, isAway, pace: mayDisturb ? 'sudden' : 'brief' });
 }
 
 function relationsTo({ fault, aim }: Before, { isAtCall }: Move, { electionMs }: Times): Relation[] {
@@ -73,7 +73,7 @@ function startAfter(
   });
   if (relation === 'during') return after(between(random, 0, lastsMs - 10));
   if (relation === 'at its end') return after(lastsMs - 100);
-  if (relation === 'on return') return after(lastsMs + between(random, 0, startMs + electionMs / 2));
+  if (relation === 'on return') return after(lastsMs + between(random, 0, startMs + 500));
   if (relation === 'elected') return onEvent({ role: 'leader' }, electionMs);
   return onEvent(relation === 'ready' ? 'ready' : undefined, lastsMs + startMs);
 }

@@ -42,17 +42,16 @@ export class Forecast {
       // An election needs a majority. And a leader steps down if it has had none for long.
       const needsElection = hasLeader || this.#processes === 1 || atMs - fromMs > electionMs || !this.isServing(atMs);
       const afterMs = this.#processes > 1 && isNoticed ? recoveryMs / 2 : 0;
-      if (this.spare(atMs) < 0 && needsElection) this.#addOutage(atMs, atMs + STEP_MS + afterMs);
+      if (this.#count(atMs, () => true) > this.#processes / 2 && needsElection)
+        this.#addOutage(atMs, atMs + STEP_MS + afterMs);
     }
   }
 
-  /** Returns how many more nodes can go before the majority is lost. */
-  spare(atMs: number): number {
-    return Math.floor(this.#processes / 2) - this.away(atMs);
-  }
-
-  away(atMs: number): number {
-    return this.#count(atMs, () => true);
+  /** Returns the first time from `fromMs` on at which no node is away and one leads. */
+  wholeFrom(fromMs: number): number {
+    let atMs = Math.max(fromMs, ...this.#absences.map(({ untilMs }) => untilMs));
+    while (!this.isServing(atMs)) atMs += STEP_MS;
+    return atMs;
   }
 
   /** Returns the number of processes that run. */
@@ -62,11 +61,6 @@ export class Forecast {
 
   isServing(atMs: number): boolean {
     return !this.#outage.has(Math.floor(atMs / STEP_MS));
-  }
-
-  /** Returns the share of the time without service, until `atMs` or the end of the outage that is under way. */
-  outageShare(atMs: number): number {
-    return this.#outage.size / Math.max(1, atMs / STEP_MS, ...this.#outage);
   }
 
   #count(atMs: number, isCounted: (absence: Absence) => boolean): number {

@@ -23,7 +23,7 @@ export interface Drawing {
 }
 
 /** How a fault begins. */
-export type Start = Pick<Fault, 'atMs' | 'follows' | 'when' | 'waitMs' | 'withinMs'>;
+export type Start = Pick<Fault, 'atMs' | 'follows' | 'calmMs' | 'when' | 'waitMs' | 'withinMs'>;
 
 export interface Drawn {
   readonly fault: Fault;
@@ -39,8 +39,9 @@ interface Manner {
   readonly isAway?: boolean;
 }
 
-/** The first of several nodes that reaches a call stays down until the others have, so they get at most this long. */
-const OTHERS_MS_MAX = 6000;
+/** The longest waits for a call or a line, of the first fault of a chain and of the others. */
+const FIRST_WAITS_MS_MAX = 6000;
+const FOLLOWER_WAITS_MS_MAX = 3000;
 const LEFT_MS_MIN = 200;
 
 /** Whether the fault leaves a node in the cluster, though slow or unreliable. */
@@ -62,8 +63,10 @@ export class Timeline {
   draw(move: Move, aim: Target, start: Start, { pace, ambush, isAway }: Manner): Drawn | undefined {
     const { sampler, random, durationMs, observations } = this.#drawing;
     const { kind } = move;
-    const waitsForOthers = move.isAtCall && aim.nodes > 1;
-    const waitsMs = ambush === undefined ? 0 : (ambush.expectedMs ?? (waitsForOthers ? OTHERS_MS_MAX / 2 : undefined));
+    // The next chain waits for this one, so only a fault outside the turns may wait long.
+    const isAside = start.follows === undefined && start.calmMs === undefined;
+    const waitsMsMax = isAside ? Number.POSITIVE_INFINITY : start.follows ? FOLLOWER_WAITS_MS_MAX : FIRST_WAITS_MS_MAX;
+    const waitsMs = ambush === undefined ? 0 : (ambush.expectedMs ?? (isAside ? undefined : waitsMsMax / 2));
     const leftMs = Math.floor((durationMs - TAIL_MS - start.atMs - (waitsMs ?? 0)) / 10) * 10;
     if (leftMs < LEFT_MS_MIN) return undefined;
     // The forecast cannot make room for a fault whose time is unknown.
@@ -72,11 +75,7 @@ export class Timeline {
     const lastsMs = Math.min(leftMs, drawLength(kind, lengths, pool, observations.times, sampler, random));
     const waiting = ambush && {
       when: ambush.when ?? start.when,
-      withinMs: Math.min(
-        leftMs,
-        waitsForOthers ? OTHERS_MS_MAX : leftMs,
-        Math.max(ambush.withinMs, start.withinMs ?? 0),
-      ),
+      withinMs: Math.min(leftMs, Math.max(Math.min(ambush.withinMs, waitsMsMax), start.withinMs ?? 0)),
     };
     const settings = { ...drawSettings(move, random), ...ambush?.settings };
     const fault = this.add({ kind, target: aim.target, settings, lastsMs, ...start, ...waiting });

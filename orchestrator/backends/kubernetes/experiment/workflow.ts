@@ -72,6 +72,7 @@ async function chaosOf(
   if (plan.after !== undefined)
     throw notExportable(plan, 'a Workflow cannot tell when another fault is in force: use `at`');
   if (waitsForCall(plan)) throw notExportable(plan, 'Chaos Mesh cannot wait for a call');
+  if (plan.calmMs !== undefined) throw notExportable(plan, 'a Workflow cannot wait for a recovery: leave `calm` out');
   if (plan.when !== undefined) throw notExportable(plan, 'a Workflow cannot wait for an event: leave `when` out');
   if (picksOf(plan.groups).length > 0)
     throw notExportable(plan, 'its groups are known only during a run: name the nodes');

@@ -72,6 +72,12 @@ export class ClusterWatch {
     return node.state === 'running' && this.#views.find((view) => view.node === node)?.isReady !== false;
   }
 
+  /** Whether all these members are ready, and one of them leads if any ever has. */
+  isWhole(members: readonly WatchedNode[]): boolean {
+    const leads = (view: MemberView) => members.includes(view.node) && view.has(LEADER);
+    return members.every((node) => this.isReady(node)) && (!this.#hadLeader || this.#views.some(leads));
+  }
+
   /** Polls until the signal aborts. Never rejects. */
   async run(signal: AbortSignal): Promise<void> {
     const tickMs = Math.max(TICK_MS, this.#views.length * MS_PER_MEMBER);

@@ -193,3 +193,31 @@ describe('a fault that waits for a call', () => {
     expect(clock.now()).toBe(8000);
   });
 });
+
+describe('faults with `calm`', () => {
+  const calm = (name: string, change: Partial<FaultPlan> = {}) =>
+    plan({ name, kind: 'pause', target: 'leader', atMs: 0, healAfterMs: 100, calmMs: 300, ...change });
+  const times = ({ outcomes }: { outcomes: readonly { injectedAt?: number }[] }) =>
+    outcomes.map(({ injectedAt }) => injectedAt!);
+
+  test('wait for the recovery from the fault before them, and then for their time of calm', async () => {
+    const { clock, scheduler, run } = setUp([plan({ calmMs: 0 }), calm('next')]);
+    await clock.drive(run());
+    expect(times(scheduler)[0]).toBe(6000);
+    expect(times(scheduler)[1]).toBeGreaterThanOrEqual(9900 + 300);
+    expect(times(scheduler)[1]).toBeLessThan(9900 + 400);
+  });
+
+  test('wait for the whole chain before them, and not for a fault that was left out', async () => {
+    const late = plan({ name: 'late', kind: 'pause', target: 'any', healAfterMs: 100, ...following('first', 2000) });
+    const { clock, scheduler, run } = setUp([
+      calm('first'),
+      late,
+      calm('long', { healAfterMs: 600_000 }),
+      calm('last'),
+    ]);
+    await clock.drive(run());
+    expect(times(scheduler)[3]).toBeGreaterThanOrEqual(times(scheduler)[1]! + 400);
+    expect(errorsOf(scheduler)).toEqual([expect.stringContaining('its turn in a calm cluster did not come')]);
+  });
+});

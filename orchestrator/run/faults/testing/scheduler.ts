@@ -178,7 +178,7 @@ export function setUp(
     onChange: (outcome) => changes.push(outcome),
   });
   const abort = new AbortController();
-  const run = ({ loadEndsAt = 50_000, isWatched = plans.some(({ when }) => when) } = {}) => {
+  const run = ({ loadEndsAt = 50_000, isWatched = plans.some(({ when, calmMs }) => when ?? calmMs) } = {}) => {
     if (isWatched) void watch.run(abort.signal);
     return scheduler.run({ loadStartedAt: clock.now(), loadEndsAt, giveUpAt: 60_000 }, abort.signal);
   };
