@@ -65,6 +65,7 @@ export const PROMISES: readonly ReadmePromise[] = [
     ],
   },
   { quotes: ['gameday search'], guards: long('orchestrator/search/search', 'finds a defect') },
+  { quotes: ['crash points'], guards: long('tests/runs/crash_points', 'a kill before a rename finds a log') },
   {
     quotes: ['gameday init    #', 'gameday run     #'],
     guards: long('orchestrator/backends/compose/named_services', 'passes when it is healthy', 'fails with 40 % errors'),

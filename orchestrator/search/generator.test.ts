@@ -2,6 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
 import { allFaults, callOf, chainsOf, type Design, TAIL_MS } from './design.ts';
 import { Forecast } from './draw/forecast.ts';
+import { Observations } from './draw/observations.ts';
 import { Sampler } from './draw/sampler.ts';
 import { Generator, type Strategy } from './generator.ts';
 import { fakeManifest, learntCapabilities, METHODS } from './testing/fake_search.ts';
@@ -89,11 +90,16 @@ test('no target has the first kill of most seeds', () => {
   for (const target of distinct(firsts)) expect(firsts.filter((each) => each === target).length).toBeLessThan(50);
 });
 
-test('the rarest call is struck first, and each call on both sides', () => {
+test('each call has a turn before any has a second, and the rarest has the first', () => {
+  const observations = new Observations();
+  observations.add(new Generator(1).plain(learntCapabilities().space()), HEALTHY);
+  const next = () => observations.calls.next(({ place }) => place.during === undefined)!.place.call;
+  expect(Array.from({ length: 4 }, next)).toEqual(['unlink', 'rename', 'fsync', 'unlink']);
+});
+
+test('each call is struck on both sides', () => {
   const capabilities = learntCapabilities(fakeManifest(), { faults: ['kill'] });
-  const points = drawn(4, 1, capabilities).flatMap(allFaults).filter(callOf);
-  const running = points.filter(({ settings }) => settings.during === undefined);
-  expect(running.slice(0, 3).map(callOf)).toEqual(['unlink', 'rename', 'fsync']);
+  const points = drawn(6, 1, capabilities).flatMap(allFaults).filter(callOf);
   expect(distinct(points.map(({ settings }) => JSON.stringify(settings)))).toHaveLength(8);
 });
 

@@ -17,8 +17,8 @@ const manifest: SystemManifest = forWorkloads(
 );
 const space = learntCapabilities(manifest).space();
 const generator = new Generator(1);
-generator.learn(generator.plain(space), HEALTHY);
-const designs = Array.from({ length: 30 }, () => generator.next(space)!);
+generator.learn(generator.plain(space), { ...HEALTHY, seconds: 16 });
+const designs = Array.from({ length: 16 }, () => generator.next(space)!);
 
 async function refusals(some: readonly Design[]): Promise<string[]> {
   const messages: string[] = [];
