@@ -184,6 +184,7 @@ const LAYERS: readonly Layer[] = [
       'tools/',
       'services/index.ts',
       'services/avalanche/model/',
+      'examples/etcd/system.ts',
     ],
     packages: 'all',
     why: 'a benchmark measures the program from outside, and knows a system through its manifest only',
