@@ -59,7 +59,7 @@ describe('over many trials', () => {
     expect(distinct(designs.map(({ nodes }) => nodes))).toEqual([1, 3, 5]);
     const events = faults.flatMap(({ when }) => (when === undefined ? [] : JSON.stringify(when)));
     expect(distinct(events)).toEqual(['"ready"', '{"log":"took a snapshot"}', '{"role":"leader"}']);
-    expect(designs.map(({ load }) => load.rate)).toEqual(expect.arrayContaining([15, 300, undefined]));
+    expect(designs.map(({ load }) => load.rate)).toEqual(expect.arrayContaining([20, 100, undefined]));
     expect(designs.some(({ load }) => load.idle !== undefined)).toBe(true);
   });
 

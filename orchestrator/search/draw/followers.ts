@@ -2,7 +2,6 @@
 import { FAULTS, whyNotDuring } from '../../model/index.ts';
 import { type Fault, wholeSeconds } from '../design.ts';
 import { nextLine, nextPoint } from './ambushes.ts';
-import { isChange } from './changes.ts';
 import type { Move } from './moves.ts';
 import type { Times } from './observations.ts';
 import { evenly } from './sampler.ts';
@@ -26,7 +25,7 @@ export function drawFollower(
 ): Drawn | undefined {
   const { observations, sampler, random } = drawing;
   const { strikesAtMs } = last;
-  if (strikesAtMs === undefined || isChange(move.kind)) return undefined;
+  if (strikesAtMs === undefined) return undefined;
   const before = { ...last, strikesAtMs };
   const relation = sampler.draw(
     `relation to ${last.fault.kind}`,

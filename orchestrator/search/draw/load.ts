@@ -15,10 +15,9 @@ const KEYS = [1, 3, undefined, 50, 1000];
  */
 const PACES: readonly { readonly rate?: number; readonly isPatient?: true }[] = [
   {},
-  { rate: 300 },
-  { rate: 60 },
-  { rate: 50, isPatient: true },
-  { rate: 15, isPatient: true },
+  { rate: 100 },
+  { rate: 60, isPatient: true },
+  { rate: 20, isPatient: true },
 ];
 /** A call is awaited for 40 % of the deadline, and that of a patient load outlasts an election. */
 const PATIENT_ELECTIONS = 5;
@@ -55,6 +54,11 @@ export function drawLoad(choices: Choices, { electionMs }: Times, sampler: Sampl
   const { rate, isPatient } = workload.isRacy ? PACES[0]! : sampler.draw(`pace of ${name}`, evenly(PACES));
   const patientMs = Math.min(PATIENT_MS_MAX, Math.max(PATIENT_MS_MIN, wholeSeconds(PATIENT_ELECTIONS * electionMs)));
   const clients = sampler.draw(`clients of ${name}`, evenly(CLIENTS));
+  // Clients that follow the leader wait with it, and do not write to its successor meanwhile.
+  const routes: Weights<Load['sendTo']> = [
+    ['leader', 1],
+    ['any', isPatient ? 3 : 1],
+  ];
   const rateMax = valueBytes && Math.floor(BYTES_PER_SECOND_MAX / valueBytes);
   return {
     workload: name,
@@ -63,7 +67,7 @@ export function drawLoad(choices: Choices, { electionMs }: Times, sampler: Sampl
     keys,
     valueBytes,
     mix: drawMix(workload, sampler, random),
-    sendTo: choices.hasLeader ? sampler.draw(`route of ${name}`, evenly(['leader', 'any'] as const)) : undefined,
+    sendTo: choices.hasLeader ? sampler.draw(`route of ${name} ${isPatient}`, routes) : undefined,
     deadline: isPatient ? timeText(patientMs) : SHORT_DEADLINE,
   };
 }

@@ -1,8 +1,8 @@
-/** Chooses the kinds of fault of a trial, and the moves of each of its phases. A move is a kind, at a time or at a call. */
+/** Chooses the kinds of fault of a trial, and the move of each fault. A move is a kind, at a time or at a call. */
 import type { FaultKind } from '../../model/index.ts';
 import type { FaultChoice } from '../space.ts';
 import { isChange } from './changes.ts';
-import { evenly, oneIn, type Sampler, type Weights } from './sampler.ts';
+import { oneIn, type Sampler } from './sampler.ts';
 
 export interface Move extends FaultChoice {
   /** Whether the fault waits for a system call. */
@@ -10,13 +10,10 @@ export interface Move extends FaultChoice {
 }
 
 export const CRASHES: readonly FaultKind[] = ['kill', 'power_failure'];
-/** Every replicated system is built to survive these, and most bugs need one. They count three times. */
+/** Every replicated system is built to survive these, and most bugs need one. */
 const CORE: readonly FaultKind[] = [...CRASHES, 'pause', 'partition'];
-const CORE_WEIGHT = 3;
-/** Few moves strike often, and more meet each other. */
-const OTHER_MOVES = [1, 2, 3];
 
-/** Leaves some kinds out of a trial, since one kind may repair or hide what another has done. */
+/** Leaves some kinds out of a trial, since one may repair or hide what another has done (swarm testing, Groce et al., ISSTA 2012). */
 export function drawKinds(faults: readonly FaultChoice[], sampler: Sampler): readonly FaultChoice[] {
   const isKept = (kind: FaultKind) =>
     CORE.includes(kind)
@@ -33,15 +30,18 @@ export function allMoves(faults: readonly FaultChoice[], hasCalls: boolean): Mov
   ]);
 }
 
-/** A phase has one kind of crash and only a few other moves, as in swarm testing (Groce et al., ISSTA 2012). */
-export function drawMoves(moves: readonly Move[], sampler: Sampler): Weights<Move> {
-  const weighted = moves.map((move) => [move, CORE.includes(move.kind) ? CORE_WEIGHT : 1] as const);
-  const crashes = moves.filter(({ kind }) => CRASHES.includes(kind));
-  const drawn = crashes.length === 0 ? [] : [sampler.draw('crash', evenly(crashes))];
-  for (let count = sampler.draw('other moves', evenly(OTHER_MOVES)); count > 0; count -= 1) {
-    const left = weighted.filter(([move]) => !drawn.includes(move) && !crashes.includes(move));
-    if (left.length > 0) drawn.push(sampler.draw('move', left));
-  }
-  // Changes are few, and an upgrade takes many steps, so they go on in every phase.
-  return weighted.filter(([move]) => drawn.includes(move) || isChange(move.kind));
+/**
+ * Cuts mostly begin a chain, since they need the other nodes to go on. Crashes at a time mostly follow, since they show
+ * what the fault before them has left on the disk. A change only begins one.
+ */
+export function drawMove(moves: readonly Move[], place: 'first' | 'follower', sampler: Sampler): Move | undefined {
+  const weightOf = ({ kind, isAtCall }: Move) => {
+    if (!CORE.includes(kind)) return 1;
+    if (isAtCall) return place === 'first' ? 3 : 2;
+    return CRASHES.includes(kind) === (place === 'follower') ? 4 : 1;
+  };
+  const possible = moves.filter(({ kind }) => place === 'first' || !isChange(kind));
+  // An upgrade takes a step for each node.
+  const weighted = possible.map((move) => [move, move.kind === 'upgrade' ? 6 : weightOf(move)] as const);
+  return possible.length === 0 ? undefined : sampler.draw(`move of a ${place}`, weighted, 2);
 }

@@ -7,26 +7,21 @@ import { type Fault, TAIL_MS } from '../design.ts';
 import { nextLine, nextPoint } from './ambushes.ts';
 import { type Changes, isChange } from './changes.ts';
 import { drawFollower } from './followers.ts';
-import { CRASHES, drawMoves, type Move } from './moves.ts';
-import { evenly, oneIn, Sampler, type Weights } from './sampler.ts';
+import { CRASHES, drawMove, type Move } from './moves.ts';
+import { evenly, oneIn, type Weights } from './sampler.ts';
 import { between } from './settings.ts';
-import { ANY_NODE, SCOPES, targetsOf } from './targets.ts';
+import { ANY_NODE, SCOPES, type Scope, targetsOf } from './targets.ts';
 import { type Drawing, type Drawn, type Start, Timeline } from './timeline.ts';
 
-interface Phase {
-  readonly moves: Weights<Move>;
-  /** It gives each move its turn. */
-  readonly sampler: Sampler;
-  readonly endsAtMs: number;
-}
-
-const PHASE_MS = 8000;
 /** The mean time between two faults. While a trial is behind, fewer chains cost an election. */
 const PACE_MS = 1150;
+const SLACK_MS = 15_000;
+/** How often each scope is struck. A cut matters most at the leader, whom the others then replace. */
+const SCOPES_OF_CUTS: Readonly<Record<Scope, number>> = { one: 1, leader: 2, many: 1 };
 const NOISE: readonly FaultKind[] = ['pause', 'partition', 'reset', 'disk_stall'];
 const NOISE_MS_MAX = 400;
-const CHAIN_MAX = 5;
-const CHANCE_TO_FOLLOW = 0.65;
+const CHAIN_MAX = 4;
+const CHANCE_TO_FOLLOW = 0.55;
 /** Clients are served for this long before a chain, so that there is something to lose. */
 const CALM_MS = [100, 200, 300, 1000];
 /** The load that is left after a change, at least. A change may have to wait for the cluster. */
@@ -53,14 +48,10 @@ export class Sequence {
     const { faults, forecast } = this.#timeline;
     const fromMs = this.#measureTimes() ?? 2000;
     let atMs = fromMs;
-    let phase: Phase | undefined;
     while (this.#moves.length > 0 && atMs < durationMs - TAIL_MS) {
-      if (phase === undefined || atMs >= phase.endsAtMs)
-        phase = { moves: drawMoves(this.#moves, sampler), sampler: new Sampler(random), endsAtMs: atMs + PHASE_MS };
       const calmMs = random.pick(CALM_MS);
-      const mayDisturb =
-        faults.length >= (atMs - PHASE_MS) / PACE_MS || sampler.draw('disturbs although behind', oneIn(2));
-      const struckAtMs = this.#chain(phase, { atMs: atMs + calmMs, calmMs }, mayDisturb);
+      const mayDisturb = faults.length >= (atMs - SLACK_MS) / PACE_MS || !sampler.draw('spares the leader', oneIn(3));
+      const struckAtMs = this.#chain({ atMs: atMs + calmMs, calmMs }, mayDisturb);
       atMs = struckAtMs === undefined ? atMs + 100 : forecast.wholeFrom(struckAtMs);
     }
     this.#addNoise(fromMs);
@@ -119,12 +110,14 @@ export class Sequence {
    * Draws a chain. Returns when its last fault will strike, or undefined if it takes no turn.
    * @param mayDisturb whether it may cost the cluster its leader or its majority
    */
-  #chain({ moves, sampler }: Phase, turn: Start, mayDisturb: boolean): number | undefined {
-    const nextMove = () => sampler.draw('move', moves, 1);
-    const move = nextMove();
+  #chain(turn: Start, mayDisturb: boolean): number | undefined {
+    const { sampler, random } = this.#drawing;
+    const move = drawMove(this.#moves, 'first', sampler)!;
     let last = isChange(move.kind) ? this.#change(move, turn) : this.#first(move, turn, mayDisturb);
-    for (let length = 1; last && length < CHAIN_MAX && this.#drawing.random.float() < CHANCE_TO_FOLLOW; length += 1)
-      last = drawFollower(last, nextMove(), mayDisturb, this.#timeline, this.#drawing) ?? last;
+    for (let length = 1; last && length < CHAIN_MAX && random.float() < CHANCE_TO_FOLLOW; length += 1) {
+      const next = drawMove(this.#moves, 'follower', sampler);
+      last = (next && drawFollower(last, next, mayDisturb, this.#timeline, this.#drawing)) ?? last;
+    }
     return last?.strikesAtMs;
   }
 
@@ -132,11 +125,13 @@ export class Sequence {
     const { processes, choices, observations, sampler, random } = this.#drawing;
     const possible = SCOPES.filter((scope) => targetsOf(move, scope, processes, choices).length > 0);
     if (possible.length === 0) return undefined;
-    const isOnLine = !move.isAtCall && sampler.draw('on a line', oneIn(6));
+    const isOnLine = !move.isAtCall && sampler.draw('on a line', oneIn(8));
     const line = isOnLine ? nextLine(observations, 'at any time') : undefined;
     const ambush = move.isAtCall ? nextPoint(move.kind, observations, sampler) : line;
     if (move.isAtCall && ambush === undefined) return undefined;
-    const scope = mayDisturb ? sampler.draw(`scope of ${ambush?.name ?? move.kind}`, evenly(possible)) : possible[0]!;
+    const isCut = move.kind === 'pause' || move.kind === 'partition';
+    const scopes: Weights<Scope> = possible.map((each) => [each, isCut ? SCOPES_OF_CUTS[each] : 1]);
+    const scope = mayDisturb ? sampler.draw(`scope of ${ambush?.name ?? move.kind}`, scopes) : possible[0]!;
     const aim = sampler.draw(`target of ${move.kind} ${scope}`, evenly(targetsOf(move, scope, processes, choices)));
     // The first of several nodes that reaches a call stays down until the others have, so that takes a turn.
     const isAside = ambush !== undefined && ambush.expectedMs === undefined && !(move.isAtCall && aim.nodes > 1);

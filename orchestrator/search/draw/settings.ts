@@ -35,9 +35,8 @@ const LENGTHS = {
     ['long', 1],
   ],
   lasting: [
-    ['brief', 1],
-    ['short', 2],
-    ['long', 2],
+    ['short', 1],
+    ['long', 1],
   ],
 } satisfies Record<string, Weights<Length>>;
 export type Pace = keyof typeof LENGTHS;
@@ -68,8 +67,8 @@ export function drawLength(
     LENGTHS[restartsNode && pace === 'lasting' ? 'sudden' : pace],
   );
   if (length === 'brief') return restartsNode ? between(random, 50, 200) : between(random, 200, 500);
-  if (length === 'short') return between(random, electionMs * 0.7, electionMs * 1.5 + 500);
-  return between(random, electionMs * 1.5 + 1000, electionMs * 1.5 + 4000);
+  if (length === 'short') return between(random, electionMs, electionMs * 1.5 + 700);
+  return between(random, electionMs * 1.5 + 1000, electionMs * 1.5 + 3000);
 }
 
 /** Draws a time in milliseconds, rounded to ten. */
