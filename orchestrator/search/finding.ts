@@ -1,5 +1,6 @@
 /** What a search has found. Its scenario file is replaced with every change, so an interrupted search keeps what it has. */
 import { join } from 'node:path';
+import type { ParameterValues } from '../../api/system.ts';
 import { listText } from '../../basics/list_text.ts';
 import { CHECKERS } from '../inputs/index.ts';
 import type { FaultKind, KeptData, Objection, TrialResult } from '../model/index.ts';
@@ -39,6 +40,8 @@ export interface FindingResult {
   readonly text: string;
   /** The type of anomaly, the name of the manifest's own checker, or the pattern of a crash's line. */
   readonly anomaly?: string;
+  /** Those with which its scenario starts. In a trial with an upgrade they are the earlier release's. */
+  readonly parameters: ParameterValues;
   /** The kind of fault that most likely brings it about. Empty if its trials have none in common at that time. */
   readonly faults: readonly string[];
   /** The number of trials that showed it before it was shrunk. It exceeds 1 only with `--keep-going`. */
@@ -112,6 +115,8 @@ export class Finding {
     this.original = this.#write('original', `The trial had --seed ${firstTrial.seed}.`);
   }
 
+  /** Those with which its scenario starts. In a trial with an upgrade they are the earlier release's. */
+  readonly parameters: ParameterValues;
   /** The kind of fault that most likely brings it about, if there is one. */
   get faults(): FaultKind[] {
     const strongest = strongestOf(this.#suspects);
@@ -163,6 +168,7 @@ export function findingResult(finding: Finding): FindingResult {
     alert,
     text,
     anomaly,
+    parameters: counterexample.design.parameters,
     faults: finding.faults,
     count: finding.count,
     trial: firstTrial.trial,

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { counted, grouped } from '../../../basics/counted.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { printableLine } from '../../../basics/printable.ts';
-import { durationLiteral } from '../../model/index.ts';
+import { describeValues, durationLiteral } from '../../model/index.ts';
 import type { FindingResult, Incident, SearchResult } from '../../search/index.ts';
 import { labelledLines } from '../cli/terminal.ts';
 import type { Page } from '../run/ending.ts';
@@ -144,8 +144,12 @@ function findingRows(finding: FindingResult, { interrupted }: SearchResult): Row
   ];
 }
 
-function fileRows({ scenario, report, directory, data }: FindingResult, { path, run, bundle }: Words): Row[] {
+function fileRows(
+  { parameters, scenario, report, directory, data }: FindingResult,
+  { path, run, bundle }: Words,
+): Row[] {
   return [
+    ['starts with', Object.keys(parameters).length > 0 && describeValues(parameters)],
     ['scenario', path(scenario)],
     ['report', report !== null && path(report)],
     ['first trial', path(directory)],
