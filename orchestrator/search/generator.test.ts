@@ -116,6 +116,7 @@ test('the lengths of faults follow the time that an election takes', () => {
     return Math.max(
       ...drawn(10, 1, learntCapabilities(), shown)
         .flatMap(allFaults)
+        .filter(({ calmMs }) => calmMs !== undefined)
         .map(({ lastsMs }) => lastsMs),
     );
   };

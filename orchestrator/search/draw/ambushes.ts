@@ -18,12 +18,20 @@ const RARE_MS = 3000;
 const WITHIN_MS_MIN = 1500;
 const WITHIN_MS_MAX = 15_000;
 
-export function nextPoint(kind: FaultKind, observations: Observations, sampler: Sampler): Ambush | undefined {
+/** @param wanted `rare` leaves out the calls of a start, and those that a node makes all the time */
+export function nextPoint(
+  kind: FaultKind,
+  observations: Observations,
+  sampler: Sampler,
+  wanted: 'any' | 'rare' = 'any',
+): Ambush | undefined {
+  const { calls } = observations;
   // A start may touch every file, so its calls would crowd out those of a running node.
-  const isAtStart = kind !== 'io_error' && sampler.draw('at a start', oneIn(3));
+  const isAtStart = wanted === 'any' && kind !== 'io_error' && sampler.draw('at a start', oneIn(3));
   const sighting =
-    observations.calls.next(({ place }) => (place.during === 'start') === isAtStart) ??
-    observations.calls.next(({ place }) => place.during === undefined || kind !== 'io_error');
+    calls.next(
+      ({ place, everyMs }) => (place.during === 'start') === isAtStart && (wanted === 'any' || everyMs > RARE_MS),
+    ) ?? calls.next(({ place }) => place.during === undefined || kind !== 'io_error');
   if (sighting === undefined) return undefined;
   const { call, file, during } = sighting.place;
   const name = [kind, call, file, during].join(' ');

@@ -2,7 +2,7 @@
 import { FAULTS, whyNotDuring } from '../../model/index.ts';
 import { type Fault, wholeSeconds } from '../design.ts';
 import { nextLine, nextPoint } from './ambushes.ts';
-import type { Move } from './moves.ts';
+import { CRASHES, type Move } from './moves.ts';
 import type { Times } from './observations.ts';
 import { evenly } from './sampler.ts';
 import { between } from './settings.ts';
@@ -77,7 +77,7 @@ function startAfter(
   return onEvent(relation === 'ready' ? 'ready' : undefined, lastsMs + startMs);
 }
 
-/** Returns the targets to pick from. Half of the picks are the same nodes, and the others another node or the leader. */
+/** Returns the targets to pick from. The same nodes count twice; the others are another node, the leader and, after the heal, all. */
 function aimsAfter(
   before: Before,
   { kind }: Move,
@@ -103,6 +103,9 @@ function aimsAfter(
     if (choices.hasLeader && !isElected && forecast.isServing(start.atMs))
       aims.push({ target: 'leader', nodes: 1, hasLeader: true });
   }
+  const isWhole = !isOverlap && start.when === undefined && processes > 1;
+  if (mayDisturb && isWhole && CRASHES.includes(kind))
+    aims.push({ target: 'all', nodes: processes, hasLeader: choices.hasLeader });
   return aims.filter(({ target, nodes }) => fits({ kind, target: nodes > 1 ? 'all' : target }, processes, choices));
 }
 

@@ -15,10 +15,11 @@ const CORE: readonly FaultKind[] = [...CRASHES, 'pause', 'partition'];
 
 /** Leaves some kinds out of a trial, since one may repair or hide what another has done (swarm testing, Groce et al., ISSTA 2012). */
 export function drawKinds(faults: readonly FaultChoice[], sampler: Sampler): readonly FaultChoice[] {
-  const isKept = (kind: FaultKind) =>
-    CORE.includes(kind)
-      ? !sampler.draw(`without ${kind}`, oneIn(5))
-      : sampler.draw(`with ${kind}`, oneIn(kind === 'upgrade' ? 4 : isChange(kind) ? 3 : 2));
+  const hasChanges = { upgrade: sampler.draw('upgrades', oneIn(4)), members: sampler.draw('members change', oneIn(3)) };
+  const isKept = (kind: FaultKind) => {
+    if (isChange(kind)) return kind === 'upgrade' ? hasChanges.upgrade : hasChanges.members;
+    return !sampler.draw(`without ${kind}`, oneIn(CORE.includes(kind) ? 5 : 2));
+  };
   const kept = faults.filter(({ kind }) => isKept(kind));
   return kept.some(({ kind }) => CORE.includes(kind)) ? kept : faults;
 }
@@ -36,12 +37,13 @@ export function allMoves(faults: readonly FaultChoice[], hasCalls: boolean): Mov
  */
 export function drawMove(moves: readonly Move[], place: 'first' | 'follower', sampler: Sampler): Move | undefined {
   const weightOf = ({ kind, isAtCall }: Move) => {
+    // An upgrade takes a step for each node, and many bugs of membership need a second change.
+    if (isChange(kind)) return 4;
     if (!CORE.includes(kind)) return 1;
     if (isAtCall) return place === 'first' ? 3 : 2;
     return CRASHES.includes(kind) === (place === 'follower') ? 4 : 1;
   };
   const possible = moves.filter(({ kind }) => place === 'first' || !isChange(kind));
-  // An upgrade takes a step for each node.
-  const weighted = possible.map((move) => [move, move.kind === 'upgrade' ? 6 : weightOf(move)] as const);
+  const weighted = possible.map((move) => [move, weightOf(move)] as const);
   return possible.length === 0 ? undefined : sampler.draw(`move of a ${place}`, weighted, 2);
 }

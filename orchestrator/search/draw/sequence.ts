@@ -6,6 +6,7 @@ import type { FaultKind } from '../../model/index.ts';
 import { type Fault, TAIL_MS } from '../design.ts';
 import { nextLine, nextPoint } from './ambushes.ts';
 import { type Changes, isChange } from './changes.ts';
+import { drawEnding } from './endings.ts';
 import { drawFollower } from './followers.ts';
 import { CRASHES, drawMove, type Move } from './moves.ts';
 import { evenly, oneIn, type Weights } from './sampler.ts';
@@ -15,6 +16,8 @@ import { type Drawing, type Drawn, type Start, Timeline } from './timeline.ts';
 
 /** The mean time between two faults. While a trial is behind, fewer chains cost an election. */
 const PACE_MS = 1150;
+const LAST_CHAIN_MS = 1500;
+const RARE_POINT_EVERY_MS = 5000;
 const SLACK_MS = 15_000;
 /** How often each scope is struck. A cut matters most at the leader, whom the others then replace. */
 const SCOPES_OF_CUTS: Readonly<Record<Scope, number>> = { one: 1, leader: 2, many: 1 };
@@ -47,15 +50,18 @@ export class Sequence {
     const { sampler, random, durationMs } = this.#drawing;
     const { faults, forecast } = this.#timeline;
     const fromMs = this.#measureTimes() ?? 2000;
+    const ending = drawEnding(this.#moves, this.#drawing);
+    const untilMs = ending?.atMs ?? durationMs - TAIL_MS;
     let atMs = fromMs;
-    while (this.#moves.length > 0 && atMs < durationMs - TAIL_MS) {
+    while (this.#moves.length > 0 && atMs < untilMs - LAST_CHAIN_MS) {
       const calmMs = random.pick(CALM_MS);
       const mayDisturb = faults.length >= (atMs - SLACK_MS) / PACE_MS || !sampler.draw('spares the leader', oneIn(3));
       const struckAtMs = this.#chain({ atMs: atMs + calmMs, calmMs }, mayDisturb);
       atMs = struckAtMs === undefined ? atMs + 100 : forecast.wholeFrom(struckAtMs);
     }
-    this.#addNoise(fromMs);
-    this.#crashAll();
+    this.#addRarePoints(fromMs, untilMs);
+    this.#addNoise(fromMs, untilMs);
+    ending?.addTo(this.#timeline);
     return faults;
   }
 
@@ -75,35 +81,32 @@ export class Sequence {
     return 1000 + MEASURING_MS + observations.times.startMs;
   }
 
+  /** Rare calls take long to come, so further points wait for them all through the trial. */
+  #addRarePoints(fromMs: number, untilMs: number): void {
+    const { observations, sampler } = this.#drawing;
+    const crashes = this.#moves.filter(({ kind, isAtCall }) => isAtCall && CRASHES.includes(kind));
+    for (let atMs = fromMs; crashes.length > 0 && atMs < untilMs - RARE_POINT_EVERY_MS; atMs += RARE_POINT_EVERY_MS) {
+      const move = sampler.draw('rare point', evenly(crashes));
+      const point = nextPoint(move.kind, observations, sampler, 'rare');
+      const ambush = point && { ...point, expectedMs: undefined, withinMs: Math.min(point.withinMs, untilMs - atMs) };
+      if (ambush !== undefined) this.#timeline.draw(move, ANY_NODE, { atMs }, { ambush, pace: 'brief' });
+    }
+  }
+
   /**
    * Fills the trial up to its pace with brief faults of any node, which take no turn. They delay and drop messages in the
    * middle of elections and catch-ups.
    */
-  #addNoise(fromMs: number): void {
+  #addNoise(fromMs: number, untilMs: number): void {
     const { sampler, random, durationMs, processes } = this.#drawing;
     const timed = this.#moves.filter(({ kind, isAtCall }) => !isAtCall && NOISE.includes(kind));
     const missing = Math.floor((durationMs - fromMs) / PACE_MS) - this.#timeline.faults.length;
-    const gapMs = (durationMs - TAIL_MS - fromMs) / missing;
+    const gapMs = (untilMs - fromMs) / missing;
     for (let place = 0; timed.length > 0 && processes > 1 && place < missing; place += 1) {
       const { kind } = sampler.draw('noise', evenly(timed));
-      const atMs = between(random, fromMs + place * gapMs, fromMs + (place + 1) * gapMs - NOISE_MS_MAX);
+      const atMs = between(random, fromMs + place * gapMs, fromMs + (place + 0.5) * gapMs);
       this.#timeline.add({ kind, target: 'any', settings: {}, atMs, lastsMs: between(random, 150, NOISE_MS_MAX) });
     }
-  }
-
-  /** Half of the trials end with a crash of all nodes, so that the checkers see what is on the disks. */
-  #crashAll(): void {
-    const { sampler, durationMs, observations } = this.#drawing;
-    const crashes = CRASHES.filter((kind) => this.#moves.some((move) => move.kind === kind));
-    if (crashes.length === 0 || !sampler.draw('ends with a crash', oneIn(2))) return;
-    const atMs = durationMs - TAIL_MS - Math.min(2000, Math.round(observations.times.startMs) + 200);
-    this.#timeline.add({
-      kind: sampler.draw('last crash', evenly(crashes)),
-      target: 'all',
-      settings: {},
-      atMs,
-      lastsMs: 100,
-    });
   }
 
   /**
