@@ -100,7 +100,10 @@ test('each call has a turn before any has a second, and the rarest has the first
 test('each call is struck on both sides', () => {
   const capabilities = learntCapabilities(fakeManifest(), { faults: ['kill'] });
   const points = drawn(6, 1, capabilities).flatMap(allFaults).filter(callOf);
-  expect(distinct(points.map(({ settings }) => JSON.stringify(settings)))).toHaveLength(8);
+  expect(distinct(points.map(({ settings }) => `${settings.before_call} ${settings.after_call}`))).toHaveLength(8);
+  expect(distinct(points.map(({ settings }) => settings.file ?? settings.nth)).join()).toBe(
+    '1,2,3,log,snapshot-*,snapshot.tmp',
+  );
 });
 
 test('no fault waits for a call where that cannot work', () => {

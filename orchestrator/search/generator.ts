@@ -58,9 +58,10 @@ export class Generator {
     const parameters = { ...space.parameters, ...Object.fromEntries(drawn) };
     const choices = space.choices(parameters);
     if (choices.workloads.length + choices.scripts.length === 0) return undefined;
+    const sizes = this.#observations.hasTimes ? space.sizes : space.sizes.slice(0, 1);
     const nodes = sampler.draw(
       'nodes',
-      space.sizes.map((size, place) => [size, place === 0 ? USUAL_SIZE_WEIGHT : 1]),
+      sizes.map((size, place) => [size, place === 0 ? USUAL_SIZE_WEIGHT : 1]),
     );
     const load = drawLoad(choices, this.#observations.times, sampler, this.#random);
     // The first trial with faults is short, since it has to guess the system's times.

@@ -12,6 +12,7 @@ export interface Ambush extends Pick<Fault, 'when' | 'settings'> {
   readonly expectedMs: number | undefined;
 }
 
+const NTH = [1, 2, 3];
 const MOMENTS = ['before_call', 'after_call'];
 /** A place is rare if a healthy node passes it less often than this. */
 const RARE_MS = 3000;
@@ -36,7 +37,10 @@ export function nextPoint(
   const { call, file, during } = sighting.place;
   const name = [kind, call, file, during].join(' ');
   const moment = kind === 'io_error' ? 'call' : sampler.draw(`moment of ${name}`, evenly(MOMENTS));
-  const settings = { [moment]: call, file, ...(during !== undefined && { during }) };
+  // Files come and go in bursts, and each burst has other names. So every other point counts the calls on all files.
+  const isCounted = call !== 'fsync' && sampler.draw('counts all files', oneIn(2));
+  const which = isCounted ? { nth: sampler.draw(`nth ${call} ${during}`, evenly(NTH)) } : { file };
+  const settings = { [moment]: call, ...which, ...(during !== undefined && { during }) };
   const { startMs } = observations.times;
   return {
     name,

@@ -23,6 +23,7 @@ export interface Sighting<Place> {
 
 /** The times of a system of which nothing was measured yet. */
 const ASSUMED = { startMs: 1000, electionMs: 3000 };
+const HAND_OVER_MS_MAX = 1000;
 const ELECTION_MS_MIN = 500;
 const ELECTION_MS_MAX = 12_000;
 
@@ -81,7 +82,8 @@ export class Observations {
   get times(): Times {
     // Only the first election was left alone. Other faults prolong the later ones.
     const [firstMs = ASSUMED.electionMs] = this.#electionsMs;
-    const usualMs = median(this.#electionsMs) ?? firstMs;
+    // A leader that was only paused for a moment, or has handed over, was not elected.
+    const usualMs = median(this.#electionsMs.filter((ms) => ms > Math.min(firstMs / 2, HAND_OVER_MS_MAX))) ?? firstMs;
     const bounded = (ms: number) => Math.round(Math.min(ELECTION_MS_MAX, Math.max(ELECTION_MS_MIN, ms)));
     return {
       startMs: Math.round(median(this.#startsMs) ?? ASSUMED.startMs),

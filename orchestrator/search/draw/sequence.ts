@@ -100,7 +100,8 @@ export class Sequence {
   #addNoise(fromMs: number, untilMs: number): void {
     const { sampler, random, durationMs, processes } = this.#drawing;
     const timed = this.#moves.filter(({ kind, isAtCall }) => !isAtCall && NOISE.includes(kind));
-    const missing = Math.floor((durationMs - fromMs) / PACE_MS) - this.#timeline.faults.length;
+    const inTurns = this.#timeline.faults.filter(({ calmMs, follows }) => follows || calmMs !== undefined);
+    const missing = Math.floor((durationMs - fromMs) / PACE_MS) - inTurns.length;
     const gapMs = (untilMs - fromMs) / missing;
     for (let place = 0; timed.length > 0 && processes > 1 && place < missing; place += 1) {
       const { kind } = sampler.draw('noise', evenly(timed));
