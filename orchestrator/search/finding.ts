@@ -115,8 +115,6 @@ export class Finding {
     this.original = this.#write('original', `The trial had --seed ${firstTrial.seed}.`);
   }
 
-  /** Those with which its scenario starts. In a trial with an upgrade they are the earlier release's. */
-  readonly parameters: ParameterValues;
   /** The kind of fault that most likely brings it about, if there is one. */
   get faults(): FaultKind[] {
     const strongest = strongestOf(this.#suspects);

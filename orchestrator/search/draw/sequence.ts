@@ -98,13 +98,13 @@ export class Sequence {
    * middle of elections and catch-ups.
    */
   #addNoise(fromMs: number, untilMs: number): void {
-    const { sampler, random, durationMs, processes } = this.#drawing;
-    const timed = this.#moves.filter(({ kind, isAtCall }) => !isAtCall && NOISE.includes(kind));
+    const { sampler, random, durationMs, processes, choices } = this.#drawing;
+    const brief = choices.faults.filter(({ kind }) => NOISE.includes(kind));
     const inTurns = this.#timeline.faults.filter(({ calmMs, follows }) => follows || calmMs !== undefined);
     const missing = Math.floor((durationMs - fromMs) / PACE_MS) - inTurns.length;
     const gapMs = (untilMs - fromMs) / missing;
-    for (let place = 0; timed.length > 0 && processes > 1 && place < missing; place += 1) {
-      const { kind } = sampler.draw('noise', evenly(timed));
+    for (let place = 0; brief.length > 0 && processes > 1 && place < missing; place += 1) {
+      const { kind } = sampler.draw('noise', evenly(brief));
       const atMs = between(random, fromMs + place * gapMs, fromMs + (place + 0.5) * gapMs);
       this.#timeline.add({ kind, target: 'any', settings: {}, atMs, lastsMs: between(random, 150, NOISE_MS_MAX) });
     }
