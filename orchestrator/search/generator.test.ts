@@ -97,6 +97,16 @@ test('each call has a turn before any has a second, and the rarest has the first
   expect(Array.from({ length: 4 }, next)).toEqual(['unlink', 'rename', 'fsync', 'unlink']);
 });
 
+test('a call that did not come loses a turn', () => {
+  const observations = new Observations();
+  const plain = new Generator(1).plain(learntCapabilities().space());
+  const settings = { before_call: 'unlink', file: 'snapshot-*' };
+  const fault = { name: 'waits', kind: 'kill', target: 'any', settings, atMs: 0, lastsMs: 100 } as const;
+  const missed = { name: 'waits', kind: 'kill', hasStruck: false, nodes: [0], roles: [] } as const;
+  observations.add({ ...plain, faults: [fault] }, { ...HEALTHY, injections: [missed] });
+  expect(observations.calls.next(({ place }) => place.during === undefined)!.place.call).toBe('rename');
+});
+
 test('each call is struck on both sides', () => {
   const capabilities = learntCapabilities(fakeManifest(), { faults: ['kill'] });
   const points = drawn(6, 1, capabilities).flatMap(allFaults).filter(callOf);

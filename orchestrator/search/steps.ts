@@ -196,7 +196,7 @@ function* fewerNodes(design: Design, { sizes, hostNodes }: Space): Iterable<Step
   for (const nodes of sizes.filter((size) => size < design.nodes).sort((a, b) => a - b)) {
     // In a cluster of one process, every target means that process.
     const aimed = (target: Fault['target']) =>
-      nodes === hostNodes && /^(all|leader|majority)$/.test(String(target)) ? 'any' : target;
+      nodes === hostNodes && /^(all|leader|follower|majority)$/.test(String(target)) ? 'any' : target;
     const faults = design.faults.map((fault) => ({ ...fault, target: aimed(fault.target) }));
     yield { name: counted(nodes, 'node'), design: { ...design, nodes, faults } };
   }

@@ -1,6 +1,6 @@
 /** What the trials so far have shown about a system: its times, the calls that it makes, and the lines that it logs. */
 import type { CallCount, TrialResult } from '../../model/index.ts';
-import type { Design } from '../design.ts';
+import { callOf, type Design } from '../design.ts';
 
 /** The times of a system, beside which the faults are short or long. */
 export interface Times {
@@ -42,6 +42,12 @@ class Tally<Place> {
     const before = this.#entries.get(key) ?? { count: 0, nodeMs: 0, isRoutine };
     const sums = { count: before.count + count, nodeMs: before.nodeMs + nodeMs };
     this.#entries.set(key, { place, ...sums, isRoutine: isRoutine || before.isRoutine });
+  }
+
+  /** Counts a further turn for a place at which a fault has waited in vain. */
+  miss(place: Place): void {
+    const key = JSON.stringify(place);
+    this.#aimed.set(key, (this.#aimed.get(key) ?? 0) + 1);
   }
 
   /**
@@ -101,6 +107,11 @@ export class Observations {
     this.#faultyTrials += isRoutine ? 0 : 1;
     for (const { call, file, during, count } of calls)
       this.calls.add({ call, file, during }, count, nodes * durationMs, isRoutine);
+    const missed = new Set(result.injections?.filter(({ hasStruck }) => !hasStruck).map(({ name }) => name));
+    for (const fault of faults.filter((each) => missed.has(each.name) && callOf(each) !== undefined)) {
+      const { file, during } = fault.settings;
+      this.calls.miss({ call: callOf(fault), file, during } as Omit<CallCount, 'count'>);
+    }
     for (const { regex, count, isUnderLoad } of logPatterns)
       if (isUnderLoad) this.logLines.add(regex, count, nodes * durationMs, isRoutine);
   }

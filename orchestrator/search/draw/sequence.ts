@@ -10,7 +10,7 @@ import { drawEnding } from './endings.ts';
 import { drawFollower } from './followers.ts';
 import { CRASHES, drawMove, type Move } from './moves.ts';
 import { evenly, oneIn, type Weights } from './sampler.ts';
-import { between } from './settings.ts';
+import { between, type Pace } from './settings.ts';
 import { ANY_NODE, SCOPES, type Scope, targetsOf } from './targets.ts';
 import { type Drawing, type Drawn, type Start, Timeline } from './timeline.ts';
 
@@ -21,7 +21,7 @@ const RARE_POINT_EVERY_MS = 5000;
 const SLACK_MS = 15_000;
 /** How often each scope is struck. A cut matters most at the leader, whom the others then replace. */
 const SCOPES_OF_CUTS: Readonly<Record<Scope, number>> = { one: 1, leader: 2, many: 1 };
-const NOISE: readonly FaultKind[] = ['pause', 'partition', 'reset', 'disk_stall'];
+const NOISE: readonly FaultKind[] = ['pause', 'partition', 'disk_stall'];
 const NOISE_MS_MAX = 400;
 const CHAIN_MAX = 4;
 const CHANCE_TO_FOLLOW = 0.55;
@@ -141,7 +141,7 @@ export class Sequence {
     const isAside = ambush !== undefined && ambush.expectedMs === undefined && !(move.isAtCall && aim.nodes > 1);
     const start = isAside ? { atMs: turn.atMs } : turn;
     if (line === undefined)
-      return this.#timeline.draw(move, aim, start, { ambush, pace: mayDisturb ? 'lasting' : 'brief' });
+      return this.#timeline.draw(move, aim, start, { ambush, pace: paceOf(mayDisturb, processes) });
     const waitMs = random.pick([0, between(random, 0, 300)]);
     const same = scope === 'many' ? aim : { ...ANY_NODE, target: 'same' };
     return this.#timeline.draw(move, same, { ...start, waitMs }, { ambush, pace: 'sudden' });
@@ -156,4 +156,10 @@ export class Sequence {
       change && { fault: this.#timeline.add({ kind, ...change, lastsMs: 0, ...turn }), aim: ANY_NODE, strikesAtMs }
     );
   }
+}
+
+/** Nobody goes on without a lone node, so it gains little from being away for long. */
+function paceOf(mayDisturb: boolean, processes: number): Pace {
+  if (!mayDisturb) return 'brief';
+  return processes === 1 ? 'sudden' : 'lasting';
 }
