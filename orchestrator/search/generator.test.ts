@@ -212,7 +212,7 @@ test('transactions need a claim of isolation, and then come first', () => {
 test('transactions often run without a fault, and always both read and append', () => {
   const manifest = fakeManifest({ claims: { isolation: 'serializable' } });
   const designs = drawn(18, 1, learntCapabilities(manifest, {}, { ...METHODS, calls: ['transaction'] }));
-  expect(designs.filter(({ faults }) => faults.length === 0)).toHaveLength(6);
+  expect(designs.filter(({ faults }) => faults.length === 0)).toHaveLength(9);
   expect(designs.every(({ load }) => load.mix!.mixed! > 0 && load.clients! >= 4)).toBe(true);
 });
 

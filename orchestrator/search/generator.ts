@@ -16,6 +16,8 @@ export const STRATEGIES = ['guided', 'random'] as const;
 export type Strategy = (typeof STRATEGIES)[number];
 
 const PLAIN_MS = 8000;
+/** Races between transactions need many of them and no fault, so half of their trials are short ones without. */
+const RACE_MS = 15_000;
 /** A trial's load is so many times as long as its start and its end, within limits. */
 const LOAD_PER_OVERHEAD = 6;
 const DURATION_MS_MIN = 20_000;
@@ -68,7 +70,8 @@ export class Generator {
     const wantedMs = this.#observations.hasTimes ? wholeSeconds(LOAD_PER_OVERHEAD * this.#observations.overheadMs) : 0;
     const durationMs = Math.min(DURATION_MS_MAX, Math.max(DURATION_MS_MIN, wantedMs));
     const isRacy = choices.workloads.some((each) => each.name === load.workload && each.isRacy);
-    if (isRacy && sampler.draw('without faults', oneIn(3))) return { nodes, parameters, load, durationMs, faults: [] };
+    if (isRacy && sampler.draw('without faults', oneIn(2)))
+      return { nodes, parameters, load, durationMs: RACE_MS, faults: [] };
     const avoided = avoid.length > 0 && sampler.draw('avoids', oneIn(2)) ? avoid : [];
     const processes = nodes / space.hostNodes;
     const usable = choices.faults.filter(
