@@ -1,5 +1,5 @@
 /** From the end of a process to the verdict. */
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 import type { RunRecord } from '../../model/index.ts';
 import { concludeRun } from '../../verdict/conclusion.ts';
 import { inputOf } from '../../verdict/testing/evidence.ts';
@@ -74,4 +74,18 @@ test('an end after the judged time does not count, and an earlier one that is re
   expect(verdict().result).toBe('pass');
   log.note(NODE, CRASH, { at: 4000 });
   expect(verdict().result).toBe('fail');
+});
+
+test.each([
+  ['pass', { injectedAt: 4300, healedAt: 4600 }],
+  ['fail', {}],
+])('an end just before an armed io_error is heard of gives %s if that then has %j', (result, heard) => {
+  jest.useFakeTimers();
+  const fault = { name: 'fails', kind: 'io_error', node: 0, parameters: { call: 'fsync' }, healthBefore: {} };
+  const { log, verdict } = setUp({}, [fault]);
+  log.note(NODE, CRASH, { at: 4000 });
+  Object.assign(fault, heard);
+  jest.runAllTimers();
+  jest.useRealTimers();
+  expect(verdict().result).toBe(result);
 });

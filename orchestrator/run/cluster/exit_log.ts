@@ -1,7 +1,7 @@
 /** Records the members of a cluster that end although no fault has ended them. The verdict reads them from `run.json`. */
 
-import type { Exiting, FaultKind, FaultRecord } from '../../model/index.ts';
-import { exitTargets, mayExit, processesOf, struckMembers, waitsForCall } from '../../model/index.ts';
+import type { Exiting, ExitRecord, FaultKind, FaultRecord } from '../../model/index.ts';
+import { exitTargets, injectionName, mayExit, processesOf, struckMembers, waitsForCall } from '../../model/index.ts';
 import type { ExitStatus } from '../../programs/index.ts';
 import type { RunContext } from '../backend.ts';
 import { exitText } from './readiness.ts';
@@ -16,6 +16,8 @@ const ENDING_FAULTS: readonly FaultKind[] = [
   'torn_write',
   'flipped_bit',
 ];
+
+const HEARING_MS = 1500;
 
 export class ExitLog {
   readonly #context: Pick<RunContext, 'options' | 'journal'>;
@@ -32,13 +34,37 @@ export class ExitLog {
 
   note(member: Exiting, status: ExitStatus, details: ExitDetails = {}): void {
     const { options, journal } = this.#context;
-    const { scenario, manifest } = options.loaded;
-    const { name = member.name, at = Date.now(), how = exitText(status), cause, wasRestarted } = details;
+    const { name = member.name, at = Date.now(), how = exitText(status) } = details;
     const { exits = [], faults } = journal.record;
+    if (exits.every((exit) => exit.name !== name))
+      options.emit({ type: 'nodeEnded', name, how: details.how ?? unexpectedText(status) });
+    if (faults.some((fault) => isEnding(fault, member.index, processesOf(options.loaded.scenario)))) return;
+    const record = () => this.#record(member, { ...details, name, at, how });
+    const armed = faults.filter((fault) => isArmedError(fault, member.index)).map(injectionName);
+    if (armed.length === 0) record();
+    // A node may exit on EIO before Gameday has heard that its call failed.
+    else
+      setTimeout(() => {
+        if (!this.#hasStruck(armed, member.index)) record();
+      }, HEARING_MS).unref();
+  }
+
+  #hasStruck(names: readonly string[], position: number): boolean {
+    return this.#context.journal.record.faults.some(
+      (fault) =>
+        names.includes(injectionName(fault)) &&
+        fault.injectedAt !== undefined &&
+        struckMembers(fault).includes(position),
+    );
+  }
+
+  #record(member: Exiting, details: ExitDetails & Pick<ExitRecord, 'name' | 'at' | 'how'>): void {
+    const { options, journal } = this.#context;
+    const { scenario, manifest } = options.loaded;
+    const { name, at, how, cause, wasRestarted } = details;
+    const { exits = [] } = journal.record;
+    if (at > this.#closedAt || options.signal.aborted) return;
     const earlier = exits.find((exit) => exit.name === name);
-    if (earlier === undefined) options.emit({ type: 'nodeEnded', name, how: details.how ?? unexpectedText(status) });
-    const isStruck = faults.some((fault) => isEnding(fault, member.index, processesOf(scenario)));
-    if (isStruck || at > this.#closedAt || options.signal.aborted) return;
     if (earlier !== undefined) {
       journal.update({ exits: exits.map((exit) => (exit === earlier ? { ...exit, count: exit.count + 1 } : exit)) });
       return;
@@ -54,6 +80,13 @@ export class ExitLog {
 
 function unexpectedText({ code, signal }: ExitStatus): string {
   return signal ? `was unexpectedly ended by ${signal}` : `exited unexpectedly with code ${code}`;
+}
+
+function isArmedError(fault: FaultRecord, position: number): boolean {
+  const { kind, injectedAt, noEffect, error } = fault;
+  return (
+    kind === 'io_error' && (injectedAt ?? noEffect ?? error) === undefined && struckMembers(fault).includes(position)
+  );
 }
 
 /** Whether the fault is in force on the member, and may end it. The record of a fault lists no other containers. */
