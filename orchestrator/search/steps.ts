@@ -2,6 +2,7 @@
 import { counted } from '../../basics/counted.ts';
 import { callOf, chainsOf, type Design, type Fault, type Load, shortestMs, timeText, wholeSeconds } from './design.ts';
 import { isChange } from './draw/changes.ts';
+import { isNoise } from './draw/sequence.ts';
 import { fits } from './draw/targets.ts';
 import type { Space } from './space.ts';
 
@@ -119,10 +120,12 @@ function* fewerFaults(design: Design, { firstAtMs, struckAtMs }: Evidence): Iter
           return Math.max(0, fromMs - firstAtMs, firstAtMs - fromMs - lastsMs);
         }),
       );
-    const nearest = [...chains].sort((a, b) => distanceMs(a) - distanceMs(b));
-    for (const count of [3, 1].filter((each) => each < chains.length))
+    const nearest = chains.filter(([first]) => !isNoise(first!)).sort((a, b) => distanceMs(a) - distanceMs(b));
+    for (const count of [3, 1].filter((each) => each < chains.length && nearest.length > 0))
       yield only(named(nearest.slice(0, count).flat()), nearest.slice(0, count).flat());
   }
+  const meant = design.faults.filter((fault) => !isNoise(fault));
+  if (meant.length > 0 && meant.length < design.faults.length) yield only('without the noise', meant);
   const middle = Math.ceil(chains.length / 2);
   for (const half of chains.length > 1 ? [chains.slice(0, middle), chains.slice(middle)] : [])
     yield only(named(half.flat()), half.flat());

@@ -78,7 +78,8 @@ export class Excuses {
     if (FROM_OUTSIDE.test(ending.how)) return 'another program ended it';
     if (isForPeers(ending) && (arePeersAway || this.#faults.some(({ isPermanent }) => isPermanent)))
       return 'it lacks its peers';
-    return this.#leftInForce() ?? this.#always(position, ending);
+    // A pause cannot be healed if its node has ended, and keeps no new process from starting.
+    return this.#leftInForce(['pause']) ?? this.#always(position, ending);
   }
 
   /** For members that run and stay unready. A member may wait for another, so a fault of any of them counts. */
@@ -102,8 +103,9 @@ export class Excuses {
     return damaging === undefined ? this.#cutShort(position) : `${damaging.kind} had damaged its data`;
   }
 
-  #leftInForce(): string | undefined {
-    const fault = this.#faults.find((each) => hasFailedToHeal(each) && !HEALED_BY_START.includes(each.kind));
+  #leftInForce(harmless: readonly string[] = []): string | undefined {
+    const kinds = [...HEALED_BY_START, ...harmless];
+    const fault = this.#faults.find((each) => hasFailedToHeal(each) && !kinds.includes(each.kind));
     return fault && `${fault.kind} could not be healed`;
   }
 

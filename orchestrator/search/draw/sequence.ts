@@ -33,6 +33,10 @@ const CHANGE_MS = 8000;
 const MEASURING: readonly FaultKind[] = ['kill', 'power_failure', 'pause', 'partition'];
 const MEASURING_MS = 6000;
 
+export function isNoise({ kind, lastsMs, follows, calmMs, when }: Fault): boolean {
+  return NOISE.includes(kind) && lastsMs <= NOISE_MS_MAX && (follows ?? calmMs ?? when) === undefined;
+}
+
 export class Sequence {
   readonly #moves: readonly Move[];
   readonly #changes: Changes;

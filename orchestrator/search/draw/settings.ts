@@ -13,6 +13,7 @@ const SETTINGS: Readonly<
 > = {
   partition: { direction: [undefined, undefined, undefined, undefined, 'in', 'out'] },
   latency: { delay: ['20ms', '100ms', '500ms'], jitter: [undefined, '20ms'] },
+  stall: { probability: ['30%', '60%'] },
   bandwidth: { rate: ['2KB/s', '20KB/s', '200KB/s'] },
   slow_fsync: { delay: ['50ms', '200ms', '1s'] },
   clock_skew: { offset: ['-30s', '-1s', '1s', '30s'], rate: [undefined, 0.5, 2] },
@@ -62,6 +63,8 @@ export function drawLength(
 ): number {
   const { needsNoHeal, restartsNode } = FAULTS[kind];
   if (needsNoHeal) return 0;
+  // A stall needs many pieces of time, or chance may hold none of them back.
+  if (kind === 'stall') return between(random, 2000, 3000);
   const length = sampler.draw<Length>(
     `length of ${pace} ${pool}`,
     LENGTHS[restartsNode && pace === 'lasting' ? 'sudden' : pace],
