@@ -221,3 +221,15 @@ test('a system of one or two nodes is not tried with more', () => {
   expect(learntCapabilities(fakeManifest({ nodes: 2 })).space().sizes).toEqual([2, 1]);
   expect(learntCapabilities(fakeManifest({ nodes: { default: 3, min: 3, max: 3 } })).space().sizes).toEqual([3]);
 });
+
+test('a trial that begins with an earlier release has only the faults that this claims to survive', () => {
+  const manifest = fakeManifest({
+    parameters: { version: '2' },
+    search: ({ version }) => ({
+      faults: version === '2' ? ['kill', 'pause', 'upgrade'] : ['kill'],
+      upgrades: [{ from: { version: '1' } }],
+    }),
+  });
+  const upgraded = drawn(20, 1, learntCapabilities(manifest)).filter(({ parameters }) => parameters.version === '1');
+  expect(kindsOf(upgraded)).toEqual(['kill', 'upgrade']);
+});

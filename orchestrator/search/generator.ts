@@ -10,7 +10,7 @@ import { drawRandomFaults } from './draw/plain_random.ts';
 import { evenly, oneIn, Sampler } from './draw/sampler.ts';
 import { Sequence } from './draw/sequence.ts';
 import { fits } from './draw/targets.ts';
-import type { Choices, Space } from './space.ts';
+import type { Choices, FaultChoice, Space } from './space.ts';
 
 export const STRATEGIES = ['guided', 'random'] as const;
 export type Strategy = (typeof STRATEGIES)[number];
@@ -82,17 +82,27 @@ export class Generator {
     return this.#withFaults(design, { ...choices, faults: usable }, space);
   }
 
-  #withFaults(design: Omit<Design, 'faults'>, choices: Choices, { hostNodes, nodesMax, upgrades }: Space): Design {
+  #withFaults(
+    design: Omit<Design, 'faults'>,
+    choices: Choices,
+    { hostNodes, nodesMax, upgrades, choices: choicesWith }: Space,
+  ): Design {
     const [sampler, random, observations] = [this.#sampler, this.#random, this.#observations];
     const { nodes, parameters, load, durationMs } = design;
-    const kinds = drawKinds(choices.faults, sampler);
-    const isUpgraded = kinds.some(({ kind }) => kind === 'upgrade');
-    const moves = allMoves(kinds, choices.hasCrashPoints && !observations.calls.isEmpty);
-    const upgrade = isUpgraded ? sampler.draw('upgrade', evenly(upgrades)) : undefined;
+    const drawn = drawKinds(choices.faults, sampler);
+    const wanted = drawn.some(({ kind }) => kind === 'upgrade') ? sampler.draw('upgrade', evenly(upgrades)) : undefined;
+    // The earlier release may claim less.
+    const earlier = wanted && choicesWith({ ...parameters, ...wanted.from });
+    const hasLoad = load.workload === undefined || earlier?.workloads.some(({ name }) => name === load.workload);
+    const upgrade = hasLoad ? wanted : undefined;
+    const isAllowed = ({ kind }: FaultChoice) =>
+      kind === 'upgrade' || upgrade === undefined || earlier!.faults.some((each) => each.kind === kind);
+    const allowed = { ...choices, faults: choices.faults.filter(isAllowed) };
+    const moves = allMoves(drawn.filter(isAllowed), choices.hasCrashPoints && !observations.calls.isEmpty);
     const changes = new Changes({ nodes, nodesMax, hasLeader: choices.hasLeader, upgrade }, random);
     const processes = nodes / hostNodes;
     const faults = new Sequence(moves, changes, {
-      choices,
+      choices: allowed,
       processes,
       durationMs,
       observations,

@@ -237,7 +237,7 @@ export class FaultScheduler {
     if (hasMissed) await this.#striking.heal(injection);
     else if (!plan.isPermanent) await this.#healAt(injection, healAt, signal, schedule.cutShort);
     injection.step?.onStarted();
-    if (injection.step === undefined) this.#calm.end(plan);
+    if (injection === this.#injections.of(plan.name).at(-1)) this.#calm.end(plan);
     if (await injected.service) await this.#recovery.system(wait, () => this.#injections.struck(name));
     else this.#injections.update(name, { healthAfter: await this.#recovery.health() });
   }

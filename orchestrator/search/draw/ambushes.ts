@@ -32,7 +32,7 @@ export function nextPoint(
   const sighting =
     calls.next(
       ({ place, everyMs }) => (place.during === 'start') === isAtStart && (wanted === 'any' || everyMs > RARE_MS),
-    ) ?? calls.next(({ place }) => place.during === undefined || kind !== 'io_error');
+    ) ?? calls.next(({ place }) => wanted === 'any' && (place.during === undefined || kind !== 'io_error'));
   if (sighting === undefined) return undefined;
   const { call, file, during } = sighting.place;
   const name = [kind, call, file, during].join(' ');

@@ -7,7 +7,7 @@ import { between } from './settings.ts';
 
 const KINDS: readonly FaultKind[] = ['kill', 'partition'];
 
-/** It strikes as often as the guided search, so that the two differ only in where they strike. */
+/** It plans 40 faults a minute, about as many as strike in the guided search. */
 export function drawRandomFaults(allowed: readonly FaultChoice[], durationMs: number, random: Prng): Fault[] {
   const kinds = KINDS.filter((kind) => allowed.some((each) => each.kind === kind));
   const faults: Fault[] = [];
