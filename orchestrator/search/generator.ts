@@ -16,11 +16,12 @@ export const STRATEGIES = ['guided', 'random'] as const;
 export type Strategy = (typeof STRATEGIES)[number];
 
 const PLAIN_MS = 8000;
+const FIRST_MS = 20_000;
 /** Races between transactions need many of them and no fault, so half of their trials are short ones without. */
 const RACE_MS = 15_000;
 /** A trial's load is so many times as long as its start and its end, within limits. */
 const LOAD_PER_OVERHEAD = 6;
-const DURATION_MS_MIN = 20_000;
+const DURATION_MS_MIN = 30_000;
 const DURATION_MS_MAX = 60_000;
 /** The weight of the usual number of nodes. Each other number has the weight 1. */
 const USUAL_SIZE_WEIGHT = 5;
@@ -67,8 +68,8 @@ export class Generator {
     );
     const load = drawLoad(choices, this.#observations.times, sampler, this.#random);
     // The first trial with faults is short, since it has to guess the system's times.
-    const wantedMs = this.#observations.hasTimes ? wholeSeconds(LOAD_PER_OVERHEAD * this.#observations.overheadMs) : 0;
-    const durationMs = Math.min(DURATION_MS_MAX, Math.max(DURATION_MS_MIN, wantedMs));
+    const wantedMs = Math.max(DURATION_MS_MIN, wholeSeconds(LOAD_PER_OVERHEAD * this.#observations.overheadMs));
+    const durationMs = this.#observations.hasTimes ? Math.min(DURATION_MS_MAX, wantedMs) : FIRST_MS;
     const isRacy = choices.workloads.some((each) => each.name === load.workload && each.isRacy);
     if (isRacy && sampler.draw('without faults', oneIn(2)))
       return { nodes, parameters, load, durationMs: RACE_MS, faults: [] };
