@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { Capabilities } from './capabilities.ts';
-import { allFaults, type Design } from './design.ts';
+import type { Design } from './design.ts';
 import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST } from './testing/fake_search.ts';
 
 const parent = temporaryFolder();
@@ -11,7 +11,7 @@ const parent = temporaryFolder();
 const DIED = { casualties: ['node 0 stopped by itself'], problem: 'node 0 stopped by itself' };
 const UNREAD = { judged: ['linearizability'], undecided: { durability: 'no node is ready' } };
 
-const has = (design: Design, kind: string) => allFaults(design).some((fault) => fault.kind === kind);
+const has = (design: Design, kind: string) => design.faults.some((fault) => fault.kind === kind);
 
 test.each<[string, Behaviour, RegExp, FakeOptions?]>([
   [

@@ -2,7 +2,7 @@
 import { counted } from '../../basics/counted.ts';
 import { groupBy } from '../../basics/group_by.ts';
 import { FAULTS, type FaultKind, type TrialResult } from '../model/index.ts';
-import { allFaults, type Design } from './design.ts';
+import type { Design } from './design.ts';
 import { seenPoints, struckPoints } from './points.ts';
 
 type Counts = Record<string, number>;
@@ -81,7 +81,7 @@ export class Coverage {
 
   add(design: Design, result: TrialResult): void {
     this.trials += 1;
-    this.#hasPlannedFaults ||= allFaults(design).length > 0;
+    this.#hasPlannedFaults ||= design.faults.length > 0;
     for (const [checker, reason] of Object.entries(result.problem === undefined ? result.undecided : {}))
       this.undecided[checker] = { trials: (this.undecided[checker]?.trials ?? 0) + 1, reason };
     this.#noteBlindSpots(design, result);
@@ -132,7 +132,7 @@ export class Coverage {
 
   #noteBlindSpots(design: Design, result: TrialResult): void {
     const { workload, script } = design.load;
-    for (const name of new Set([workload ?? script!, ...allFaults(design).map(({ kind }) => kind)]))
+    for (const name of new Set([workload ?? script!, ...design.faults.map(({ kind }) => kind)]))
       this.#loadsAndFaults.add(name, isJudged(result) ? undefined : whyUnjudged(result));
     if (result.problem !== undefined) return;
     const hasFaults = Object.values(result.faults).some((count) => count > 0);

@@ -89,10 +89,6 @@ export function wholeSeconds(milliseconds: number): number {
   return Math.ceil(milliseconds / 1000) * 1000;
 }
 
-export function allFaults({ faults }: Pick<Design, 'faults'>): readonly Fault[] {
-  return faults;
-}
-
 /** Splits the faults into chains. Each begins with a fault that has a time of its own. */
 export function chainsOf(faults: readonly Fault[]): Fault[][] {
   const chains: Fault[][] = [];

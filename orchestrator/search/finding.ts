@@ -6,7 +6,7 @@ import { CHECKERS } from '../inputs/index.ts';
 import type { FaultKind, KeptData, Objection, TrialResult } from '../model/index.ts';
 import { RUN_FILES } from '../model/index.ts';
 import type { SearchContext } from './context.ts';
-import { allFaults, type Design, scenarioText } from './design.ts';
+import { type Design, scenarioText } from './design.ts';
 import { isAlike, isSameKind, strongestOf } from './kinds.ts';
 
 /** A trial with an objection. */
@@ -186,7 +186,7 @@ export function findingResult(finding: Finding): FindingResult {
 /** Returns a title such as `Acknowledged writes are lost under kill and partition faults`. Counts vary, so it has none. */
 function titleOf({ design, objection }: Counterexample): string {
   const failure = CHECKERS.find(({ name }) => name === objection.checker)?.failure ?? 'A node breaks down';
-  const kinds = [...new Set(allFaults(design).map(({ kind }) => kind.replaceAll('_', ' ')))];
+  const kinds = [...new Set(design.faults.map(({ kind }) => kind.replaceAll('_', ' ')))];
   if (kinds.length === 0) return `${failure} without any fault`;
   return `${failure} under ${kinds.length > 3 ? `${kinds.length} kinds of` : listText(kinds)} faults`;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../basics/prng.ts';
-import { allFaults, callOf, chainsOf, type Design, TAIL_MS } from './design.ts';
+import { callOf, chainsOf, type Design, TAIL_MS } from './design.ts';
 import { Forecast } from './draw/forecast.ts';
 import { Observations } from './draw/observations.ts';
 import { Sampler } from './draw/sampler.ts';
@@ -23,7 +23,8 @@ function drawn(
 }
 
 const distinct = <T>(values: readonly T[]) => [...new Set(values)].sort();
-const kindsOf = (designs: readonly Design[]) => distinct(designs.flatMap(allFaults).map(({ kind }) => kind));
+const kindsOf = (designs: readonly Design[]) =>
+  distinct(designs.flatMap(({ faults }) => faults).map(({ kind }) => kind));
 
 test('a pool is drawn empty before it is filled again', () => {
   const sampler = new Sampler(new Prng(1));
@@ -51,7 +52,7 @@ test.each(SEEDS)('seed %d soon tries each workload, operation and fault', (seed)
 
 describe('over many trials', () => {
   const designs = drawn(200);
-  const faults = designs.flatMap(allFaults);
+  const faults = designs.flatMap(({ faults }) => faults);
 
   test('every target, size, event and pace comes up', () => {
     const targets = faults.map(({ target }) => (typeof target === 'string' ? target : `${target.length} groups`));
@@ -73,7 +74,7 @@ describe('over many trials', () => {
   test('a cluster is planned more than 40 faults a minute', () => {
     const clusters = designs.filter(({ nodes }) => nodes > 1);
     const minutes = clusters.reduce((sum, { durationMs }) => sum + durationMs, 0) / 60_000;
-    expect(clusters.flatMap(allFaults).length / minutes).toBeGreaterThan(40);
+    expect(clusters.flatMap(({ faults }) => faults).length / minutes).toBeGreaterThan(40);
   });
 
   test('every fault is planned to end within the load, and every mix writes', () => {
@@ -109,7 +110,9 @@ test('a call that did not come loses a turn', () => {
 
 test('each call is struck on both sides', () => {
   const capabilities = learntCapabilities(fakeManifest(), { faults: ['kill'] });
-  const points = drawn(6, 1, capabilities).flatMap(allFaults).filter(callOf);
+  const points = drawn(6, 1, capabilities)
+    .flatMap(({ faults }) => faults)
+    .filter(callOf);
   expect(distinct(points.map(({ settings }) => `${settings.before_call} ${settings.after_call}`))).toHaveLength(8);
   expect(distinct(points.map(({ settings }) => settings.file ?? settings.nth)).join()).toBe(
     '1,2,3,log,snapshot-*,snapshot.tmp',
@@ -119,7 +122,11 @@ test('each call is struck on both sides', () => {
 test('no fault waits for a call where that cannot work', () => {
   const capabilities = learntCapabilities();
   capabilities.excludeCrashPoints('they need Linux');
-  expect(drawn(20, 1, capabilities).flatMap(allFaults).filter(callOf)).toEqual([]);
+  expect(
+    drawn(20, 1, capabilities)
+      .flatMap(({ faults }) => faults)
+      .filter(callOf),
+  ).toEqual([]);
   expect(capabilities.leftOut()).toContain('crash points: they need Linux');
 });
 
@@ -128,7 +135,7 @@ test('the lengths of faults follow the time that an election takes', () => {
     const shown = { seconds: 18, timings: { startMs: [300], electionMs: [electionMs] } };
     return Math.max(
       ...drawn(10, 1, learntCapabilities(), shown)
-        .flatMap(allFaults)
+        .flatMap(({ faults }) => faults)
         .filter(({ calmMs }) => calmMs !== undefined)
         .map(({ lastsMs }) => lastsMs),
     );
@@ -142,7 +149,7 @@ test('a trial is long enough for the load to have 80 % of its time', () => {
 });
 
 test('the random strategy only kills and cuts off any node', () => {
-  const faults = drawn(10, 1, learntCapabilities(), {}, 'random').flatMap(allFaults);
+  const faults = drawn(10, 1, learntCapabilities(), {}, 'random').flatMap(({ faults }) => faults);
   expect(distinct(faults.map(({ kind, target }) => `${kind} ${target}`))).toEqual(['kill any', 'partition any']);
 });
 
@@ -165,7 +172,9 @@ describe('faults that a correct system need not survive', () => {
     const manifest = fakeManifest({ search: { faults: ['kill', 'operate'] } });
     const designs = drawn(30, 1, learntCapabilities(manifest));
     expect(kindsOf(designs)).toEqual(['kill', 'operate']);
-    expect(designs.flatMap(allFaults).find(({ kind }) => kind === 'operate')!.settings).toEqual({ as: 'promote' });
+    expect(designs.flatMap(({ faults }) => faults).find(({ kind }) => kind === 'operate')!.settings).toEqual({
+      as: 'promote',
+    });
     expect(kindsOf(drawn(30, 1, learntCapabilities(manifest, { faults: ['corrupt_file'] })))).toEqual(['corrupt_file']);
   });
 });

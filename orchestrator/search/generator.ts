@@ -20,8 +20,8 @@ const FIRST_MS = 20_000;
 /** Races between transactions need many of them and no fault, so half of their trials are short ones without. */
 const RACE_MS = 15_000;
 /** A trial's load is so many times as long as its start and its end, within limits. */
-const LOAD_PER_OVERHEAD = 6;
-const DURATION_MS_MIN = 30_000;
+const LOAD_PER_OVERHEAD = 5;
+const DURATION_MS_MIN = 36_000;
 const DURATION_MS_MAX = 60_000;
 /** The weight of the usual number of nodes. Each other number has the weight 1. */
 const USUAL_SIZE_WEIGHT = 5;
@@ -100,10 +100,11 @@ export class Generator {
       kind === 'upgrade' || upgrade === undefined || earlier!.faults.some((each) => each.kind === kind);
     const allowed = { ...choices, faults: choices.faults.filter(isAllowed) };
     const moves = allMoves(drawn.filter(isAllowed), choices.hasCrashPoints && !observations.calls.isEmpty);
-    const changes = new Changes({ nodes, nodesMax, hasLeader: choices.hasLeader, upgrade }, random);
+    const changes = new Changes({ nodes, nodesMax, hasLeader: choices.hasLeader, upgrade }, sampler);
     const processes = nodes / hostNodes;
-    const faults = new Sequence(moves, changes, {
+    const faults = new Sequence(changes, {
       choices: allowed,
+      moves,
       processes,
       durationMs,
       observations,

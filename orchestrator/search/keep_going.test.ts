@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import type { FaultKind, Objection } from '../model/index.ts';
-import { allFaults, type Design } from './design.ts';
+import type { Design } from './design.ts';
 import { defaultJobs } from './jobs/pool.ts';
 import { type Behaviour, fakeManifest, fakeSearch, LOST } from './testing/fake_search.ts';
 
 const parent = temporaryFolder();
 
 const restrictions = { faults: ['kill', 'pause', 'partition', 'power_failure'] as FaultKind[] };
-const kindsOf = (design: Design) => [...new Set(allFaults(design).map(({ kind }) => kind))];
+const kindsOf = (design: Design) => [...new Set(design.faults.map(({ kind }) => kind))];
 const crash = (anomaly: string): Objection => ({ checker: 'crash', alert: '', text: `node 0: ${anomaly}`, anomaly });
 const losesBy =
   (...causes: readonly FaultKind[]): Behaviour =>

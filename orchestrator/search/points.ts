@@ -1,6 +1,6 @@
 /** Names the crash points that trials have seen and struck. */
 import type { FaultKind, TrialResult } from '../model/index.ts';
-import { allFaults, type Design } from './design.ts';
+import type { Design } from './design.ts';
 
 /** Returns the names of the calls that the nodes made, such as `rename of snap/*.tmp during the start`. */
 export function seenPoints({ calls = [] }: TrialResult): string[] {
@@ -9,7 +9,7 @@ export function seenPoints({ calls = [] }: TrialResult): string[] {
 
 /** Returns an entry for each fault that has ended a node before or after a call. */
 export function struckPoints(design: Design, { injections = [] }: TrialResult): { kind: FaultKind; name: string }[] {
-  return allFaults(design).flatMap(({ name, kind, settings: { before_call, after_call, file, during } }) => {
+  return design.faults.flatMap(({ name, kind, settings: { before_call, after_call, file, during } }) => {
     const call = before_call ?? after_call;
     const hasStruck = injections.some((each) => each.name === name && each.hasStruck);
     return call !== undefined && hasStruck ? [{ kind, name: pointName(call, file, during) }] : [];

@@ -4,14 +4,14 @@ import { describe, expect, test } from '@jest/globals';
 import { parse } from 'yaml';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import { interruption } from '../model/interruption.ts';
-import { allFaults, type Design } from './design.ts';
+import type { Design } from './design.ts';
 import type { SearchResult } from './search.ts';
 import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST, METHODS } from './testing/fake_search.ts';
 
 const parent = temporaryFolder();
 
 const run = (behaviour: Behaviour, options?: FakeOptions) => fakeSearch(parent, behaviour, options);
-const has = (design: Design, kind: string) => allFaults(design).some((fault) => fault.kind === kind);
+const has = (design: Design, kind: string) => design.faults.some((fault) => fault.kind === kind);
 const lostByKill: Behaviour = (design) => has(design, 'kill') && { objections: [LOST] };
 const textOf = ({ finding }: SearchResult) => readFileSync(finding!.scenario, 'utf8');
 
@@ -35,7 +35,7 @@ describe('without a finding', () => {
 
   test('searches the load of a system without a fault, and says so', async () => {
     const { result, designs } = await run(() => false, { restrictions: { faults: [] }, searchMs: 60_000 });
-    expect(designs.flatMap(allFaults)).toEqual([]);
+    expect(designs.flatMap(({ faults }) => faults)).toEqual([]);
     expect(result.exitCode).toBe(0);
     expect(result.notCovered.leftOut.join()).toContain('only the load was searched');
   });

@@ -1,8 +1,7 @@
 /** The ways to make a trial smaller. Each try costs a whole trial, so large steps come first, and single faults last. */
 import { counted } from '../../basics/counted.ts';
 import { callOf, chainsOf, type Design, type Fault, type Load, shortestMs, timeText, wholeSeconds } from './design.ts';
-import { isChange } from './draw/changes.ts';
-import { isNoise } from './draw/sequence.ts';
+import { isChange } from './draw/moves.ts';
 import { fits } from './draw/targets.ts';
 import type { Space } from './space.ts';
 
@@ -120,12 +119,10 @@ function* fewerFaults(design: Design, { firstAtMs, struckAtMs }: Evidence): Iter
           return Math.max(0, fromMs - firstAtMs, firstAtMs - fromMs - lastsMs);
         }),
       );
-    const nearest = chains.filter(([first]) => !isNoise(first!)).sort((a, b) => distanceMs(a) - distanceMs(b));
-    for (const count of [3, 1].filter((each) => each < chains.length && nearest.length > 0))
+    const nearest = chains.toSorted((a, b) => distanceMs(a) - distanceMs(b));
+    for (const count of [3, 1].filter((each) => each < chains.length))
       yield only(named(nearest.slice(0, count).flat()), nearest.slice(0, count).flat());
   }
-  const meant = design.faults.filter((fault) => !isNoise(fault));
-  if (meant.length > 0 && meant.length < design.faults.length) yield only('without the noise', meant);
   const middle = Math.ceil(chains.length / 2);
   for (const half of chains.length > 1 ? [chains.slice(0, middle), chains.slice(middle)] : [])
     yield only(named(half.flat()), half.flat());
@@ -196,10 +193,15 @@ function* plainer(design: Design, space: Space): Iterable<Step> {
 }
 
 function* fewerNodes(design: Design, { sizes, hostNodes }: Space): Iterable<Step> {
+  // Changes were drawn for this number of nodes.
+  if (design.faults.some(({ kind }) => isChange(kind))) return;
   for (const nodes of sizes.filter((size) => size < design.nodes).sort((a, b) => a - b)) {
-    // In a cluster of one process, every target means that process.
-    const aimed = (target: Fault['target']) =>
-      nodes === hostNodes && /^(all|leader|follower|majority)$/.test(String(target)) ? 'any' : target;
+    const aimed = (target: Fault['target']) => {
+      if (typeof target !== 'string') return target;
+      // In a cluster of one process, every target means that process.
+      if (nodes === hostNodes && /^(all|leader|follower|majority)$/.test(target)) return 'any';
+      return target.replace(/(?<=^node:)\d+$/, (place) => String(Math.min(Number(place), nodes - 1)));
+    };
     const faults = design.faults.map((fault) => ({ ...fault, target: aimed(fault.target) }));
     yield { name: counted(nodes, 'node'), design: { ...design, nodes, faults } };
   }

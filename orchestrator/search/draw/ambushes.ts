@@ -1,65 +1,61 @@
 /** Chooses the calls and the lines of the log for which faults wait. */
 import type { FaultKind } from '../../model/index.ts';
 import type { Fault } from '../design.ts';
-import type { Observations, Sighting } from './observations.ts';
+import type { CallPlace, Observations, Sighting } from './observations.ts';
 import { evenly, oneIn, type Sampler } from './sampler.ts';
 
-export interface Ambush extends Pick<Fault, 'when' | 'settings'> {
-  /** Tells it from the others. */
-  readonly name: string;
+export interface Ambush extends Pick<Fault, 'settings'> {
   readonly withinMs: number;
-  /** When it will probably strike. It is undefined for a rare place, at which it waits while other faults strike. */
-  readonly expectedMs: number | undefined;
+  /** When it will probably strike. */
+  readonly expectedMs: number;
 }
 
-const NTH = [1, 2, 3];
 const MOMENTS = ['before_call', 'after_call'];
-/** A place is rare if a healthy node passes it less often than this. */
-const RARE_MS = 3000;
-const WITHIN_MS_MIN = 1500;
-const WITHIN_MS_MAX = 15_000;
+const NTH = [1, 2, 3];
+/** A node passes a frequent place at least this often. */
+export const FREQUENT_MS = 1000;
+/** The wait for a call of a start ends with that start. */
+const START_WITHIN_MS = 10_000;
 
-/** @param wanted `rare` leaves out the calls of a start, and those that a node makes all the time */
+/**
+ * Returns a point that comes soon, so that a chain can wait for it.
+ * @param everyMsMax how rare its call may be
+ */
 export function nextPoint(
   kind: FaultKind,
-  observations: Observations,
+  everyMsMax: number,
+  { calls, times }: Observations,
   sampler: Sampler,
-  wanted: 'any' | 'rare' = 'any',
 ): Ambush | undefined {
-  const { calls } = observations;
-  // A start may touch every file, so its calls would crowd out those of a running node.
-  const isAtStart = wanted === 'any' && kind !== 'io_error' && sampler.draw('at a start', oneIn(3));
-  const sighting =
-    calls.next(
-      ({ place, everyMs }) => (place.during === 'start') === isAtStart && (wanted === 'any' || everyMs > RARE_MS),
-    ) ?? calls.next(({ place }) => wanted === 'any' && (place.during === undefined || kind !== 'io_error'));
+  const running = () => calls.next(({ place, everyMs }) => place.during === undefined && everyMs <= everyMsMax);
+  const starting = () => (kind === 'io_error' ? undefined : calls.next(({ place }) => place.during === 'start'));
+  const sighting = sampler.draw('at a start', oneIn(2)) ? (starting() ?? running()) : (running() ?? starting());
   if (sighting === undefined) return undefined;
-  const { call, file, during } = sighting.place;
-  const name = [kind, call, file, during].join(' ');
-  const moment = kind === 'io_error' ? 'call' : sampler.draw(`moment of ${name}`, evenly(MOMENTS));
-  // Files come and go in bursts, and each burst has other names. So every other point counts the calls on all files.
-  const isCounted = call !== 'fsync' && sampler.draw('counts all files', oneIn(2));
-  const which = isCounted ? { nth: sampler.draw(`nth ${call} ${during}`, evenly(NTH)) } : { file };
-  const settings = { [moment]: call, ...which, ...(during !== undefined && { during }) };
-  const { startMs } = observations.times;
-  return {
-    name,
-    settings,
-    ...(during === undefined ? waitFor(sighting) : { withinMs: withinFor(startMs), expectedMs: startMs }),
-  };
+  const settings = pointAt(sighting.place, kind, sampler);
+  if (sighting.place.during === 'start') return { settings, withinMs: START_WITHIN_MS, expectedMs: times.startMs / 2 };
+  return { settings, withinMs: everyMsMax + FREQUENT_MS, expectedMs: sighting.everyMs / 2 };
 }
 
-/** After a fault, only the lines are awaited that a healthy cluster does not write. */
-export function nextLine({ logLines }: Observations, time: 'at any time' | 'after a fault'): Ambush | undefined {
-  const line = logLines.next(({ isRoutine }) => time === 'at any time' || !isRoutine);
-  return line && { name: 'a line', when: { log: line.place }, settings: {}, ...waitFor(line) };
+/** Returns the settings of a point at a call that a running node seldom makes. */
+export function nextRarePoint(
+  kind: FaultKind,
+  { calls }: Observations,
+  sampler: Sampler,
+): Fault['settings'] | undefined {
+  const isRunning = ({ place }: Sighting<CallPlace>) => place.during === undefined;
+  const sighting = calls.next((each) => isRunning(each) && each.everyMs > FREQUENT_MS) ?? calls.next(isRunning);
+  return sighting && pointAt(sighting.place, kind, sampler);
 }
 
-function waitFor({ everyMs, isRoutine }: Sighting<unknown>): Pick<Ambush, 'withinMs' | 'expectedMs'> {
-  if (isRoutine && everyMs <= RARE_MS) return { withinMs: withinFor(everyMs), expectedMs: Math.round(everyMs / 2) };
-  return { withinMs: WITHIN_MS_MAX, expectedMs: undefined };
+/** A line that was logged only once will hardly come again. */
+export function nextLine({ logLines }: Observations): Fault['when'] {
+  const line = logLines.next(({ count }) => count > 1);
+  return line && { log: line.place };
 }
 
-function withinFor(usualMs: number): number {
-  return Math.min(WITHIN_MS_MAX, Math.max(WITHIN_MS_MIN, Math.ceil((3 * usualMs) / 500) * 500));
+function pointAt({ call, file, during }: CallPlace, kind: FaultKind, sampler: Sampler): Fault['settings'] {
+  const moment = kind === 'io_error' ? 'call' : sampler.draw(`moment of ${call} ${file} ${during}`, evenly(MOMENTS));
+  // Unlinks come in bursts, and a crash in the middle of one leaves a gap.
+  const nth = call === 'unlink' && during === undefined ? sampler.draw(`nth of ${file}`, evenly(NTH)) : 1;
+  return { [moment]: call, file, ...(nth > 1 && { nth }), ...(during !== undefined && { during }) };
 }

@@ -1,10 +1,10 @@
 /** The upgrades and the changes of members in one trial. Each depends on those before it. */
 import type { SearchUpgrade } from '../../../api/system.ts';
-import type { Prng } from '../../../basics/prng.ts';
-import { FAULTS, type FaultKind } from '../../model/index.ts';
+import type { FaultKind } from '../../model/index.ts';
 import type { Fault } from '../design.ts';
+import { evenly, oneIn, type Sampler } from './sampler.ts';
 
-type Change = Pick<Fault, 'target' | 'settings'>;
+type Change = Pick<Fault, 'kind' | 'target' | 'settings'>;
 
 export interface ChangeOptions {
   readonly nodes: number;
@@ -19,45 +19,55 @@ const MEMBERS_MIN = 3;
 /** Nodes that are added to the cluster in one trial, at most. */
 const ADDED_MAX = 2;
 
-export function isChange(kind: FaultKind): boolean {
-  return kind === 'upgrade' || FAULTS[kind].family === 'membership';
-}
-
 export class Changes {
   readonly #options: ChangeOptions;
-  readonly #random: Prng;
+  readonly #sampler: Sampler;
   /** The steps of the upgrade that are left: each node forward, and then back if it can go back. */
   readonly #steps: Change[] = [];
   #added = 0;
   #removed = 0;
+  /** The node that was added last, until any node leaves. */
+  #newcomer: string | undefined;
 
-  constructor(options: ChangeOptions, random: Prng) {
+  constructor(options: ChangeOptions, sampler: Sampler) {
     const { nodes, upgrade } = options;
     this.#options = options;
-    this.#random = random;
+    this.#sampler = sampler;
     if (upgrade === undefined) return;
     for (const to of upgrade.reversible ? [upgrade.to, 'start'] : [upgrade.to])
-      for (let node = 0; node < nodes; node += 1) this.#steps.push({ target: `node:${node}`, settings: { to } });
+      for (let node = 0; node < nodes; node += 1)
+        this.#steps.push({ kind: 'upgrade', target: `node:${node}`, settings: { to } });
   }
 
   /**
-   * Returns the next change of this kind, and counts it as made. Returns undefined if the cluster allows none.
+   * Returns the next change of one of these kinds, and counts it as made. Returns undefined if the cluster allows none.
    * @param isLate whether the cluster may shrink so far that it serves nobody under a fault
    */
-  take(kind: FaultKind, isLate: boolean): Change | undefined {
-    const { nodes, nodesMax, hasLeader, upgrade } = this.#options;
-    if (kind === 'upgrade') return this.#steps.shift();
+  take(kinds: readonly FaultKind[], isLate: boolean): Change | undefined {
+    const { nodes, hasLeader, upgrade } = this.#options;
     // A new node has the old version, which need not be able to join. And the steps name the nodes by their places.
-    if (upgrade !== undefined) return undefined;
+    if (upgrade !== undefined) return this.#steps.shift();
+    const possible = kinds.filter((kind) => this.#allows(kind, isLate));
+    if (possible.length === 0) return undefined;
+    const kind = this.#sampler.draw(`change after ${this.#newcomer !== undefined}`, evenly(possible));
     if (kind === 'add') {
-      if (this.#added === Math.min(ADDED_MAX, nodesMax - nodes)) return undefined;
+      this.#newcomer = `node:${nodes + this.#added}`;
       this.#added += 1;
-      return { target: 'node', settings: {} };
+      return { kind, target: 'node', settings: {} };
     }
-    const members = nodes + this.#added - this.#removed;
-    if (members < MEMBERS_MIN || (members === MEMBERS_MIN && kind === 'remove' && !isLate)) return undefined;
     if (kind === 'remove') this.#removed += 1;
-    const target = this.#random.pick(hasLeader ? ['leader', 'follower'] : ['any']);
-    return { target, settings: { as: this.#random.pick(['planned', 'dead']) } };
+    const member = this.#sampler.draw('who leaves', evenly(hasLeader ? ['leader', 'follower'] : ['any']));
+    const isNewcomer = this.#newcomer !== undefined && this.#sampler.draw('the newcomer leaves', oneIn(2));
+    const target = isNewcomer ? this.#newcomer! : member;
+    this.#newcomer = undefined;
+    return { kind, target, settings: { as: this.#sampler.draw('how it leaves', evenly(['planned', 'dead'])) } };
+  }
+
+  #allows(kind: FaultKind, isLate: boolean): boolean {
+    const { nodes, nodesMax } = this.#options;
+    const members = nodes + this.#added - this.#removed;
+    if (kind === 'add') return this.#added < Math.min(ADDED_MAX, nodesMax - nodes);
+    if (kind === 'remove') return members > MEMBERS_MIN || (members === MEMBERS_MIN && isLate);
+    return kind === 'replace' && members >= MEMBERS_MIN;
   }
 }

@@ -1,10 +1,9 @@
 /** The last faults of a trial. Nothing follows that could repair what they have left, so the checkers see it. */
 import type { FaultKind } from '../../model/index.ts';
-import { TAIL_MS } from '../design.ts';
-import { nextPoint } from './ambushes.ts';
-import { CRASHES, type Move } from './moves.ts';
-import { evenly } from './sampler.ts';
-import { between } from './settings.ts';
+import { type Fault, TAIL_MS } from '../design.ts';
+import { drawCrash, isChange } from './moves.ts';
+import { evenly, oneIn } from './sampler.ts';
+import { between, briefMs } from './settings.ts';
 import type { Drawing, Timeline } from './timeline.ts';
 
 export interface Ending {
@@ -13,44 +12,69 @@ export interface Ending {
   addTo(timeline: Timeline): void;
 }
 
-const ABSENCES: readonly FaultKind[] = ['partition', 'pause', ...CRASHES];
 /** A node is away so long that the others may have compacted what it lacks, and then has this long to catch up. */
 const ABSENCE_MS = 7000;
-const CATCH_UP_MS = 3000;
-const DURATION_MS_MIN = 30_000;
+const CATCH_UP_MS = 7000;
+const OTHERS_RESTART_AT_MS = 4000;
+const POINTS_MAX = 14;
 
-export function drawEnding(moves: readonly Move[], drawing: Drawing): Ending | undefined {
-  const { sampler, processes, durationMs } = drawing;
-  const crashes = moves.filter(({ kind }) => CRASHES.includes(kind));
-  if (crashes.length === 0) return undefined;
-  const mayCatchUp = processes > 2 && durationMs >= DURATION_MS_MIN;
-  const ending = sampler.draw('ending', evenly(mayCatchUp ? ['crash', 'catch-up'] : ['crash', 'none']));
-  if (ending === 'none') return undefined;
-  const crash = sampler.draw('last crash', evenly(crashes));
-  return ending === 'crash' ? crashOfAll(crash, drawing) : catchUp(moves, crash, drawing);
+export function drawEnding(drawing: Drawing): Ending | undefined {
+  const { moves, sampler, processes, durationMs } = drawing;
+  const crash = drawCrash(moves, 'at the end', sampler);
+  if (crash === undefined) return undefined;
+  // A catch-up names its node, which a change may have removed.
+  const mayCatchUp =
+    processes > 2 && durationMs >= 2 * (ABSENCE_MS + CATCH_UP_MS) && !moves.some(({ kind }) => isChange(kind));
+  return mayCatchUp && !sampler.draw('ends with a crash', oneIn(3))
+    ? catchUp(crash, drawing)
+    : crashOfAll(crash, drawing);
 }
 
 /** All nodes start again, with nothing but their disks. */
-function crashOfAll({ kind }: Move, { durationMs, observations }: Drawing): Ending {
+function crashOfAll(kind: FaultKind, { durationMs, observations }: Drawing): Ending {
   const atMs = durationMs - TAIL_MS - Math.min(2000, observations.times.startMs + 200);
   return { atMs, addTo: (timeline) => timeline.add({ kind, target: 'all', settings: {}, atMs, lastsMs: 100 }) };
 }
 
-/** One node is away for long, and crashes while it catches up or just after. */
-function catchUp(moves: readonly Move[], crash: Move, drawing: Drawing): Ending {
-  const { durationMs, choices, observations, sampler, random } = drawing;
+/** One node is away for long, and crashes again and again while it catches up. */
+function catchUp(crash: FaultKind, drawing: Drawing): Ending {
+  const { moves, durationMs, processes, sampler, random } = drawing;
   const atMs = durationMs - TAIL_MS - CATCH_UP_MS - ABSENCE_MS;
-  const kind = ABSENCES.find((each) => moves.some((move) => move.kind === each))!;
-  const point = crash.isAtCall ? nextPoint(crash.kind, observations, sampler, 'rare') : undefined;
-  // A point is armed before the node returns, where that is possible.
-  const returnMs = point === undefined ? between(random, 100, 1500) : kind === 'partition' ? -100 : 0;
-  const waitMs = ABSENCE_MS + returnMs;
-  const second = { kind: crash.kind, target: 'same', settings: point?.settings ?? {}, lastsMs: 100 };
+  const returnMs = atMs + ABSENCE_MS;
+  const target = `node:${random.integer(0, processes)}`;
+  const isCutOff = moves.some(({ kind }) => kind === 'partition') && !sampler.draw('is down while away', oneIn(4));
   return {
     atMs,
     addTo(timeline) {
-      timeline.add({ kind, target: choices.hasLeader ? 'follower' : 'any', settings: {}, atMs, lastsMs: ABSENCE_MS });
-      timeline.add({ ...second, follows: true, waitMs, atMs: atMs + waitMs, withinMs: point && CATCH_UP_MS });
+      timeline.add({ kind: isCutOff ? 'partition' : crash, target, settings: {}, atMs, lastsMs: ABSENCE_MS });
+      // Most systems send a node the recent log from their memory. After a restart they have to send a snapshot.
+      if (isCutOff)
+        timeline.add({ kind: crash, target: 'all', settings: {}, atMs: atMs + OTHERS_RESTART_AT_MS, lastsMs: 100 });
+      const points = drawPoints(drawing);
+      for (const [place, { kind, settings }] of points.entries()) {
+        const armed = { atMs: returnMs - 300 + 10 * place, withinMs: CATCH_UP_MS - 1000 };
+        timeline.add({ kind, target, settings, lastsMs: briefMs(kind, random), ...armed });
+      }
+      const lastMs = points.length === 0 ? between(random, 100, 1500) : CATCH_UP_MS - 500;
+      timeline.add({ kind: crash, target, settings: {}, atMs: returnMs + lastMs, lastsMs: 100 });
     },
   };
+}
+
+/**
+ * Returns a point before each call that a running node is known to make, and one after half of them. Each strikes once, so
+ * the node gets a step further with each start.
+ */
+function drawPoints({ moves, observations, sampler }: Drawing): Pick<Fault, 'kind' | 'settings'>[] {
+  if (!moves.some(({ isAtCall }) => isAtCall)) return [];
+  const known = observations.calls.rarestFirst().filter(({ place }) => place.during === undefined);
+  const before = known.map(({ place: { call, file } }) => ({ before_call: call, file }));
+  const after = known
+    .filter(({ place: { call, file } }) => sampler.draw(`also after ${call} ${file}`, oneIn(2)))
+    .map(({ place: { call, file } }) => ({ after_call: call, file }));
+  // A catch-up may rename files that no trial has shown yet.
+  const unknown = { before_call: 'rename', nth: sampler.draw('nth rename', evenly([1, 2, 3])) };
+  return [unknown, ...before.slice(0, POINTS_MAX - 1 - Math.min(4, after.length)), ...after]
+    .slice(0, POINTS_MAX)
+    .map((settings) => ({ kind: drawCrash(moves, `at ${JSON.stringify(settings)}`, sampler)!, settings }));
 }

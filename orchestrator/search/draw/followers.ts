@@ -1,48 +1,40 @@
 /** Draws a fault that follows another: while that lasts, at its end, while the node returns, or on an event. */
 import { FAULTS, whyNotDuring } from '../../model/index.ts';
 import { type Fault, wholeSeconds } from '../design.ts';
-import { nextLine, nextPoint } from './ambushes.ts';
-import { CRASHES, type Move } from './moves.ts';
+import { FREQUENT_MS, nextPoint } from './ambushes.ts';
+import { CRASHES, keepsNode, type Move } from './moves.ts';
 import type { Times } from './observations.ts';
 import { evenly } from './sampler.ts';
 import { between } from './settings.ts';
 import { ANY_NODE, fits, type Target } from './targets.ts';
-import { type Drawing, type Drawn, keepsNode, type Start, type Timeline } from './timeline.ts';
+import type { Drawing, Drawn, Start, Timeline } from './timeline.ts';
 
-type Relation = 'during' | 'at its end' | 'on return' | 'ready' | 'elected' | 'logged';
-type Before = Drawn & { readonly strikesAtMs: number };
+type Relation = 'during' | 'at its end' | 'on return' | 'ready' | 'elected';
 
 /**
  * Returns undefined if the chain ends.
  * @param mayDisturb whether other nodes may be struck, too
  */
 export function drawFollower(
-  last: Drawn,
+  before: Drawn,
   move: Move,
   mayDisturb: boolean,
   timeline: Timeline,
   drawing: Drawing,
 ): Drawn | undefined {
   const { observations, sampler, random } = drawing;
-  const { strikesAtMs } = last;
-  if (strikesAtMs === undefined) return undefined;
-  const before = { ...last, strikesAtMs };
-  const relation = sampler.draw(
-    `relation to ${last.fault.kind}`,
-    evenly(relationsTo(before, move, observations.times)),
-  );
+  const relation = sampler.draw(`relation to ${before.fault.kind}`, evenly(relationsTo(before, observations.times)));
   const start = startAfter(before, relation, drawing);
-  const line = relation === 'logged' ? nextLine(observations, 'after a fault') : undefined;
-  const ambush = move.isAtCall ? nextPoint(move.kind, observations, sampler) : line;
-  if ((move.isAtCall || relation === 'logged') && ambush === undefined) return undefined;
-  const aims = aimsAfter(before, move, { ...start, when: line?.when ?? start.when }, mayDisturb, timeline, drawing);
+  const ambush = move.isAtCall ? nextPoint(move.kind, FREQUENT_MS, observations, sampler) : undefined;
+  if (move.isAtCall && ambush === undefined) return undefined;
+  const aims = aimsAfter(before, move, start, mayDisturb, timeline, drawing);
   if (aims.length === 0) return undefined;
   const aim = random.pick(aims);
-  const isAway = aim.target === 'same' && overlaps(before, start) && !keepsNode(last.fault.kind);
+  const isAway = aim.target === 'same' && overlaps(before, start) && !keepsNode(before.fault.kind);
   return timeline.draw(move, aim, start, { ambush, isAway, pace: mayDisturb ? 'sudden' : 'brief' });
 }
 
-function relationsTo({ fault, aim }: Before, { isAtCall }: Move, { electionMs }: Times): Relation[] {
+function relationsTo({ fault, aim }: Drawn, { electionMs }: Times): Relation[] {
   const { restartsNode = false } = FAULTS[fault.kind];
   const isNoticed = fault.lastsMs > electionMs && !keepsNode(fault.kind);
   const isPossible: Record<Relation, boolean> = {
@@ -51,13 +43,12 @@ function relationsTo({ fault, aim }: Before, { isAtCall }: Move, { electionMs }:
     'on return': true,
     ready: restartsNode && fault.lastsMs > 0,
     elected: aim.hasLeader && (restartsNode || isNoticed),
-    logged: isNoticed && !isAtCall,
   };
   return (Object.keys(isPossible) as Relation[]).filter((relation) => isPossible[relation]);
 }
 
 function startAfter(
-  { fault: { lastsMs }, strikesAtMs }: Before,
+  { fault: { lastsMs }, strikesAtMs }: Drawn,
   relation: Relation,
   { random, observations }: Drawing,
 ): Start {
@@ -74,12 +65,12 @@ function startAfter(
   if (relation === 'at its end') return after(lastsMs - 100);
   if (relation === 'on return') return after(lastsMs + between(random, 0, startMs + 500));
   if (relation === 'elected') return onEvent({ role: 'leader' }, electionMs);
-  return onEvent(relation === 'ready' ? 'ready' : undefined, lastsMs + startMs);
+  return onEvent('ready', lastsMs + startMs);
 }
 
 /** Returns the targets to pick from. The same nodes count twice; the others are another node, the leader and, after the heal, all. */
 function aimsAfter(
-  before: Before,
+  before: Drawn,
   { kind }: Move,
   start: Start,
   mayDisturb: boolean,
@@ -109,6 +100,6 @@ function aimsAfter(
   return aims.filter(({ target, nodes }) => fits({ kind, target: nodes > 1 ? 'all' : target }, processes, choices));
 }
 
-function overlaps({ fault, strikesAtMs }: Before, { when, atMs }: Start): boolean {
+function overlaps({ fault, strikesAtMs }: Drawn, { when, atMs }: Start): boolean {
   return when === undefined && atMs < strikesAtMs + fault.lastsMs;
 }

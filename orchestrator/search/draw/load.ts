@@ -15,9 +15,8 @@ const KEYS = [1, 3, undefined, 50, 1000];
  */
 const PACES: readonly { readonly rate?: number; readonly isPatient?: true }[] = [
   {},
-  { rate: 100 },
-  { rate: 60, isPatient: true },
-  { rate: 20, isPatient: true },
+  { rate: 150 },
+  { rate: 40, isPatient: true },
 ];
 /** A call is awaited for 40 % of the deadline, and that of a patient load outlasts an election. */
 const PATIENT_ELECTIONS = 5;

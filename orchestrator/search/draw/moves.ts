@@ -1,7 +1,6 @@
 /** Chooses the kinds of fault of a trial, and the move of each fault. A move is a kind, at a time or at a call. */
-import type { FaultKind } from '../../model/index.ts';
+import { FAULTS, type FaultKind } from '../../model/index.ts';
 import type { FaultChoice } from '../space.ts';
-import { isChange } from './changes.ts';
 import { oneIn, type Sampler } from './sampler.ts';
 
 export interface Move extends FaultChoice {
@@ -10,18 +9,33 @@ export interface Move extends FaultChoice {
 }
 
 export const CRASHES: readonly FaultKind[] = ['kill', 'power_failure'];
+export const CUTS: readonly FaultKind[] = ['pause', 'partition'];
+/** The faults under which a node runs on with a disk that misbehaves. */
+export const BAD_DISKS: readonly FaultKind[] = ['disk_full', 'disk_stall', 'io_error', 'slow_fsync', 'lying_fsync'];
+
 /** Every replicated system is built to survive these, and most bugs need one. */
-const CORE: readonly FaultKind[] = [...CRASHES, 'pause', 'partition'];
+export function isCore(kind: FaultKind): boolean {
+  return CRASHES.includes(kind) || CUTS.includes(kind);
+}
+
+export function isChange(kind: FaultKind): boolean {
+  return kind === 'upgrade' || FAULTS[kind].family === 'membership';
+}
+
+/** Whether the fault leaves a node in the cluster, though slow or unreliable. */
+export function keepsNode(kind: FaultKind): boolean {
+  return /^(latency|bandwidth|stall|packet_loss|message_|slow_fsync|lying_fsync|clock_skew|operate)/.test(kind);
+}
 
 /** Leaves some kinds out of a trial, since one may repair or hide what another has done (swarm testing, Groce et al., ISSTA 2012). */
 export function drawKinds(faults: readonly FaultChoice[], sampler: Sampler): readonly FaultChoice[] {
   const hasChanges = { upgrade: sampler.draw('upgrades', oneIn(4)), members: sampler.draw('members change', oneIn(3)) };
   const isKept = (kind: FaultKind) => {
     if (isChange(kind)) return kind === 'upgrade' ? hasChanges.upgrade : hasChanges.members;
-    return !sampler.draw(`without ${kind}`, oneIn(CORE.includes(kind) ? 5 : 2));
+    return !sampler.draw(`without ${kind}`, oneIn(isCore(kind) ? 8 : 2));
   };
   const kept = faults.filter(({ kind }) => isKept(kind));
-  return kept.some(({ kind }) => CORE.includes(kind)) ? kept : faults;
+  return kept.some(({ kind }) => isCore(kind)) ? kept : faults;
 }
 
 export function allMoves(faults: readonly FaultChoice[], hasCalls: boolean): Move[] {
@@ -31,19 +45,30 @@ export function allMoves(faults: readonly FaultChoice[], hasCalls: boolean): Mov
   ]);
 }
 
-/**
- * Cuts mostly begin a chain, since they need the other nodes to go on. Crashes at a time mostly follow, since they show
- * what the fault before them has left on the disk. A change only begins one.
- */
-export function drawMove(moves: readonly Move[], place: 'first' | 'follower', sampler: Sampler): Move | undefined {
+/** Cuts mostly begin a chain, since they need the other nodes to go on. */
+export function drawFirstMove(moves: readonly Move[], sampler: Sampler): Move {
   const weightOf = ({ kind, isAtCall }: Move) => {
-    // An upgrade takes a step for each node, and many bugs of membership need a second change.
-    if (isChange(kind)) return 4;
-    if (!CORE.includes(kind)) return 1;
-    if (isAtCall) return place === 'first' ? 3 : 2;
-    return CRASHES.includes(kind) === (place === 'follower') ? 4 : 1;
+    if (CUTS.includes(kind)) return 4;
+    return isAtCall || BAD_DISKS.includes(kind) ? 2 : 1;
   };
-  const possible = moves.filter(({ kind }) => place === 'first' || !isChange(kind));
-  const weighted = possible.map((move) => [move, weightOf(move)] as const);
-  return possible.length === 0 ? undefined : sampler.draw(`move of a ${place}`, weighted, 2);
+  const weighted = moves.map((move) => [move, weightOf(move)] as const);
+  return sampler.draw('first move', weighted, 2);
+}
+
+/** Crashes mostly follow, since they show what the fault before them has left on the disk. */
+export function drawNextMove(moves: readonly Move[], sampler: Sampler): Move | undefined {
+  const weighted = moves
+    .filter(({ kind }) => isCore(kind))
+    .map((move) => [move, CRASHES.includes(move.kind) && !move.isAtCall ? 2 : 1] as const);
+  return weighted.length === 0 ? undefined : sampler.draw('next move', weighted);
+}
+
+/**
+ * A power failure takes all that a kill does and more, so it is drawn twice as often.
+ * @param place names the crashes among which each kind gets its turn
+ */
+export function drawCrash(moves: readonly Move[], place: string, sampler: Sampler): FaultKind | undefined {
+  const kinds = CRASHES.filter((kind) => moves.some((move) => move.kind === kind));
+  const weighted = kinds.map((kind) => [kind, kind === 'kill' ? 1 : 2] as const);
+  return kinds.length === 0 ? undefined : sampler.draw(`crash ${place}`, weighted);
 }

@@ -1,6 +1,7 @@
 /** What the trials so far have shown about a system: its times, the calls that it makes, and the lines that it logs. */
-import type { CallCount, TrialResult } from '../../model/index.ts';
-import { callOf, type Design } from '../design.ts';
+import { type CallCount, FAULTS, type TrialResult } from '../../model/index.ts';
+import { mergeCounts } from '../../programs/index.ts';
+import type { Design } from '../design.ts';
 
 /** The times of a system, beside which the faults are short or long. */
 export interface Times {
@@ -12,13 +13,14 @@ export interface Times {
   readonly recoveryMs: number;
 }
 
+export type CallPlace = Omit<CallCount, 'count'>;
+
 /** A place at which a fault can wait: a call, or a line of the log. */
 export interface Sighting<Place> {
   readonly place: Place;
-  /** The usual time between two occurrences at one node. */
+  readonly count: number;
+  /** The time between two occurrences at one node, in the trial in which they were rarest. */
   readonly everyMs: number;
-  /** Whether a trial without faults had it. The others belong to elections, recoveries and catch-ups. */
-  readonly isRoutine: boolean;
 }
 
 /** The times of a system of which nothing was measured yet. */
@@ -26,28 +28,27 @@ const ASSUMED = { startMs: 1000, electionMs: 3000 };
 const HAND_OVER_MS_MAX = 1000;
 const ELECTION_MS_MIN = 500;
 const ELECTION_MS_MAX = 12_000;
+/** A call belongs to a start if at least this share of the starts has it. The others belong to a catch-up or an election. */
+const USUAL_SHARE = 0.6;
 
 /** Counts how often each place was seen, and how often a fault was aimed at it. */
 class Tally<Place> {
-  readonly #entries = new Map<string, { place: Place; count: number; nodeMs: number; isRoutine: boolean }>();
-  readonly #aimed = new Map<string, number>();
+  readonly #sightings = new Map<string, Sighting<Place>>();
+  readonly #turns = new Map<string, number>();
 
   get isEmpty(): boolean {
-    return this.#entries.size === 0;
+    return this.#sightings.size === 0;
   }
 
   /** @param nodeMs the time for which it was watched, summed over the nodes */
-  add(place: Place, count: number, nodeMs: number, isRoutine: boolean): void {
+  add(place: Place, count: number, nodeMs: number): void {
     const key = JSON.stringify(place);
-    const before = this.#entries.get(key) ?? { count: 0, nodeMs: 0, isRoutine };
-    const sums = { count: before.count + count, nodeMs: before.nodeMs + nodeMs };
-    this.#entries.set(key, { place, ...sums, isRoutine: isRoutine || before.isRoutine });
+    const before = this.#sightings.get(key) ?? { count: 0, everyMs: 0 };
+    this.#sightings.set(key, { place, count: before.count + count, everyMs: Math.max(before.everyMs, nodeMs / count) });
   }
 
-  /** Counts a further turn for a place at which a fault has waited in vain. */
-  miss(place: Place): void {
-    const key = JSON.stringify(place);
-    this.#aimed.set(key, (this.#aimed.get(key) ?? 0) + 1);
+  rarestFirst(): Sighting<Place>[] {
+    return [...this.#sightings.values()].sort((a, b) => b.everyMs - a.everyMs);
   }
 
   /**
@@ -55,20 +56,17 @@ class Tally<Place> {
    * rare ones go first: faults at random times meet the frequent ones anyway.
    */
   next(isWanted: (sighting: Sighting<Place>) => boolean): Sighting<Place> | undefined {
-    const [first] = [...this.#entries]
-      .map(([key, { place, count, nodeMs, isRoutine }]) => {
-        const sighting = { place, everyMs: nodeMs / count, isRoutine };
-        return { key, sighting, turns: this.#aimed.get(key) ?? 0 };
-      })
-      .filter(({ sighting }) => isWanted(sighting))
-      .sort((a, b) => a.turns - b.turns || b.sighting.everyMs - a.sighting.everyMs);
-    if (first !== undefined) this.#aimed.set(first.key, first.turns + 1);
-    return first?.sighting;
+    const turnsOf = ({ place }: Sighting<Place>) => this.#turns.get(JSON.stringify(place)) ?? 0;
+    const [first] = this.rarestFirst()
+      .filter(isWanted)
+      .sort((a, b) => turnsOf(a) - turnsOf(b));
+    if (first !== undefined) this.#turns.set(JSON.stringify(first.place), turnsOf(first) + 1);
+    return first;
   }
 }
 
 export class Observations {
-  readonly calls = new Tally<Omit<CallCount, 'count'>>();
+  readonly calls = new Tally<CallPlace>();
   /** The places are regular expressions. */
   readonly logLines = new Tally<string>();
   readonly #overheadsMs: number[] = [];
@@ -99,21 +97,18 @@ export class Observations {
   }
 
   add({ nodes, durationMs, faults }: Design, result: TrialResult): void {
-    const { timings, calls = [], logPatterns = [], loadSeconds, seconds } = result;
+    const { timings, calls = [], logPatterns = [], injections = [], loadSeconds, seconds } = result;
     this.#overheadsMs.push(seconds * 1000 - (loadSeconds === undefined ? durationMs : loadSeconds * 1000));
     this.#startsMs.push(...(timings?.startMs ?? []));
     this.#electionsMs.push(...(timings?.electionMs ?? []));
-    const isRoutine = faults.length === 0;
-    this.#faultyTrials += isRoutine ? 0 : 1;
-    for (const { call, file, during, count } of calls)
-      this.calls.add({ call, file, during }, count, nodes * durationMs, isRoutine);
-    const missed = new Set(result.injections?.filter(({ hasStruck }) => !hasStruck).map(({ name }) => name));
-    for (const fault of faults.filter((each) => missed.has(each.name) && callOf(each) !== undefined)) {
-      const { file, during } = fault.settings;
-      this.calls.miss({ call: callOf(fault), file, during } as Omit<CallCount, 'count'>);
-    }
+    this.#faultyTrials += faults.length === 0 ? 0 : 1;
+    const restarts = injections.filter(({ kind, hasStruck }) => hasStruck && FAULTS[kind].restartsNode);
+    const starts = restarts.flatMap((restart) => restart.nodes).length;
+    const usual = calls.map((row) => (row.count < USUAL_SHARE * starts ? { ...row, during: undefined } : row));
+    for (const { call, file, during, count } of mergeCounts(usual))
+      this.calls.add({ call, file, during }, count, nodes * durationMs);
     for (const { regex, count, isUnderLoad } of logPatterns)
-      if (isUnderLoad) this.logLines.add(regex, count, nodes * durationMs, isRoutine);
+      if (isUnderLoad) this.logLines.add(regex, count, nodes * durationMs);
   }
 }
 

@@ -1,70 +1,65 @@
 /**
  * Draws the faults of a trial in chains. The chains take turns: each begins when the cluster has recovered from the last, and
- * its faults overlap or come before the recovery. Faults that wait for something rare stand aside, and strike whenever that comes.
+ * its faults overlap or come before the recovery.
  */
 import type { FaultKind } from '../../model/index.ts';
-import { type Fault, TAIL_MS } from '../design.ts';
-import { nextLine, nextPoint } from './ambushes.ts';
-import { type Changes, isChange } from './changes.ts';
+import { TAIL_MS } from '../design.ts';
+import { FREQUENT_MS, nextPoint } from './ambushes.ts';
+import { addAsides } from './asides.ts';
+import type { Changes } from './changes.ts';
 import { drawEnding } from './endings.ts';
 import { drawFollower } from './followers.ts';
-import { CRASHES, drawMove, type Move } from './moves.ts';
+import { CUTS, drawFirstMove, drawNextMove, isChange, isCore, type Move } from './moves.ts';
 import { evenly, oneIn, type Weights } from './sampler.ts';
-import { between, type Pace } from './settings.ts';
+import { drawSequel } from './sequels.ts';
+import { between, briefMs, type Pace } from './settings.ts';
 import { ANY_NODE, SCOPES, type Scope, targetsOf } from './targets.ts';
 import { type Drawing, type Drawn, type Start, Timeline } from './timeline.ts';
 
-/** The mean time between two faults. While a trial is behind, fewer chains cost an election. */
-const PACE_MS = 1150;
+/** The mean time between two faults. While a trial is behind, fewer chains cost an election, and recoveries get brief cuts. */
+const PACE_MS = 1400;
+const SLACK_MS = 10_000;
 const LAST_CHAIN_MS = 1500;
-const RARE_POINT_EVERY_MS = 5000;
-const SLACK_MS = 15_000;
 /** How often each scope is struck. A cut matters most at the leader, whom the others then replace. */
 const SCOPES_OF_CUTS: Readonly<Record<Scope, number>> = { one: 1, leader: 2, many: 1 };
-const NOISE: readonly FaultKind[] = ['pause', 'partition', 'disk_stall'];
-const NOISE_MS_MAX = 400;
-const CHAIN_MAX = 4;
-const CHANCE_TO_FOLLOW = 0.55;
+/** Several nodes may wait this long for a call. It is the only way to see what the others would otherwise repair. */
+const MANY_WAIT_MS = 4000;
+const CHAIN_MAX = 5;
+const CHANCE_TO_FOLLOW = 0.65;
 /** Clients are served for this long before a chain, so that there is something to lose. */
-const CALM_MS = [100, 200, 300, 1000];
+const CALM_MS = [100, 200, 300, 600];
 /** The load that is left after a change, at least. A change may have to wait for the cluster. */
 const CHANGE_MS = 8000;
 /** The first of these that is allowed takes the leader away while an election is timed. */
 const MEASURING: readonly FaultKind[] = ['kill', 'power_failure', 'pause', 'partition'];
 const MEASURING_MS = 6000;
 
-export function isNoise({ kind, lastsMs, follows, calmMs, when }: Fault): boolean {
-  return NOISE.includes(kind) && lastsMs <= NOISE_MS_MAX && (follows ?? calmMs ?? when) === undefined;
-}
-
 export class Sequence {
-  readonly #moves: readonly Move[];
   readonly #changes: Changes;
   readonly #drawing: Drawing;
   readonly #timeline: Timeline;
 
-  constructor(moves: readonly Move[], changes: Changes, drawing: Drawing) {
-    this.#moves = moves;
+  constructor(changes: Changes, drawing: Drawing) {
     this.#changes = changes;
     this.#drawing = drawing;
     this.#timeline = new Timeline(drawing);
   }
 
-  draw(): Fault[] {
-    const { sampler, random, durationMs } = this.#drawing;
+  draw(): Timeline['faults'] {
+    const { moves, sampler, random, durationMs } = this.#drawing;
     const { faults, forecast } = this.#timeline;
     const fromMs = this.#measureTimes() ?? 2000;
-    const ending = drawEnding(this.#moves, this.#drawing);
+    const ending = drawEnding(this.#drawing);
     const untilMs = ending?.atMs ?? durationMs - TAIL_MS;
     let atMs = fromMs;
-    while (this.#moves.length > 0 && atMs < untilMs - LAST_CHAIN_MS) {
+    while (moves.length > 0 && atMs < untilMs - LAST_CHAIN_MS) {
       const calmMs = random.pick(CALM_MS);
-      const mayDisturb = faults.length >= (atMs - SLACK_MS) / PACE_MS || !sampler.draw('spares the leader', oneIn(3));
-      const struckAtMs = this.#chain({ atMs: atMs + calmMs, calmMs }, mayDisturb);
-      atMs = struckAtMs === undefined ? atMs + 100 : forecast.wholeFrom(struckAtMs);
+      const mayDisturb = faults.length >= (atMs - SLACK_MS) / PACE_MS || !sampler.draw('spares the leader', oneIn(2));
+      const last = this.#chain({ atMs: atMs + calmMs, calmMs }, mayDisturb);
+      if (last !== undefined) this.#disturbRecovery(last, Math.min(untilMs, forecast.wholeFrom(last.strikesAtMs)));
+      atMs = last === undefined ? atMs + 100 : forecast.wholeFrom(last.strikesAtMs);
     }
-    this.#addRarePoints(fromMs, untilMs);
-    this.#addNoise(fromMs, untilMs);
+    addAsides(this.#timeline, fromMs, untilMs, this.#drawing);
     ending?.addTo(this.#timeline);
     return faults;
   }
@@ -85,85 +80,68 @@ export class Sequence {
     return 1000 + MEASURING_MS + observations.times.startMs;
   }
 
-  /** Rare calls take long to come, so further points wait for them all through the trial. */
-  #addRarePoints(fromMs: number, untilMs: number): void {
-    const { observations, sampler } = this.#drawing;
-    const crashes = this.#moves.filter(({ kind, isAtCall }) => isAtCall && CRASHES.includes(kind));
-    for (let atMs = fromMs; crashes.length > 0 && atMs < untilMs - RARE_POINT_EVERY_MS; atMs += RARE_POINT_EVERY_MS) {
-      const move = sampler.draw('rare point', evenly(crashes));
-      const point = nextPoint(move.kind, observations, sampler, 'rare');
-      const ambush = point && { ...point, expectedMs: undefined, withinMs: Math.min(point.withinMs, untilMs - atMs) };
-      if (ambush !== undefined) this.#timeline.draw(move, ANY_NODE, { atMs }, { ambush, pace: 'brief' });
+  /** While the trial is behind its pace, brief cuts delay and drop the messages of an election or a catch-up. */
+  #disturbRecovery({ strikesAtMs }: Drawn, wholeAtMs: number): void {
+    const { moves, sampler, random, processes } = this.#drawing;
+    const cuts = moves.filter(({ kind }) => CUTS.includes(kind));
+    let atMs = strikesAtMs;
+    while (cuts.length > 0 && processes > 1 && this.#timeline.faults.length < wholeAtMs / PACE_MS) {
+      const { kind } = sampler.draw('brief cut', evenly(cuts));
+      const [waitMs, lastsMs] = [between(random, 600, 1200), briefMs(kind, random)];
+      atMs += waitMs;
+      if (atMs + lastsMs > wholeAtMs) return;
+      this.#timeline.add({ kind, target: 'any', settings: {}, follows: true, atMs, waitMs, lastsMs });
     }
   }
 
   /**
-   * Fills the trial up to its pace with brief faults of any node, which take no turn. They delay and drop messages in the
-   * middle of elections and catch-ups.
-   */
-  #addNoise(fromMs: number, untilMs: number): void {
-    const { sampler, random, durationMs, processes, choices } = this.#drawing;
-    const brief = choices.faults.filter(({ kind }) => NOISE.includes(kind));
-    const inTurns = this.#timeline.faults.filter(({ calmMs, follows }) => follows || calmMs !== undefined);
-    const missing = Math.floor((durationMs - fromMs) / PACE_MS) - inTurns.length;
-    const gapMs = (untilMs - fromMs) / missing;
-    for (let place = 0; brief.length > 0 && processes > 1 && place < missing; place += 1) {
-      const { kind } = sampler.draw('noise', evenly(brief));
-      const atMs = between(random, fromMs + place * gapMs, fromMs + (place + 0.5) * gapMs);
-      this.#timeline.add({ kind, target: 'any', settings: {}, atMs, lastsMs: between(random, 150, NOISE_MS_MAX) });
-    }
-  }
-
-  /**
-   * Draws a chain. Returns when its last fault will strike, or undefined if it takes no turn.
+   * Draws a chain, and returns its last fault.
    * @param mayDisturb whether it may cost the cluster its leader or its majority
    */
-  #chain(turn: Start, mayDisturb: boolean): number | undefined {
-    const { sampler, random } = this.#drawing;
-    const move = drawMove(this.#moves, 'first', sampler)!;
-    let last = isChange(move.kind) ? this.#change(move, turn) : this.#first(move, turn, mayDisturb);
-    for (let length = 1; last && length < CHAIN_MAX && random.float() < CHANCE_TO_FOLLOW; length += 1) {
-      const next = drawMove(this.#moves, 'follower', sampler);
+  #chain(turn: Start, mayDisturb: boolean): Drawn | undefined {
+    const { moves, sampler, random } = this.#drawing;
+    const first = this.#change(turn) ?? this.#first(turn, mayDisturb);
+    if (first === undefined) return undefined;
+    const sequel = drawSequel(first, this.#timeline, this.#drawing);
+    let last = sequel ?? first;
+    for (let length = sequel ? 2 : 1; length < CHAIN_MAX && random.float() < CHANCE_TO_FOLLOW; length += 1) {
+      const next = drawNextMove(moves, sampler);
       last = (next && drawFollower(last, next, mayDisturb, this.#timeline, this.#drawing)) ?? last;
     }
-    return last?.strikesAtMs;
+    return last;
   }
 
-  #first(move: Move, turn: Start, mayDisturb: boolean): Drawn | undefined {
-    const { processes, choices, observations, sampler, random } = this.#drawing;
+  #first(turn: Start, mayDisturb: boolean): Drawn | undefined {
+    const { moves, processes, choices, observations, sampler } = this.#drawing;
+    const others = moves.filter(({ kind }) => !isChange(kind));
+    if (others.length === 0) return undefined;
+    const move = drawFirstMove(others, sampler);
     const possible = SCOPES.filter((scope) => targetsOf(move, scope, processes, choices).length > 0);
     if (possible.length === 0) return undefined;
-    const isOnLine = !move.isAtCall && sampler.draw('on a line', oneIn(8));
-    const line = isOnLine ? nextLine(observations, 'at any time') : undefined;
-    const ambush = move.isAtCall ? nextPoint(move.kind, observations, sampler) : line;
+    const scopes: Weights<Scope> = possible.map((each) => [each, CUTS.includes(move.kind) ? SCOPES_OF_CUTS[each] : 1]);
+    const scope = mayDisturb ? sampler.draw(`scope of ${move.kind} ${move.isAtCall}`, scopes) : possible[0]!;
+    const everyMsMax = scope === 'many' ? MANY_WAIT_MS : FREQUENT_MS;
+    const ambush = move.isAtCall ? nextPoint(move.kind, everyMsMax, observations, sampler) : undefined;
     if (move.isAtCall && ambush === undefined) return undefined;
-    const isCut = move.kind === 'pause' || move.kind === 'partition';
-    const scopes: Weights<Scope> = possible.map((each) => [each, isCut ? SCOPES_OF_CUTS[each] : 1]);
-    const scope = mayDisturb ? sampler.draw(`scope of ${ambush?.name ?? move.kind}`, scopes) : possible[0]!;
     const aim = sampler.draw(`target of ${move.kind} ${scope}`, evenly(targetsOf(move, scope, processes, choices)));
-    // The first of several nodes that reaches a call stays down until the others have, so that takes a turn.
-    const isAside = ambush !== undefined && ambush.expectedMs === undefined && !(move.isAtCall && aim.nodes > 1);
-    const start = isAside ? { atMs: turn.atMs } : turn;
-    if (line === undefined)
-      return this.#timeline.draw(move, aim, start, { ambush, pace: paceOf(mayDisturb, processes) });
-    const waitMs = random.pick([0, between(random, 0, 300)]);
-    const same = scope === 'many' ? aim : { ...ANY_NODE, target: 'same' };
-    return this.#timeline.draw(move, same, { ...start, waitMs }, { ambush, pace: 'sudden' });
+    return this.#timeline.draw(move, aim, turn, { ambush, pace: paceOf(move, mayDisturb, processes) });
   }
 
-  #change({ kind }: Move, turn: Start): Drawn | undefined {
-    const { durationMs, observations } = this.#drawing;
+  /** In a trial with changes, two of three chains begin with one. An upgrade has a step for each node, and members change again. */
+  #change(turn: Start): Drawn | undefined {
+    const { moves, durationMs, observations, sampler } = this.#drawing;
+    const kinds = moves.map(({ kind }) => kind).filter(isChange);
     const strikesAtMs = turn.atMs + observations.times.startMs + observations.times.electionMs;
-    const isLate = turn.atMs > durationMs / 2;
-    const change = strikesAtMs < durationMs - CHANGE_MS ? this.#changes.take(kind, isLate) : undefined;
-    return (
-      change && { fault: this.#timeline.add({ kind, ...change, lastsMs: 0, ...turn }), aim: ANY_NODE, strikesAtMs }
-    );
+    if (kinds.length === 0 || strikesAtMs >= durationMs - CHANGE_MS || sampler.draw('no change', oneIn(3)))
+      return undefined;
+    const change = this.#changes.take(kinds, turn.atMs > durationMs / 3);
+    return change && { fault: this.#timeline.add({ ...change, lastsMs: 0, ...turn }), aim: ANY_NODE, strikesAtMs };
   }
 }
 
 /** Nobody goes on without a lone node, so it gains little from being away for long. */
-function paceOf(mayDisturb: boolean, processes: number): Pace {
+function paceOf({ kind }: Move, mayDisturb: boolean, processes: number): Pace {
+  if (!isCore(kind)) return 'lasting';
   if (!mayDisturb) return 'brief';
   return processes === 1 ? 'sudden' : 'lasting';
 }

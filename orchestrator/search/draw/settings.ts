@@ -69,9 +69,14 @@ export function drawLength(
     `length of ${pace} ${pool}`,
     LENGTHS[restartsNode && pace === 'lasting' ? 'sudden' : pace],
   );
-  if (length === 'brief') return restartsNode ? between(random, 50, 200) : between(random, 200, 500);
+  if (length === 'brief') return briefMs(kind, random);
   if (length === 'short') return between(random, electionMs, electionMs * 1.5 + 700);
   return between(random, electionMs * 1.5 + 1000, electionMs * 1.5 + 3000);
+}
+
+/** Draws a length that is over before the other nodes notice. A node that has crashed needs further time to start. */
+export function briefMs(kind: FaultKind, random: Prng): number {
+  return FAULTS[kind].restartsNode ? between(random, 50, 200) : between(random, 200, 500);
 }
 
 /** Draws a time in milliseconds, rounded to ten. */

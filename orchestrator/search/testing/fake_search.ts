@@ -9,7 +9,7 @@ import type { ConnectionMethods } from '../../model/bridge.ts';
 import type { Objection, TrialResult } from '../../model/trial.ts';
 import { Capabilities, type Restrictions } from '../capabilities.ts';
 import type { TrialRunner } from '../context.ts';
-import { allFaults, type Design } from '../design.ts';
+import type { Design } from '../design.ts';
 import { SearchFolder } from '../folder.ts';
 import { type Budgets, search } from '../search.ts';
 
@@ -57,7 +57,7 @@ function cleanResult(design: Design, directory: string): TrialResult {
     judged: ['durability'],
     undecided: {},
     operations: 1000,
-    faults: Object.fromEntries(allFaults(design).map(({ kind }) => [kind, 2])),
+    faults: Object.fromEntries(design.faults.map(({ kind }) => [kind, 2])),
     methods: METHODS,
     hasLeader: true,
     seconds: (design.durationMs + OVERHEAD_MS) / 1000,
