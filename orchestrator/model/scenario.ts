@@ -220,6 +220,8 @@ export interface FaultPlan {
   readonly after?: { readonly fault: string; readonly waitMs: number; readonly isEachTime?: true };
   /** Set if the fault takes turns with the others that have it, and waits until the cluster has been calm for this long. */
   readonly calmMs?: number;
+  /** With `calmMs`: the last time for its turn, from the start of the load. */
+  readonly untilMs?: number;
   /** Set if the fault, once it is due, waits for an event, and starts `waitMs` after that. `after.waitMs` is then 0. */
   readonly when?: { readonly event: FaultEvent; readonly waitMs: number };
   /** How long the fault waits for its event and its target, and then for its call. If absent, each has its default. */

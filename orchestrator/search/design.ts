@@ -56,6 +56,8 @@ export interface Fault {
   readonly follows?: true;
   /** Set if it waits for its turn, and then until the cluster has been calm for this long. */
   readonly calmMs?: number;
+  /** The last time for its turn. */
+  readonly untilMs?: number;
   readonly when?: FaultTrigger;
   /** The pause after the event, or else after the fault that it follows. */
   readonly waitMs?: number;
@@ -165,13 +167,14 @@ function loadSource({ load, durationMs }: Design): object {
 }
 
 function faultSource(fault: Fault, place: number, faults: readonly Fault[]): object {
-  const { name, kind, target, settings, lastsMs, atMs, follows, calmMs, when, waitMs = 0, withinMs } = fault;
+  const { name, kind, target, settings, lastsMs, atMs, follows, calmMs, untilMs, when, waitMs = 0, withinMs } = fault;
   // The cluster sets the pace. Half of the forecast does not hold it up, and leaves some load before a fault that is shrunk to.
   const dueMs = calmMs === undefined ? atMs : Math.round(atMs / 200) * 100;
   return {
     name,
     ...(follows ? { after: faults[place - 1]!.name } : { at: timeText(dueMs) }),
     calm: calmMs && timeText(calmMs),
+    until: untilMs && timeText(untilMs),
     when,
     wait: waitMs > 0 ? timeText(waitMs) : undefined,
     [kind]: target,

@@ -47,6 +47,7 @@ export function doubled(design: Design): Design {
     ...fault,
     name: `${fault.name}-at-${Math.round((fault.atMs + durationMs) / 1000)}`,
     atMs: fault.atMs + durationMs,
+    untilMs: fault.untilMs && fault.untilMs + durationMs,
   }));
   return { ...design, durationMs: 2 * durationMs, faults: [...faults, ...later] };
 }
@@ -61,10 +62,22 @@ function isAllowed(design: Design, space: Space): boolean {
   if (offered !== undefined && keys !== undefined && offered.keysMax === 0) return false;
   if (keys !== undefined && keys < (offered?.keysMin ?? 1)) return false;
   if (offered !== undefined && mix !== undefined && !offered.writes.some((kind) => kind in mix)) return false;
+  if (!areChangesPossible(design)) return false;
   return design.faults.every(
     (each) =>
       choices.faults.some(({ kind }) => kind === each.kind) && fits(each, design.nodes / space.hostNodes, choices),
   );
+}
+
+/** Without an `add`, a later change may name a node that never joined, or take the last member. */
+function areChangesPossible({ nodes, faults }: Design): boolean {
+  let [members, places] = [nodes, nodes];
+  return faults.every(({ kind, target }) => {
+    const isKnown = Number(/^node:(\d+)$/.exec(String(target))?.[1] ?? 0) < places;
+    if (kind === 'add') places += 1;
+    members += kind === 'add' ? 1 : kind === 'remove' ? -1 : 0;
+    return isKnown && members > 0;
+  });
 }
 
 /** Removes faults. One that followed a removed fault gets the time and, if it meant the same nodes, the target of that. */
@@ -82,6 +95,7 @@ function keeping(design: Design, isKept: (fault: Fault) => boolean): Design {
           ...alone,
           target,
           calmMs: chain[0]!.calmMs,
+          untilMs: chain[0]!.untilMs,
           withinMs: callOf(fault) === undefined ? undefined : fault.withinMs,
         },
       ];
@@ -160,13 +174,18 @@ function* shorter(design: Design, { firstAtMs }: Evidence): Iterable<Step> {
       .map(step);
     return;
   }
+  const chains = chainsOf(design.faults);
+  const savedBefore = new Map<readonly Fault[], number>();
   let savedMs = 0;
   let freeAtMs = 0;
-  const faults = chainsOf(design.faults).flatMap((chain) => {
+  for (const chain of chains.toSorted(([a], [b]) => a!.atMs - b!.atMs)) {
     savedMs += Math.max(0, chain[0]!.atMs - freeAtMs - LEAD_MS);
     freeAtMs = Math.max(freeAtMs, ...chain.map(({ atMs, lastsMs }) => atMs + lastsMs));
-    return chain.map((fault) => ({ ...fault, atMs: fault.atMs - savedMs }));
-  });
+    savedBefore.set(chain, savedMs);
+  }
+  const faults = chains.flatMap((chain) =>
+    chain.map((fault) => ({ ...fault, atMs: fault.atMs - savedBefore.get(chain)! })),
+  );
   const closer = trimmed({ ...design, faults, load: { ...design.load, idle: undefined } });
   yield* [closer, trimmed(design)].filter(isWorthIt).map(step);
 }

@@ -6,7 +6,7 @@ import { LEADER } from '../../model/index.ts';
 import type { CheckInput } from './check_input.ts';
 
 export function* eventProblems({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  for (const [index, { when, withinMs, calmMs, after, repeat }] of scenario.faults.entries()) {
+  for (const [index, { when, withinMs, calmMs, untilMs, atMs, after, repeat }] of scenario.faults.entries()) {
     const mistake = when && eventMistake(when.event, manifest);
     if (mistake !== undefined) yield at.problem(['faults', index, 'when'], mistake);
     if (calmMs !== undefined && (after ?? repeat) !== undefined)
@@ -14,6 +14,10 @@ export function* eventProblems({ scenario, manifest, at }: CheckInput): Iterable
         ['faults', index, 'calm'],
         '`calm` is for the first fault of a chain, and goes with neither `after` nor `every`',
       );
+    if (untilMs !== undefined && calmMs === undefined)
+      yield at.problemOfName(['faults', index, 'until'], '`until` is the last time for a turn, and needs `calm`');
+    else if (untilMs !== undefined && untilMs <= atMs)
+      yield at.problem(['faults', index, 'until'], '`until` is not after `at`: expected a later time');
     if (withinMs === 0) yield at.problem(['faults', index, 'within'], '`within` is 0s: expected more');
   }
 }

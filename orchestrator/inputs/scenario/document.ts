@@ -91,6 +91,7 @@ export interface FaultSource extends Readonly<Partial<Record<Exclude<FaultKind, 
   readonly when?: 'ready' | 'role_change' | { readonly role: string } | { readonly log: string };
   readonly within?: string;
   readonly calm?: string;
+  readonly until?: string;
   readonly wait?: string;
   /** A duration, or `never`. Absent only for a kind with `needsNoHeal` or `mayHealAtOnce`. */
   readonly heal_after?: string;

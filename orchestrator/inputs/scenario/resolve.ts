@@ -189,6 +189,7 @@ function faultPlan(
     atMs: scaled(changes?.at ?? fault.at ?? '0'),
     ...(fault.after && { after: { fault: fault.after, waitMs: fault.when ? 0 : waitMs } }),
     ...(fault.when && { when: { event: faultEvent(fault.when), waitMs } }),
+    ...(fault.until && { untilMs: scaled(fault.until) }),
     // The system's events do not come sooner with a time scale.
     ...(fault.calm && { calmMs: duration(fault.calm) }),
     ...(fault.within && { withinMs: duration(fault.within) }),

@@ -254,10 +254,10 @@ export class FaultScheduler {
     if (watch === undefined) return refuse('this backend cannot tell when the cluster is calm');
     await untilOrSkipped(clock, dueAt, signal, schedule.cutShort);
     const lastAt = schedule.loadEndsAt - (plan.isPermanent ? 0 : plan.healAfterMs) - CALM_TAIL_MS;
-    if (await this.#calm.wait(plan, lastAt, signal, schedule.cutShort)) return true;
-    return (
-      !schedule.cutShort?.aborted && refuse('its turn in a calm cluster did not come while enough of the load was left')
-    );
+    const untilAt = schedule.loadStartedAt + (plan.untilMs ?? Number.POSITIVE_INFINITY);
+    if (await this.#calm.wait(plan, Math.min(lastAt, untilAt), signal, schedule.cutShort)) return true;
+    const limit = untilAt < lastAt ? `until ${durationLiteral(plan.untilMs!)}` : 'while enough of the load was left';
+    return !schedule.cutShort?.aborted && refuse(`its turn in a calm cluster did not come ${limit}`);
   }
 
   /** Waits for the fault's event, and then for its `wait`. Returns false if it is not to be injected. */

@@ -11,7 +11,6 @@ export interface Ambush extends Pick<Fault, 'settings'> {
 }
 
 const MOMENTS = ['before_call', 'after_call'];
-const NTH = [1, 2, 3];
 /** A node passes a frequent place at least this often. */
 export const FREQUENT_MS = 1000;
 /** The wait for a call of a start ends with that start. */
@@ -36,18 +35,17 @@ export function nextPoint(
   return { settings, withinMs: everyMsMax + FREQUENT_MS, expectedMs: sighting.everyMs / 2 };
 }
 
-/** Returns the settings of a point at a call that a running node seldom makes. */
+/** Returns the settings of a point at a call that a running node seldom makes. One that was seen only once will hardly come again. */
 export function nextRarePoint(
   kind: FaultKind,
   { calls }: Observations,
   sampler: Sampler,
 ): Fault['settings'] | undefined {
-  const isRunning = ({ place }: Sighting<CallPlace>) => place.during === undefined;
+  const isRunning = ({ place, count }: Sighting<CallPlace>) => place.during === undefined && count > 1;
   const sighting = calls.next((each) => isRunning(each) && each.everyMs > FREQUENT_MS) ?? calls.next(isRunning);
   return sighting && pointAt(sighting.place, kind, sampler);
 }
 
-/** A line that was logged only once will hardly come again. */
 export function nextLine({ logLines }: Observations): Fault['when'] {
   const line = logLines.next(({ count }) => count > 1);
   return line && { log: line.place };
@@ -56,6 +54,6 @@ export function nextLine({ logLines }: Observations): Fault['when'] {
 function pointAt({ call, file, during }: CallPlace, kind: FaultKind, sampler: Sampler): Fault['settings'] {
   const moment = kind === 'io_error' ? 'call' : sampler.draw(`moment of ${call} ${file} ${during}`, evenly(MOMENTS));
   // Unlinks come in bursts, and a crash in the middle of one leaves a gap.
-  const nth = call === 'unlink' && during === undefined ? sampler.draw(`nth of ${file}`, evenly(NTH)) : 1;
-  return { [moment]: call, file, ...(nth > 1 && { nth }), ...(during !== undefined && { during }) };
+  const isSecond = call === 'unlink' && during === undefined && sampler.draw(`second unlink of ${file}`, oneIn(3));
+  return { [moment]: call, file, ...(isSecond && { nth: 2 }), ...(during !== undefined && { during }) };
 }

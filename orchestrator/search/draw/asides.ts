@@ -5,7 +5,7 @@ import { evenly } from './sampler.ts';
 import { between, briefMs } from './settings.ts';
 import type { Drawing, Timeline } from './timeline.ts';
 
-const POINT_EVERY_MS = 4000;
+const POINT_EVERY_MS = 3000;
 const LINE_EVERY_MS = 8000;
 const WITHIN_MS = 12_000;
 

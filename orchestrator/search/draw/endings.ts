@@ -1,6 +1,6 @@
 /** The last faults of a trial. Nothing follows that could repair what they have left, so the checkers see it. */
 import type { FaultKind } from '../../model/index.ts';
-import { type Fault, TAIL_MS } from '../design.ts';
+import { type Fault, TAIL_MS, wholeSeconds } from '../design.ts';
 import { drawCrash, isChange } from './moves.ts';
 import { evenly, oneIn } from './sampler.ts';
 import { between, briefMs } from './settings.ts';
@@ -12,11 +12,14 @@ export interface Ending {
   addTo(timeline: Timeline): void;
 }
 
-/** A node is away so long that the others may have compacted what it lacks, and then has this long to catch up. */
+/** A node is away so long that the others may have compacted what it lacks. */
 const ABSENCE_MS = 7000;
-const CATCH_UP_MS = 7000;
+/** It then has the time for several starts. */
+const CATCH_UP = { leastMs: 6000, mostMs: 12_000, starts: 5 };
 const OTHERS_RESTART_AT_MS = 4000;
 const POINTS_MAX = 14;
+/** A call that a node makes more often than this would end it before it begins to catch up. */
+const ROUTINE_MS = 300;
 
 export function drawEnding(drawing: Drawing): Ending | undefined {
   const { moves, sampler, processes, durationMs } = drawing;
@@ -24,7 +27,7 @@ export function drawEnding(drawing: Drawing): Ending | undefined {
   if (crash === undefined) return undefined;
   // A catch-up names its node, which a change may have removed.
   const mayCatchUp =
-    processes > 2 && durationMs >= 2 * (ABSENCE_MS + CATCH_UP_MS) && !moves.some(({ kind }) => isChange(kind));
+    processes > 2 && durationMs >= 2 * (ABSENCE_MS + CATCH_UP.leastMs) && !moves.some(({ kind }) => isChange(kind));
   return mayCatchUp && !sampler.draw('ends with a crash', oneIn(3))
     ? catchUp(crash, drawing)
     : crashOfAll(crash, drawing);
@@ -38,8 +41,10 @@ function crashOfAll(kind: FaultKind, { durationMs, observations }: Drawing): End
 
 /** One node is away for long, and crashes again and again while it catches up. */
 function catchUp(crash: FaultKind, drawing: Drawing): Ending {
-  const { moves, durationMs, processes, sampler, random } = drawing;
-  const atMs = durationMs - TAIL_MS - CATCH_UP_MS - ABSENCE_MS;
+  const { moves, durationMs, processes, observations, sampler, random } = drawing;
+  const startsMs = wholeSeconds(CATCH_UP.starts * observations.times.startMs);
+  const catchUpMs = Math.min(CATCH_UP.mostMs, Math.max(CATCH_UP.leastMs, startsMs));
+  const atMs = durationMs - TAIL_MS - catchUpMs - ABSENCE_MS;
   const returnMs = atMs + ABSENCE_MS;
   const target = `node:${random.integer(0, processes)}`;
   const isCutOff = moves.some(({ kind }) => kind === 'partition') && !sampler.draw('is down while away', oneIn(4));
@@ -52,22 +57,24 @@ function catchUp(crash: FaultKind, drawing: Drawing): Ending {
         timeline.add({ kind: crash, target: 'all', settings: {}, atMs: atMs + OTHERS_RESTART_AT_MS, lastsMs: 100 });
       const points = drawPoints(drawing);
       for (const [place, { kind, settings }] of points.entries()) {
-        const armed = { atMs: returnMs - 300 + 10 * place, withinMs: CATCH_UP_MS - 1000 };
+        const armed = { atMs: returnMs - 300 + 10 * place, withinMs: catchUpMs - 1000 };
         timeline.add({ kind, target, settings, lastsMs: briefMs(kind, random), ...armed });
       }
-      const lastMs = points.length === 0 ? between(random, 100, 1500) : CATCH_UP_MS - 500;
+      const lastMs = points.length === 0 ? between(random, 100, 1500) : catchUpMs - 500;
       timeline.add({ kind: crash, target, settings: {}, atMs: returnMs + lastMs, lastsMs: 100 });
     },
   };
 }
 
 /**
- * Returns a point before each call that a running node is known to make, and one after half of them. Each strikes once, so
+ * Returns a point before each call that a running node seldom makes, and one after half of them. Each strikes once, so
  * the node gets a step further with each start.
  */
 function drawPoints({ moves, observations, sampler }: Drawing): Pick<Fault, 'kind' | 'settings'>[] {
   if (!moves.some(({ isAtCall }) => isAtCall)) return [];
-  const known = observations.calls.rarestFirst().filter(({ place }) => place.during === undefined);
+  const known = observations.calls
+    .rarestFirst()
+    .filter(({ place, everyMs }) => place.during === undefined && everyMs > ROUTINE_MS);
   const before = known.map(({ place: { call, file } }) => ({ before_call: call, file }));
   const after = known
     .filter(({ place: { call, file } }) => sampler.draw(`also after ${call} ${file}`, oneIn(2)))

@@ -1,5 +1,5 @@
 /** What the trials so far have shown about a system: its times, the calls that it makes, and the lines that it logs. */
-import { type CallCount, FAULTS, type TrialResult } from '../../model/index.ts';
+import { type CallCount, FAULTS, type TrialInjection, type TrialResult } from '../../model/index.ts';
 import { mergeCounts } from '../../programs/index.ts';
 import type { Design } from '../design.ts';
 
@@ -28,6 +28,8 @@ const ASSUMED = { startMs: 1000, electionMs: 3000 };
 const HAND_OVER_MS_MAX = 1000;
 const ELECTION_MS_MIN = 500;
 const ELECTION_MS_MAX = 12_000;
+const SLOWNESS = { least: 1, most: 2 };
+const TURNS_MIN = 3;
 /** A call belongs to a start if at least this share of the starts has it. The others belong to a catch-up or an election. */
 const USUAL_SHARE = 0.6;
 
@@ -73,6 +75,9 @@ export class Observations {
   readonly #startsMs: number[] = [];
   readonly #electionsMs: number[] = [];
   #faultyTrials = 0;
+  /** How many times as long as their forecast the chains take. Faults take time to inject, and get in each other's way. */
+  slowness = SLOWNESS.least;
+
   /** The time that a trial takes besides its load. */
   get overheadMs(): number {
     return median(this.#overheadsMs) ?? 0;
@@ -102,6 +107,7 @@ export class Observations {
     this.#startsMs.push(...(timings?.startMs ?? []));
     this.#electionsMs.push(...(timings?.electionMs ?? []));
     this.#faultyTrials += faults.length === 0 ? 0 : 1;
+    this.#notePace(faults, injections);
     const restarts = injections.filter(({ kind, hasStruck }) => hasStruck && FAULTS[kind].restartsNode);
     const starts = restarts.flatMap((restart) => restart.nodes).length;
     const usual = calls.map((row) => (row.count < USUAL_SHARE * starts ? { ...row, during: undefined } : row));
@@ -109,6 +115,18 @@ export class Observations {
       this.calls.add({ call, file, during }, count, nodes * durationMs);
     for (const { regex, count, isUnderLoad } of logPatterns)
       if (isUnderLoad) this.logLines.add(regex, count, nodes * durationMs);
+  }
+
+  /** Compares the time from the first turn to the last one that came with what was planned. One trial corrects only half. */
+  #notePace(faults: Design['faults'], injections: readonly TrialInjection[]): void {
+    const turns = faults.flatMap(({ name, atMs, calmMs }) => {
+      const cameAtMs = injections.find((each) => each.name === name)?.atMs;
+      return calmMs === undefined || cameAtMs === undefined ? [] : { atMs, cameAtMs };
+    });
+    if (turns.length < TURNS_MIN) return;
+    const [first, last] = [turns[0]!, turns.at(-1)!];
+    const corrected = this.slowness * Math.sqrt((last.cameAtMs - first.cameAtMs) / (last.atMs - first.atMs));
+    this.slowness = Math.min(SLOWNESS.most, Math.max(SLOWNESS.least, corrected));
   }
 }
 

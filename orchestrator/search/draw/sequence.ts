@@ -46,18 +46,20 @@ export class Sequence {
   }
 
   draw(): Timeline['faults'] {
-    const { moves, sampler, random, durationMs } = this.#drawing;
+    const { moves, observations, sampler, random, durationMs } = this.#drawing;
     const { faults, forecast } = this.#timeline;
     const fromMs = this.#measureTimes() ?? 2000;
     const ending = drawEnding(this.#drawing);
     const untilMs = ending?.atMs ?? durationMs - TAIL_MS;
+    const lastTurnMs = untilMs - LAST_CHAIN_MS;
     let atMs = fromMs;
-    while (moves.length > 0 && atMs < untilMs - LAST_CHAIN_MS) {
+    while (moves.length > 0 && atMs < lastTurnMs) {
       const calmMs = random.pick(CALM_MS);
       const mayDisturb = faults.length >= (atMs - SLACK_MS) / PACE_MS || !sampler.draw('spares the leader', oneIn(2));
-      const last = this.#chain({ atMs: atMs + calmMs, calmMs }, mayDisturb);
+      const last = this.#chain({ atMs: atMs + calmMs, calmMs, untilMs: lastTurnMs }, mayDisturb);
       if (last !== undefined) this.#disturbRecovery(last, Math.min(untilMs, forecast.wholeFrom(last.strikesAtMs)));
-      atMs = last === undefined ? atMs + 100 : forecast.wholeFrom(last.strikesAtMs);
+      atMs +=
+        last === undefined ? 100 : Math.round((forecast.wholeFrom(last.strikesAtMs) - atMs) * observations.slowness);
     }
     addAsides(this.#timeline, fromMs, untilMs, this.#drawing);
     ending?.addTo(this.#timeline);

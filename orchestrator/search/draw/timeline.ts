@@ -25,7 +25,7 @@ export interface Drawing {
 }
 
 /** How a fault begins. */
-export type Start = Pick<Fault, 'atMs' | 'follows' | 'calmMs' | 'when' | 'waitMs' | 'withinMs'>;
+export type Start = Pick<Fault, 'atMs' | 'follows' | 'calmMs' | 'untilMs' | 'when' | 'waitMs' | 'withinMs'>;
 
 export interface Drawn {
   readonly fault: Fault;
@@ -62,7 +62,8 @@ export class Timeline {
     if (leftMs < LEFT_MS_MIN) return undefined;
     const pool = `${kind} ${aim.hasLeader} ${aim.nodes}`;
     const lastsMs = Math.min(leftMs, drawLength(kind, pace, pool, observations.times, sampler, random));
-    const waiting = ambush && { withinMs: Math.min(leftMs, Math.max(ambush.withinMs, start.withinMs ?? 0)) };
+    // The wait for an event has the same limit, and holds up the next chain.
+    const waiting = ambush && { withinMs: Math.min(leftMs, start.withinMs ?? ambush.withinMs) };
     const settings = { ...drawSettings(move, random), ...ambush?.settings };
     const fault = this.add({ kind, target: aim.target, settings, lastsMs, ...start, ...waiting });
     if (!keepsNode(kind)) {

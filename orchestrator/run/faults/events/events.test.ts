@@ -208,6 +208,12 @@ describe('faults with `calm`', () => {
     expect(times(scheduler)[1]).toBeLessThan(9900 + 400);
   });
 
+  test('are left out if their turn does not come by `until`', async () => {
+    const { clock, scheduler, run } = setUp([plan({ calmMs: 0 }), calm('next', { untilMs: 5000 })]);
+    await clock.drive(run());
+    expect(errorsOf(scheduler)).toEqual([expect.stringContaining('did not come until 5s')]);
+  });
+
   test('wait for the whole chain before them, and not for a fault that was left out', async () => {
     const late = plan({ name: 'late', kind: 'pause', target: 'any', healAfterMs: 100, ...following('first', 2000) });
     const { clock, scheduler, run } = setUp([
