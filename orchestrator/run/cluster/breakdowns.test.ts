@@ -7,6 +7,7 @@ const AT = 50_000;
 const PANIC = 'panic: tocommit(7) is out of range';
 const NO_PEERS = 'error: lost the quorum, giving up';
 const CUT = { kind: 'partition', node: 0, injectedAt: AT - 1000, healedAt: AT + 1000 };
+const UNHEALED = { ...CUT, healedAt: undefined, error: 'could not be healed: it has ended' };
 
 interface Life {
   /** The log with which it has ended; without it, the node runs. */
@@ -107,6 +108,8 @@ describe('a node that has ended', () => {
     ['for good after a flipped bit', always(PANIC), earlier('flipped_bit'), 'excused'],
     ["for good after another node's damage", always(PANIC), earlier('corrupt_file', 1), 'no start'],
     ['for good after a power failure', always(PANIC), earlier('power_failure'), 'no start'],
+    ['for good under a partition that could not be healed', always(NO_PEERS), [UNHEALED], 'excused'],
+    ['for good after a pause that could not be healed', always(NO_PEERS), [{ ...UNHEALED, kind: 'pause' }], 'no start'],
     ['after its removal', { log: PANIC, more: { isOutside: true } }, earlier('remove'), 'excused'],
     ['as its port is taken', always('listen: address already in use'), [], 'excused'],
     [
@@ -138,6 +141,26 @@ describe('a node that has ended', () => {
     });
     const exits = () => (current === dead ? [{ name: 'node 0', at: AT } as ExitRecord] : []);
     expect(await kinds([], [], { members: [member], exits, patienceMs: 60_000 })).toEqual(['no start']);
+  });
+
+  test('is awaited after each start, even if a fault excuses nodes that are not ready', async () => {
+    let questions = Number.POSITIVE_INFINITY;
+    const hasEnded = () => questions >= 2;
+    const member: Patient = {
+      ...node(0, { log: PANIC }),
+      get state() {
+        return hasEnded() ? 'stopped' : 'running';
+      },
+      get exitStatus() {
+        return hasEnded() ? { code: 1, signal: null } : undefined;
+      },
+      readiness: async () => `refused ${++questions} times`,
+      async start() {
+        questions = 0;
+      },
+    };
+    const more = { members: [member], exits: () => [], patienceMs: 60_000 };
+    expect(await kinds([], [{ ...CUT, kind: 'io_error' }], more)).toEqual(['no start']);
   });
 
   test('counts if it ends while the checkers read', () => {

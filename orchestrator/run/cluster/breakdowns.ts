@@ -54,6 +54,8 @@ interface Ended {
   /** Whether Gameday starts it again. A container is left to Docker's restart policy. */
   readonly isSupervised: boolean;
   starts: number;
+  /** When it was last started, by `performance.now()`. */
+  startedMs?: number;
   /** How it ended after its last start. */
   last?: Ending;
   /** Why it could not be started. */
@@ -68,7 +70,7 @@ export async function examine(given: Examination): Promise<Casualty[]> {
   const wasStarved = (given.watchStarvation ?? watchStarvation)(pids);
   const isCertain = () =>
     ended.some(({ isAllowed, position, first, at }) => !isAllowed && excuses.forEnd(position, first, at) === undefined);
-  const unready = await supervise(given, expected, ended, () => isCertain() || excuses.forUnready() !== undefined);
+  const unready = await supervise(given, expected, ended, isCertain, excuses.forUnready() !== undefined);
   const casualties = ended.flatMap((each) => {
     const arePeersAway = expected.some((other) => other !== each.member && other.state !== 'running');
     return judgeEnded(each, excuses, arePeersAway);
@@ -125,13 +127,15 @@ function hasEnded({ state, exitStatus }: Patient): boolean {
 /**
  * Starts the ended members, and waits until all that run are ready. Returns the last answers of those that are not.
  * @param ended gets those that end meanwhile
- * @param isBrief whether a longer wait could change nothing
+ * @param isCertain whether there is a breakdown already
+ * @param mayStayUnready whether a fault excuses members that are not ready
  */
 async function supervise(
   given: Examination,
   expected: readonly Patient[],
   ended: Ended[],
-  isBrief: () => boolean,
+  isCertain: () => boolean,
+  mayStayUnready: boolean,
 ): Promise<Map<Patient, string>> {
   const { patienceMs, graceMs, restartMs, signal } = given;
   const began = performance.now();
@@ -152,8 +156,14 @@ async function supervise(
     });
     for (const each of ended)
       each.last = each.starts > 0 && hasEnded(each.member!) ? endingOfNode(each.member!) : undefined;
-    const limitMs = isBrief() || running.length < expected.length ? graceMs : patienceMs;
-    const isOver = unready.length === 0 || performance.now() - began >= limitMs;
+    const limitMs = isCertain() || mayStayUnready || running.length < expected.length ? graceMs : patienceMs;
+    // Whatever excuses an unready member, one that was started again may still be on its way to the next end.
+    const isStarting = ({ member, startedMs }: Ended) =>
+      startedMs !== undefined &&
+      performance.now() - startedMs < patienceMs &&
+      unready.some(([each]) => each === member);
+    const isLate = performance.now() - began >= limitMs && (isCertain() || !ended.some(isStarting));
+    const isOver = unready.length === 0 || isLate;
     if (isOver && !ended.some(mayStart)) return new Map(unready);
     await delay(POLL_MS, undefined, { signal });
   }
@@ -163,6 +173,7 @@ async function startAgain(ended: Ended): Promise<void> {
   try {
     await ended.member!.start();
     ended.starts += 1;
+    ended.startedMs = performance.now();
   } catch (error) {
     ended.obstacle = messageOf(error).split('\n')[0]!;
   }
