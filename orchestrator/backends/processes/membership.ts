@@ -81,8 +81,8 @@ export class ProcessMembership implements NodeMembership {
     if (bridgeUrl !== undefined) await bridge!.setOutside(index, isOutside);
   }
 
-  allowExit(isAllowed: boolean): void {
-    this.#node.allowExit(isAllowed);
+  allowExit(mayEnd: Parameters<NodeMembership['allowExit']>[0]): void {
+    this.#node.allowExit(mayEnd);
   }
 
   renew(): Promise<void> {

@@ -82,8 +82,8 @@ export class ProcessNode implements ClusterNode {
   #ending: Incarnation | undefined;
   /** The incarnation that a fault expects to exit by itself. */
   #endExpected: Incarnation | undefined;
-  /** Set while the node leaves the cluster, when any of its processes may end. */
-  #isLeaving = false;
+  /** Set while the node leaves or joins the cluster, when its processes may end. */
+  #mayEnd: ((node: ClusterNode) => boolean) | undefined;
   #lastStarted: Child | undefined;
   /** The id under which the node rejoined after losing its data. Undefined if it never did. */
   #rejoinedAs: number | undefined;
@@ -125,7 +125,7 @@ export class ProcessNode implements ClusterNode {
       registry,
       logFile,
       onUnexpectedExit: (name, status, cause) =>
-        this.#isLeaving || onUnexpectedExit({ index: this.index, name }, status, { cause }),
+        this.#mayEnd !== undefined || onUnexpectedExit({ index: this.index, name }, status, { cause }),
     });
     this.membership = options.membership?.(this);
   }
@@ -166,7 +166,7 @@ export class ProcessNode implements ClusterNode {
 
   get isInBackground(): boolean {
     const isOnPurpose =
-      this.#isLeaving || this.#incarnation === this.#ending || this.#incarnation === this.#endExpected;
+      this.#mayEnd !== undefined || this.#incarnation === this.#ending || this.#incarnation === this.#endExpected;
     return !isOnPurpose && this.exitStatus?.code === 0 && this.#incarnation!.processes().length > 0;
   }
 
@@ -238,7 +238,7 @@ export class ProcessNode implements ClusterNode {
     const incarnation = this.#incarnation!;
     void incarnation.command.exited.then((status) => {
       incarnation.commandEnded();
-      if (!this.#isLeaving && incarnation !== this.#ending && incarnation !== this.#endExpected)
+      if (incarnation !== this.#ending && incarnation !== this.#endExpected && !this.#mayEnd?.(this))
         this.#options.onUnexpectedExit(this, status, { cause: causeOfEnd(this) });
     });
   }
@@ -404,8 +404,8 @@ export class ProcessNode implements ClusterNode {
     await this.disk?.prepare();
   }
 
-  allowExit(isAllowed: boolean): void {
-    this.#isLeaving = isAllowed;
+  allowExit(mayEnd: ((node: ClusterNode) => boolean) | undefined): void {
+    this.#mayEnd = mayEnd;
   }
 
   async applyFaults(set: NodeFaultSet): Promise<NodeFaultSet> {

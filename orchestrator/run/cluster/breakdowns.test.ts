@@ -8,6 +8,11 @@ const PANIC = 'panic: tocommit(7) is out of range';
 const NO_PEERS = 'error: lost the quorum, giving up';
 const CUT = { kind: 'partition', node: 0, injectedAt: AT - 1000, healedAt: AT + 1000 };
 const UNHEALED = { ...CUT, healedAt: undefined, error: 'could not be healed: it has ended' };
+const STALL = { ...CUT, kind: 'disk_stall', healedAt: AT - 10 };
+const JOINS = { kind: 'add', node: 0, injectedAt: AT - 2000 };
+const NIL = 'panic: runtime error: invalid memory address or nil pointer dereference';
+const ABORTED: ExitStatus = { code: null, signal: 'SIGABRT' };
+const SEGV: ExitStatus = { code: null, signal: 'SIGSEGV' };
 
 interface Life {
   /** The log with which it has ended; without it, the node runs. */
@@ -110,6 +115,19 @@ describe('a node that has ended', () => {
     ['for good after a power failure', always(PANIC), earlier('power_failure'), 'no start'],
     ['for good under a partition that could not be healed', always(NO_PEERS), [UNHEALED], 'excused'],
     ['for good after a pause that could not be healed', always(NO_PEERS), [{ ...UNHEALED, kind: 'pause' }], 'no start'],
+    ['with a panic just after a stall', { log: PANIC }, [STALL], 'crash'],
+    ['with an error just after a stall', { log: 'fatal: the lease is over' }, [STALL], 'excused'],
+    ['with a panic about the stall', { log: 'panic: disk stall detected: no sync within 20s' }, [STALL], 'excused'],
+    ['by SIGABRT because of the stall', { log: 'fatal: the disk is too slow', status: ABORTED }, [STALL], 'excused'],
+    ['by SIGABRT after a warning of the stall', { log: 'warning: slow fdatasync', status: ABORTED }, [STALL], 'crash'],
+    ['by SIGSEGV after an error of the stall', { log: 'error: the disk is slow', status: SEGV }, [STALL], 'crash'],
+    ['with a panic while it joined', { log: PANIC }, [JOINS], 'crash'],
+    ['by SIGSEGV while it joined', { log: 'joining', status: SEGV }, [JOINS], 'crash'],
+    ['with an error while it joined', { log: 'fatal: no snapshot' }, [JOINS], 'excused'],
+    ['as the members refused it', { log: 'panic: cluster ID mismatch' }, [JOINS], 'excused'],
+    ['as the members had dropped it', { log: 'panic: the member has been permanently removed' }, [JOINS], 'excused'],
+    ['with a runtime error after a kill while it joined', { log: NIL }, [JOINS, { ...CUT, kind: 'kill' }], 'crash'],
+    ['after it was removed and added again', { log: PANIC }, [...earlier('remove'), { ...CUT, kind: 'add' }], 'crash'],
     ['after its removal', { log: PANIC, more: { isOutside: true } }, earlier('remove'), 'excused'],
     ['as its port is taken', always('listen: address already in use'), [], 'excused'],
     [

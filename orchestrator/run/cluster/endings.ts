@@ -20,6 +20,16 @@ const OF_MACHINE =
   /EADDRINUSE|address already in use|ENOSPC|no space left|\bEIO\b|input\/output error|EMFILE|too many open files|ENOMEM|cannot allocate memory/i;
 const OF_PEERS =
   /connection (?:was )?(?:refused|reset|closed|lost|terminated)|ECONN|EPIPE|unreachable|no route|timed? ?out|deadline exceeded|quorum|majority|\bpeers?\b|isolated|(?:no|lost(?: the| its)?) (?:leader|lease|contact|connection)|(?:cannot|could not|unable to|failed to) (?:connect|reach|join)|session.{0,20}expired/i;
+/** A node that ends on purpose because its disk is slow says so, as CockroachDB does: `disk stall detected`. */
+const OF_SLOW_DISK =
+  /\b(?:disk|storage|file write|f(?:data)?sync)\b.{0,40}\b(?:stall|slow|too long|timed? ?out)|\b(?:slow|stalled) (?:disk|storage|f(?:data)?sync)/i;
+/** Many systems warn of a slow disk and go on. */
+const WARNING = /\bwarn(?:ing)?\b/i;
+/** The members do not accept a new node. */
+const OF_MEMBERSHIP = /\b(?:has been|was) (?:permanently )?removed|cluster ID mismatch|already been bootstrapped/i;
+/** No program ends so on purpose. */
+const RUNTIME_ERROR =
+  /runtime error|^fatal error: |segmentation fault|\bSIG(?:SEGV|BUS|ILL|FPE)\b|exited with code 139$/i;
 /** Signals that only another program sends, such as the kernel's killer when memory is short. Docker adds 128 to them. */
 const FROM_OUTSIDE = /^(?:was ended by SIG(?:KILL|TERM|INT|HUP)|exited with code (?:137|143))$/;
 const FATAL_SIGNAL = /^was ended by SIG|^exited with code (?:134|139)$|out of memory/;
@@ -31,6 +41,10 @@ export interface Ending {
   readonly cause: string | undefined;
   /** Whether it is a panic, a failed assertion or a fatal signal, and so not on purpose. */
   readonly isCrash: boolean;
+  /** Whether it is an error of the runtime or a fatal signal, and so more than a check that the program has made. */
+  readonly isFatal: boolean;
+  /** Whether the log says that it ended because its disk was slow. */
+  readonly isForSlowDisk: boolean;
   /** Whether `cause` reports an error. Otherwise it is only the end of the log. */
   readonly isTelling: boolean;
 }
@@ -39,15 +53,33 @@ export function endingOfNode(node: Pick<ClusterNode, 'exitStatus' | 'logTail'>):
   return endingOf(exitText(node.exitStatus), causeOfEnd(node));
 }
 
-export function endingOfExit({ how, cause }: ExitRecord): Ending {
+export function endingOfExit({ how, cause }: Pick<ExitRecord, 'how' | 'cause'>): Ending {
   return endingOf(how, cause);
 }
 
 function endingOf(how: string, line: string | undefined): Ending {
   const isReported = line !== undefined && crashLineIn(line) !== undefined;
   const cause = line && readableLine(line).slice(0, CAUSE_LENGTH_MAX);
-  const isCrash = isReported || (FATAL_SIGNAL.test(how) && !FROM_OUTSIDE.test(how));
-  return { how, cause, isCrash, isTelling: isReported || (line !== undefined && isSerious(line)) };
+  const isSignal = FATAL_SIGNAL.test(how) && !FROM_OUTSIDE.test(how);
+  const isRuntimeError = RUNTIME_ERROR.test(how) || (isReported && RUNTIME_ERROR.test(line));
+  return {
+    how,
+    cause,
+    isCrash: isReported || isSignal,
+    isFatal: isRuntimeError || isSignal,
+    isForSlowDisk: line !== undefined && OF_SLOW_DISK.test(line) && !WARNING.test(line) && !isRuntimeError,
+    isTelling: isReported || (line !== undefined && isSerious(line)),
+  };
+}
+
+/** Whether a sound node may end so when its disk stalls. A stall returns no error, so it explains no other crash. */
+export function isAnswerToStall({ isCrash, isForSlowDisk }: Ending): boolean {
+  return !isCrash || isForSlowDisk;
+}
+
+/** Whether a sound node may end so when it cannot join: in order, or because the members do not accept it. */
+export function givesUpJoining({ isCrash, isFatal, cause = '' }: Ending): boolean {
+  return !isCrash || (!isFatal && OF_MEMBERSHIP.test(cause));
 }
 
 /** What the faults of a run excuse. Each method returns the excuse as a clause, or undefined if there is none. */
@@ -65,9 +97,10 @@ export class Excuses {
   forEnd(position: number, ending: Ending, at: number | undefined): string | undefined {
     if (at === undefined) return 'a fault of its data was in force';
     if (FROM_OUTSIDE.test(ending.how)) return 'another program ended it';
-    const leaves = (fault: FaultRecord) => fault.kind === 'remove' && strikes(fault, position);
-    if (this.#faults.some((fault) => leaves(fault) && fault.injectedAt! <= at)) return 'it had been removed';
-    const refusing = this.#around(at).find((fault) => REFUSING.includes(fault.kind) && strikes(fault, position));
+    if (this.#lastChange(position, at)?.kind === 'remove') return 'it had been removed';
+    const refusing = this.#around(at)
+      .filter((fault) => REFUSING.includes(fault.kind) && strikes(fault, position))
+      .find(({ kind }) => kind !== 'disk_stall' || isAnswerToStall(ending));
     if (refusing !== undefined) return `that is an answer to ${refusing.kind}`;
     if (isForPeers(ending) && this.#around(at).length > 0) return 'it gave up for lack of peers at the time of a fault';
     return this.#always(position, ending);
@@ -96,11 +129,12 @@ export class Excuses {
     return this.#leftInForce() ?? positions.map((position) => this.#cutShort(position)).find(Boolean);
   }
 
-  #always(position: number, { cause = '', isCrash }: Ending): string | undefined {
+  #always(position: number, ending: Ending): string | undefined {
+    const { cause = '', isCrash } = ending;
     if (!isCrash && unfinishedChanges(this.#faults).length > 0) return 'a change of the members failed halfway';
     if (OF_MACHINE.test(cause)) return 'it lacked a port, a disk or memory';
     const damaging = this.#faults.find((fault) => DAMAGING.includes(fault.kind) && strikes(fault, position));
-    return damaging === undefined ? this.#cutShort(position) : `${damaging.kind} had damaged its data`;
+    return damaging === undefined ? this.#cutShort(position, ending) : `${damaging.kind} had damaged its data`;
   }
 
   #leftInForce(harmless: readonly string[] = []): string | undefined {
@@ -109,15 +143,28 @@ export class Excuses {
     return fault && `${fault.kind} could not be healed`;
   }
 
-  /** A new member that is ended before it has joined may be left with half of its first state. */
-  #cutShort(position: number): string | undefined {
+  /** Returns the last change of the member that had begun by that time. */
+  #lastChange(position: number, at: number): FaultRecord | undefined {
+    return this.#faults
+      .filter((fault) => changesMembers(fault) && strikes(fault, position) && fault.injectedAt! <= at)
+      .sort((a, b) => a.injectedAt! - b.injectedAt!)
+      .at(-1);
+  }
+
+  /**
+   * A new member that is ended before it has joined may be left with half of its first state, and refuse that by a panic.
+   * @param ending absent for a member that runs
+   */
+  #cutShort(position: number, ending?: Ending): string | undefined {
+    if (ending?.isFatal) return undefined;
     const own = this.#faults.filter((fault) => strikes(fault, position));
     const joins = own.filter(({ kind }) => kind === 'add' || kind === 'replace');
     const ends = own.filter((fault) => stopsNodes(fault.kind) && !changesMembers(fault));
     const isCut = joins.some(({ injectedAt: from, healedAt: to = Number.POSITIVE_INFINITY }) =>
       ends.some(({ injectedAt }) => from! <= injectedAt! && injectedAt! <= to),
     );
-    return isCut || joins.some(({ healedAt }) => healedAt === undefined) ? 'its joining was cut short' : undefined;
+    const hasGivenUp = joins.some(({ healedAt }) => healedAt === undefined) && (!ending || givesUpJoining(ending));
+    return isCut || hasGivenUp ? 'its joining was cut short' : undefined;
   }
 
   /** Returns the faults that were in force at that time, or shortly before. */

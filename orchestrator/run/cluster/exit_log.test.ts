@@ -24,7 +24,7 @@ function setUp(more: object = {}, faults: readonly object[] = []) {
   };
   const options = { loaded: { scenario, manifest }, emit() {}, signal: new AbortController().signal };
   const verdict = () => concludeRun(inputOf({ scenario, record: { exits: journal.record.exits } }));
-  return { log: new ExitLog({ options, journal } as unknown as RunContext), verdict };
+  return { log: new ExitLog({ options, journal } as unknown as RunContext), verdict, record: journal.record };
 }
 
 test('an end fails the run with its time, code and cause, and counts once', () => {
@@ -65,6 +65,28 @@ test.each([
   const { log, verdict } = setUp({}, [{ healthBefore: '2/2', ...fault }]);
   log.note(NODE, CRASH);
   expect(verdict().result).toBe(result);
+});
+
+test.each([
+  [4000, 'pass'],
+  [2000, 'fail'],
+  [6000, 'fail'],
+])('an end at %i that is reported after a full disk from 3000 to 5000 gives %s', (at, result) => {
+  const fault = { kind: 'disk_full', node: 0, healthBefore: '2/2', injectedAt: 3000, healedAt: 5000 };
+  const { log, verdict } = setUp({}, [fault]);
+  log.note(NODE, CRASH, { at });
+  expect(verdict().result).toBe(result);
+});
+
+test.each([
+  ['panic: bad wal', 'safety', true],
+  ['panic: disk stall detected', 'safety', false],
+  ['error: the lease is over', 'safety', false],
+  ['panic: bad wal', undefined, false],
+])('"%s" during a stall, with the judge %s, is recorded: %s', (cause, judge, isRecorded) => {
+  const { log, record } = setUp({ judge }, [{ kind: 'disk_stall', node: 0, healthBefore: '2/2' }]);
+  log.note(NODE, CRASH, { cause });
+  expect(record.exits !== undefined).toBe(isRecorded);
 });
 
 test('an end after the judged time does not count, and an earlier one that is reported late does', () => {

@@ -4,6 +4,7 @@ import type { Exiting, ExitRecord, FaultKind, FaultRecord } from '../../model/in
 import { exitTargets, injectionName, mayExit, processesOf, struckMembers, waitsForCall } from '../../model/index.ts';
 import type { ExitStatus } from '../../programs/index.ts';
 import type { RunContext } from '../backend.ts';
+import { endingOfExit, isAnswerToStall } from './endings.ts';
 import { exitText } from './readiness.ts';
 import type { ExitDetails } from './types.ts';
 
@@ -38,7 +39,11 @@ export class ExitLog {
     const { exits = [], faults } = journal.record;
     if (exits.every((exit) => exit.name !== name))
       options.emit({ type: 'nodeEnded', name, how: details.how ?? unexpectedText(status) });
-    if (faults.some((fault) => isEnding(fault, member.index, processesOf(options.loaded.scenario)))) return;
+    const { scenario } = options.loaded;
+    // Where only safety is judged, no alert reports a node that crashes during a stall.
+    const mayBeForStall = scenario.judge !== 'safety' || isAnswerToStall(endingOfExit({ how, cause: details.cause }));
+    const ending = faults.filter((fault) => isEnding(fault, member.index, processesOf(scenario), at));
+    if (ending.some(({ kind }) => kind !== 'disk_stall' || mayBeForStall)) return;
     const record = () => this.#record(member, { ...details, name, at, how });
     const armed = faults.filter((fault) => isArmedError(fault, member.index)).map(injectionName);
     if (armed.length === 0) record();
@@ -89,13 +94,16 @@ function isArmedError(fault: FaultRecord, position: number): boolean {
   );
 }
 
-/** Whether the fault is in force on the member, and may end it. The record of a fault lists no other containers. */
-function isEnding(fault: FaultRecord, position: number, nodeCount: number): boolean {
-  const { kind, healthBefore, healedAt, error } = fault;
+/**
+ * Whether the fault was in force on the member at that time, and may end it. The record of a fault lists no other
+ * containers.
+ */
+function isEnding(fault: FaultRecord, position: number, nodeCount: number, at: number): boolean {
+  const { kind, healthBefore, injectedAt = at, healedAt, error } = fault;
   const nodes = struckMembers(fault);
   // A fault that waits for a call does nothing until then.
   const hasBegun = (waitsForCall(fault) ? fault.injectedAt : healthBefore) !== undefined;
-  const isInForce = hasBegun && (healedAt ?? error) === undefined;
+  const isInForce = hasBegun && (healedAt === undefined ? error === undefined : injectedAt <= at && at <= healedAt);
   const isTarget = nodes.length === 0 ? position >= nodeCount : nodes.includes(position);
   return ENDING_FAULTS.includes(kind) && isInForce && isTarget;
 }

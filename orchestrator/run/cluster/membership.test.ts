@@ -78,3 +78,16 @@ test('a hook that fails without another fault ends the change', async () => {
   await expect(change.remove(false)).rejects.toThrow('no quorum');
   expect(calls()).toBe(1);
 });
+
+test.each([
+  ['panic: runtime error: index out of range', false],
+  ['panic: cluster ID mismatch', true],
+  ['error: connection refused', true],
+])('a node that joins under another fault and ends with "%s" may do so: %s', async (log, expected) => {
+  const { node } = stoppedNode({ isListed: false });
+  const allowed: Parameters<NodeMembership['allowExit']>[0][] = [];
+  const ended = { exitStatus: { code: 2, signal: null }, logTail: () => log };
+  node.membership.allowExit = (mayEnd) => void allowed.push(mayEnd);
+  await new MemberChange(node as unknown as ClusterNode, new AbortController().signal, undefined, () => true).add();
+  expect(allowed[0]!(ended as unknown as ClusterNode)).toBe(expected);
+});

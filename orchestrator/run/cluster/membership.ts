@@ -4,6 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../basics/message_of.ts';
 import { MEMBERS_FRESH_MS } from '../../../loadtests/profiles.ts';
 import { GamedayError, hasCode } from '../../model/index.ts';
+import { endingOfNode, givesUpJoining } from './endings.ts';
 import { assertRunning, exitText, waitUntilReady } from './readiness.ts';
 import type { ClusterNode, MembershipStep, NodeMembership } from './types.ts';
 
@@ -81,7 +82,7 @@ export class MemberChange {
   async #leave(isDead: boolean): Promise<string> {
     const node = this.#node;
     const own = this.#own;
-    own.allowExit(true);
+    own.allowExit(() => true);
     try {
       if (isDead && node.state !== 'stopped') await node.kill();
       if (isDead) await this.#setOutside(true);
@@ -96,7 +97,7 @@ export class MemberChange {
     } finally {
       // A hook may fail after the node has left and ended.
       if (node.state === 'stopped') await this.#setOutside(true);
-      own.allowExit(false);
+      own.allowExit(undefined);
     }
   }
 
@@ -106,13 +107,14 @@ export class MemberChange {
     const signal = this.#signal;
     // A new node may give up if other faults keep it from the members.
     let triedAt = Date.now();
-    const watch = this.#excuse && setInterval(() => own.allowExit(this.#excuse!(triedAt)), POLL_MS);
+    const allow = () => own.allowExit(this.#excuse!(triedAt) ? hasGivenUp : undefined);
+    const watch = this.#excuse && setInterval(allow, POLL_MS);
     try {
       await this.#run('beforeJoin', true);
       let hasJoined = false;
       await this.#despiteFaults(async () => {
         triedAt = Date.now();
-        if (this.#excuse) own.allowExit(this.#excuse(triedAt));
+        if (this.#excuse) allow();
         if (node.state === 'stopped') await own.start(signal);
         if (own.has('join')) await this.#untilListening();
         if (!hasJoined) await this.#run('join', true, () => node.state !== 'stopped');
@@ -125,7 +127,7 @@ export class MemberChange {
       throw error;
     } finally {
       clearInterval(watch);
-      if (this.#excuse) own.allowExit(false);
+      if (this.#excuse) own.allowExit(undefined);
     }
     await this.#setOutside(false);
     return `started empty and became ready${own.has('isMember') ? ', and the other members count it' : ''}`;
@@ -204,6 +206,10 @@ export class MemberChange {
   #pause(ms = POLL_MS): Promise<void> {
     return delay(ms, undefined, { signal: this.#signal }).catch(() => this.#signal.throwIfAborted());
   }
+}
+
+function hasGivenUp(node: ClusterNode): boolean {
+  return givesUpJoining(endingOfNode(node));
 }
 
 function failure(message: string): GamedayError {

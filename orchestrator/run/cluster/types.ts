@@ -111,8 +111,8 @@ export interface NodeMembership {
   run(step: MembershipStep, signal: AbortSignal): Promise<void>;
   isMember(signal: AbortSignal): Promise<boolean>;
   setOutside(isOutside: boolean): Promise<void>;
-  /** Says whether the node's processes may end by themselves. */
-  allowExit(isAllowed: boolean): void;
+  /** Says which ends of the node go unreported; its sidecars may then end in any way. Undefined allows none. */
+  allowExit(mayEnd: ((node: ClusterNode) => boolean) | undefined): void;
   /** Moves the data of the stopped node aside. Its next start is that of a new member. */
   renew(): Promise<void>;
   /** Runs the set-up of an empty node, and starts it. */
