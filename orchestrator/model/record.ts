@@ -232,14 +232,16 @@ export interface RunRecord {
   /** Reasons found during the run that make it inconclusive, such as a jump of the clock. */
   readonly inconclusive: readonly string[];
   /**
-   * Only with `judge: safety`: a sentence for each node that exited by itself or did not become ready again. Absent if
-   * there is none.
+   * Only with `judge: safety`: a sentence for each node that exited by itself or did not become ready again, and
+   * for the breakdown `no service`. Absent if there is none.
    */
   readonly casualties?: readonly string[];
   /** The casualties that nothing excuses. They fail the run. Absent if there is none, and in older records. */
   readonly breakdowns?: readonly Breakdown[];
   /** Only with `judge: safety`: set if all nodes were ready in the end, but none served a client. */
   readonly servesNobody?: true;
+  /** With `servesNobody`: the sentence that says why that is no breakdown, if something excuses it. */
+  readonly excusedOutage?: string;
   /** Only with `judge: recovery`: what the clients saw of the fault. Absent if the load ended before the heal. */
   readonly clients?: ClientsRecord;
   /** The checkers' results; absent if the checkers did not run. */

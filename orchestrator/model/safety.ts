@@ -22,9 +22,12 @@ export function tookEffect({ effect, noEffect, healedAt, undoneAt }: FaultRecord
  * Returns a sentence for each node that did not come back after the faults, or else one if the service did not. Such a
  * run has hardly tested the system.
  */
-export function lastingDamage(record: Pick<RunRecord, 'casualties' | 'servesNobody' | 'faults'>): readonly string[] {
-  const { casualties, servesNobody, faults } = record;
+export function lastingDamage(
+  record: Pick<RunRecord, 'casualties' | 'servesNobody' | 'excusedOutage' | 'faults'>,
+): readonly string[] {
+  const { casualties, servesNobody, excusedOutage, faults } = record;
   if (casualties !== undefined) return casualties;
+  if (excusedOutage !== undefined) return [excusedOutage];
   const fault = faults.find((each) => recoveryStart(each) !== undefined && each.recoveredAt === undefined);
   if (fault === undefined) return servesNobody ? ['no node served a client when the run ended'] : [];
   const why = fault.rivalLeaders === undefined ? '' : `: ${rivalsText(fault.rivalLeaders, fault.rivalShard)}`;

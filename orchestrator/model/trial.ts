@@ -92,7 +92,7 @@ export interface TrialResult {
   readonly roleChanges?: readonly RoleChange[];
   /** Why the trial broke off or is not valid, such as a node that did not start. */
   readonly problem?: string;
-  /** A sentence for each node that ended by itself, or was not ready again. They are also in `problem`. */
+  /** A sentence for each node that ended by itself, or was not ready again, and one for `no service`. They are also in `problem`. */
   readonly casualties?: readonly string[];
   /** Only if the trial was asked to keep the data, and has an objection. */
   readonly data?: KeptData;

@@ -306,7 +306,7 @@ export class Experiment {
     const unfinished = unfinishedChanges(faults).find(
       (fault) => fault.kind !== 'add' && this.cluster.all[struckMembers(fault)[0]!]!.isOutside,
     );
-    const toCheck = scenario.judge === 'safety' ? await recordAftermath(this.cluster.all, this.#context) : { nodes };
+    const toCheck = scenario.judge === 'safety' ? await recordAftermath(this.cluster, this.#context) : { nodes };
     if (unfinished === undefined) return toCheck;
     return { nodes, unreadable: `"${unfinished.name}" failed halfway, and its node may hold what the others lack` };
   }

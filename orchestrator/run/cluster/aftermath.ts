@@ -5,8 +5,9 @@ import type { RunContext } from '../backend.ts';
 import { leadershipOf } from '../bridge/leaders.ts';
 import { breakdownsAmongExits, examine, isBreakdown } from './breakdowns.ts';
 import { checkFinalHealth } from './final_health.ts';
+import { examineOutage, type Outage } from './no_service.ts';
 import { readyTimeoutMs } from './readiness.ts';
-import type { ClusterNode } from './types.ts';
+import type { Cluster, ClusterNode } from './types.ts';
 
 /** After `settle`, a member gets this long or its `readyWithinSeconds`, whichever is longer, before it counts as hung. */
 const PATIENCE_MS_MIN = 40_000;
@@ -18,8 +19,8 @@ type Context = Pick<RunContext, 'options' | 'journal'>;
 
 /** Records the casualties and breakdowns, and returns the nodes that the checkers can read from. */
 export async function recordAftermath(
-  members: readonly ClusterNode[],
-  context: Context,
+  { all: members, bridge }: Pick<Cluster, 'all' | 'bridge'>,
+  context: Context & Pick<Outage, 'watchStarvation'>,
 ): Promise<{ readonly nodes: readonly ClusterNode[]; readonly unreadable: string | undefined }> {
   const { options, journal } = context;
   const { loaded, signal } = options;
@@ -30,33 +31,43 @@ export async function recordAftermath(
   const hasAllowedEnd = members.some(
     (member) => member.exitStatus !== undefined && !member.hasFinished && mayExit(member, scenario, manifest),
   );
+  const patienceMs = Math.max(PATIENCE_MS_MIN, readyTimeoutMs(manifest));
   const examined = await examine({
     ...endsOf(members, context),
     signal,
-    patienceMs: settleMs + Math.max(PATIENCE_MS_MIN, readyTimeoutMs(manifest)),
+    patienceMs: settleMs + patienceMs,
     graceMs: Math.max(settleMs, GRACE_MS),
     restartMs: RESTART_MS,
   });
   const moreMs = examined.length > 0 ? RESTART_MS : hasAllowedEnd ? GRACE_MS : 0;
   const giveUpAt = Math.max(settledAt, Date.now() + moreMs);
-  const { nodes, unreadable, servesNobody, ...health } = await checkFinalHealth(
-    members,
-    faults,
-    manifest,
-    giveUpAt,
-    signal,
-  );
+  const { nodes, unreadable, ...health } = await checkFinalHealth(members, faults, manifest, giveUpAt, signal);
   const others = health.casualties.filter((text) => !examined.some(({ name }) => text.startsWith(`${name} `)));
   const casualties = [...examined.map(({ text }) => text), ...others];
   const breakdowns = examined.filter(isBreakdown);
   if (casualties.length > 0) journal.update({ casualties });
   if (breakdowns.length > 0) journal.update({ breakdowns });
+  let { servesNobody } = health;
+  const outage = { ...context, ...endsOf(members, context), manifest, settledAt, patienceMs, signal };
+  // A breakdown of a member may be the cause, and then only that counts.
+  if (servesNobody && breakdowns.length === 0) servesNobody = await recordOutage(outage, bridge, context);
   if (servesNobody) journal.update({ servesNobody });
   if (hasAllowedEnd && casualties.length === 0 && !servesNobody) await recordRecovery(nodes, giveUpAt, context);
   return { nodes, unreadable };
 }
 
-/** Adds the members that have crashed since `recordAftermath`, as when the checkers read from them. */
+/** Resolves to whether the cluster still serves nobody. Rejects if the bridge has failed, since the probes go through it. */
+async function recordOutage(outage: Outage, bridge: Cluster['bridge'], { journal }: Context): Promise<boolean> {
+  const { casualties = [] } = journal.record;
+  const found = await examineOutage(outage);
+  if (found === undefined) return false;
+  await bridge?.verify();
+  if (isBreakdown(found)) journal.update({ casualties: [...casualties, found.text], breakdowns: [found] });
+  else journal.update({ excusedOutage: found.text });
+  return true;
+}
+
+/** Adds the members that have crashed since `recordAftermath`, as when the checkers read from them, or in a run that broke off. */
 export function recordLateBreakdowns(members: readonly ClusterNode[], context: Context): void {
   const { journal } = context;
   const { breakdowns = [], casualties = [] } = journal.record;

@@ -61,7 +61,11 @@ export async function checkFinalHealth<Node extends Member>(
  * Waits until a client is served. A fault's recovery does not prove this, because a system may serve during the fault and hang
  * when a node comes back.
  */
-async function waitUntilServing(nodes: readonly Member[], giveUpAt: number, signal: AbortSignal): Promise<boolean> {
+export async function waitUntilServing(
+  nodes: readonly Pick<Member, 'serves'>[],
+  giveUpAt: number,
+  signal: AbortSignal,
+): Promise<boolean> {
   for (let tries = 1; !(await isAnyServing(nodes, PROBE_MS, signal)); tries += 1) {
     if (tries >= TRIES_MIN && Date.now() >= giveUpAt) return false;
     await delay(POLL_MS, undefined, { signal });

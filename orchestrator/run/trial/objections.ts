@@ -15,7 +15,7 @@ type Recorded = Pick<RunRecord, 'checkers' | 'faults' | 'load' | 'breakdowns'>;
 
 export function objectionsIn({ checkers, faults, load, breakdowns = [] }: Recorded): Objection[] {
   const struck = faults.filter(({ injectedAt }) => injectedAt !== undefined);
-  const since = (at: number | undefined) => (at === undefined ? {} : { firstAtMs: at - load!.from });
+  const since = (at: number | undefined) => (at === undefined || !load ? {} : { firstAtMs: at - load.from });
   const ofCheckers = CHECKERS.flatMap((checker): Objection[] => {
     const finding =
       recordedResult(checkers, checker) == null ? null : checker.finding(recordedResult(checkers, checker));
@@ -43,7 +43,7 @@ function anomalyOf(checker: string, result: unknown): string | undefined {
 
 /** Returns what the breakdowns of one cause have in common: the line of the log without its numbers, ids and paths. */
 function patternOf({ kind, cause }: Breakdown): string {
-  if (kind === 'not ready') return kind;
+  if (kind === 'not ready' || kind === 'no service') return kind;
   if (cause === undefined) return 'no error in the log';
   const masked = errorPattern(cause.replaceAll(/(?<![\w.])\/[\w./-]+/g, '0'));
   return masked

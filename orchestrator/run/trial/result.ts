@@ -14,7 +14,7 @@ import { objectionsIn } from './objections.ts';
 
 type Recorded = Pick<
   RunRecord,
-  'checkers' | 'faults' | 'load' | 'casualties' | 'breakdowns' | 'exits' | 'servesNobody' | 'error'
+  'checkers' | 'faults' | 'load' | 'casualties' | 'breakdowns' | 'exits' | 'servesNobody' | 'excusedOutage' | 'error'
 >;
 
 /** @param notAsked the checkers that had nothing to judge, such as that of equal states in a cluster of one */

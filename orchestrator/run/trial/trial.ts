@@ -12,6 +12,7 @@ import { type ConnectionMethods, errorRecord, GamedayError, LEADER, RUN_FILES } 
 import { askBridge } from '../../programs/index.ts';
 import type { RunContext } from '../backend.ts';
 import { expectedCheckers } from '../checkers/stage.ts';
+import { recordLateBreakdowns } from '../cluster/aftermath.ts';
 import { LogClock } from '../cluster/log_clock.ts';
 import { recordCalls } from '../cluster/node_calls.ts';
 import type { Cluster } from '../cluster/types.ts';
@@ -21,7 +22,6 @@ import { Experiment, runEveryStep, type Watcher } from '../experiment.ts';
 import { Journal, newRecord } from '../journal.ts';
 import type { RunOptions } from '../options.ts';
 import { keepData } from './kept_data.ts';
-import { objectionsIn } from './objections.ts';
 import { type Observed, observedIn } from './observed.ts';
 import { trialResult } from './result.ts';
 
@@ -76,7 +76,7 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
     let kept: Awaited<ReturnType<typeof keepData>>;
     const keep = async (cluster: Cluster) => {
       const { record } = run.journal;
-      const isWanted = given.keepsData && !signal.aborted && !record.error && objectionsIn(record).length > 0;
+      const isWanted = given.keepsData && !signal.aborted && trialResult(record, notAsked).objections.length > 0;
       // A finding counts even if its data cannot be kept.
       if (isWanted) kept = await keepData(cluster.all).catch(() => undefined);
     };
@@ -151,7 +151,7 @@ function unaskedCheckerWatcher(notAsked: Set<string>): Watcher {
 }
 
 /** Runs the experiment, and records its failure if it has one. Rejects only if it cannot be stopped. */
-async function perform(
+export async function perform(
   { options, journal }: RunContext,
   experiment: Experiment,
   keep: (cluster: Cluster) => Promise<void>,
@@ -180,6 +180,8 @@ async function perform(
     await runEveryStep([
       () => experiment.enter('stopping', 0),
       () => experiment.heal(),
+      // A crash counts even if the trial has broken off. It may be the very cause.
+      () => journal.record.error && recordLateBreakdowns(members, { options, journal }),
       () => keep(experiment.cluster),
       () => experiment.discard(),
     ]);
