@@ -106,6 +106,7 @@ export class Generator {
       choices: allowed,
       moves,
       processes,
+      load,
       durationMs,
       observations,
       sampler,

@@ -1,7 +1,7 @@
 /** Chooses the calls and the lines of the log for which faults wait. */
 import type { FaultKind } from '../../model/index.ts';
 import type { Fault } from '../design.ts';
-import type { CallPlace, Observations, Sighting } from './observations.ts';
+import type { CallPlace, Observations } from './observations.ts';
 import { evenly, oneIn, type Sampler } from './sampler.ts';
 
 export interface Ambush extends Pick<Fault, 'settings'> {
@@ -23,11 +23,15 @@ const START_WITHIN_MS = 10_000;
 export function nextPoint(
   kind: FaultKind,
   everyMsMax: number,
-  { calls, times }: Observations,
+  observations: Observations,
   sampler: Sampler,
 ): Ambush | undefined {
+  const { calls, times } = observations;
   const running = () => calls.next(({ place, everyMs }) => place.during === undefined && everyMs <= everyMsMax);
-  const starting = () => (kind === 'io_error' ? undefined : calls.next(({ place }) => place.during === 'start'));
+  const starting = () =>
+    kind === 'io_error'
+      ? undefined
+      : calls.next(({ place }) => place.during === 'start' && observations.isOfStart(place));
   const sighting = sampler.draw('at a start', oneIn(2)) ? (starting() ?? running()) : (running() ?? starting());
   if (sighting === undefined) return undefined;
   const settings = pointAt(sighting.place, kind, sampler);
@@ -35,15 +39,17 @@ export function nextPoint(
   return { settings, withinMs: everyMsMax + FREQUENT_MS, expectedMs: sighting.everyMs / 2 };
 }
 
-/** Returns the settings of a point at a call that a running node seldom makes. One that was seen only once will hardly come again. */
+/** Returns the settings of a point at a rare call. One that was seen only once will hardly come again. */
 export function nextRarePoint(
   kind: FaultKind,
-  { calls }: Observations,
+  observations: Observations,
   sampler: Sampler,
 ): Fault['settings'] | undefined {
-  const isRunning = ({ place, count }: Sighting<CallPlace>) => place.during === undefined && count > 1;
-  const sighting = calls.next((each) => isRunning(each) && each.everyMs > FREQUENT_MS) ?? calls.next(isRunning);
-  return sighting && pointAt(sighting.place, kind, sampler);
+  const { calls } = observations;
+  const sighting =
+    calls.next(({ place, count, everyMs }) => !observations.isOfStart(place) && count > 1 && everyMs > FREQUENT_MS) ??
+    calls.next(({ place }) => place.during === undefined);
+  return sighting && pointAt({ ...sighting.place, during: undefined }, kind, sampler);
 }
 
 export function nextLine({ logLines }: Observations): Fault['when'] {

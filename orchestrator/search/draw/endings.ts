@@ -2,6 +2,7 @@
 import type { FaultKind } from '../../model/index.ts';
 import { type Fault, TAIL_MS, wholeSeconds } from '../design.ts';
 import { drawCrash, isChange } from './moves.ts';
+import type { CallPlace, Sighting } from './observations.ts';
 import { evenly, oneIn } from './sampler.ts';
 import { between, briefMs } from './settings.ts';
 import type { Drawing, Timeline } from './timeline.ts';
@@ -15,22 +16,25 @@ export interface Ending {
 /** A node is away so long that the others may have compacted what it lacks. */
 const ABSENCE_MS = 7000;
 /** It then has the time for several starts. */
-const CATCH_UP = { leastMs: 6000, mostMs: 12_000, starts: 5 };
+const CATCH_UP = { leastMs: 7000, mostMs: 12_000, starts: 5 };
+/** Under fewer operations a second, the node would lack little. */
+const FAST_RATE = 100;
 const OTHERS_RESTART_AT_MS = 4000;
 const POINTS_MAX = 14;
-/** A call that a node makes more often than this would end it before it begins to catch up. */
+/** A call that a node makes more often than this, or in each start, would end it before it begins to catch up. */
 const ROUTINE_MS = 300;
 
 export function drawEnding(drawing: Drawing): Ending | undefined {
-  const { moves, sampler, processes, durationMs } = drawing;
+  const { moves, load, sampler, processes, durationMs } = drawing;
   const crash = drawCrash(moves, 'at the end', sampler);
   if (crash === undefined) return undefined;
   // A catch-up names its node, which a change may have removed.
   const mayCatchUp =
     processes > 2 && durationMs >= 2 * (ABSENCE_MS + CATCH_UP.leastMs) && !moves.some(({ kind }) => isChange(kind));
-  return mayCatchUp && !sampler.draw('ends with a crash', oneIn(3))
-    ? catchUp(crash, drawing)
-    : crashOfAll(crash, drawing);
+  // A script has no faster pace to offer.
+  const isFast =
+    load.script === undefined ? (load.rate ?? FAST_RATE) >= FAST_RATE : sampler.draw('catches up', oneIn(2));
+  return mayCatchUp && isFast ? catchUp(crash, drawing) : crashOfAll(crash, drawing);
 }
 
 /** All nodes start again, with nothing but their disks. */
@@ -72,9 +76,14 @@ function catchUp(crash: FaultKind, drawing: Drawing): Ending {
  */
 function drawPoints({ moves, observations, sampler }: Drawing): Pick<Fault, 'kind' | 'settings'>[] {
   if (!moves.some(({ isAtCall }) => isAtCall)) return [];
-  const known = observations.calls
+  const { calls } = observations;
+  const routine = calls
     .rarestFirst()
-    .filter(({ place, everyMs }) => place.during === undefined && everyMs > ROUTINE_MS);
+    .filter(({ place, everyMs }) => everyMs <= ROUTINE_MS || observations.isOfStart(place));
+  const nameOf = ({ place: { call, file } }: Sighting<CallPlace>) => `${call} ${file}`;
+  const byName = new Map(calls.rarestFirst().map((sighting) => [nameOf(sighting), sighting]));
+  for (const sighting of routine) byName.delete(nameOf(sighting));
+  const known = [...byName.values()];
   const before = known.map(({ place: { call, file } }) => ({ before_call: call, file }));
   const after = known
     .filter(({ place: { call, file } }) => sampler.draw(`also after ${call} ${file}`, oneIn(2)))

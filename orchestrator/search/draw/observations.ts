@@ -1,6 +1,5 @@
 /** What the trials so far have shown about a system: its times, the calls that it makes, and the lines that it logs. */
 import { type CallCount, FAULTS, type TrialInjection, type TrialResult } from '../../model/index.ts';
-import { mergeCounts } from '../../programs/index.ts';
 import type { Design } from '../design.ts';
 
 /** The times of a system, beside which the faults are short or long. */
@@ -30,7 +29,6 @@ const ELECTION_MS_MIN = 500;
 const ELECTION_MS_MAX = 12_000;
 const SLOWNESS = { least: 1, most: 2 };
 const TURNS_MIN = 3;
-/** A call belongs to a start if at least this share of the starts has it. The others belong to a catch-up or an election. */
 const USUAL_SHARE = 0.6;
 
 /** Counts how often each place was seen, and how often a fault was aimed at it. */
@@ -47,6 +45,10 @@ class Tally<Place> {
     const key = JSON.stringify(place);
     const before = this.#sightings.get(key) ?? { count: 0, everyMs: 0 };
     this.#sightings.set(key, { place, count: before.count + count, everyMs: Math.max(before.everyMs, nodeMs / count) });
+  }
+
+  countOf(place: Place): number {
+    return this.#sightings.get(JSON.stringify(place))?.count ?? 0;
   }
 
   rarestFirst(): Sighting<Place>[] {
@@ -75,6 +77,7 @@ export class Observations {
   readonly #startsMs: number[] = [];
   readonly #electionsMs: number[] = [];
   #faultyTrials = 0;
+  #starts = 0;
   /** How many times as long as their forecast the chains take. Faults take time to inject, and get in each other's way. */
   slowness = SLOWNESS.least;
 
@@ -101,6 +104,12 @@ export class Observations {
     };
   }
 
+  /** Whether most starts make this call. A node that is not yet ready also makes those of an election or a catch-up. */
+  isOfStart({ call, file }: CallPlace): boolean {
+    const count = this.calls.countOf({ call, file, during: 'start' });
+    return count > 0 && count >= USUAL_SHARE * this.#starts;
+  }
+
   add({ nodes, durationMs, faults }: Design, result: TrialResult): void {
     const { timings, calls = [], logPatterns = [], injections = [], loadSeconds, seconds } = result;
     this.#overheadsMs.push(seconds * 1000 - (loadSeconds === undefined ? durationMs : loadSeconds * 1000));
@@ -109,9 +118,8 @@ export class Observations {
     this.#faultyTrials += faults.length === 0 ? 0 : 1;
     this.#notePace(faults, injections);
     const restarts = injections.filter(({ kind, hasStruck }) => hasStruck && FAULTS[kind].restartsNode);
-    const starts = restarts.flatMap((restart) => restart.nodes).length;
-    const usual = calls.map((row) => (row.count < USUAL_SHARE * starts ? { ...row, during: undefined } : row));
-    for (const { call, file, during, count } of mergeCounts(usual))
+    this.#starts += restarts.flatMap((restart) => restart.nodes).length;
+    for (const { call, file, during, count } of calls)
       this.calls.add({ call, file, during }, count, nodes * durationMs);
     for (const { regex, count, isUnderLoad } of logPatterns)
       if (isUnderLoad) this.logLines.add(regex, count, nodes * durationMs);

@@ -1,7 +1,7 @@
 /** The faults of a trial as far as they are drawn, and the forecast that follows from them. */
 import type { Prng } from '../../../basics/prng.ts';
 import { FAULTS } from '../../model/index.ts';
-import { type Fault, TAIL_MS } from '../design.ts';
+import { type Fault, type Load, TAIL_MS } from '../design.ts';
 import type { Choices } from '../space.ts';
 import type { Ambush } from './ambushes.ts';
 import { Forecast } from './forecast.ts';
@@ -18,6 +18,7 @@ export interface Drawing {
   readonly moves: readonly Move[];
   /** The number of processes that faults can strike. */
   readonly processes: number;
+  readonly load: Load;
   readonly durationMs: number;
   readonly observations: Observations;
   readonly sampler: Sampler;
