@@ -8,6 +8,7 @@ import { Generator, type Strategy } from './generator.ts';
 import { fakeManifest, learntCapabilities, METHODS } from './testing/fake_search.ts';
 import { HEALTHY } from './testing/healthy_trial.ts';
 
+const STRUCK = { hasStruck: true, nodes: [], roles: [] };
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
 function drawn(
@@ -56,11 +57,12 @@ describe('over many trials', () => {
 
   test('every target, size, event and pace comes up', () => {
     const targets = faults.map(({ target }) => (typeof target === 'string' ? target : `${target.length} groups`));
-    expect(distinct(targets).join()).toBe('2 groups,5 groups,all,any,follower,leader,majority,other,same');
+    const words = distinct(targets.map((target) => target.replace(/:\d$/, '')));
+    expect(words.join()).toBe('2 groups,5 groups,all,any,follower,leader,majority,node,other,same');
     expect(distinct(designs.map(({ nodes }) => nodes))).toEqual([1, 3, 5]);
     const events = faults.flatMap(({ when }) => (when === undefined ? [] : JSON.stringify(when)));
     expect(distinct(events)).toEqual(['"ready"', '{"log":"took a snapshot"}', '{"role":"leader"}']);
-    expect(designs.map(({ load }) => load.rate)).toEqual(expect.arrayContaining([20, 100, undefined]));
+    expect(designs.map(({ load }) => load.rate)).toEqual(expect.arrayContaining([40, 150, undefined]));
     expect(designs.some(({ load }) => load.idle !== undefined)).toBe(true);
   });
 
@@ -69,6 +71,31 @@ describe('over many trials', () => {
       .flatMap((design) => chainsOf(design.faults))
       .flatMap(([first, next]) => (next && !next.when ? `${next.waitMs! < first!.lastsMs} ${next.target}` : []));
     expect(pairs).toEqual(expect.arrayContaining(['true same', 'true other', 'false same', 'false leader']));
+  });
+
+  test('only a fault that waits for something rare, or ends the trial, has a fixed time', () => {
+    for (const { faults: own } of designs) {
+      const lastTurnMs = own[0]!.untilMs!;
+      const fixed = own.filter((fault) => !fault.follows && !fault.calmMs && !fault.when && !callOf(fault));
+      expect(fixed.filter(({ atMs }) => atMs <= lastTurnMs)).toEqual([]);
+    }
+  });
+
+  test('a bad disk is followed by a crash of its node, before a later sync can mend it', () => {
+    const chains = designs
+      .filter((design) => design.faults.some(({ kind }) => kind === 'kill'))
+      .flatMap((design) => chainsOf(design.faults))
+      .filter(([first, next]) => first!.kind === 'io_error' && first!.calmMs && next);
+    const sequels = chains.map(([first, next]) => `${next!.kind} ${next!.target} ${next!.waitMs! < first!.lastsMs}`);
+    expect(distinct(sequels)).toEqual(['kill same true', 'power_failure same true']);
+  });
+
+  test('a node that catches up crashes at each rare call, and at none that it makes all the time or in each start', () => {
+    const catchUps = designs.map((design) => design.faults.filter(({ target }) => String(target).startsWith('node:')));
+    const files = catchUps
+      .filter((own) => own.length > 0)
+      .map((own) => distinct(own.flatMap(({ settings }) => (settings.before_call && settings.file) ?? [])).join());
+    expect(distinct(files)).toEqual(['snapshot-*,snapshot.tmp']);
   });
 
   test('a cluster is planned more than 40 faults a minute', () => {
@@ -98,14 +125,44 @@ test('each call has a turn before any has a second, and the rarest has the first
   expect(Array.from({ length: 4 }, next)).toEqual(['unlink', 'rename', 'fsync', 'unlink']);
 });
 
-test('a call that did not come loses a turn', () => {
+test('a call belongs to a start only if most starts make it', () => {
   const observations = new Observations();
-  const plain = new Generator(1).plain(learntCapabilities().space());
-  const settings = { before_call: 'unlink', file: 'snapshot-*' };
-  const fault = { name: 'waits', kind: 'kill', target: 'any', settings, atMs: 0, lastsMs: 100 } as const;
-  const missed = { name: 'waits', kind: 'kill', hasStruck: false, nodes: [0], roles: [] } as const;
-  observations.add({ ...plain, faults: [fault] }, { ...HEALTHY, injections: [missed] });
-  expect(observations.calls.next(({ place }) => place.during === undefined)!.place.call).toBe('rename');
+  const restart = { name: 'dies', kind: 'kill', hasStruck: true, nodes: [0, 1, 2], roles: [] } as const;
+  const calls = [
+    { call: 'truncate', file: 'log', during: 'start', count: 3 },
+    { call: 'rename', file: 'snapshot', during: 'start', count: 1 },
+  ] as const;
+  observations.add(new Generator(1).plain(learntCapabilities().space()), { ...HEALTHY, calls, injections: [restart] });
+  expect(calls.map((place) => observations.isOfStart(place))).toEqual([true, false]);
+});
+
+test('fewer chains are drawn once they have come later than planned', () => {
+  const space = learntCapabilities(fakeManifest(), { nodes: 3 }).space();
+  const turnsAfter = (delay: number) => {
+    const generator = new Generator(1);
+    generator.learn(generator.plain(space), HEALTHY);
+    const designs = Array.from({ length: 10 }, () => {
+      const design = generator.next(space)!;
+      const injections = design.faults.map(({ name, kind, atMs }) => ({ name, kind, atMs: delay * atMs }));
+      generator.learn(design, { ...HEALTHY, injections: injections.map((each) => ({ ...each, ...STRUCK })) });
+      return design;
+    });
+    return designs.flatMap(({ faults }) => faults).filter(({ calmMs }) => calmMs !== undefined).length;
+  };
+  expect(turnsAfter(2)).toBeLessThan(0.75 * turnsAfter(1));
+});
+
+test('a change of the members is followed by a crash, and a node that has joined may leave again', () => {
+  const membership = { isMember: async () => true, join: async () => {}, leave: async () => {} };
+  const chains = drawn(
+    30,
+    1,
+    learntCapabilities(fakeManifest({ membership }), { nodes: 3, faults: ['kill', 'add', 'remove'] }),
+  )
+    .flatMap(({ faults }) => chainsOf(faults))
+    .filter(([first]) => first!.kind !== 'kill');
+  expect(distinct(chains.map(([, next]) => `${next?.kind} ${next?.target}`))).toEqual(['kill all', 'kill any']);
+  expect(chains.map(([first]) => `${first!.kind} ${first!.target}`)).toContain('remove node:3');
 });
 
 test('each call is struck on both sides', () => {

@@ -21,7 +21,7 @@ const FIRST_MS = 20_000;
 const RACE_MS = 15_000;
 /** A trial's load is so many times as long as its start and its end, within limits. */
 const LOAD_PER_OVERHEAD = 5;
-const DURATION_MS_MIN = 36_000;
+const DURATION_MS_MIN = 38_000;
 const DURATION_MS_MAX = 60_000;
 /** The weight of the usual number of nodes. Each other number has the weight 1. */
 const USUAL_SIZE_WEIGHT = 5;

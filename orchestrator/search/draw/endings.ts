@@ -14,12 +14,12 @@ export interface Ending {
 }
 
 /** A node is away so long that the others may have compacted what it lacks. */
-const ABSENCE_MS = 7000;
+const ABSENCE_MS = 6000;
 /** It then has the time for several starts. */
-const CATCH_UP = { leastMs: 7000, mostMs: 12_000, starts: 5 };
+const CATCH_UP = { leastMs: 9000, mostMs: 13_000, starts: 5 };
 /** Under fewer operations a second, the node would lack little. */
 const FAST_RATE = 100;
-const OTHERS_RESTART_AT_MS = 4000;
+const OTHERS_RESTART_AT_MS = 3500;
 const POINTS_MAX = 14;
 /** A call that a node makes more often than this, or in each start, would end it before it begins to catch up. */
 const ROUTINE_MS = 300;
