@@ -85,17 +85,17 @@ describe('over many trials', () => {
     const chains = designs
       .filter((design) => design.faults.some(({ kind }) => kind === 'kill'))
       .flatMap((design) => chainsOf(design.faults))
-      .filter(([first, next]) => first!.kind === 'io_error' && first!.calmMs && next);
+      .filter(([first]) => first!.kind === 'io_error' && first!.calmMs && first!.atMs < 20_000);
     const sequels = chains.map(([first, next]) => `${next!.kind} ${next!.target} ${next!.waitMs! < first!.lastsMs}`);
     expect(distinct(sequels)).toEqual(['kill same true', 'power_failure same true']);
   });
 
-  test('a node that catches up crashes at each rare call, and at none that it makes all the time or in each start', () => {
+  test('a node that catches up crashes at each rare call, and at none that it makes all the time', () => {
     const catchUps = designs.map((design) => design.faults.filter(({ target }) => String(target).startsWith('node:')));
     const files = catchUps
       .filter((own) => own.length > 0)
-      .map((own) => distinct(own.flatMap(({ settings }) => (settings.before_call && settings.file) ?? [])).join());
-    expect(distinct(files)).toEqual(['snapshot-*,snapshot.tmp']);
+      .map((own) => distinct(own.flatMap((fault) => (fault.settings.file ? callOf(fault)! : []))).join());
+    expect(distinct(files)).toEqual(['rename,truncate,unlink']);
   });
 
   test('a cluster is planned more than 40 faults a minute', () => {
@@ -161,8 +161,11 @@ test('a change of the members is followed by a crash, and a node that has joined
   )
     .flatMap(({ faults }) => chainsOf(faults))
     .filter(([first]) => first!.kind !== 'kill');
-  expect(distinct(chains.map(([, next]) => `${next?.kind} ${next?.target}`))).toEqual(['kill all', 'kill any']);
-  expect(chains.map(([first]) => `${first!.kind} ${first!.target}`)).toContain('remove node:3');
+  expect(distinct(chains.map((chain) => `${chain.at(-1)!.kind} ${chain.at(-1)!.target}`))).toEqual([
+    'kill all',
+    'kill any',
+  ]);
+  expect(chains.flat().map(({ kind, target }) => `${kind} ${target}`)).toContain('remove node:3');
 });
 
 test('each call is struck on both sides', () => {

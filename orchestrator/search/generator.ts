@@ -3,8 +3,9 @@ import { Prng } from '../../basics/prng.ts';
 import type { FaultKind, TrialResult } from '../model/index.ts';
 import { type Design, wholeSeconds } from './design.ts';
 import { Changes } from './draw/changes.ts';
+import { drawEnding } from './draw/endings.ts';
 import { drawIdleTimes, drawLoad, plainLoad } from './draw/load.ts';
-import { allMoves, drawKinds } from './draw/moves.ts';
+import { allMoves, drawKinds, isChange } from './draw/moves.ts';
 import { Observations } from './draw/observations.ts';
 import { drawRandomFaults } from './draw/plain_random.ts';
 import { evenly, oneIn, Sampler } from './draw/sampler.ts';
@@ -90,7 +91,9 @@ export class Generator {
   ): Design {
     const [sampler, random, observations] = [this.#sampler, this.#random, this.#observations];
     const { nodes, parameters, load, durationMs } = design;
-    const drawn = drawKinds(choices.faults, sampler);
+    // The trial that measures the times has no room for a change.
+    const fitting = choices.faults.filter(({ kind }) => observations.hasTimes || !isChange(kind));
+    const drawn = drawKinds(fitting, sampler);
     const wanted = drawn.some(({ kind }) => kind === 'upgrade') ? sampler.draw('upgrade', evenly(upgrades)) : undefined;
     // The earlier release may claim less.
     const earlier = wanted && choicesWith({ ...parameters, ...wanted.from });
@@ -102,19 +105,20 @@ export class Generator {
     const moves = allMoves(drawn.filter(isAllowed), choices.hasCrashPoints && !observations.calls.isEmpty);
     const changes = new Changes({ nodes, nodesMax, hasLeader: choices.hasLeader, upgrade }, sampler);
     const processes = nodes / hostNodes;
-    const faults = new Sequence(changes, {
-      choices: allowed,
-      moves,
-      processes,
-      load,
-      durationMs,
-      observations,
-      sampler,
-      random,
-    }).draw();
+    const drawing = { choices: allowed, moves, processes, load, durationMs, observations, sampler, random };
+    const ending = drawEnding(drawing);
+    const faults = new Sequence(changes, drawing).draw(ending.faults);
     // A trial that never leaves the earlier release would report the bugs of that.
     const from = faults.some(({ kind }) => kind === 'upgrade') ? upgrade!.from : {};
-    const idle = drawIdleTimes(load, faults, durationMs, sampler, random);
-    return { ...design, parameters: { ...parameters, ...from }, load: { ...load, idle }, faults };
+    const idle = [
+      ...drawIdleTimes(load, faults, ending.faults[0]?.atMs ?? durationMs, sampler, random),
+      ...(ending.idle ?? []),
+    ];
+    return {
+      ...design,
+      parameters: { ...parameters, ...from },
+      load: { ...load, idle: idle.length > 0 ? idle : undefined },
+      faults,
+    };
   }
 }

@@ -87,8 +87,9 @@ function keeping(design: Design, isKept: (fault: Fault) => boolean): Design {
       if (!isKept(fault)) return [];
       if (place === 0 || isKept(chain[place - 1]!)) return [fault];
       const { follows: _, when, waitMs, ...alone } = fault;
-      const named = chain.slice(0, place).findLast(({ target }) => target !== 'same' && target !== 'other')?.target;
-      const same = when === undefined && typeof named === 'string' && named !== 'node' ? named : 'any';
+      const aimed = chain.slice(0, place).findLast((each) => each.target !== 'same' || each.when !== undefined)?.target;
+      const isNamed = when === undefined && typeof aimed === 'string' && !['node', 'same', 'other'].includes(aimed);
+      const same = isNamed ? aimed : 'any';
       const target = fault.target === 'same' ? same : fault.target === 'other' ? 'any' : fault.target;
       return [
         {

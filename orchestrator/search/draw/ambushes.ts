@@ -1,4 +1,5 @@
 /** Chooses the calls and the lines of the log for which faults wait. */
+import { groupBy } from '../../../basics/group_by.ts';
 import type { FaultKind } from '../../model/index.ts';
 import type { Fault } from '../design.ts';
 import type { CallPlace, Observations } from './observations.ts';
@@ -13,6 +14,9 @@ export interface Ambush extends Pick<Fault, 'settings'> {
 const MOMENTS = ['before_call', 'after_call'];
 /** A node passes a frequent place at least this often. */
 export const FREQUENT_MS = 1000;
+/** A call that a node makes more often than this would end it before it begins to catch up. */
+const ROUTINE_MS = 300;
+const RARE_CALLS_MAX = 10;
 /** The wait for a call of a start ends with that start. */
 const START_WITHIN_MS = 10_000;
 
@@ -50,6 +54,30 @@ export function nextRarePoint(
     calls.next(({ place, count, everyMs }) => !observations.isOfStart(place) && count > 1 && everyMs > FREQUENT_MS) ??
     calls.next(({ place }) => place.during === undefined);
   return sighting && pointAt({ ...sighting.place, during: undefined }, kind, sampler);
+}
+
+/**
+ * Returns the points at which a node crashes while it catches up: one before each rare call, and one after half of them.
+ * Each strikes once, so the node gets a step further with each start.
+ */
+export function catchUpPoints(observations: Observations, sampler: Sampler): Fault['settings'][] {
+  const { calls } = observations;
+  const known = [...groupBy(calls.rarestFirst(), ({ place }) => `${place.call} ${place.file}`).values()];
+  const seldom = known
+    .filter((own) => own.every(({ place, everyMs }) => everyMs > ROUTINE_MS || place.during === 'start'))
+    .map(([first]) => first!.place);
+  const rare = seldom.filter((place) => !observations.isOfStart(place)).slice(0, RARE_CALLS_MAX);
+  const after = rare.filter(({ call, file }) => sampler.draw(`also after ${call} ${file}`, oneIn(2)));
+  // The calls of a start would use up the time, so each catch-up gets one of them.
+  const usual = seldom.filter((place) => observations.isOfStart(place));
+  const ofStart = usual.length === 0 ? [] : [sampler.draw('call of a start', evenly(usual))];
+  return [
+    // A catch-up may rename files that no trial has shown yet.
+    { before_call: 'rename', nth: sampler.draw('nth rename', evenly([1, 2, 3])) },
+    ...rare.map(({ call, file }) => ({ before_call: call, file })),
+    ...after.map(({ call, file }) => ({ after_call: call, file })),
+    ...ofStart.map((place) => pointAt({ ...place, during: undefined }, 'kill', sampler)),
+  ];
 }
 
 export function nextLine({ logLines }: Observations): Fault['when'] {

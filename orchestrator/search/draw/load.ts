@@ -71,15 +71,15 @@ export function drawLoad(choices: Choices, { electionMs }: Times, sampler: Sampl
   };
 }
 
-/** In some trials the clients are idle around the start or the end of a few faults. Returns undefined if they never are. */
+/** In some trials the clients are idle around the start or the end of a few faults. */
 export function drawIdleTimes(
   load: Load,
   faults: readonly Fault[],
-  durationMs: number,
+  untilMs: number,
   sampler: Sampler,
   random: Prng,
-): Load['idle'] {
-  if (load.workload === undefined || load.clients === undefined || !sampler.draw('idle', oneIn(2))) return undefined;
+): NonNullable<Load['idle']> {
+  if (load.workload === undefined || load.clients === undefined || !sampler.draw('idle', oneIn(2))) return [];
   const idle: { atMs: number; forMs: number }[] = [];
   let freeAtMs = 2000;
   for (const fault of faults) {
@@ -87,11 +87,11 @@ export function drawIdleTimes(
       atMs: fault.atMs + random.pick([0, fault.lastsMs]) - between(random, 200, 1000),
       forMs: between(random, 1000, 3000),
     };
-    if (time.atMs < freeAtMs || time.atMs + time.forMs >= durationMs) continue;
+    if (time.atMs < freeAtMs || time.atMs + time.forMs >= untilMs) continue;
     idle.push(time);
     freeAtMs = time.atMs + 4 * time.forMs;
   }
-  return idle.length === 0 ? undefined : idle;
+  return idle;
 }
 
 function drawKeys({ name, keysMin = 1, keysMax }: WorkloadChoice, sampler: Sampler): number | undefined {

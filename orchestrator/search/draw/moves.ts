@@ -29,7 +29,11 @@ export function keepsNode(kind: FaultKind): boolean {
 
 /** Leaves some kinds out of a trial, since one may repair or hide what another has done (swarm testing, Groce et al., ISSTA 2012). */
 export function drawKinds(faults: readonly FaultChoice[], sampler: Sampler): readonly FaultChoice[] {
-  const hasChanges = { upgrade: sampler.draw('upgrades', oneIn(4)), members: sampler.draw('members change', oneIn(3)) };
+  const has = (isWanted: (kind: FaultKind) => boolean) => faults.some(({ kind }) => isWanted(kind));
+  const hasChanges = {
+    upgrade: has((kind) => kind === 'upgrade') && sampler.draw('upgrades', oneIn(4)),
+    members: has((kind) => FAULTS[kind].family === 'membership') && sampler.draw('members change', oneIn(3)),
+  };
   const isKept = (kind: FaultKind) => {
     if (isChange(kind)) return kind === 'upgrade' ? hasChanges.upgrade : hasChanges.members;
     return !sampler.draw(`without ${kind}`, oneIn(isCore(kind) ? 8 : 2));

@@ -7,7 +7,7 @@ import { TAIL_MS } from '../design.ts';
 import { FREQUENT_MS, nextPoint } from './ambushes.ts';
 import { addAsides } from './asides.ts';
 import type { Changes } from './changes.ts';
-import { drawEnding } from './endings.ts';
+import type { Ending } from './endings.ts';
 import { drawFollower } from './followers.ts';
 import { CUTS, drawFirstMove, drawNextMove, isChange, isCore, type Move } from './moves.ts';
 import { evenly, oneIn, type Weights } from './sampler.ts';
@@ -20,12 +20,14 @@ import { type Drawing, type Drawn, type Start, Timeline } from './timeline.ts';
 const PACE_MS = 1400;
 const SLACK_MS = 10_000;
 const LAST_CHAIN_MS = 1500;
+/** Chains are drawn for this much more time, since some end early. */
+const SPARE_MS = 5000;
 /** How often each scope is struck. A cut matters most at the leader, whom the others then replace. */
 const SCOPES_OF_CUTS: Readonly<Record<Scope, number>> = { one: 1, leader: 2, many: 1 };
 /** Several nodes may wait this long for a call. It is the only way to see what the others would otherwise repair. */
 const MANY_WAIT_MS = 4000;
-const CHAIN_MAX = 5;
-const CHANCE_TO_FOLLOW = 0.65;
+const CHAIN_MAX = 4;
+const CHANCE_TO_FOLLOW = 0.6;
 /** Clients are served for this long before a chain, so that there is something to lose. */
 const CALM_MS = [100, 200, 300, 600];
 /** The load that is left after a change, at least. A change may have to wait for the cluster. */
@@ -45,15 +47,14 @@ export class Sequence {
     this.#timeline = new Timeline(drawing);
   }
 
-  draw(): Timeline['faults'] {
+  draw(ending: Ending['faults']): Timeline['faults'] {
     const { moves, observations, sampler, random, durationMs } = this.#drawing;
     const { faults, forecast } = this.#timeline;
     const fromMs = this.#measureTimes() ?? 2000;
-    const ending = drawEnding(this.#drawing);
-    const untilMs = ending?.atMs ?? durationMs - TAIL_MS;
+    const untilMs = ending[0]?.atMs ?? durationMs - TAIL_MS;
     const lastTurnMs = untilMs - LAST_CHAIN_MS;
     let atMs = fromMs;
-    while (moves.length > 0 && atMs < lastTurnMs) {
+    while (moves.length > 0 && atMs < Math.min(lastTurnMs + SPARE_MS, durationMs - TAIL_MS - LAST_CHAIN_MS)) {
       const calmMs = random.pick(CALM_MS);
       const mayDisturb = faults.length >= (atMs - SLACK_MS) / PACE_MS || !sampler.draw('spares the leader', oneIn(2));
       const last = this.#chain({ atMs: atMs + calmMs, calmMs, untilMs: lastTurnMs }, mayDisturb);
@@ -62,7 +63,7 @@ export class Sequence {
         last === undefined ? 100 : Math.round((forecast.wholeFrom(last.strikesAtMs) - atMs) * observations.slowness);
     }
     addAsides(this.#timeline, fromMs, untilMs, this.#drawing);
-    ending?.addTo(this.#timeline);
+    for (const fault of ending) this.#timeline.add(fault);
     return faults;
   }
 
@@ -102,7 +103,9 @@ export class Sequence {
    */
   #chain(turn: Start, mayDisturb: boolean): Drawn | undefined {
     const { moves, sampler, random } = this.#drawing;
-    const first = this.#change(turn) ?? this.#first(turn, mayDisturb);
+    const change = this.#changeChain(turn);
+    if (change !== undefined) return drawSequel(change, this.#timeline, this.#drawing) ?? change;
+    const first = this.#first(turn, mayDisturb);
     if (first === undefined) return undefined;
     const sequel = drawSequel(first, this.#timeline, this.#drawing);
     let last = sequel ?? first;
@@ -129,21 +132,28 @@ export class Sequence {
     return this.#timeline.draw(move, aim, turn, { ambush, pace: paceOf(move, mayDisturb, processes) });
   }
 
-  /** In a trial with changes, two of three chains begin with one. An upgrade has a step for each node, and members change again. */
-  #change(turn: Start): Drawn | undefined {
-    const { moves, durationMs, observations, sampler } = this.#drawing;
+  /** In a trial with changes, two of three chains begin with one, and half of these with two. Returns the last. */
+  #changeChain(turn: Start): Drawn | undefined {
+    const { moves, sampler } = this.#drawing;
+    if (!moves.some(({ kind }) => isChange(kind)) || sampler.draw('no change', oneIn(3))) return undefined;
+    const first = this.#change(turn);
+    if (first === undefined || first.fault.kind === 'upgrade' || !sampler.draw('two changes', oneIn(2))) return first;
+    return this.#change({ follows: true, waitMs: 200, atMs: first.strikesAtMs + 200 }) ?? first;
+  }
+
+  #change(start: Start): Drawn | undefined {
+    const { moves, durationMs, observations } = this.#drawing;
+    const strikesAtMs = start.atMs + observations.times.startMs + observations.times.electionMs;
+    if (strikesAtMs >= durationMs - CHANGE_MS) return undefined;
     const kinds = moves.map(({ kind }) => kind).filter(isChange);
-    const strikesAtMs = turn.atMs + observations.times.startMs + observations.times.electionMs;
-    if (kinds.length === 0 || strikesAtMs >= durationMs - CHANGE_MS || sampler.draw('no change', oneIn(3)))
-      return undefined;
-    const change = this.#changes.take(kinds, turn.atMs > durationMs / 3);
-    return change && { fault: this.#timeline.add({ ...change, lastsMs: 0, ...turn }), aim: ANY_NODE, strikesAtMs };
+    const change = this.#changes.take(kinds, start.atMs > durationMs / 3);
+    return change && { fault: this.#timeline.add({ ...change, lastsMs: 0, ...start }), aim: ANY_NODE, strikesAtMs };
   }
 }
 
 /** Nobody goes on without a lone node, so it gains little from being away for long. */
 function paceOf({ kind }: Move, mayDisturb: boolean, processes: number): Pace {
-  if (!isCore(kind)) return 'lasting';
+  if (!isCore(kind)) return kind === 'disk_stall' || kind === 'clock_skew' ? 'lasting' : 'leading';
   if (!mayDisturb) return 'brief';
   return processes === 1 ? 'sudden' : 'lasting';
 }

@@ -22,14 +22,16 @@ const SETTINGS: Readonly<
 
 /**
  * - `brief`: over before the others notice.
+ * - `moment`: long enough to meet some writes, for a fault that only prepares the next.
  * - `short`: about as long as an election, so that the node returns during it or just after.
  * - `long`: the others go on without the node, and it has to catch up.
  */
-type Length = 'brief' | 'short' | 'long';
+type Length = 'brief' | 'moment' | 'short' | 'long';
 
 /** A crash has its effect at once, and so has a fault that is timed to meet another. Any other needs time for it. */
 const LENGTHS = {
   brief: [['brief', 1]],
+  leading: [['moment', 1]],
   sudden: [
     ['brief', 6],
     ['short', 1],
@@ -67,9 +69,10 @@ export function drawLength(
   if (kind === 'stall') return between(random, 2000, 3000);
   const length = sampler.draw<Length>(
     `length of ${pace} ${pool}`,
-    LENGTHS[restartsNode && pace === 'lasting' ? 'sudden' : pace],
+    LENGTHS[restartsNode && pace !== 'brief' ? 'sudden' : pace],
   );
   if (length === 'brief') return briefMs(kind, random);
+  if (length === 'moment') return between(random, 600, 1500);
   if (length === 'short') return between(random, electionMs, electionMs * 1.5 + 700);
   return between(random, electionMs * 1.5 + 1000, electionMs * 1.5 + 3000);
 }
