@@ -72,8 +72,8 @@ export function catchUpPoints(observations: Observations, sampler: Sampler): Fau
   const usual = seldom.filter((place) => observations.isOfStart(place));
   const ofStart = usual.length === 0 ? [] : [sampler.draw('call of a start', evenly(usual))];
   return [
-    // A catch-up may rename files that no trial has shown yet.
-    { before_call: 'rename', nth: sampler.draw('nth rename', evenly([1, 2, 3])) },
+    // A catch-up may rename files that no trial has shown yet. One rename passes before each point, so that the node gets on.
+    ...[2, 4].map((nth) => ({ before_call: 'rename', nth })),
     ...rare.map(({ call, file }) => ({ before_call: call, file })),
     ...after.map(({ call, file }) => ({ after_call: call, file })),
     ...ofStart.map((place) => pointAt({ ...place, during: undefined }, 'kill', sampler)),

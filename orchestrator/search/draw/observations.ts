@@ -1,4 +1,5 @@
 /** What the trials so far have shown about a system: its times, the calls that it makes, and the lines that it logs. */
+import { lowerMedian } from '../../../basics/median.ts';
 import { type CallCount, FAULTS, type TrialInjection, type TrialResult } from '../../model/index.ts';
 import type { Design } from '../design.ts';
 
@@ -83,7 +84,7 @@ export class Observations {
 
   /** The time that a trial takes besides its load. */
   get overheadMs(): number {
-    return median(this.#overheadsMs) ?? 0;
+    return usual(this.#overheadsMs, 0);
   }
 
   /** Whether the times were measured, or two trials have tried in vain. */
@@ -95,10 +96,11 @@ export class Observations {
     // Only the first election was left alone. Other faults prolong the later ones.
     const [firstMs = ASSUMED.electionMs] = this.#electionsMs;
     // A leader that was only paused for a moment, or has handed over, was not elected.
-    const usualMs = median(this.#electionsMs.filter((ms) => ms > Math.min(firstMs / 2, HAND_OVER_MS_MAX))) ?? firstMs;
+    const elections = this.#electionsMs.filter((ms) => ms > Math.min(firstMs / 2, HAND_OVER_MS_MAX));
+    const usualMs = usual(elections, firstMs);
     const bounded = (ms: number) => Math.round(Math.min(ELECTION_MS_MAX, Math.max(ELECTION_MS_MIN, ms)));
     return {
-      startMs: Math.round(median(this.#startsMs) ?? ASSUMED.startMs),
+      startMs: Math.round(usual(this.#startsMs, ASSUMED.startMs)),
       electionMs: bounded(Math.min(firstMs, usualMs)),
       recoveryMs: bounded(Math.max(firstMs, usualMs)),
     };
@@ -138,6 +140,6 @@ export class Observations {
   }
 }
 
-function median(values: readonly number[]): number | undefined {
-  return [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) / 2)];
+function usual(values: readonly number[], otherwise: number): number {
+  return values.length === 0 ? otherwise : lowerMedian(values);
 }

@@ -19,7 +19,8 @@ import { type Drawing, type Drawn, type Start, Timeline } from './timeline.ts';
 /** The mean time between two faults. While a trial is behind, fewer chains cost an election, and recoveries get brief cuts. */
 const PACE_MS = 1400;
 const SLACK_MS = 10_000;
-const LAST_CHAIN_MS = 1500;
+/** No chain begins later than this before the ending. */
+const LAST_CHAIN_MS = 2500;
 /** Chains are drawn for this much more time, since some end early. */
 const SPARE_MS = 5000;
 /** How often each scope is struck. A cut matters most at the leader, whom the others then replace. */
@@ -146,7 +147,7 @@ export class Sequence {
     const strikesAtMs = start.atMs + observations.times.startMs + observations.times.electionMs;
     if (strikesAtMs >= durationMs - CHANGE_MS) return undefined;
     const kinds = moves.map(({ kind }) => kind).filter(isChange);
-    const change = this.#changes.take(kinds, start.atMs > durationMs / 3);
+    const change = this.#changes.take(kinds, start.atMs > durationMs / 2);
     return change && { fault: this.#timeline.add({ ...change, lastsMs: 0, ...start }), aim: ANY_NODE, strikesAtMs };
   }
 }

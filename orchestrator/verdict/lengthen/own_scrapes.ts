@@ -5,8 +5,8 @@
  */
 
 import { groupBy } from '../../../basics/group_by.ts';
+import { lowerMedian } from '../../../basics/median.ts';
 import { mean } from '../../model/index.ts';
-import { median } from './shapes.ts';
 import { familyOf, increments, type Track } from './tracks.ts';
 
 /** The fewest increments before the load that show a habit. */
@@ -50,7 +50,7 @@ export function withoutOwnScrapes(
 /** Returns what each scrape adds, or 0 if a count moves at a pace of its own. A health check may come on top. */
 function usualIncrement(track: Track, loadAt: number): number {
   const idle = increments(track, track.bornAt, loadAt);
-  const usual = median(idle);
+  const usual = lowerMedian(idle);
   return isSum(track) || (usual === 1 && mean(idle) >= 0.75) || idle.every((each) => each === usual) ? usual : 0;
 }
 

@@ -4,9 +4,10 @@
  */
 
 import { groupBy } from '../../../basics/group_by.ts';
+import { lowerMedian } from '../../../basics/median.ts';
 import { mean } from '../../model/index.ts';
 import { growthIn } from './growth.ts';
-import { commonPeriod, isAbrupt, levelChanges, meanBounds, median, type Slice, unevenness } from './shapes.ts';
+import { commonPeriod, isAbrupt, levelChanges, meanBounds, type Slice, unevenness } from './shapes.ts';
 import { familyOf, increments, type Track, type Window } from './tracks.ts';
 
 export interface Reading {
@@ -189,7 +190,7 @@ function streaks(signals: readonly Signal[], whole: Reading, samples: number): R
 export function beginsCalmly(tracks: readonly Track[], window: Window): boolean {
   return signalsIn(tracks, window, new Map())
     .filter(({ isLevel, unevenness }) => isLevel || unevenness > JITTER_MAX)
-    .every(({ numbers }) => numbers[0] === median(numbers));
+    .every(({ numbers }) => numbers[0] === lowerMedian(numbers));
 }
 
 /** Returns the readings of the signals that left their level once: for a burst, for a warm-up, or for good. */

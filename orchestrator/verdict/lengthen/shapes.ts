@@ -1,5 +1,5 @@
 /** Finds the shape of a few evenly spaced numbers: a period, a single episode, a trend, the bounds of a mean. Pure. */
-
+import { lowerMedian } from '../../../basics/median.ts';
 import { mean } from '../../model/index.ts';
 
 /** The places from `from` up to, but without, `to`. */
@@ -8,13 +8,9 @@ export interface Slice {
   readonly to: number;
 }
 
-export function median(numbers: readonly number[]): number {
-  return numbers.toSorted((a, b) => a - b)[Math.floor((numbers.length - 1) / 2)]!;
-}
-
 /** How far the numbers are from their median, as a share of their size: 0 if they are equal, 1 for rare events. */
 export function unevenness(numbers: readonly number[]): number {
-  const usual = median(numbers);
+  const usual = lowerMedian(numbers);
   return mean(numbers.map((each) => Math.abs(each - usual))) / mean(numbers.map(Math.abs)) || 0;
 }
 
@@ -48,7 +44,7 @@ export function commonPeriod(rows: readonly (readonly number[])[]): number | und
   const length = rows[0]?.length ?? 0;
   const fewestChanges = Math.min(...rows.map((row) => levelChanges(row).length));
   if (fewestChanges < 2) return undefined;
-  const usual = rows.map(median);
+  const usual = rows.map(lowerMedian);
   let best: { period?: number; mismatch: number } = { mismatch: MISMATCH_MAX };
   // One long burst differs little from itself a moment later, so a period must also fit the number of changes.
   const shortest = Math.max(2, Math.ceil(length / (fewestChanges + 1)));
