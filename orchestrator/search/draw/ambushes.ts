@@ -16,7 +16,7 @@ const MOMENTS = ['before_call', 'after_call'];
 export const FREQUENT_MS = 1000;
 /** A call that a node makes more often than this would end it before it begins to catch up. */
 const ROUTINE_MS = 300;
-const RARE_CALLS_MAX = 10;
+const RARE_CALLS_MAX = 16;
 /** The wait for a call of a start ends with that start. */
 const START_WITHIN_MS = 10_000;
 

@@ -75,7 +75,7 @@ function aimsAfter(
   start: Start,
   mayDisturb: boolean,
   { forecast }: Timeline,
-  { processes, choices }: Drawing,
+  { processes, choices, observations }: Drawing,
 ): Target[] {
   const isElected = typeof start.when === 'object' && 'role' in start.when;
   const isOverlap = overlaps(before, start);
@@ -86,7 +86,8 @@ function aimsAfter(
   const aims: Target[] = [];
   if (hasNodes && !(isOverlap && isBlocked)) {
     const nodes = start.when === undefined ? before.aim.nodes : 1;
-    const same = { target: 'same', nodes, hasLeader: isElected || (isOverlap && before.aim.hasLeader) };
+    const stillLeads = isOverlap && before.aim.hasLeader && start.waitMs! < observations.times.electionMs / 2;
+    const same = { target: 'same', nodes, hasLeader: isElected || stillLeads };
     aims.push(same, same);
   }
   if (mayDisturb && forecast.running(start.atMs) > 0 && before.aim.nodes < processes) {

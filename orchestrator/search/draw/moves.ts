@@ -49,6 +49,10 @@ export function allMoves(faults: readonly FaultChoice[], hasCalls: boolean): Mov
   ]);
 }
 
+export function timedMove(kind: FaultKind): Move {
+  return { kind, variants: [], takesServers: false, isAtCall: false };
+}
+
 /** Cuts mostly begin a chain, since they need the other nodes to go on. */
 export function drawFirstMove(moves: readonly Move[], sampler: Sampler): Move {
   const weightOf = ({ kind, isAtCall }: Move) => {

@@ -3,7 +3,7 @@
  * and a system soon writes over it. So the crash has to come at once.
  */
 import { FAULTS, whyNotDuring } from '../../model/index.ts';
-import { BAD_DISKS, CUTS, drawCrash, isChange, keepsNode } from './moves.ts';
+import { BAD_DISKS, CUTS, drawCrash, isChange, keepsNode, timedMove } from './moves.ts';
 import { oneIn } from './sampler.ts';
 import { between } from './settings.ts';
 import { ANY_NODE, type Target } from './targets.ts';
@@ -20,10 +20,10 @@ export function drawSequel(first: Drawn, timeline: Timeline, drawing: Drawing): 
     if (kind === undefined) return undefined;
     const wait = waitMs(whyNotDuring(before, kind, {}) === undefined);
     const start = { follows: true, waitMs: wait, atMs: first.strikesAtMs + wait, withinMs } as const;
-    return timeline.draw({ kind, variants: [], takesServers: false, isAtCall: false }, aim, start, { pace: 'brief' });
+    return timeline.draw(timedMove(kind), aim, start, { pace: 'brief' });
   };
   const afterHeal = () => lastsMs + between(random, 200, 1000);
-  const same = { ...first.aim, target: 'same' };
+  const same = { ...first.aim, target: 'same', hasLeader: false };
   const all = { target: 'all', nodes: processes, hasLeader: choices.hasLeader };
   if (FAULTS[before].family === 'membership')
     return crash(sampler.draw('one crashes after a change', oneIn(3)) ? ANY_NODE : all, afterHeal);

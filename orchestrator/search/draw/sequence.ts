@@ -9,15 +9,25 @@ import { addAsides } from './asides.ts';
 import type { Changes } from './changes.ts';
 import type { Ending } from './endings.ts';
 import { drawFollower } from './followers.ts';
-import { CUTS, drawFirstMove, drawNextMove, isChange, isCore, type Move } from './moves.ts';
+import {
+  CRASHES,
+  CUTS,
+  drawCrash,
+  drawFirstMove,
+  drawNextMove,
+  isChange,
+  isCore,
+  type Move,
+  timedMove,
+} from './moves.ts';
 import { evenly, oneIn, type Weights } from './sampler.ts';
 import { drawSequel } from './sequels.ts';
 import { between, briefMs, type Pace } from './settings.ts';
 import { ANY_NODE, SCOPES, type Scope, targetsOf } from './targets.ts';
 import { type Drawing, type Drawn, type Start, Timeline } from './timeline.ts';
 
-/** The mean time between two faults. While a trial is behind, fewer chains cost an election, and recoveries get brief cuts. */
-const PACE_MS = 1400;
+/** The mean time between two faults. While a trial is behind, fewer chains cost an election, and recoveries are disturbed. */
+const PACE_MS = 1200;
 const SLACK_MS = 10_000;
 /** No chain begins later than this before the ending. */
 const LAST_CHAIN_MS = 2500;
@@ -27,6 +37,7 @@ const SPARE_MS = 5000;
 const SCOPES_OF_CUTS: Readonly<Record<Scope, number>> = { one: 1, leader: 2, many: 1 };
 /** Several nodes may wait this long for a call. It is the only way to see what the others would otherwise repair. */
 const MANY_WAIT_MS = 4000;
+const RESTARTS_MAX = 2;
 const CHAIN_MAX = 4;
 const CHANCE_TO_FOLLOW = 0.6;
 /** Clients are served for this long before a chain, so that there is something to lose. */
@@ -58,7 +69,8 @@ export class Sequence {
     while (moves.length > 0 && atMs < Math.min(lastTurnMs + SPARE_MS, durationMs - TAIL_MS - LAST_CHAIN_MS)) {
       const calmMs = random.pick(CALM_MS);
       const mayDisturb = faults.length >= (atMs - SLACK_MS) / PACE_MS || !sampler.draw('spares the leader', oneIn(2));
-      const last = this.#chain({ atMs: atMs + calmMs, calmMs, untilMs: lastTurnMs }, mayDisturb);
+      const chain = this.#chain({ atMs: atMs + calmMs, calmMs, untilMs: lastTurnMs }, mayDisturb);
+      const last = chain && this.#crashInStarts(chain);
       if (last !== undefined) this.#disturbRecovery(last, Math.min(untilMs, forecast.wholeFrom(last.strikesAtMs)));
       atMs +=
         last === undefined ? 100 : Math.round((forecast.wholeFrom(last.strikesAtMs) - atMs) * observations.slowness);
@@ -82,6 +94,22 @@ export class Sequence {
       lastsMs: MEASURING_MS,
     });
     return 1000 + MEASURING_MS + observations.times.startMs;
+  }
+
+  /** While the trial is behind its pace, nodes that have crashed do so again in their start. Returns the last fault. */
+  #crashInStarts(chain: Drawn): Drawn {
+    const { moves, observations, sampler, random } = this.#drawing;
+    const { faults, forecast } = this.#timeline;
+    let last = chain;
+    for (let count = 0; count < RESTARTS_MAX && CRASHES.includes(last.fault.kind); count += 1) {
+      if (faults.length >= forecast.wholeFrom(last.strikesAtMs) / PACE_MS) break;
+      const kind = drawCrash(moves, 'in a start', sampler)!;
+      const waitMs = last.fault.lastsMs + between(random, 20, observations.times.startMs / 2);
+      const start = { follows: true, waitMs, atMs: last.strikesAtMs + waitMs } as const;
+      const same = { ...last.aim, target: 'same', hasLeader: false };
+      last = this.#timeline.draw(timedMove(kind), same, start, { pace: 'brief' }) ?? last;
+    }
+    return last;
   }
 
   /** While the trial is behind its pace, brief cuts delay and drop the messages of an election or a catch-up. */
@@ -110,6 +138,8 @@ export class Sequence {
     if (first === undefined) return undefined;
     const sequel = drawSequel(first, this.#timeline, this.#drawing);
     let last = sequel ?? first;
+    // A node may well have exited over an error, and what follows a fault that missed is left out.
+    if (first.fault.kind === 'io_error') return last;
     for (let length = sequel ? 2 : 1; length < CHAIN_MAX && random.float() < CHANCE_TO_FOLLOW; length += 1) {
       const next = drawNextMove(moves, sampler);
       last = (next && drawFollower(last, next, mayDisturb, this.#timeline, this.#drawing)) ?? last;
