@@ -168,8 +168,8 @@ function loadSource({ load, durationMs }: Design): object {
 
 function faultSource(fault: Fault, place: number, faults: readonly Fault[]): object {
   const { name, kind, target, settings, lastsMs, atMs, follows, calmMs, untilMs, when, waitMs = 0, withinMs } = fault;
-  // The cluster sets the pace. Half of the forecast does not hold it up, and leaves some load before a fault that is shrunk to.
-  const dueMs = calmMs === undefined ? atMs : Math.round(atMs / 200) * 100;
+  // The cluster sets the pace. A third of the forecast does not hold it up, and leaves some load before a fault that is shrunk to.
+  const dueMs = calmMs === undefined ? atMs : Math.max(1000, Math.round(atMs / 300) * 100);
   return {
     name,
     ...(follows ? { after: faults[place - 1]!.name } : { at: timeText(dueMs) }),

@@ -161,10 +161,7 @@ test('a change of the members is followed by a crash, and a node that has joined
   )
     .flatMap(({ faults }) => chainsOf(faults))
     .filter(([first]) => first!.kind !== 'kill');
-  expect(distinct(chains.map((chain) => `${chain.at(-1)!.kind} ${chain.at(-1)!.target}`))).toEqual([
-    'kill all',
-    'kill any',
-  ]);
+  expect(distinct(chains.map((chain) => chain.find(({ kind }) => kind === 'kill')?.target))).toEqual(['all', 'any']);
   expect(chains.flat().map(({ kind, target }) => `${kind} ${target}`)).toContain('remove node:3');
 });
 
@@ -175,7 +172,7 @@ test('each call is struck on both sides', () => {
     .filter(callOf);
   expect(distinct(points.map(({ settings }) => `${settings.before_call} ${settings.after_call}`))).toHaveLength(8);
   expect(distinct(points.map(({ settings }) => settings.file ?? settings.nth)).join()).toBe(
-    '1,2,3,log,snapshot-*,snapshot.tmp',
+    '2,4,log,snapshot-*,snapshot.tmp',
   );
 });
 

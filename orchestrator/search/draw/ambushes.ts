@@ -49,10 +49,9 @@ export function nextRarePoint(
   observations: Observations,
   sampler: Sampler,
 ): Fault['settings'] | undefined {
-  const { calls } = observations;
-  const sighting =
-    calls.next(({ place, count, everyMs }) => !observations.isOfStart(place) && count > 1 && everyMs > FREQUENT_MS) ??
-    calls.next(({ place }) => place.during === undefined);
+  const sighting = observations.calls.next(
+    ({ place, count, everyMs }) => !observations.isOfStart(place) && count > 1 && everyMs > FREQUENT_MS,
+  );
   return sighting && pointAt({ ...sighting.place, during: undefined }, kind, sampler);
 }
 

@@ -31,7 +31,14 @@ export function drawFollower(
   if (aims.length === 0) return undefined;
   const aim = random.pick(aims);
   const isAway = aim.target === 'same' && overlaps(before, start) && !keepsNode(before.fault.kind);
-  return timeline.draw(move, aim, start, { ambush, isAway, pace: mayDisturb ? 'sudden' : 'brief' });
+  // What follows is lost with a fault that finds no leader, so that waits for an election.
+  const withinMs =
+    start.withinMs ?? (aim.target === 'leader' && !ambush ? electionWithinMs(observations.times) : undefined);
+  return timeline.draw(move, aim, { ...start, withinMs }, { ambush, isAway, pace: mayDisturb ? 'sudden' : 'brief' });
+}
+
+function electionWithinMs({ recoveryMs }: Times): number {
+  return wholeSeconds(2 * recoveryMs) + 1000;
 }
 
 function relationsTo({ fault, aim }: Drawn, { electionMs }: Times): Relation[] {

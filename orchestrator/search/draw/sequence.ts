@@ -75,7 +75,8 @@ export class Sequence {
       atMs +=
         last === undefined ? 100 : Math.round((forecast.wholeFrom(last.strikesAtMs) - atMs) * observations.slowness);
     }
-    addAsides(this.#timeline, fromMs, untilMs, this.#drawing);
+    // A change needs a cluster that has been healthy for a while.
+    if (!moves.some(({ kind }) => isChange(kind))) addAsides(this.#timeline, fromMs, untilMs, this.#drawing);
     for (const fault of ending) this.#timeline.add(fault);
     return faults;
   }
