@@ -4,6 +4,8 @@ import { Agent, type IncomingMessage, request } from 'node:http';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
+const UNUSED_MS = 500;
+
 interface Header {
   readonly member_id: string;
   readonly revision: string;
@@ -80,6 +82,12 @@ export async function keptConnection(host: string, port: number): Promise<{ read
   // A request reports the errors of its time. Between requests the socket just closes.
   socket.on('error', () => {});
   const agent = Object.assign(new Agent({ keepAlive: true, maxSockets: 1 }), { createConnection: () => socket });
+  // On SIGTERM etcd waits for each connection that has sent nothing yet, without a limit.
+  const greet = () =>
+    request({ host, port, path: '/version', agent }, (answer) => answer.resume())
+      .on('error', () => {})
+      .end();
+  setTimeout(() => socket.bytesWritten === 0 && !socket.destroyed && greet(), UNUSED_MS).unref();
   return {
     async ask<Answer>(call: string, body: object) {
       const path = `/v3/${call}`;

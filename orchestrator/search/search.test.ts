@@ -77,7 +77,7 @@ describe('is inconclusive', () => {
     ['if one checker never has a result', () => ({ undecided: { reads: 'too large' } }), /reads never.*too large/],
   ];
   test.each(cases)('%s', async (_, behaviour, reason) => {
-    const { result } = await run(behaviour, { searchMs: 300_000 });
+    const { result } = await run(behaviour, { searchMs: 900_000 });
     expect(result).toMatchObject({ exitCode: 3, result: 'inconclusive', reason: expect.stringMatching(reason) });
   });
 

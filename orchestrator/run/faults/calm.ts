@@ -7,11 +7,11 @@ const POLL_MS = 20;
 export class CalmTurns {
   readonly #plans: readonly FaultPlan[];
   readonly #clock: Clock;
-  readonly #isCalm: () => boolean;
+  readonly #isCalm: (waitedMs: number) => boolean;
   readonly #ended = new Set<string>();
 
-  /** @param isCalm whether no fault is in force and the cluster has recovered */
-  constructor(plans: readonly FaultPlan[], clock: Clock, isCalm: () => boolean) {
+  /** @param isCalm whether no fault is in force and the cluster has recovered, for a fault whose turn came so long ago */
+  constructor(plans: readonly FaultPlan[], clock: Clock, isCalm: (waitedMs: number) => boolean) {
     this.#plans = plans;
     this.#clock = clock;
     this.#isCalm = isCalm;
@@ -27,10 +27,11 @@ export class CalmTurns {
     const clock = this.#clock;
     const earlier = this.#plans.slice(0, this.#plans.indexOf(plan)).filter(({ calmMs }) => calmMs !== undefined);
     const before = earlier.flatMap((each) => this.#chain(each));
+    let turnAt: number | undefined;
     let since: number | undefined;
     while (clock.now() < lastAt && !skip?.aborted) {
-      const isTurn = before.every(({ name }) => this.#ended.has(name));
-      since = isTurn && this.#isCalm() ? (since ?? clock.now()) : undefined;
+      if (before.every(({ name }) => this.#ended.has(name))) turnAt ??= clock.now();
+      since = turnAt !== undefined && this.#isCalm(clock.now() - turnAt) ? (since ?? clock.now()) : undefined;
       if (since !== undefined && clock.now() - since >= plan.calmMs!) return true;
       await untilOrSkipped(clock, clock.now() + POLL_MS, signal, skip);
     }

@@ -62,6 +62,8 @@ const LATE_MS_MIN = 250;
 const REST_MS_MAX = 500;
 /** A fault with `calm` is left out unless this much of the load follows its heal. */
 const CALM_TAIL_MS = 1000;
+/** With `judge: safety`, it waits no longer than this for a minority that is slow to return. */
+const STRAGGLER_MS = 1500;
 
 export class FaultScheduler {
   readonly #options: SchedulerOptions;
@@ -75,7 +77,10 @@ export class FaultScheduler {
     this.#injections = new Injections(options);
     this.#recovery = new RecoveryWatch(options.clock, () => this.#remaining());
     this.#striking = new Striking(options, this.#injections, this.#recovery);
-    const isCalm = () => !this.#striking.isHealing && options.watch!.isWhole(this.#remaining());
+    const isCalm = (waitedMs: number) => {
+      const needed = options.judge === 'safety' && waitedMs >= STRAGGLER_MS ? 'most' : 'all';
+      return !this.#striking.isHealing && options.watch!.isServing(this.#remaining(), needed);
+    };
     this.#calm = new CalmTurns(options.plans, options.clock, isCalm);
   }
 

@@ -72,10 +72,12 @@ export class ClusterWatch {
     return node.state === 'running' && this.#views.find((view) => view.node === node)?.isReady !== false;
   }
 
-  /** Whether all these members are ready, and one of them leads if any ever has. */
-  isWhole(members: readonly WatchedNode[]): boolean {
+  /** Whether so many of these members are ready, and one of them leads if any ever has. */
+  isServing(members: readonly WatchedNode[], needed: 'all' | 'most'): boolean {
     const leads = (view: MemberView) => members.includes(view.node) && view.has(LEADER);
-    return members.every((node) => this.isReady(node)) && (!this.#hadLeader || this.#views.some(leads));
+    const ready = members.filter((node) => this.isReady(node)).length;
+    const areReady = needed === 'all' ? ready === members.length : 2 * ready > members.length;
+    return areReady && (!this.#hadLeader || this.#views.some(leads));
   }
 
   /** Polls until the signal aborts. Never rejects. */

@@ -208,6 +208,22 @@ describe('faults with `calm`', () => {
     expect(times(scheduler)[1]).toBeLessThan(9900 + 400);
   });
 
+  test.each([
+    ['safety', 9000 + 1500 + 300],
+    [undefined, 20_000 + 300],
+  ] as const)('with judge %s, wait for a node that is slow to return until %d ms', async (judge, atMs) => {
+    const { clock, cluster, scheduler, run } = setUp([plan({ calmMs: 0 }), calm('next')], undefined, {
+      probed: true,
+      judge,
+    });
+    const slow = cluster.nodes[1]!;
+    const start = slow.start.bind(slow);
+    slow.start = () => start().then(() => void Object.assign(slow, { readyAt: 20_000 }));
+    await clock.drive(run());
+    expect(times(scheduler)[1]! - atMs).toBeGreaterThanOrEqual(0);
+    expect(times(scheduler)[1]! - atMs).toBeLessThan(100);
+  });
+
   test('are left out if their turn does not come by `until`', async () => {
     const { clock, scheduler, run } = setUp([plan({ calmMs: 0 }), calm('next', { untilMs: 5000 })]);
     await clock.drive(run());
