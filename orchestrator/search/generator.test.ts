@@ -8,7 +8,6 @@ import { Generator, type Strategy } from './generator.ts';
 import { fakeManifest, learntCapabilities, METHODS } from './testing/fake_search.ts';
 import { HEALTHY } from './testing/healthy_trial.ts';
 
-const STRUCK = { hasStruck: true, nodes: [], roles: [] };
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 
 function drawn(
@@ -134,22 +133,6 @@ test('a call belongs to a start only if most starts make it', () => {
   ] as const;
   observations.add(new Generator(1).plain(learntCapabilities().space()), { ...HEALTHY, calls, injections: [restart] });
   expect(calls.map((place) => observations.isOfStart(place))).toEqual([true, false]);
-});
-
-test('fewer chains are drawn once they have come later than planned', () => {
-  const space = learntCapabilities(fakeManifest(), { nodes: 3 }).space();
-  const turnsAfter = (delay: number) => {
-    const generator = new Generator(1);
-    generator.learn(generator.plain(space), HEALTHY);
-    const designs = Array.from({ length: 10 }, () => {
-      const design = generator.next(space)!;
-      const injections = design.faults.map(({ name, kind, atMs }) => ({ name, kind, atMs: delay * atMs }));
-      generator.learn(design, { ...HEALTHY, injections: injections.map((each) => ({ ...each, ...STRUCK })) });
-      return design;
-    });
-    return designs.flatMap(({ faults }) => faults).filter(({ calmMs }) => calmMs !== undefined).length;
-  };
-  expect(turnsAfter(2)).toBeLessThan(0.75 * turnsAfter(1));
 });
 
 test('a change of the members is followed by a crash, and a node that has joined may leave again', () => {

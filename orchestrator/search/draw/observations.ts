@@ -1,6 +1,6 @@
 /** What the trials so far have shown about a system: its times, the calls that it makes, and the lines that it logs. */
 import { lowerMedian } from '../../../basics/median.ts';
-import { type CallCount, FAULTS, type TrialInjection, type TrialResult } from '../../model/index.ts';
+import { type CallCount, FAULTS, type TrialResult } from '../../model/index.ts';
 import type { Design } from '../design.ts';
 
 /** The times of a system, beside which the faults are short or long. */
@@ -28,8 +28,6 @@ const ASSUMED = { startMs: 1000, electionMs: 3000 };
 const HAND_OVER_MS_MAX = 1000;
 const ELECTION_MS_MIN = 500;
 const ELECTION_MS_MAX = 12_000;
-const SLOWNESS = { least: 1, most: 2 };
-const TURNS_MIN = 3;
 const USUAL_SHARE = 0.6;
 
 /** Counts how often each place was seen, and how often a fault was aimed at it. */
@@ -79,8 +77,6 @@ export class Observations {
   readonly #electionsMs: number[] = [];
   #faultyTrials = 0;
   #starts = 0;
-  /** How many times as long as their forecast the chains take. Faults take time to inject, and get in each other's way. */
-  slowness = SLOWNESS.least;
 
   /** The time that a trial takes besides its load. */
   get overheadMs(): number {
@@ -118,25 +114,12 @@ export class Observations {
     this.#startsMs.push(...(timings?.startMs ?? []));
     this.#electionsMs.push(...(timings?.electionMs ?? []));
     this.#faultyTrials += faults.length === 0 ? 0 : 1;
-    this.#notePace(faults, injections);
     const restarts = injections.filter(({ kind, hasStruck }) => hasStruck && FAULTS[kind].restartsNode);
     this.#starts += restarts.flatMap((restart) => restart.nodes).length;
     for (const { call, file, during, count } of calls)
       this.calls.add({ call, file, during }, count, nodes * durationMs);
     for (const { regex, count, isUnderLoad } of logPatterns)
       if (isUnderLoad) this.logLines.add(regex, count, nodes * durationMs);
-  }
-
-  /** Compares the time from the first turn to the last one that came with what was planned. One trial corrects only half. */
-  #notePace(faults: Design['faults'], injections: readonly TrialInjection[]): void {
-    const turns = faults.flatMap(({ name, atMs, calmMs }) => {
-      const cameAtMs = injections.find((each) => each.name === name)?.atMs;
-      return calmMs === undefined || cameAtMs === undefined ? [] : { atMs, cameAtMs };
-    });
-    if (turns.length < TURNS_MIN) return;
-    const [first, last] = [turns[0]!, turns.at(-1)!];
-    const corrected = this.slowness * Math.sqrt((last.cameAtMs - first.cameAtMs) / (last.atMs - first.atMs));
-    this.slowness = Math.min(SLOWNESS.most, Math.max(SLOWNESS.least, corrected));
   }
 }
 

@@ -60,7 +60,7 @@ export class Sequence {
   }
 
   draw(ending: Ending['faults']): Timeline['faults'] {
-    const { moves, observations, sampler, random, durationMs } = this.#drawing;
+    const { moves, sampler, random, durationMs } = this.#drawing;
     const { faults, forecast } = this.#timeline;
     const fromMs = this.#measureTimes() ?? 2000;
     const untilMs = ending[0]?.atMs ?? durationMs - TAIL_MS;
@@ -72,8 +72,7 @@ export class Sequence {
       const chain = this.#chain({ atMs: atMs + calmMs, calmMs, untilMs: lastTurnMs }, mayDisturb);
       const last = chain && this.#crashInStarts(chain);
       if (last !== undefined) this.#disturbRecovery(last, Math.min(untilMs, forecast.wholeFrom(last.strikesAtMs)));
-      atMs +=
-        last === undefined ? 100 : Math.round((forecast.wholeFrom(last.strikesAtMs) - atMs) * observations.slowness);
+      atMs = last === undefined ? atMs + 100 : forecast.wholeFrom(last.strikesAtMs);
     }
     // A change needs a cluster that has been healthy for a while.
     if (!moves.some(({ kind }) => isChange(kind))) addAsides(this.#timeline, fromMs, untilMs, this.#drawing);
