@@ -1,6 +1,7 @@
 /** The ways to make a trial smaller. Each try costs a whole trial, so large steps come first, and single faults last. */
 import { counted } from '../../basics/counted.ts';
 import { callOf, chainsOf, type Design, type Fault, type Load, shortestMs, timeText, wholeSeconds } from './design.ts';
+import { MEMBERS_MIN } from './draw/changes.ts';
 import { isChange } from './draw/moves.ts';
 import { fits } from './draw/targets.ts';
 import type { Space } from './space.ts';
@@ -69,14 +70,15 @@ function isAllowed(design: Design, space: Space): boolean {
   );
 }
 
-/** Without an `add`, a later change may name a node that never joined, or take the last member. */
+/** Without an `add`, a later change may name a node that never joined, or leave too few members. */
 function areChangesPossible({ nodes, faults }: Design): boolean {
   let [members, places] = [nodes, nodes];
   return faults.every(({ kind, target }) => {
     const isKnown = Number(/^node:(\d+)$/.exec(String(target))?.[1] ?? 0) < places;
+    const areEnough = (kind !== 'remove' && kind !== 'replace') || members >= MEMBERS_MIN;
     if (kind === 'add') places += 1;
     members += kind === 'add' ? 1 : kind === 'remove' ? -1 : 0;
-    return isKnown && members > 0;
+    return isKnown && areEnough;
   });
 }
 
@@ -185,7 +187,10 @@ function* shorter(design: Design, { firstAtMs }: Evidence): Iterable<Step> {
     savedBefore.set(chain, savedMs);
   }
   const faults = chains.flatMap((chain) =>
-    chain.map((fault) => ({ ...fault, atMs: fault.atMs - savedBefore.get(chain)! })),
+    chain.map((fault) => {
+      const atMs = fault.atMs - savedBefore.get(chain)!;
+      return { ...fault, atMs, untilMs: fault.untilMs && Math.max(atMs + LEAD_MS, fault.untilMs - savedMs) };
+    }),
   );
   const closer = trimmed({ ...design, faults, load: { ...design.load, idle: undefined } });
   yield* [closer, trimmed(design)].filter(isWorthIt).map(step);

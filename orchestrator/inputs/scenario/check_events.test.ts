@@ -33,6 +33,8 @@ test.each([
   ['when: { role: leeder }, kill: same', 'unknown role "leeder": expected leader, follower'],
   ['when: { log: "a(" }, kill: same', '`log` is no regular expression (Unterminated group)'],
   ['when: ready, within: 0s, kill: same', '`within` is 0s'],
+  ['until: 9s, kill: any', '`until` is the last time for a turn, and needs `calm`'],
+  ['calm: 2s, until: 7s, kill: any', '`until` leaves no time for `calm` after `at`'],
   ['when: ready, wait: 55s, kill: same', 'ends at 1m1s'],
   ['kill: other', 'the target `other` needs `after` or `when`'],
   ['partition: [[same], [rest]]', 'the target `same` needs `after` or `when`'],

@@ -16,8 +16,11 @@ export function* eventProblems({ scenario, manifest, at }: CheckInput): Iterable
       );
     if (untilMs !== undefined && calmMs === undefined)
       yield at.problemOfName(['faults', index, 'until'], '`until` is the last time for a turn, and needs `calm`');
-    else if (untilMs !== undefined && untilMs <= atMs)
-      yield at.problem(['faults', index, 'until'], '`until` is not after `at`: expected a later time');
+    else if (untilMs !== undefined && untilMs <= atMs + calmMs!)
+      yield at.problem(
+        ['faults', index, 'until'],
+        '`until` leaves no time for `calm` after `at`: expected a later time',
+      );
     if (withinMs === 0) yield at.problem(['faults', index, 'within'], '`within` is 0s: expected more');
   }
 }

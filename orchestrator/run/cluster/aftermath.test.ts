@@ -16,6 +16,7 @@ function nodes(...traits: readonly object[]) {
     state: 'running',
     readiness: async () => true,
     serves: async () => false,
+    logTail: () => '',
     ...own,
   }));
 }
@@ -63,6 +64,7 @@ test.each<[string, object, string]>([
   ['a busy machine', { watchStarvation: () => () => true }, 'too busy'],
   ['a node that is down', { members: nodes({}, { state: 'stopped' }) }, 'node 1 was down'],
   ['a sidecar that has ended', { exits: () => [{ name: 'proxy of node 0' }] }, 'proxy of node 0 was down'],
+  ['a full quota', { members: nodes({ logTail: () => 'database space exceeded' }) }, 'node 0 lacked space'],
   ['a damaged disk', { faults: [{ ...CUT, kind: 'corrupt_file' }] }, 'after corrupt_file'],
   ['a change that is not over', { faults: [{ kind: 'add', node: 1, injectedAt: 1 }] }, 'after add'],
   ['the removal of one of two', { members: nodes({}, OUTSIDE), faults: [removal(1)] }, 'no majority'],

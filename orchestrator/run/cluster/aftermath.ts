@@ -32,6 +32,7 @@ export async function recordAftermath(
     (member) => member.exitStatus !== undefined && !member.hasFinished && mayExit(member, scenario, manifest),
   );
   const patienceMs = Math.max(PATIENCE_MS_MIN, readyTimeoutMs(manifest));
+  const beganAt = Date.now();
   const examined = await examine({
     ...endsOf(members, context),
     signal,
@@ -39,6 +40,8 @@ export async function recordAftermath(
     graceMs: Math.max(settleMs, GRACE_MS),
     restartMs: RESTART_MS,
   });
+  // The time that a member took to be ready does not count against the service.
+  const readyAt = settledAt + Math.max(0, Date.now() - Math.max(beganAt, settledAt));
   const moreMs = examined.length > 0 ? RESTART_MS : hasAllowedEnd ? GRACE_MS : 0;
   const giveUpAt = Math.max(settledAt, Date.now() + moreMs);
   const { nodes, unreadable, ...health } = await checkFinalHealth(members, faults, manifest, giveUpAt, signal);
@@ -48,7 +51,7 @@ export async function recordAftermath(
   if (casualties.length > 0) journal.update({ casualties });
   if (breakdowns.length > 0) journal.update({ breakdowns });
   let { servesNobody } = health;
-  const outage = { ...context, ...endsOf(members, context), manifest, settledAt, patienceMs, signal };
+  const outage = { ...context, ...endsOf(members, context), manifest, settledAt: readyAt, patienceMs, signal };
   // A breakdown of a member may be the cause, and then only that counts.
   if (servesNobody && breakdowns.length === 0) servesNobody = await recordOutage(outage, bridge, context);
   if (servesNobody) journal.update({ servesNobody });

@@ -7,7 +7,7 @@ import { exitText } from './readiness.ts';
 import type { ClusterNode } from './types.ts';
 
 /** After these, a sound node may refuse its data for good. */
-const DAMAGING: readonly FaultKind[] = ['corrupt_file', 'flipped_bit', 'lying_fsync'];
+export const DAMAGING: readonly FaultKind[] = ['corrupt_file', 'flipped_bit', 'lying_fsync'];
 /** A sound node may answer these by ending, or by serving nobody until it is started again. */
 const REFUSING: readonly string[] = ['disk_full', 'disk_stall', 'io_error'];
 /** The heal of these only starts the node. If it fails, nothing else is left in force. */

@@ -8,10 +8,14 @@ import { waitUntilServing } from './final_health.ts';
 import type { ClusterNode } from './types.ts';
 
 const NAME = 'the cluster';
+/** The load alone can fill a disk, a quota or a limit of memory. A sound store then stays ready, and refuses writes. */
+const OF_SPACE =
+  /ENOSPC|no space|space exceeded|quota exceeded|disk (?:is )?full|maxmemory|insufficient (?:storage|resources)/i;
+const LOG_LINES = 20;
 
 type Member = Pick<
   ClusterNode,
-  'index' | 'name' | 'service' | 'hasFinished' | 'isOutside' | 'state' | 'serves' | 'processIds'
+  'index' | 'name' | 'service' | 'hasFinished' | 'isOutside' | 'state' | 'serves' | 'processIds' | 'logTail'
 >;
 
 export interface Outage {
@@ -20,7 +24,7 @@ export interface Outage {
   /** Returns the ends that are recorded by now. */
   exits(): readonly ExitRecord[];
   readonly manifest: SystemManifest;
-  /** When `settle` was over, in epoch milliseconds. */
+  /** When `settle` was over and all members were ready, in epoch milliseconds. */
   readonly settledAt: number;
   /** How long after that the cluster may take to serve a client. */
   readonly patienceMs: number;
@@ -42,6 +46,8 @@ export async function examineOutage(given: Outage): Promise<Casualty | undefined
   const isOfSidecar = ({ name }: ExitRecord) => expected.some((member) => name.endsWith(` of ${member.name}`));
   const down = expected.find(({ state }) => state !== 'running') ?? given.exits().find(isOfSidecar);
   if (down !== undefined) return excused(`${down.name} was down`);
+  const full = expected.find((member) => OF_SPACE.test(member.logTail(LOG_LINES)));
+  if (full !== undefined) return excused(`${full.name} lacked space`);
   if (wasStarved()) return excused('the machine was too busy to tell');
   const waited = `${Math.round(patienceMs / 1000)} s more`;
   return {

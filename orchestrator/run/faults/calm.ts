@@ -7,11 +7,11 @@ const POLL_MS = 20;
 export class CalmTurns {
   readonly #plans: readonly FaultPlan[];
   readonly #clock: Clock;
-  readonly #isCalm: (waitedMs: number) => boolean;
+  readonly #isCalm: (plan: FaultPlan, waitedMs: number) => boolean;
   readonly #ended = new Set<string>();
 
   /** @param isCalm whether no fault is in force and the cluster has recovered, for a fault whose turn came so long ago */
-  constructor(plans: readonly FaultPlan[], clock: Clock, isCalm: (waitedMs: number) => boolean) {
+  constructor(plans: readonly FaultPlan[], clock: Clock, isCalm: (plan: FaultPlan, waitedMs: number) => boolean) {
     this.#plans = plans;
     this.#clock = clock;
     this.#isCalm = isCalm;
@@ -31,7 +31,7 @@ export class CalmTurns {
     let since: number | undefined;
     while (clock.now() < lastAt && !skip?.aborted) {
       if (before.every(({ name }) => this.#ended.has(name))) turnAt ??= clock.now();
-      since = turnAt !== undefined && this.#isCalm(clock.now() - turnAt) ? (since ?? clock.now()) : undefined;
+      since = turnAt !== undefined && this.#isCalm(plan, clock.now() - turnAt) ? (since ?? clock.now()) : undefined;
       if (since !== undefined && clock.now() - since >= plan.calmMs!) return true;
       await untilOrSkipped(clock, clock.now() + POLL_MS, signal, skip);
     }

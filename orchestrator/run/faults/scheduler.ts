@@ -12,6 +12,7 @@ import { deferred } from '../../../basics/deferred.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import type { FaultPlan, FaultRecord } from '../../model/index.ts';
 import {
+  changesMembers,
   describeEvent,
   durationLiteral,
   EVENT_WITHIN_MS,
@@ -25,6 +26,7 @@ import {
   unfinishedChanges,
   waitsForCall,
 } from '../../model/index.ts';
+import { DAMAGING } from '../cluster/endings.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { TARGET_TIMEOUT_MS } from './aiming.ts';
 import { CalmTurns } from './calm.ts';
@@ -77,8 +79,8 @@ export class FaultScheduler {
     this.#injections = new Injections(options);
     this.#recovery = new RecoveryWatch(options.clock, () => this.#remaining());
     this.#striking = new Striking(options, this.#injections, this.#recovery);
-    const isCalm = (waitedMs: number) => {
-      const needed = options.judge === 'safety' && waitedMs >= STRAGGLER_MS ? 'most' : 'all';
+    const isCalm = (plan: FaultPlan, waitedMs: number) => {
+      const needed = options.judge === 'safety' && waitedMs >= STRAGGLER_MS && !takesCopy(plan) ? 'most' : 'all';
       return !this.#striking.isHealing && options.watch!.isServing(this.#remaining(), needed);
     };
     this.#calm = new CalmTurns(options.plans, options.clock, isCalm);
@@ -261,7 +263,7 @@ export class FaultScheduler {
     const lastAt = schedule.loadEndsAt - (plan.isPermanent ? 0 : plan.healAfterMs) - CALM_TAIL_MS;
     const untilAt = schedule.loadStartedAt + (plan.untilMs ?? Number.POSITIVE_INFINITY);
     if (await this.#calm.wait(plan, Math.min(lastAt, untilAt), signal, schedule.cutShort)) return true;
-    const limit = untilAt < lastAt ? `until ${durationLiteral(plan.untilMs!)}` : 'while enough of the load was left';
+    const limit = untilAt < lastAt ? `by ${durationLiteral(plan.untilMs!)}` : 'while enough of the load was left';
     return !schedule.cutShort?.aborted && refuse(`its turn in a calm cluster did not come ${limit}`);
   }
 
@@ -315,6 +317,11 @@ export class FaultScheduler {
     if ((effect ?? noEffect ?? error) === undefined)
       this.#injections.update(name, { noEffect: 'its effect was not verified' });
   }
+}
+
+/** Whether the fault may take a node's copy of the data. While another node is behind, that may be the only one. */
+function takesCopy(plan: FaultPlan): boolean {
+  return changesMembers(plan) || DAMAGING.includes(plan.kind);
 }
 
 /** Returns the last time at which a fault may start, so that the load covers half of it. */

@@ -15,7 +15,7 @@ export interface ChangeOptions {
 }
 
 /** Of fewer members, none can go: one that is dead would take the majority with it. */
-const MEMBERS_MIN = 3;
+export const MEMBERS_MIN = 3;
 /** Nodes that are added to the cluster in one trial, at most. */
 const ADDED_MAX = 2;
 

@@ -1,4 +1,4 @@
-/** The last faults of a trial. Nothing follows that could repair what they have left, so the checkers see it. */
+/** The last faults of a trial. No chain begins after them that could repair what they have left. */
 import type { FaultKind } from '../../model/index.ts';
 import { type Fault, type Load, TAIL_MS, wholeSeconds } from '../design.ts';
 import { catchUpPoints } from './ambushes.ts';

@@ -227,7 +227,7 @@ describe('faults with `calm`', () => {
   test('are left out if their turn does not come by `until`', async () => {
     const { clock, scheduler, run } = setUp([plan({ calmMs: 0 }), calm('next', { untilMs: 5000 })]);
     await clock.drive(run());
-    expect(errorsOf(scheduler)).toEqual([expect.stringContaining('did not come until 5s')]);
+    expect(errorsOf(scheduler)).toEqual([expect.stringContaining('did not come by 5s')]);
   });
 
   test('wait for the whole chain before them, and not for a fault that was left out', async () => {
