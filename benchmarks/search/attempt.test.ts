@@ -42,7 +42,11 @@ test('another symptom neither counts nor ends the attempt', async () => {
 
 test.each([
   ['a crash with the text', at(9, 'crash', 'panic: torn'), { outcome: 'found' }],
-  ['a finding after the time', at(301, 'crash', 'panic: torn'), { outcome: 'missed' }],
+  [
+    'a finding after the time',
+    { ...at(301, 'crash', 'panic: torn'), casualties: ['panic: torn'] },
+    { outcome: 'missed', listedCrash: false },
+  ],
   ['a crash that is only listed', { casualties: ['panic: torn'] }, { outcome: 'missed', listedCrash: true }],
   ['another crash that is listed', { casualties: ['panic: nil'] }, { outcome: 'missed', listedCrash: false }],
   ['an inconclusive search', { reason: 'no fault' }, { outcome: 'missed', problem: 'no fault' }],

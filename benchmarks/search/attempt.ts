@@ -45,7 +45,13 @@ export async function attempt({ subject, seed, minutes }: Task, search: Searcher
     if (searched.findings.length > 0 && spent.seconds < limit) continue;
     if (searched.findings.length === 0 && searched.judgedTrials === 0 && isFirst)
       return notRun(searched.reason ?? 'no trial was judged');
-    return { outcome: 'missed', problem: searched.reason, listedCrash, ...facts };
+    // A late finding is also among the casualties.
+    return {
+      outcome: 'missed',
+      problem: searched.reason,
+      listedCrash: listedCrash && !findings.some(isWanted),
+      ...facts,
+    };
   }
 }
 
