@@ -61,7 +61,7 @@ test(
 test(
   'keeps its finding when it is interrupted',
   async () => {
-    const search = playground.start(...SEARCH, '--set', 'defect=lost-write');
+    const search = playground.start(...SEARCH, '--workloads', 'set', '--set', 'defect=lost-write');
     await search.says('the scenario is', 5 * MINUTE_MS);
     search.signal('SIGINT');
     const { code, stdout } = await search.ended;
