@@ -2,7 +2,7 @@
 import { counted } from '../../basics/counted.ts';
 import { callOf, chainsOf, type Design, type Fault, type Load, shortestMs, timeText, wholeSeconds } from './design.ts';
 import { MEMBERS_MIN } from './draw/changes.ts';
-import { isChange } from './draw/moves.ts';
+import { hasChange, isChange } from './draw/moves.ts';
 import { fits } from './draw/targets.ts';
 import type { Space } from './space.ts';
 
@@ -219,7 +219,7 @@ function* plainer(design: Design, space: Space): Iterable<Step> {
 
 function* fewerNodes(design: Design, { sizes, hostNodes }: Space): Iterable<Step> {
   // Changes were drawn for this number of nodes.
-  if (design.faults.some(({ kind }) => isChange(kind))) return;
+  if (hasChange(design.faults)) return;
   for (const nodes of sizes.filter((size) => size < design.nodes).sort((a, b) => a - b)) {
     const aimed = (target: Fault['target']) => {
       if (typeof target !== 'string') return target;

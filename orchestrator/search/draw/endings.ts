@@ -2,7 +2,7 @@
 import type { FaultKind } from '../../model/index.ts';
 import { type Fault, type Load, TAIL_MS, wholeSeconds } from '../design.ts';
 import { catchUpPoints } from './ambushes.ts';
-import { CUTS, drawCrash, isChange } from './moves.ts';
+import { CUTS, drawCrash, hasChange } from './moves.ts';
 import { oneIn, type Weights } from './sampler.ts';
 import { between, briefMs } from './settings.ts';
 import type { Drawing } from './timeline.ts';
@@ -33,7 +33,7 @@ export function drawEnding(drawing: Drawing): Ending {
   const mayLag = isFast && processes > 2 && durationMs >= 2 * (ABSENCE_MS + CATCH_UP.leastMs);
   const weights: Weights<'crashing' | 'idle' | 'plain'> = [
     // The crashes name their node, which a change may have removed.
-    ['crashing', crash !== undefined && !moves.some(({ kind }) => isChange(kind)) ? 2 : 0],
+    ['crashing', crash !== undefined && !hasChange(moves) ? 2 : 0],
     ['idle', cut !== undefined && has('power_failure') && load.workload !== undefined ? 1 : 0],
     ['plain', cut === undefined ? 0 : 1],
   ];

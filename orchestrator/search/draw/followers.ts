@@ -33,12 +33,12 @@ export function drawFollower(
   const isAway = aim.target === 'same' && overlaps(before, start) && !keepsNode(before.fault.kind);
   // What follows is lost with a fault that finds no leader, so that waits for an election.
   const withinMs =
-    start.withinMs ?? (aim.target === 'leader' && !ambush ? electionWithinMs(observations.times) : undefined);
+    start.withinMs ?? (aim.target === 'leader' && !ambush ? longestWaitMs(observations.times.recoveryMs) : undefined);
   return timeline.draw(move, aim, { ...start, withinMs }, { ambush, isAway, pace: mayDisturb ? 'sudden' : 'brief' });
 }
 
-function electionWithinMs({ recoveryMs }: Times): number {
-  return wholeSeconds(2 * recoveryMs) + 1000;
+function longestWaitMs(usualMs: number): number {
+  return wholeSeconds(2 * usualMs) + 1000;
 }
 
 function relationsTo({ fault, aim }: Drawn, { electionMs }: Times): Relation[] {
@@ -65,7 +65,7 @@ function startAfter(
     follows: true,
     when,
     waitMs: random.pick([0, between(random, 0, 300)]),
-    withinMs: wholeSeconds(2 * Math.max(expectedMs, recoveryMs)) + 1000,
+    withinMs: longestWaitMs(Math.max(expectedMs, recoveryMs)),
     atMs: strikesAtMs + Math.round(expectedMs),
   });
   if (relation === 'during') return after(between(random, 0, lastsMs - 10));

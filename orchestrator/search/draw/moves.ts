@@ -1,5 +1,5 @@
 /** Chooses the kinds of fault of a trial, and the move of each fault. A move is a kind, at a time or at a call. */
-import { FAULTS, type FaultKind } from '../../model/index.ts';
+import { changesMembers, type FaultKind } from '../../model/index.ts';
 import type { FaultChoice } from '../space.ts';
 import { oneIn, type Sampler } from './sampler.ts';
 
@@ -19,7 +19,11 @@ export function isCore(kind: FaultKind): boolean {
 }
 
 export function isChange(kind: FaultKind): boolean {
-  return kind === 'upgrade' || FAULTS[kind].family === 'membership';
+  return kind === 'upgrade' || changesMembers({ kind });
+}
+
+export function hasChange(faults: readonly { readonly kind: FaultKind }[]): boolean {
+  return faults.some(({ kind }) => isChange(kind));
 }
 
 /** Whether the fault leaves a node in the cluster, though slow or unreliable. */
@@ -29,10 +33,9 @@ export function keepsNode(kind: FaultKind): boolean {
 
 /** Leaves some kinds out of a trial, since one may repair or hide what another has done (swarm testing, Groce et al., ISSTA 2012). */
 export function drawKinds(faults: readonly FaultChoice[], sampler: Sampler): readonly FaultChoice[] {
-  const has = (isWanted: (kind: FaultKind) => boolean) => faults.some(({ kind }) => isWanted(kind));
   const hasChanges = {
-    upgrade: has((kind) => kind === 'upgrade') && sampler.draw('upgrades', oneIn(4)),
-    members: has((kind) => FAULTS[kind].family === 'membership') && sampler.draw('members change', oneIn(3)),
+    upgrade: faults.some(({ kind }) => kind === 'upgrade') && sampler.draw('upgrades', oneIn(4)),
+    members: faults.some(changesMembers) && sampler.draw('members change', oneIn(3)),
   };
   const isKept = (kind: FaultKind) => {
     if (isChange(kind)) return kind === 'upgrade' ? hasChanges.upgrade : hasChanges.members;

@@ -2,8 +2,8 @@
  * The second fault of a chain, where the first one calls for it. Most damage lies on a disk and shows only at the next start,
  * and a system soon writes over it. So the crash has to come at once.
  */
-import { FAULTS, whyNotDuring } from '../../model/index.ts';
-import { BAD_DISKS, CUTS, drawCrash, isChange, keepsNode, timedMove } from './moves.ts';
+import { changesMembers, whyNotDuring } from '../../model/index.ts';
+import { BAD_DISKS, CUTS, drawCrash, keepsNode, timedMove } from './moves.ts';
 import { oneIn } from './sampler.ts';
 import { between } from './settings.ts';
 import { ANY_NODE, type Target } from './targets.ts';
@@ -25,9 +25,9 @@ export function drawSequel(first: Drawn, timeline: Timeline, drawing: Drawing): 
   const afterHeal = () => lastsMs + between(random, 200, 1000);
   const same = { ...first.aim, target: 'same', hasLeader: false };
   const all = { target: 'all', nodes: processes, hasLeader: choices.hasLeader };
-  if (FAULTS[before].family === 'membership')
+  if (changesMembers(first.fault))
     return crash(sampler.draw('one crashes after a change', oneIn(3)) ? ANY_NODE : all, afterHeal);
-  if (isChange(before) || lastsMs === 0) return undefined;
+  if (lastsMs === 0) return undefined;
   // A later sync may store what a failed one has not.
   if (BAD_DISKS.includes(before))
     return crash(same, (canOverlap) => (canOverlap ? lastsMs - 100 : afterHeal()), DEAD_NODE_MS);

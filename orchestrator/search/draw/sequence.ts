@@ -15,6 +15,7 @@ import {
   drawCrash,
   drawFirstMove,
   drawNextMove,
+  hasChange,
   isChange,
   isCore,
   type Move,
@@ -75,7 +76,7 @@ export class Sequence {
       atMs = last === undefined ? atMs + 100 : forecast.wholeFrom(last.strikesAtMs);
     }
     // A change needs a cluster that has been healthy for a while.
-    if (!moves.some(({ kind }) => isChange(kind))) addAsides(this.#timeline, fromMs, untilMs, this.#drawing);
+    if (!hasChange(moves)) addAsides(this.#timeline, fromMs, untilMs, this.#drawing);
     for (const fault of ending) this.#timeline.add(fault);
     return faults;
   }
@@ -166,7 +167,7 @@ export class Sequence {
   /** In a trial with changes, two of three chains begin with one, and half of these with two. Returns the last. */
   #changeChain(turn: Start): Drawn | undefined {
     const { moves, sampler } = this.#drawing;
-    if (!moves.some(({ kind }) => isChange(kind)) || sampler.draw('no change', oneIn(3))) return undefined;
+    if (!hasChange(moves) || sampler.draw('no change', oneIn(3))) return undefined;
     const first = this.#change(turn);
     if (first === undefined || first.fault.kind === 'upgrade' || !sampler.draw('two changes', oneIn(2))) return first;
     return this.#change({ follows: true, waitMs: 200, atMs: first.strikesAtMs + 200 }) ?? first;
