@@ -46,8 +46,14 @@ export function missingLine(output: string, shown: readonly string[]): string | 
 
 /** A person's machine: a home directory, a shell that keeps its working directory, a place of its own for what npm installs globally. */
 export class Reader {
-  readonly home = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-guide-')));
+  #home: string | undefined;
   #directory = root;
+
+  /** It is made at its first use, because nothing removes that of tests that are skipped. */
+  get home(): string {
+    this.#home ??= realpathSync(mkdtempSync(join(tmpdir(), 'gameday-guide-')));
+    return this.#home;
+  }
 
   write(title: string, text: string): void {
     const file = join(this.#directory, title);
