@@ -61,9 +61,8 @@ export function searcherFor(task: Task, setting: Setting): Searcher {
       }
       await child.stop(STOP_MS);
       const searched = readOutput(readFileSync(logFile).subarray(logStart).toString());
-      const isFalseAlarm =
-        task.subject.symptoms === undefined && 'findings' in searched && searched.findings.length > 0;
-      if (isFalseAlarm) cpSync(join(data, 'searches'), folder, { recursive: true, filter: isCopyable });
+      const hasOtherFinding = 'findings' in searched && !searched.findings.every(isWanted);
+      if (hasOtherFinding) cpSync(join(data, 'searches'), folder, { recursive: true, filter: isCopyable });
       return searched;
     } finally {
       await child.stop(STOP_MS);
