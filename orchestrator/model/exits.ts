@@ -20,8 +20,16 @@ export interface ExitRecord {
   readonly wasRestarted?: true;
   /** How often it ended in all. */
   readonly count: number;
+  /** The first ten of its later ends that were a panic, a failed assertion or a fatal signal. */
+  readonly laterCrashes?: readonly LaterCrash[];
   /** Set if the scenario's `may_exit` names it. */
   readonly isAllowed?: true;
+}
+
+interface LaterCrash {
+  readonly at: EpochMs;
+  readonly how: string;
+  readonly cause?: string;
 }
 
 /** A member of the cluster, or a sidecar with the position of its node. */

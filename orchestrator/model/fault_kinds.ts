@@ -79,6 +79,8 @@ export interface FaultSpec {
   readonly singleNodeBecause?: string;
   /** The node is down while the fault lasts, and a new process starts when it is healed. */
   readonly restartsNode?: true;
+  /** The node may lose data that it has synced, so a sound one may refuse them for good. */
+  readonly damagesData?: true;
   /**
    * Set if the fault allows `heal_after: never`. The value is the state in which it then leaves its targets: not
    * running, running but of no use to the cluster, or still serving.
@@ -223,6 +225,7 @@ const TABLE = {
     needs: ['file'],
     takes: ['as'],
     valuesOfAs: () => FILE_DAMAGES,
+    damagesData: true,
     takesServers: true,
     restartsNode: true,
     byHand: 'with --for',
@@ -246,6 +249,7 @@ const TABLE = {
     description: 'An fsync of the target returns and syncs nothing. `as` is `skip`, `skip-some` or `skip-and-claim`.',
     takes: ['as'],
     valuesOfAs: () => FSYNC_LIES,
+    damagesData: true,
   },
   torn_write: {
     ...NODE_FAULT,
@@ -260,6 +264,7 @@ const TABLE = {
       'Flips a bit of the log and starts the node again, which must refuse the data. Healing moves the data aside, and an empty node joins under a new id.',
     alsoNeeds: 'rejoin',
     singleNodeBecause: 'the damaged node joins again, which needs a majority',
+    damagesData: true,
     restartsNode: true,
     unhealed: 'stopped',
   },

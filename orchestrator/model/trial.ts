@@ -94,6 +94,8 @@ export interface TrialResult {
   readonly problem?: string;
   /** A sentence for each node that ended by itself, or was not ready again, and one for `no service`. They are also in `problem`. */
   readonly casualties?: readonly string[];
+  /** Set if the cluster did not come back, although no fault had damaged its data. */
+  readonly isLeftBroken?: true;
   /** Only if the trial was asked to keep the data, and has an objection. */
   readonly data?: KeptData;
   /** What the manifest's `connect` offers; absent without it, or if the nodes did not start. */

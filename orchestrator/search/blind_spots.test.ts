@@ -20,6 +20,11 @@ test.each<[string, Behaviour, RegExp, FakeOptions?]>([
     /^none of the \d+ trials with power_failure could be judged: node 0 stopped by itself$/,
   ],
   [
+    'one cluster does not come back, with an excuse',
+    (_, __, number) => number === 3 && { ...DIED, isLeftBroken: true },
+    /^the cluster did not come back in 1 trial: node 0 stopped by itself$/,
+  ],
+  [
     'one workload always breaks off',
     ({ load }) => load.workload === 'register' && { problem: 'k6 ended' },
     /^none of the \d+ trials with register could be judged/,

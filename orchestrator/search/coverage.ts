@@ -71,6 +71,8 @@ export class Coverage {
   readonly missed: Record<string, { readonly injections: number; readonly trials: number; readonly reason: string }> =
     {};
   #hasPlannedFaults = false;
+  /** What was wrong in each trial whose cluster did not come back. An excuse keeps that from being a finding, and proves nothing. */
+  readonly #leftBroken: string[] = [];
   readonly #loadsAndFaults = new BlindSpots();
   readonly #checkers = new BlindSpots();
   readonly #checkersUnderFaults = new BlindSpots();
@@ -87,6 +89,7 @@ export class Coverage {
     this.#noteBlindSpots(design, result);
     this.loadSeconds += result.loadSeconds ?? 0;
     for (const name of seenPoints(result)) this.knownPoints.add(name);
+    if (result.isLeftBroken && !isJudged(result)) this.#leftBroken.push(whyUnjudged(result));
     if (!isJudged(result)) return;
     this.#noteMissed(result);
     for (const { name } of struckPoints(design, result)) {
@@ -118,6 +121,8 @@ export class Coverage {
       return this.#hasPlannedFaults
         ? 'no fault took effect in a trial that was judged'
         : 'the time was over before the first fault: raise --minutes';
+    const broken = this.#leftBroken;
+    if (broken.length > 0) return `the cluster did not come back in ${counted(broken.length, 'trial')}: ${broken[0]}`;
     return this.#blindSpot(areNamed);
   }
 

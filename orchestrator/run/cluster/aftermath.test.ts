@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { lastingDamage, type RunRecord } from '../../model/index.ts';
 import { objectionsIn } from '../trial/objections.ts';
+import { trialResult } from '../trial/result.ts';
 import { recordAftermath } from './aftermath.ts';
 import { examineOutage, type Outage } from './no_service.ts';
 
@@ -45,12 +46,16 @@ test('an outage with an excuse is no finding and no loss of a node, and says why
   const { record } = await aftermath({}, 40_000, { isBusy: true });
   expect([record.casualties, record.breakdowns]).toEqual([undefined, undefined]);
   expect(lastingDamage(record)).toEqual([expect.stringContaining('as the machine was too busy')]);
+  expect(trialResult(record, new Set()).isLeftBroken).toBe(true);
+  const damaged = { ...record, faults: [{ ...CUT, kind: 'corrupt_file' }] } as unknown as RunRecord;
+  expect(trialResult(damaged, new Set()).isLeftBroken).toBeUndefined();
 });
 
 test('a service that comes back after `settle` is waited for', async () => {
   let probes = 0;
   const { record } = await aftermath({ serves: async () => ++probes > 8 }, 1000);
   expect([record.servesNobody, record.casualties, record.breakdowns]).toEqual([undefined, undefined, undefined]);
+  expect(record.isLeftBroken).toBeUndefined();
 });
 
 test('probes through a bridge that has failed prove nothing', async () => {

@@ -56,6 +56,8 @@ export async function recordAftermath(
   if (servesNobody && breakdowns.length === 0) servesNobody = await recordOutage(outage, bridge, context);
   if (servesNobody) journal.update({ servesNobody });
   if (hasAllowedEnd && casualties.length === 0 && !servesNobody) await recordRecovery(nodes, giveUpAt, context);
+  if (health.casualties.length > 0 || servesNobody || (await leadershipOf(nodes)).rivals !== undefined)
+    journal.update({ isLeftBroken: true });
   return { nodes, unreadable };
 }
 

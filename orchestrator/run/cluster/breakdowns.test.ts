@@ -193,6 +193,15 @@ describe('a node that has ended', () => {
     ]);
   });
 
+  test('counts if it panics after an end that was excused', () => {
+    const first = { name: 'node 0', at: AT, how: 'exited with code 1', cause: NO_PEERS };
+    const laterCrashes = [{ at: AT + 500, how: 'exited with code 2', cause: PANIC }];
+    const given = { members: [node(0, {})], exits: () => [{ ...first, laterCrashes }], mayExit: () => false };
+    const under = (fault: object) => breakdownsAmongExits({ ...given, faults: [fault] } as never);
+    expect(under(CUT)).toMatchObject([{ name: 'node 0', kind: 'crash', cause: PANIC, at: AT + 500 }]);
+    expect(under({ ...CUT, kind: 'disk_full' })).toEqual([]);
+  });
+
   test('is no breakdown if its end was excused and Gameday cannot start it', async () => {
     const more = { start: () => Promise.reject(new Error('no disk')) };
     expect(await kinds([{ log: NO_PEERS, more }], [CUT])).toEqual(['excused']);
@@ -220,6 +229,19 @@ describe('a node that is not ready', () => {
       { name: 'exporter of node 0', at: AT, how: 'exited with code 0', isAllowed: true } as ExitRecord,
     ];
     expect(await kinds([hung], [], { exits })).toEqual([]);
+  });
+
+  test.each([
+    ['after the heal', { healedAt: AT + 2000 }, 'not ready'],
+    ['before the heal', { healedAt: AT + 500 }, 'excused'],
+    ['at the heal', { healedAt: AT + 1010 }, 'excused'],
+    ['of another node', { healedAt: AT + 2000, node: 1 }, 'excused'],
+  ])('after a full disk and a start %s', async (_, start, kind) => {
+    const faults = [
+      { ...CUT, kind: 'disk_full' },
+      { ...CUT, kind: 'kill', injectedAt: AT, ...start },
+    ];
+    expect(await kinds([hung], faults)).toEqual([kind]);
   });
 
   test.each([{ kind: 'disk_full' }, { isPermanent: true }, { error: 'could not be healed: no nft' }])(

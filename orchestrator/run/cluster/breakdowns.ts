@@ -85,9 +85,12 @@ export async function examine(given: Examination): Promise<Casualty[]> {
 /** Judges the recorded ends as they are. It starts nothing, and waits for nothing. */
 export function breakdownsAmongExits(given: Findable & Pick<Examination, 'faults'>): Breakdown[] {
   const excuses = new Excuses(given.faults);
-  return listEnded(given, [])
-    .flatMap((each) => judgeEnded(each, excuses, false))
-    .filter(isBreakdown);
+  return listEnded(given, []).flatMap((ended) => {
+    // What excuses the first end of a member need not excuse its later ones.
+    const { laterCrashes = [] } = given.exits().find(({ name }) => name === ended.name) ?? {};
+    const later = laterCrashes.map((crash) => ({ ...ended, at: crash.at, first: endingOfExit(crash) }));
+    return [ended, ...later].flatMap((each) => judgeEnded(each, excuses, false)).find(isBreakdown) ?? [];
+  });
 }
 
 export function isBreakdown(casualty: Casualty): casualty is Breakdown {

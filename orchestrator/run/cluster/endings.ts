@@ -1,19 +1,26 @@
 /** Reads how a member has ended by itself, and says whether a sound system may end so. */
 import { isSerious, readableLine } from '../../inputs/index.ts';
-import type { ExitRecord, FaultKind, FaultRecord } from '../../model/index.ts';
-import { changesMembers, hasFailedToHeal, stopsNodes, struckMembers, unfinishedChanges } from '../../model/index.ts';
+import type { ExitRecord, FaultRecord } from '../../model/index.ts';
+import {
+  changesMembers,
+  FAULTS,
+  hasFailedToHeal,
+  stopsNodes,
+  struckMembers,
+  unfinishedChanges,
+} from '../../model/index.ts';
 import { causeOfEnd, crashLineIn } from '../../programs/index.ts';
 import { exitText } from './readiness.ts';
 import type { ClusterNode } from './types.ts';
 
-/** After these, a sound node may refuse its data for good. */
-export const DAMAGING: readonly FaultKind[] = ['corrupt_file', 'flipped_bit', 'lying_fsync'];
 /** A sound node may answer these by ending, or by serving nobody until it is started again. */
 const REFUSING: readonly string[] = ['disk_full', 'disk_stall', 'io_error'];
 /** The heal of these only starts the node. If it fails, nothing else is left in force. */
 const HEALED_BY_START: readonly string[] = ['kill', 'restart', 'power_failure', 'upgrade', 'torn_write', 'io_error'];
 /** A node may take this long to end because of a fault that is over. */
 const AFTERMATH_MS = 10_000;
+/** A process may have run for this long when its start is recorded. */
+const START_LAG_MS = 200;
 const CAUSE_LENGTH_MAX = 300;
 
 const OF_MACHINE =
@@ -120,8 +127,8 @@ export class Excuses {
     const lasting = this.#faults.find(
       (fault) =>
         fault.isPermanent ||
-        DAMAGING.includes(fault.kind) ||
-        (REFUSING.includes(fault.kind) && fault.kind !== 'disk_stall') ||
+        FAULTS[fault.kind].damagesData ||
+        (REFUSING.includes(fault.kind) && fault.kind !== 'disk_stall' && !this.#isStartedSince(fault)) ||
         (changesMembers(fault) && fault.healedAt === undefined),
     );
     if (lasting !== undefined) return `a sound node may stay so after ${lasting.kind}`;
@@ -133,8 +140,19 @@ export class Excuses {
     const { cause = '', isCrash } = ending;
     if (!isCrash && unfinishedChanges(this.#faults).length > 0) return 'a change of the members failed halfway';
     if (OF_MACHINE.test(cause)) return 'it lacked a port, a disk or memory';
-    const damaging = this.#faults.find((fault) => DAMAGING.includes(fault.kind) && strikes(fault, position));
+    const damaging = this.#faults.find((fault) => FAULTS[fault.kind].damagesData && strikes(fault, position));
     return damaging === undefined ? this.#cutShort(position, ending) : `${damaging.kind} had damaged its data`;
+  }
+
+  /** Whether each member that the fault struck has been started anew after the heal. */
+  #isStartedSince(fault: FaultRecord): boolean {
+    const { healedAt: since = Number.POSITIVE_INFINITY } = fault;
+    const starts = this.#faults.filter(
+      ({ kind, healedAt = 0 }) =>
+        FAULTS[kind].restartsNode && !REFUSING.includes(kind) && healedAt > since + START_LAG_MS,
+    );
+    const struck = struckMembers(fault);
+    return struck.length > 0 && struck.every((position) => starts.some((start) => strikes(start, position)));
   }
 
   #leftInForce(harmless: readonly string[] = []): string | undefined {

@@ -27,6 +27,12 @@ function setUp(more: object = {}, faults: readonly object[] = []) {
   return { log: new ExitLog({ options, journal } as unknown as RunContext), verdict, record: journal.record };
 }
 
+test('later ends are kept if they are crashes', () => {
+  const { log, record } = setUp();
+  for (const [at, cause] of ['no peers', 'no peers', 'panic: bad wal'].entries()) log.note(NODE, CRASH, { at, cause });
+  expect(record.exits).toMatchObject([{ at: 0, count: 3, laterCrashes: [{ at: 2, cause: 'panic: bad wal' }] }]);
+});
+
 test('an end fails the run with its time, code and cause, and counts once', () => {
   const { log, verdict } = setUp();
   expect(verdict().result).toBe('pass');

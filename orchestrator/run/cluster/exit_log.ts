@@ -19,6 +19,7 @@ const ENDING_FAULTS: readonly FaultKind[] = [
 ];
 
 const HEARING_MS = 1500;
+const LATER_CRASHES_MAX = 10;
 
 export class ExitLog {
   readonly #context: Pick<RunContext, 'options' | 'journal'>;
@@ -71,7 +72,10 @@ export class ExitLog {
     if (at > this.#closedAt || options.signal.aborted) return;
     const earlier = exits.find((exit) => exit.name === name);
     if (earlier !== undefined) {
-      journal.update({ exits: exits.map((exit) => (exit === earlier ? { ...exit, count: exit.count + 1 } : exit)) });
+      const { count, laterCrashes = [] } = earlier;
+      const isKept = endingOfExit({ how, cause }).isCrash && laterCrashes.length < LATER_CRASHES_MAX;
+      const more = { count: count + 1, ...(isKept && { laterCrashes: [...laterCrashes, { at, how, cause }] }) };
+      journal.update({ exits: exits.map((exit) => (exit === earlier ? { ...exit, ...more } : exit)) });
       return;
     }
     const target = exitTargets(member, scenario, manifest)[0]!;

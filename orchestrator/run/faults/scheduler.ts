@@ -26,7 +26,6 @@ import {
   unfinishedChanges,
   waitsForCall,
 } from '../../model/index.ts';
-import { DAMAGING } from '../cluster/endings.ts';
 import type { ClusterNode } from '../cluster/types.ts';
 import { TARGET_TIMEOUT_MS } from './aiming.ts';
 import { CalmTurns } from './calm.ts';
@@ -321,7 +320,7 @@ export class FaultScheduler {
 
 /** Whether the fault may take a node's copy of the data. While another node is behind, that may be the only one. */
 function takesCopy(plan: FaultPlan): boolean {
-  return changesMembers(plan) || DAMAGING.includes(plan.kind);
+  return changesMembers(plan) || FAULTS[plan.kind].damagesData === true;
 }
 
 /** Returns the last time at which a fault may start, so that the load covers half of it. */

@@ -4,6 +4,7 @@ import { CHECKERS, recordedResult } from '../../inputs/index.ts';
 import type { TrialResult } from '../../model/index.ts';
 import {
   errorText,
+  FAULTS,
   hasFailedToHeal,
   injectionName,
   lastingDamage,
@@ -14,7 +15,16 @@ import { objectionsIn } from './objections.ts';
 
 type Recorded = Pick<
   RunRecord,
-  'checkers' | 'faults' | 'load' | 'casualties' | 'breakdowns' | 'exits' | 'servesNobody' | 'excusedOutage' | 'error'
+  | 'checkers'
+  | 'faults'
+  | 'load'
+  | 'casualties'
+  | 'breakdowns'
+  | 'exits'
+  | 'servesNobody'
+  | 'excusedOutage'
+  | 'isLeftBroken'
+  | 'error'
 >;
 
 /** @param notAsked the checkers that had nothing to judge, such as that of equal states in a cluster of one */
@@ -38,6 +48,7 @@ export function trialResult(
     ...(error === undefined ? lastingDamage(record) : [errorText(error)]),
     ...record.faults.filter(hasFailedToHeal).map((fault) => `fault "${injectionName(fault)}" ${fault.error}`),
   ];
+  const isDamaged = record.faults.some(({ kind, injectedAt }) => injectedAt !== undefined && FAULTS[kind].damagesData);
   return {
     objections,
     judged: judged.map(({ name }) => name),
@@ -46,5 +57,6 @@ export function trialResult(
     faults: Object.fromEntries([...byKind].map(([kind, faults]) => [kind, faults.length])),
     ...(problems.length > 0 && { problem: problems.join('; ') }),
     ...(casualties && { casualties }),
+    ...(record.isLeftBroken && !isDamaged && { isLeftBroken: true }),
   };
 }
