@@ -242,7 +242,10 @@ export interface RunRecord {
   readonly servesNobody?: true;
   /** With `servesNobody`: the sentence that says why that is no breakdown, if something excuses it. */
   readonly excusedOutage?: string;
-  /** Only with `judge: safety`: set if in the end a member was down or not ready, no client was served, or two nodes led. */
+  /**
+   * Only with `judge: safety`: set if in the end a member was down or not ready, no client was served, or two nodes led. Absent
+   * after a breakdown, a permanent fault and damage to data.
+   */
   readonly isLeftBroken?: true;
   /** Only with `judge: recovery`: what the clients saw of the fault. Absent if the load ended before the heal. */
   readonly clients?: ClientsRecord;

@@ -23,13 +23,14 @@ export function tookEffect({ effect, noEffect, healedAt, undoneAt }: FaultRecord
  * run has hardly tested the system.
  */
 export function lastingDamage(
-  record: Pick<RunRecord, 'casualties' | 'servesNobody' | 'excusedOutage' | 'faults'>,
+  record: Pick<RunRecord, 'casualties' | 'servesNobody' | 'excusedOutage' | 'isLeftBroken' | 'faults'>,
 ): readonly string[] {
-  const { casualties, servesNobody, excusedOutage, faults } = record;
+  const { casualties, servesNobody, excusedOutage, isLeftBroken, faults } = record;
   if (casualties !== undefined) return casualties;
   if (excusedOutage !== undefined) return [excusedOutage];
   const fault = faults.find((each) => recoveryStart(each) !== undefined && each.recoveredAt === undefined);
-  if (fault === undefined) return servesNobody ? ['no node served a client when the run ended'] : [];
+  if (fault === undefined && servesNobody) return ['no node served a client when the run ended'];
+  if (fault === undefined) return isLeftBroken ? ['several nodes said that they lead when the run ended'] : [];
   const why = fault.rivalLeaders === undefined ? '' : `: ${rivalsText(fault.rivalLeaders, fault.rivalShard)}`;
   return [`the system had not recovered from "${injectionName(fault)}" when the run ended${why}`];
 }

@@ -22,7 +22,7 @@ test.each<[string, Behaviour, RegExp, FakeOptions?]>([
   [
     'one cluster does not come back, with an excuse',
     (_, __, number) => number === 3 && { ...DIED, isLeftBroken: true },
-    /^the cluster did not come back in 1 trial: node 0 stopped by itself$/,
+    /^the cluster did not come back in 1 trial \(node 0 stopped by itself\); read the logs/,
   ],
   [
     'one workload always breaks off',

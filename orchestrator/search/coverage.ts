@@ -121,9 +121,13 @@ export class Coverage {
       return this.#hasPlannedFaults
         ? 'no fault took effect in a trial that was judged'
         : 'the time was over before the first fault: raise --minutes';
-    const broken = this.#leftBroken;
-    if (broken.length > 0) return `the cluster did not come back in ${counted(broken.length, 'trial')}: ${broken[0]}`;
-    return this.#blindSpot(areNamed);
+    return this.#outage() ?? this.#blindSpot(areNamed);
+  }
+
+  #outage(): string | undefined {
+    const [first] = this.#leftBroken;
+    const next = 'read the logs, and if the system needs an operator after that fault, leave it out of --faults';
+    return first && `the cluster did not come back in ${counted(this.#leftBroken.length, 'trial')} (${first}); ${next}`;
   }
 
   #noteMissed({ injections = [] }: TrialResult): void {

@@ -26,9 +26,9 @@ function nodes(...traits: readonly object[]) {
 async function aftermath(
   node: object,
   agoMs: number,
-  { bridge = undefined as object | undefined, isBusy = false } = {},
+  { bridge = undefined as object | undefined, isBusy = false, fault = CUT } = {},
 ) {
-  const record = { faults: [CUT], load: { from: 0, to: Date.now() - agoMs } } as unknown as RunRecord;
+  const record = { faults: [fault], load: { from: 0, to: Date.now() - agoMs } } as unknown as RunRecord;
   const journal = { record, update: (change: object) => Object.assign(record, change) };
   const options = { loaded: { scenario: { settleMs: 0 }, manifest: CONNECTS }, signal: new AbortController().signal };
   const context = { options, journal, watchStarvation: () => () => isBusy };
@@ -47,8 +47,20 @@ test('an outage with an excuse is no finding and no loss of a node, and says why
   expect([record.casualties, record.breakdowns]).toEqual([undefined, undefined]);
   expect(lastingDamage(record)).toEqual([expect.stringContaining('as the machine was too busy')]);
   expect(trialResult(record, new Set()).isLeftBroken).toBe(true);
-  const damaged = { ...record, faults: [{ ...CUT, kind: 'corrupt_file' }] } as unknown as RunRecord;
-  expect(trialResult(damaged, new Set()).isLeftBroken).toBeUndefined();
+});
+
+test('an excused outage gets the whole time, and damaged data explain one', async () => {
+  const until = Date.now() + 500;
+  const late = await aftermath({ serves: async () => Date.now() > until }, 1000, {
+    fault: { ...CUT, kind: 'disk_full' },
+  });
+  const damaged = await aftermath({}, 40_000, { fault: { ...CUT, kind: 'corrupt_file' } });
+  expect([late.record.isLeftBroken, damaged.record.isLeftBroken]).toEqual([undefined, undefined]);
+  expect(damaged.record.servesNobody).toBe(true);
+});
+
+test('two leaders in the end spoil a run whose faults had all been recovered from', () => {
+  expect(lastingDamage({ faults: [], isLeftBroken: true })).toEqual([expect.stringContaining('several nodes')]);
 });
 
 test('a service that comes back after `settle` is waited for', async () => {

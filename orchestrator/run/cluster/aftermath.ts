@@ -1,6 +1,6 @@
 /** The state of a cluster after the faults of a run with `judge: safety`, in which no alert reports a node that has died. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Exiting, mayExit, recoveryStart } from '../../model/index.ts';
+import { type Exiting, FAULTS, type FaultRecord, mayExit, recoveryStart } from '../../model/index.ts';
 import type { RunContext } from '../backend.ts';
 import { leadershipOf } from '../bridge/leaders.ts';
 import { breakdownsAmongExits, examine, isBreakdown } from './breakdowns.ts';
@@ -56,9 +56,36 @@ export async function recordAftermath(
   if (servesNobody && breakdowns.length === 0) servesNobody = await recordOutage(outage, bridge, context);
   if (servesNobody) journal.update({ servesNobody });
   if (hasAllowedEnd && casualties.length === 0 && !servesNobody) await recordRecovery(nodes, giveUpAt, context);
-  if (health.casualties.length > 0 || servesNobody || (await leadershipOf(nodes)).rivals !== undefined)
+  const seemsBroken = health.casualties.length > 0 || servesNobody || (await hasRivals(nodes));
+  if (seemsBroken && (await isLeftBroken(members, settledAt + patienceMs, context)))
     journal.update({ isLeftBroken: true });
   return { nodes, unreadable };
+}
+
+/** An excuse shortens the waits above. Here the cluster gets all its time, unless the faults or a breakdown explain its state. */
+async function isLeftBroken(members: readonly ClusterNode[], giveUpAt: number, context: Context): Promise<boolean> {
+  const { loaded, signal } = context.options;
+  const { faults, breakdowns } = context.journal.record;
+  const lasts = ({ kind, injectedAt, isPermanent }: FaultRecord) =>
+    injectedAt !== undefined && (isPermanent || FAULTS[kind].damagesData);
+  if (breakdowns !== undefined || faults.some(lasts)) return false;
+  const { casualties, servesNobody, nodes } = await checkFinalHealth(
+    members,
+    faults,
+    loaded.manifest,
+    giveUpAt,
+    signal,
+  );
+  if (casualties.length > 0 || servesNobody) return true;
+  while (await hasRivals(nodes)) {
+    if (Date.now() >= giveUpAt) return true;
+    await delay(POLL_MS, undefined, { signal });
+  }
+  return false;
+}
+
+async function hasRivals(nodes: readonly ClusterNode[]): Promise<boolean> {
+  return (await leadershipOf(nodes)).rivals !== undefined;
 }
 
 /** Resolves to whether the cluster still serves nobody. Rejects if the bridge has failed, since the probes go through it. */

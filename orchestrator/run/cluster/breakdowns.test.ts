@@ -234,7 +234,7 @@ describe('a node that is not ready', () => {
   test.each([
     ['after the heal', { healedAt: AT + 2000 }, 'not ready'],
     ['before the heal', { healedAt: AT + 500 }, 'excused'],
-    ['at the heal', { healedAt: AT + 1010 }, 'excused'],
+    ['by a crash point, which may have missed', { healedAt: AT + 2000, parameters: { call: 'fsync' } }, 'excused'],
     ['of another node', { healedAt: AT + 2000, node: 1 }, 'excused'],
   ])('after a full disk and a start %s', async (_, start, kind) => {
     const faults = [

@@ -8,6 +8,7 @@ import {
   stopsNodes,
   struckMembers,
   unfinishedChanges,
+  waitsForCall,
 } from '../../model/index.ts';
 import { causeOfEnd, crashLineIn } from '../../programs/index.ts';
 import { exitText } from './readiness.ts';
@@ -19,8 +20,6 @@ const REFUSING: readonly string[] = ['disk_full', 'disk_stall', 'io_error'];
 const HEALED_BY_START: readonly string[] = ['kill', 'restart', 'power_failure', 'upgrade', 'torn_write', 'io_error'];
 /** A node may take this long to end because of a fault that is over. */
 const AFTERMATH_MS = 10_000;
-/** A process may have run for this long when its start is recorded. */
-const START_LAG_MS = 200;
 const CAUSE_LENGTH_MAX = 300;
 
 const OF_MACHINE =
@@ -144,12 +143,11 @@ export class Excuses {
     return damaging === undefined ? this.#cutShort(position, ending) : `${damaging.kind} had damaged its data`;
   }
 
-  /** Whether each member that the fault struck has been started anew after the heal. */
+  /** Whether another fault has started each member that this one struck after its heal. A crash point may have missed its node. */
   #isStartedSince(fault: FaultRecord): boolean {
     const { healedAt: since = Number.POSITIVE_INFINITY } = fault;
     const starts = this.#faults.filter(
-      ({ kind, healedAt = 0 }) =>
-        FAULTS[kind].restartsNode && !REFUSING.includes(kind) && healedAt > since + START_LAG_MS,
+      (other) => FAULTS[other.kind].restartsNode && !waitsForCall(other) && (other.healedAt ?? 0) > since,
     );
     const struck = struckMembers(fault);
     return struck.length > 0 && struck.every((position) => starts.some((start) => strikes(start, position)));

@@ -4,7 +4,6 @@ import { CHECKERS, recordedResult } from '../../inputs/index.ts';
 import type { TrialResult } from '../../model/index.ts';
 import {
   errorText,
-  FAULTS,
   hasFailedToHeal,
   injectionName,
   lastingDamage,
@@ -48,7 +47,6 @@ export function trialResult(
     ...(error === undefined ? lastingDamage(record) : [errorText(error)]),
     ...record.faults.filter(hasFailedToHeal).map((fault) => `fault "${injectionName(fault)}" ${fault.error}`),
   ];
-  const isDamaged = record.faults.some(({ kind, injectedAt }) => injectedAt !== undefined && FAULTS[kind].damagesData);
   return {
     objections,
     judged: judged.map(({ name }) => name),
@@ -57,6 +55,6 @@ export function trialResult(
     faults: Object.fromEntries([...byKind].map(([kind, faults]) => [kind, faults.length])),
     ...(problems.length > 0 && { problem: problems.join('; ') }),
     ...(casualties && { casualties }),
-    ...(record.isLeftBroken && !isDamaged && { isLeftBroken: true }),
+    ...(record.isLeftBroken && { isLeftBroken: true }),
   };
 }
