@@ -8,7 +8,6 @@ export function object<P extends Record<string, unknown>>(properties: P) {
 }
 
 export const share = { type: 'number', minimum: 0, maximum: 1 } as const;
-export const clockSkew = { type: 'number', minimum: -YEAR_MS, maximum: YEAR_MS } as const;
 /** The shares of a node's incoming messages that are lost, duplicated and reordered. */
 export const messages = { loss: share, duplicate: share, reorder: share } as const;
 
@@ -16,3 +15,8 @@ export const messages = { loss: share, duplicate: share, reorder: share } as con
 export function misbehaviour(known: readonly string[]) {
   return { type: 'array', items: { type: 'string', enum: known }, maxItems: known.length } as const;
 }
+
+export const clock = object({
+  skew_ms: { type: 'number', minimum: -YEAR_MS, maximum: YEAR_MS },
+  rate: { type: 'number', minimum: 0.01, maximum: 10 },
+});

@@ -1,4 +1,4 @@
-import { clockSkew, messages, misbehaviour, object } from '../../kit/fault_schema.ts';
+import { clock, messages, misbehaviour, object } from '../../kit/fault_schema.ts';
 
 /**
  * The misbehaviours that a node can be told to show: one for each condition that an alert watches and that no external
@@ -25,6 +25,6 @@ export const NODE_FAULT_KINDS = [
 /** JSON Schema of the `NodeFaultSet`s that this node takes: its messages are those that come through the relay. */
 export const faultSetSchema = object({
   messages: object(messages),
-  clock: object({ skew_ms: clockSkew }),
+  clock,
   misbehaviour: misbehaviour(MISBEHAVIOURS),
 });

@@ -1,3 +1,4 @@
+import type { NodeFaultSet } from '../../../api/system.ts';
 import { FaultSwitches, type FaultSwitchesParts } from '../../kit/fault_switches.ts';
 import type { Message } from '../core/messages.ts';
 import type { Entry } from '../core/operation.ts';
@@ -10,13 +11,22 @@ const ONE_IN = 10;
 export class GraphFaults extends FaultSwitches<Misbehaviour> {
   #letters = 0;
   #copies = 0;
+  #rateSinceMs = 0;
 
   constructor(parts: FaultSwitchesParts) {
     super(parts, MISBEHAVIOURS);
   }
 
+  override apply(set: NodeFaultSet): Promise<void> {
+    if (set.clock?.rate !== this.set.clock?.rate) this.#rateSinceMs = performance.now();
+    return super.apply(set);
+  }
+
   readonly decorators: NodeDecorators = {
-    skewMs: () => this.set.clock?.skew_ms ?? 0,
+    skewMs: () => {
+      const { skew_ms = 0, rate = 1 } = this.set.clock ?? {};
+      return skew_ms + Math.round((rate - 1) * (performance.now() - this.#rateSinceMs));
+    },
     deliver: (text, next) => this.deliver(text, next),
     send: (message: Message, text: string) => {
       if (message.kind === 'operations' && this.misbehaves('withhold')) return null;

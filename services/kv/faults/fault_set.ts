@@ -1,5 +1,5 @@
 import type { NodeFaultSet } from '../../../api/system.ts';
-import { clockSkew, messages, misbehaviour, object, share } from '../../kit/fault_schema.ts';
+import { clock, messages, misbehaviour, object, share } from '../../kit/fault_schema.ts';
 import type { DiskFaults } from '../storage/faulty_disk.ts';
 import { FSYNC_LIES } from '../storage/faulty_disk.ts';
 
@@ -39,10 +39,7 @@ export const faultSetSchema = object({
     torn_write: flag,
     flip_bit: flag,
   }),
-  clock: object({
-    skew_ms: clockSkew,
-    rate: { type: 'number', minimum: 0.01, maximum: 10 },
-  }),
+  clock,
   messages: object({
     ...messages,
     to: { type: 'array', items: { type: 'integer', minimum: 0, maximum: 999_999_999 }, maxItems: 16 },
