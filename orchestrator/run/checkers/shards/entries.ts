@@ -64,6 +64,16 @@ export function missingKeys(
   return missingWrites(checkers.model as EntryModel, history, state).flatMap(({ key }) => key ?? []);
 }
 
+/** Returns those of the lost keys whose write this node has. It has not kept a lost delete just because it lacks the key. */
+export function keptKeys(
+  options: Pick<Options, 'checkers' | 'history'>,
+  state: NodeEntries,
+  lost: Iterable<string>,
+): string[] {
+  const missing = new Set(missingKeys(options, state));
+  return [...new Set(lost)].filter((key) => state.entries.has(key) && !missing.has(key));
+}
+
 /**
  * Puts the states of the parts together. Where a part has several, as with two leaders, the first state has the first of
  * them, and so on. The states belong to no node, so their numbers are negative.
@@ -89,8 +99,7 @@ export async function assertNowhereElse(options: Options, layout: Layout, lost: 
   const nodes = layout.offering('readAll').map(atBridge);
   for (const state of await readEach({ ...options, nodes })) {
     const { held = {} } = layout.map.nodes[state.node]!;
-    const missing = new Set(missingKeys(options, state));
-    const strays = [...new Set(lost)].filter((key) => !missing.has(key) && !Object.hasOwn(held, layout.shardOf(key)));
+    const strays = keptKeys(options, state, lost).filter((key) => !Object.hasOwn(held, layout.shardOf(key)));
     if (strays.length === 0) continue;
     throw new Error(
       `node ${state.node} has ${counted(strays.length, 'key')} whose shard lacks them, such as "${strays[0]}" of shard ${layout.shardOf(strays[0]!)}: ` +

@@ -132,3 +132,20 @@ test('a write that only a former holder of its shard has is lost, and one at a s
   await expect(strays({ x: { from: 0, to: 5 } })).resolves.toBeUndefined();
   await expect(strays({ y: { from: 0 } })).rejects.toThrow('correct `shardOf`');
 });
+
+test('a deleted entry that has come back is a loss, although the nodes of other shards lack it', async () => {
+  const write = { process: 1, key: 'a', outcome: 'ok', node: 0 } as const;
+  const deleted = historyOf([
+    { ...write, operation: 'create', value: '1', start: 0, end: 1 },
+    { ...write, operation: 'clear', value: null, start: 2, end: 3 },
+  ]);
+  async function* readAll(url: string) {
+    if (url === '1') yield { key: 'a', value: '1' };
+  }
+  const reading = { checkers: { model: 'set', readAll }, known: 1, select: (entries: unknown) => entries };
+  const options = { ...reading, history: deleted, equalWithinMs: 0, signal: new AbortController().signal };
+  const layout = { map: { nodes: [{ held: { y: {} } }] }, offering: () => nodesOf([0]), shardOf: () => 'x' };
+  await expect(assertNowhereElse(options as never, layout as never, ['a'])).resolves.toBeUndefined();
+  const routed = { ...options, nodes: nodesOf([0, 1]), readable: 2, roles: async () => ['follower', 'leader'] };
+  expect(keysOf((await readRoutedEntries(routed as never)).states!)).toEqual(['a']);
+});

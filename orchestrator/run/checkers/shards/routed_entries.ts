@@ -9,7 +9,7 @@ import type { FinalReaderInput, FinalReads } from '../final_reader.ts';
 import { type FinalReadsOptions, type FinalState, readEach, toReads } from '../final_reads.ts';
 import { nodesText } from '../replicas/describe.ts';
 import { isSame } from '../replicas/watch.ts';
-import { joined, missingKeys } from './entries.ts';
+import { joined, keptKeys, missingKeys } from './entries.ts';
 
 const QUIET_MS = 3000;
 const POLL_MS = 500;
@@ -80,8 +80,7 @@ function doubtOf({ all, deciding, whole }: Omit<Poll, 'doubt'>, options: RoutedO
     return `node ${one.node} and node ${other!.node} share keys but differ, and it is unknown whose data will survive: ${remedy}`;
   if (lost.size === 0) return undefined;
   for (const state of all.filter((each) => !deciding.includes(each))) {
-    const missing = new Set(missingKeys(options, state));
-    const kept = [...lost].filter((key) => !missing.has(key)).length;
+    const kept = keptKeys(options, state, lost).length;
     if (kept > 0)
       return `node ${state.node} has ${counted(kept, 'key')} that no leader has, and its shard may only lack a leader: ${remedy}`;
   }
