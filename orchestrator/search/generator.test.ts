@@ -50,6 +50,13 @@ test.each(SEEDS)('seed %d soon tries each workload, operation and fault', (seed)
   expect(kindsOf(designs)).toHaveLength(11);
 });
 
+test('transfers go to the leader, and other writes also to any node', () => {
+  const calls = [...METHODS.calls, 'openAccount', 'transfer', 'readBalances'];
+  const designs = drawn(30, 1, learntCapabilities(fakeManifest(), {}, { ...METHODS, calls }));
+  const routes = (name: string) => distinct(designs.flatMap(({ load }) => (load.workload === name ? load.sendTo : [])));
+  expect([routes('bank'), routes('set')]).toEqual([['leader'], ['any', 'leader']]);
+});
+
 describe('over many trials', () => {
   const designs = drawn(200);
   const faults = designs.flatMap(({ faults }) => faults);

@@ -58,6 +58,8 @@ export function drawLoad(choices: Choices, { electionMs }: Times, sampler: Sampl
     ['leader', 1],
     ['any', isPatient ? 3 : 1],
   ];
+  // A transfer that a follower rejects has an unknown outcome, and many of those would hide a lost one.
+  const route = () => (name === 'bank' ? 'leader' : sampler.draw(`route of ${name} ${isPatient}`, routes));
   const rateMax = valueBytes && Math.floor(BYTES_PER_SECOND_MAX / valueBytes);
   return {
     workload: name,
@@ -66,7 +68,7 @@ export function drawLoad(choices: Choices, { electionMs }: Times, sampler: Sampl
     keys,
     valueBytes,
     mix: drawMix(workload, sampler, random),
-    sendTo: choices.hasLeader ? sampler.draw(`route of ${name} ${isPatient}`, routes) : undefined,
+    sendTo: choices.hasLeader ? route() : undefined,
     deadline: isPatient ? timeText(patientMs) : SHORT_DEADLINE,
   };
 }
