@@ -38,7 +38,8 @@ export default {
     return {
       role: async () => ((await client.role())?.role === 'master' ? 'leader' : 'follower'),
       write: (key, value) => client.hSet('data', key, value).then(copied),
-      delete: (key) => client.hDel('data', key).then(copied),
+      // WAIT covers only what this connection has changed. HDEL alone changes nothing if an earlier attempt has removed the key.
+      delete: (key) => client.multi().hSet('data', key, '').hDel('data', key).exec().then(copied),
       read: (key) => client.hGet('data', key),
       readAll: () => client.hGetAll('data'),
     };

@@ -4,6 +4,7 @@ import { Valkey } from 'iovalkey';
 import type { System } from '../../api/system.ts';
 
 const SHARDS = 3;
+const SET_AND_DELETE = "redis.call('SET', KEYS[1], '') redis.call('DEL', KEYS[1])";
 /** `--cluster create` gives each shard an equal range of the 16,384 slots. */
 const shardOfSlot = (slot: number) => Math.floor(((slot + 0.5) * SHARDS) / 16_384);
 
@@ -72,7 +73,8 @@ export default {
         return { [shardOfSlot(Number.parseInt(slots, 10))]: leads ? 'leader' : 'follower' };
       },
       write: (key, value) => client.set(key, value).then(copied),
-      delete: (key) => client.del(key).then(copied),
+      // WAIT covers only what this connection has changed. A plain DEL changes nothing if an earlier attempt has removed the key.
+      delete: (key) => client.eval(SET_AND_DELETE, 1, key).then(copied),
       read: (key) => client.get(key),
       readAll: async () =>
         Promise.all((await client.keys('*')).map(async (key) => ({ key, value: (await client.get(key))! }))),
