@@ -36,13 +36,14 @@ const OTHER_SIZES = [1, 3, 5];
 const CLUSTER_NODES_MIN = 3;
 /**
  * A key of a log or a queue is a whole stream, so a few are enough. Transactions need few keys and several clients, or
- * they never conflict.
+ * they never conflict. A fault leaves the open transfers of a bank unknown, and a lost one shows only if an account has
+ * few of those.
  */
 const LIMITS: Readonly<Record<string, Partial<WorkloadChoice>>> = {
   log: { keysMax: 3 },
   queue: { keysMax: 3 },
   'list-append': { keysMax: 16, clientsMin: 4, core: 'mixed', isRacy: true },
-  bank: { keysMin: 2, keysMax: 16, clientsMin: 4, core: 'read', isRacy: true },
+  bank: { keysMin: 2, keysMax: 16, clientsMin: 4, core: 'read', isRacy: true, underFaults: { keys: 40, clients: 4 } },
 };
 
 /** The flags that narrow a search. */

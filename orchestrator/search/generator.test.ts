@@ -57,6 +57,15 @@ test('transfers go to the leader, and other writes also to any node', () => {
   expect([routes('bank'), routes('set')]).toEqual([['leader'], ['any', 'leader']]);
 });
 
+test('a bank has few accounts for races, and many accounts and few clients under faults', () => {
+  const calls = [...METHODS.calls, 'openAccount', 'transfer', 'readBalances'];
+  const designs = drawn(60, 1, learntCapabilities(fakeManifest(), {}, { ...METHODS, calls }));
+  const loads = (hasFaults: boolean) =>
+    designs.flatMap(({ load, faults }) => (load.workload === 'bank' && faults.length > 0 === hasFaults ? load : []));
+  expect(distinct(loads(false).map(({ keys }) => keys))).toEqual([3, undefined]);
+  expect(distinct(loads(true).map(({ keys, clients }) => [keys, clients].join()))).toEqual(['40,4']);
+});
+
 describe('over many trials', () => {
   const designs = drawn(200);
   const faults = designs.flatMap(({ faults }) => faults);

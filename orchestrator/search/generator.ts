@@ -71,7 +71,7 @@ export class Generator {
     // The first trial with faults is short, since it has to guess the system's times.
     const wantedMs = Math.max(DURATION_MS_MIN, wholeSeconds(LOAD_PER_OVERHEAD * this.#observations.overheadMs));
     const durationMs = this.#observations.hasTimes ? Math.min(DURATION_MS_MAX, wantedMs) : FIRST_MS;
-    const isRacy = choices.workloads.some((each) => each.name === load.workload && each.isRacy);
+    const { isRacy, underFaults } = choices.workloads.find(({ name }) => name === load.workload) ?? {};
     if (isRacy && sampler.draw('without faults', oneIn(2)))
       return { nodes, parameters, load, durationMs: RACE_MS, faults: [] };
     const avoided = avoid.length > 0 && sampler.draw('avoids', oneIn(2)) ? avoid : [];
@@ -79,7 +79,7 @@ export class Generator {
     const usable = choices.faults.filter(
       ({ kind }) => !avoided.includes(kind) && fits({ kind, target: 'any' }, processes, choices),
     );
-    const design = { nodes, parameters, load, durationMs };
+    const design = { nodes, parameters, load: { ...load, ...underFaults }, durationMs };
     if (this.#strategy === 'random') return { ...design, faults: drawRandomFaults(usable, durationMs, this.#random) };
     return this.#withFaults(design, { ...choices, faults: usable }, space);
   }
