@@ -1,6 +1,7 @@
+import { once } from 'node:events';
 import { afterEach, expect, jest, test } from '@jest/globals';
 import type { SystemCheckers } from '../../../api/system.ts';
-import { readFinalStates } from './final_reads.ts';
+import { readFinalStates, readOne } from './final_reads.ts';
 
 afterEach(() => void jest.useRealTimers());
 
@@ -29,4 +30,16 @@ async function read(count: number) {
 test('nodes that are read at once have more time than one alone', async () => {
   expect(await read(1)).toContain('44 s');
   expect(await read(10)).toHaveLength(1);
+});
+
+test('a read that hangs is aborted, and the error names the time', async () => {
+  const signals: AbortSignal[] = [];
+  async function* readAll(_: string, signal: AbortSignal) {
+    signals.push(signal);
+    await once(signal, 'abort');
+    yield Promise.reject(new Error('the bridge does not answer'));
+  }
+  const options = { checkers: { readAll }, signal: new AbortController().signal };
+  await expect(readOne({ index: 0, url: '' }, 20, options as never)).rejects.toThrow('has not finished after 0.02 s');
+  expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
 });

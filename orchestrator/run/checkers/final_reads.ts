@@ -7,7 +7,6 @@ import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemCheckers } from '../../../api/system.ts';
-import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { within } from '../../../basics/within.ts';
 import type { NodeEntries, Operation } from '../../../checkers/index.ts';
 import { FINAL_READER, withValue } from '../../../checkers/index.ts';
@@ -126,17 +125,23 @@ export async function readOne(
   const { checkers, select, signal } = options;
   const start = Date.now();
   const entries = new Map<string, string>();
-  const limited = withTimeLimit(signal, timeoutMs);
+  const reading = new AbortController();
   const isWrittenOnce = checkers.model === 'ledger' || checkers.model === 'set';
   const read = async () => {
-    for await (const entry of checkers.readAll(node.url, limited)) {
+    for await (const entry of checkers.readAll(node.url, reading.signal)) {
       if (!isEntry(entry)) throw wrongAnswer('checkers.readAll', '{ key: text, value: text }', entry);
       // An entry that is written once keeps every value that it is given with. Otherwise the last one counts.
       const { key, value } = entry;
       entries.set(key, isWrittenOnce ? withValue(entries.get(key), value) : value);
     }
   };
-  await within(timeoutMs, '`checkers.readAll`', read, signal);
+  try {
+    await within(timeoutMs, '`checkers.readAll`', read, signal);
+  } catch (error) {
+    // A read that was aborted first would fail with an error of its own, which does not name the time.
+    reading.abort(error);
+    throw error;
+  }
   return { entries: select(entries), start, end: Date.now() + 1, node: node.index };
 }
 
