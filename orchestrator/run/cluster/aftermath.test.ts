@@ -26,13 +26,13 @@ function nodes(...traits: readonly object[]) {
 async function aftermath(
   node: object,
   agoMs: number,
-  { bridge = undefined as object | undefined, isBusy = false, fault = CUT } = {},
+  { bridge = undefined as object | undefined, isBusy = false, fault = CUT, others = [] as object[] } = {},
 ) {
   const record = { faults: [fault], load: { from: 0, to: Date.now() - agoMs } } as unknown as RunRecord;
   const journal = { record, update: (change: object) => Object.assign(record, change) };
   const options = { loaded: { scenario: { settleMs: 0 }, manifest: CONNECTS }, signal: new AbortController().signal };
   const context = { options, journal, watchStarvation: () => () => isBusy };
-  const ended = recordAftermath({ all: nodes(node), bridge } as never, context as never);
+  const ended = recordAftermath({ all: nodes(node, ...others), bridge } as never, context as never);
   return { record, error: await ended.then(() => undefined, String) };
 }
 
@@ -57,6 +57,15 @@ test('an excused outage gets the whole time, and damaged data explain one', asyn
   const damaged = await aftermath({}, 40_000, { fault: { ...CUT, kind: 'corrupt_file' } });
   expect([late.record.isLeftBroken, damaged.record.isLeftBroken]).toEqual([undefined, undefined]);
   expect(damaged.record.servesNobody).toBe(true);
+});
+
+test('damaged data of one node in three explain the state of that node alone', async () => {
+  const fault = { ...CUT, kind: 'corrupt_file' };
+  const unready = { state: 'paused' };
+  const serving = { serves: async () => true };
+  const alone = await aftermath(unready, 40_000, { fault, others: [serving, serving] });
+  const all = await aftermath({}, 40_000, { fault, others: [{}, {}] });
+  expect([alone.record.isLeftBroken, all.record.isLeftBroken]).toEqual([undefined, true]);
 });
 
 test('two leaders in the end spoil a run whose faults had all been recovered from', () => {

@@ -1,6 +1,6 @@
 /** The state of a cluster after the faults of a run with `judge: safety`, in which no alert reports a node that has died. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Exiting, FAULTS, type FaultRecord, mayExit, recoveryStart } from '../../model/index.ts';
+import { type Exiting, FAULTS, mayExit, recoveryStart, remainingNodes, struckMembers } from '../../model/index.ts';
 import type { RunContext } from '../backend.ts';
 import { leadershipOf } from '../bridge/leaders.ts';
 import { breakdownsAmongExits, examine, isBreakdown } from './breakdowns.ts';
@@ -62,20 +62,19 @@ export async function recordAftermath(
   return { nodes, unreadable };
 }
 
-/** An excuse shortens the waits above. Here the cluster gets all its time, unless the faults or a breakdown explain its state. */
+/**
+ * An excuse shortens the waits above. Here the cluster gets all its time, unless the faults or a breakdown explain its state.
+ * Damage to the data of a minority explains only the state of that minority.
+ */
 async function isLeftBroken(members: readonly ClusterNode[], giveUpAt: number, context: Context): Promise<boolean> {
   const { loaded, signal } = context.options;
   const { faults, breakdowns } = context.journal.record;
-  const lasts = ({ kind, injectedAt, isPermanent }: FaultRecord) =>
-    injectedAt !== undefined && (isPermanent || FAULTS[kind].damagesData);
-  if (breakdowns !== undefined || faults.some(lasts)) return false;
-  const { casualties, servesNobody, nodes } = await checkFinalHealth(
-    members,
-    faults,
-    loaded.manifest,
-    giveUpAt,
-    signal,
-  );
+  const injected = faults.filter(({ injectedAt }) => injectedAt !== undefined);
+  if (breakdowns !== undefined || injected.some(({ isPermanent }) => isPermanent)) return false;
+  const damaged = new Set(injected.filter(({ kind }) => FAULTS[kind].damagesData).flatMap(struckMembers));
+  const spared = remainingNodes(members, faults).filter(({ index }) => !damaged.has(index));
+  if (damaged.size > 0 && spared.length <= damaged.size) return false;
+  const { casualties, servesNobody, nodes } = await checkFinalHealth(spared, faults, loaded.manifest, giveUpAt, signal);
   if (casualties.length > 0 || servesNobody) return true;
   while (await hasRivals(nodes)) {
     if (Date.now() >= giveUpAt) return true;
