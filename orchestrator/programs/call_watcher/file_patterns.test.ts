@@ -20,6 +20,7 @@ test.each([
   ['pg_wal/00000001000000000000000A', 'pg_wal/*'],
   ['temp-rewriteaof-bg-4711.aof', 'temp-rewriteaof-bg-*.aof'],
   ['jetstream/$G/streams/S-R3F-aKxWqBce/msgs/12.blk', 'jetstream/$G/streams/S-*-*/msgs/*.blk'],
+  ['_js_/S-R3F-LUWMMPVR/peers.idx', '_js_/S-*-*/peers.idx'],
   ['snap/db.tmp123456', 'snap/db.tmp*'],
   ['deadbeef-face-4cab-beef-abcdefabcdef.sst', '*.sst'],
   ['MANIFEST-000005', 'MANIFEST-*'],

@@ -3,6 +3,8 @@ import { orUndefined } from '../../files/index.ts';
 import type { CallCount } from '../../model/index.ts';
 
 const GLOB_PART = /\*\*\/|\*\*|\*|\?|\[[!^]?[\w.-]+\]|\{[^{}]*\}|./gs;
+/** A random part may happen to have no digit. Capitals before a number are a name, as in `MANIFEST-000005`. */
+const CAPITALS_AFTER_RANDOM = /(?<=\*[-_])[A-Z]{6,}\b/g;
 
 /**
  * Returns an expression that means the same in Go and JavaScript. A glob has `*`, `**`, `?`, `[0-9]` and `{a,b}`. Without one,
@@ -40,7 +42,8 @@ export function generalise(name: string): string {
       if (stem !== undefined && (word.length < 4 || /[g-z]/i.test(stem))) return `${stem}*`;
       const isRandom = /\d|^[a-f]{8,}$|^[A-F]{8,}$/.test(word) || (word.length >= 6 && /[a-z][A-Z]/.test(word));
       return isRandom ? '*' : word;
-    });
+    })
+    .replaceAll(CAPITALS_AFTER_RANDOM, '*');
 }
 
 /** Adds up the counts of equal rows. The rarest come first. */
