@@ -20,8 +20,13 @@ interface Node {
   readonly [field: string]: unknown;
 }
 
+/** Both the rules of the house and the search for circles read every file. */
+const factsBySource = new Map<string, SourceFacts>();
+
 /** Reads a file's syntax tree, so that strings, comments and property names are never mistaken for code. */
 export function readFacts(source: string): SourceFacts {
+  const known = factsBySource.get(source);
+  if (known !== undefined) return known;
   const imports: Import[] = [];
   const uses = new Set<string>();
   walk(parseSync(source, { syntax: 'typescript', target: 'esnext' }) satisfies Module as unknown as Node, (node) => {
@@ -30,7 +35,9 @@ export function readFacts(source: string): SourceFacts {
     const use = useOf(node);
     if (use) uses.add(use);
   });
-  return { imports, uses };
+  const facts = { imports, uses };
+  factsBySource.set(source, facts);
+  return facts;
 }
 
 function walk(value: unknown, visit: (node: Node) => void): void {
@@ -38,7 +45,9 @@ function walk(value: unknown, visit: (node: Node) => void): void {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return;
   const node = value as Node;
   visit(node);
-  for (const [field, child] of Object.entries(node)) {
+  for (const field in node) {
+    const child = node[field];
+    if (typeof child !== 'object' || field === 'span') continue;
     const isName = (child as Node | null)?.type === 'Identifier' && (field === 'property' || field === 'key');
     if (!isName) walk(child, visit);
   }
