@@ -95,6 +95,11 @@ describe('a node that has ended', () => {
     ]);
   });
 
+  test('is not said to run while it is still starting', async () => {
+    const [casualty] = await look([{ log: PANIC, readyAfter: 1000 }]);
+    expect(casualty!.text).toContain('and was started again, but was not ready yet');
+  });
+
   const earlier = (kind: string, position = 0) => [{ kind, node: position, injectedAt: 1000, healedAt: 2000 }];
   test.each<[string, Life, readonly object[], string]>([
     ['for lack of peers', { log: NO_PEERS }, [CUT], 'excused'],

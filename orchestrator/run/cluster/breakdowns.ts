@@ -73,7 +73,7 @@ export async function examine(given: Examination): Promise<Casualty[]> {
   const unready = await supervise(given, expected, ended, isCertain, excuses.forUnready() !== undefined);
   const casualties = ended.flatMap((each) => {
     const arePeersAway = expected.some((other) => other !== each.member && other.state !== 'running');
-    return judgeEnded(each, excuses, arePeersAway);
+    return judgeEnded(each, excuses, { arePeersAway, isUnready: unready.has(each.member!) });
   });
   // A member may wait for one that is down, and then only the latter counts.
   const isOtherDown = expected.some(({ state }) => state !== 'running') || ended.some(({ member }) => !member);
@@ -89,7 +89,7 @@ export function breakdownsAmongExits(given: Findable & Pick<Examination, 'faults
     // What excuses the first end of a member need not excuse its later ones.
     const { laterCrashes = [] } = given.exits().find(({ name }) => name === ended.name) ?? {};
     const later = laterCrashes.map((crash) => ({ ...ended, at: crash.at, first: endingOfExit(crash) }));
-    return [ended, ...later].flatMap((each) => judgeEnded(each, excuses, false)).find(isBreakdown) ?? [];
+    return [ended, ...later].flatMap((each) => judgeEnded(each, excuses, {})).find(isBreakdown) ?? [];
   });
 }
 
@@ -182,7 +182,7 @@ async function startAgain(ended: Ended): Promise<void> {
   }
 }
 
-function judgeEnded(ended: Ended, excuses: Excuses, arePeersAway: boolean): Casualty | [] {
+function judgeEnded(ended: Ended, excuses: Excuses, { arePeersAway = false, isUnready = false }): Casualty | [] {
   const { name, member, position, at, first, last, isAllowed, starts, obstacle } = ended;
   const describe = (ending: Ending, sequel: string, kind: Breakdown['kind'], excuse: string | undefined): Casualty => {
     const remark = excuse === undefined ? '' : `, which is no finding, as ${excuse}`;
@@ -194,7 +194,8 @@ function judgeEnded(ended: Ended, excuses: Excuses, arePeersAway: boolean): Casu
   if (last === undefined) {
     if (isAllowed) return [];
     const runs = member?.state === 'running' && (starts > 0 || member.containerName !== undefined);
-    return describe(first, runs ? ' and ran when it was started again' : '', 'crash', forEnd);
+    const sequel = isUnready ? ' and was started again, but was not ready yet' : ' and ran when it was started again';
+    return describe(first, runs ? sequel : '', 'crash', forEnd);
   }
   const sequel = ' and does not start again';
   if (forEnd === undefined) return describe(first, sequel, 'no start', undefined);
