@@ -35,15 +35,19 @@ const ONLY_IF_NAMED: readonly FaultKind[] = [
 const OTHER_SIZES = [1, 3, 5];
 const CLUSTER_NODES_MIN = 3;
 /**
+ * A fault leaves the open transfers unknown, and a lost one shows only if an account has few of those. So few clients must
+ * mostly transfer, or they never meet.
+ */
+const BANK_UNDER_FAULTS = { keys: 20, clients: 4, mix: { transfer: 4, read: 1 } };
+/**
  * A key of a log or a queue is a whole stream, so a few are enough. Transactions need few keys and several clients, or
- * they never conflict. A fault leaves the open transfers of a bank unknown, and a lost one shows only if an account has
- * few of those.
+ * they never conflict.
  */
 const LIMITS: Readonly<Record<string, Partial<WorkloadChoice>>> = {
   log: { keysMax: 3 },
   queue: { keysMax: 3 },
   'list-append': { keysMax: 16, clientsMin: 4, core: 'mixed', isRacy: true },
-  bank: { keysMin: 2, keysMax: 16, clientsMin: 4, core: 'read', isRacy: true, underFaults: { keys: 40, clients: 4 } },
+  bank: { keysMin: 2, keysMax: 16, clientsMin: 4, core: 'read', isRacy: true, underFaults: BANK_UNDER_FAULTS },
 };
 
 /** The flags that narrow a search. */

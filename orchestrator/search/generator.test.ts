@@ -63,7 +63,7 @@ test('a bank has few accounts for races, and many accounts and few clients under
   const loads = (hasFaults: boolean) =>
     designs.flatMap(({ load, faults }) => (load.workload === 'bank' && faults.length > 0 === hasFaults ? load : []));
   expect(distinct(loads(false).map(({ keys }) => keys))).toEqual([3, undefined]);
-  expect(distinct(loads(true).map(({ keys, clients }) => [keys, clients].join()))).toEqual(['40,4']);
+  expect(distinct(loads(true).map(({ keys, clients }) => [keys, clients].join()))).toEqual(['20,4']);
 });
 
 describe('over many trials', () => {

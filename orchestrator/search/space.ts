@@ -52,7 +52,7 @@ export interface WorkloadChoice {
   /** It is set if the bugs that the workload finds are races, which need many operations and no fault. */
   readonly isRacy?: true;
   /** What a trial with faults has in place of the drawn values. */
-  readonly underFaults?: { readonly keys: number; readonly clients: number };
+  readonly underFaults?: Pick<Load, 'keys' | 'clients' | 'mix'>;
   readonly hasValueSize: boolean;
 }
 
