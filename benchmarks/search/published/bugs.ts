@@ -16,7 +16,7 @@ export const PUBLISHED: readonly Bug[] = [
     mended: { version: '3.6.18' },
     nodes: 3,
     scenario: `${HOME}/r1.yaml`,
-    symptoms: [{ crash: /nil pointer dereference|execute job failed/ }],
+    symptoms: [{ crash: /nil pointer dereference/ }],
   },
   {
     id: 'r2',
@@ -50,7 +50,7 @@ export const PUBLISHED: readonly Bug[] = [
     affected: { version: '3.9.2' },
     mended: { version: '3.9.4' },
     scenario: `${HOME}/r4.yaml`,
-    symptoms: [{ crash: /Unable to run quorum server|EOFException/ }],
+    symptoms: [{ crash: /EOFException/ }],
   },
   {
     id: 'r5',
@@ -97,6 +97,6 @@ export const PUBLISHED: readonly Bug[] = [
     affected: { version: '3.6.2' },
     mended: { version: '3.9.4' },
     scenario: `${HOME}/r8.yaml`,
-    symptoms: [{ crash: /Unable to run quorum server|is older than the last zxid/ }],
+    symptoms: [{ crash: /is older than the last zxid/ }],
   },
 ];

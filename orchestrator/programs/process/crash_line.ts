@@ -7,6 +7,8 @@ const CRASH =
   /^(?:panic|fatal error): |\bPANIC\b|"level":"d?panic"|\bpanicked at\b|[Aa]ssert(?:ion)?\b.{0,200}\bfailed|AssertionError|' is not true|crashed by signal|[Ss]egmentation fault|^#\s+SIG[A-Z]+ \(/;
 /** The first line of an exception of Node, Python or the JVM. */
 const EXCEPTION = /^(?:Exception in thread |(?:Uncaught )?[\w.$]*(?:Error|Exception)(?: \[\w+\])?: )/;
+/** The JVM prints the exceptions that another one wraps after it. The last is the root. */
+const WRAPPED = /^Caused by: (?=[\w.$]+(?:Error|Exception)\b)/;
 /** A program that logs exceptions and goes on has many of them, so only one near the end counts. */
 const LAST_LINES = 40;
 
@@ -15,7 +17,11 @@ export const CRASH_LINES = 2000;
 
 /** Returns the last report of a panic, a failed assertion or a fatal signal. */
 export function crashLineIn(log: string): string | undefined {
-  return linesOf(log).findLast((line) => CRASH.test(line));
+  const lines = linesOf(log);
+  let place = lines.findLastIndex((line) => CRASH.test(line));
+  // Go lists the panics that were raised while it handled the first, and those say less.
+  while (lines[place]?.startsWith('panic: ') && lines[place - 1]?.startsWith('panic: ')) place -= 1;
+  return lines[place];
 }
 
 /** Returns the line that most likely says why a process has ended. */
@@ -27,7 +33,8 @@ export function causeOfEnd(source: { logTail(lines: number): string }): string |
 function exceptionLineIn(log: string): string | undefined {
   return linesOf(log)
     .slice(-LAST_LINES)
-    .findLast((line) => EXCEPTION.test(line));
+    .findLast((line) => EXCEPTION.test(line) || WRAPPED.test(line))
+    ?.replace(WRAPPED, '');
 }
 
 function linesOf(log: string): string[] {

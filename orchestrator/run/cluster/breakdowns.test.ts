@@ -78,6 +78,12 @@ describe('the line that says why', () => {
       'TypeError: x is not a function',
     ],
     ['{"level":"fatal","msg":"cannot read the log","error":"short read"}', 'cannot read the log: short read'],
+    [`${NIL} [recovered]\n\tpanic: execute job failed\n\n${dump}`, `${NIL} [recovered]`],
+    [`${NIL}\n${dump}\nstarting\n${PANIC}\n${dump}`, PANIC],
+    [
+      'java.lang.RuntimeException: Unable to run\n\tat A.b(A.java:1)\nCaused by: java.io.EOFException\n\t... 4 more',
+      'java.io.EOFException',
+    ],
     ['listening\nbye', undefined],
   ])('is found in %#', async (log, cause) => {
     expect((await look([{ log }])).map((each) => each.cause)).toEqual([cause]);
