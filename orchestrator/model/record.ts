@@ -244,7 +244,8 @@ export interface RunRecord {
   readonly excusedOutage?: string;
   /**
    * Only with `judge: safety`: set if in the end a member was down or not ready, no client was served, or two nodes led. Absent
-   * after a breakdown, a permanent fault and damage to the data of half of the members. A damaged member does not count.
+   * after a breakdown, a permanent fault, and damage to the data of a shard or of at least half of a group. A
+   * damaged member does not count.
    */
   readonly isLeftBroken?: true;
   /** Only with `judge: recovery`: what the clients saw of the fault. Absent if the load ended before the heal. */

@@ -64,6 +64,8 @@ test('a bank has few accounts for races, and many accounts and few clients under
     designs.flatMap(({ load, faults }) => (load.workload === 'bank' && faults.length > 0 === hasFaults ? load : []));
   expect(distinct(loads(false).map(({ keys }) => keys))).toEqual([3, undefined]);
   expect(distinct(loads(true).map(({ keys, clients }) => [keys, clients].join()))).toEqual(['20,4']);
+  const calm = drawn(20, 1, learntCapabilities(fakeManifest(), { faults: [] }, { ...METHODS, calls }));
+  expect(calm.map(({ load }) => load.keys)).not.toContain(20);
 });
 
 describe('over many trials', () => {

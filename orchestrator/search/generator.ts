@@ -79,7 +79,7 @@ export class Generator {
     const usable = choices.faults.filter(
       ({ kind }) => !avoided.includes(kind) && fits({ kind, target: 'any' }, processes, choices),
     );
-    const design = { nodes, parameters, load: { ...load, ...underFaults }, durationMs };
+    const design = { nodes, parameters, load: usable.length > 0 ? { ...load, ...underFaults } : load, durationMs };
     if (this.#strategy === 'random') return { ...design, faults: drawRandomFaults(usable, durationMs, this.#random) };
     return this.#withFaults(design, { ...choices, faults: usable }, space);
   }

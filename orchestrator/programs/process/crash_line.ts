@@ -8,7 +8,8 @@ const CRASH =
 /** The first line of an exception of Node, Python or the JVM. */
 const EXCEPTION = /^(?:Exception in thread |(?:Uncaught )?[\w.$]*(?:Error|Exception)(?: \[\w+\])?: )/;
 /** The JVM prints the exceptions that another one wraps after it. The last is the root. */
-const WRAPPED = /^Caused by: (?=[\w.$]+(?:Error|Exception)\b)/;
+const WRAPPED = 'Caused by: ';
+const IN_TRACE = /^(?:at |\.\.\. \d|Caused by: |Suppressed: )/;
 /** A program that logs exceptions and goes on has many of them, so only one near the end counts. */
 const LAST_LINES = 40;
 
@@ -31,10 +32,15 @@ export function causeOfEnd(source: { logTail(lines: number): string }): string |
 }
 
 function exceptionLineIn(log: string): string | undefined {
-  return linesOf(log)
-    .slice(-LAST_LINES)
-    .findLast((line) => EXCEPTION.test(line) || WRAPPED.test(line))
-    ?.replace(WRAPPED, '');
+  const lines = linesOf(log).slice(-LAST_LINES);
+  const place = lines.findLastIndex((line) => EXCEPTION.test(line));
+  if (place < 0) return undefined;
+  let root = '';
+  for (const line of lines.slice(place + 1)) {
+    if (!IN_TRACE.test(line)) break;
+    if (line.startsWith(WRAPPED)) root = line.slice(WRAPPED.length);
+  }
+  return lines[place]!.includes(root) ? lines[place] : `${lines[place]}, caused by ${root}`;
 }
 
 function linesOf(log: string): string[] {

@@ -65,7 +65,8 @@ test('damaged data of one node in three explain the state of that node alone', a
   const serving = { serves: async () => true };
   const alone = await aftermath(unready, 40_000, { fault, others: [serving, serving] });
   const all = await aftermath({}, 40_000, { fault, others: [{}, {}] });
-  expect([alone.record.isLeftBroken, all.record.isLeftBroken]).toEqual([undefined, true]);
+  const backing = await aftermath({ service: 'database' }, 40_000, { fault, others: [{}, {}] });
+  expect([alone, all, backing].map(({ record }) => record.isLeftBroken)).toEqual([undefined, true, undefined]);
 });
 
 test('two leaders in the end spoil a run whose faults had all been recovered from', () => {

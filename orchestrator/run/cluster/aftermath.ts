@@ -1,6 +1,15 @@
 /** The state of a cluster after the faults of a run with `judge: safety`, in which no alert reports a node that has died. */
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Exiting, FAULTS, mayExit, recoveryStart, remainingNodes, struckMembers } from '../../model/index.ts';
+import { groupBy } from '../../../basics/group_by.ts';
+import {
+  type Exiting,
+  FAULTS,
+  isSharded,
+  mayExit,
+  recoveryStart,
+  remainingNodes,
+  struckMembers,
+} from '../../model/index.ts';
 import type { RunContext } from '../backend.ts';
 import { leadershipOf } from '../bridge/leaders.ts';
 import { breakdownsAmongExits, examine, isBreakdown } from './breakdowns.ts';
@@ -64,7 +73,7 @@ export async function recordAftermath(
 
 /**
  * An excuse shortens the waits above. Here the cluster gets all its time, unless the faults or a breakdown explain its state.
- * Damage to the data of a minority explains only the state of that minority.
+ * Damage to the data of a minority of each group explains only the state of that minority.
  */
 async function isLeftBroken(members: readonly ClusterNode[], giveUpAt: number, context: Context): Promise<boolean> {
   const { loaded, signal } = context.options;
@@ -72,8 +81,13 @@ async function isLeftBroken(members: readonly ClusterNode[], giveUpAt: number, c
   const injected = faults.filter(({ injectedAt }) => injectedAt !== undefined);
   if (breakdowns !== undefined || injected.some(({ isPermanent }) => isPermanent)) return false;
   const damaged = new Set(injected.filter(({ kind }) => FAULTS[kind].damagesData).flatMap(struckMembers));
-  const spared = remainingNodes(members, faults).filter(({ index }) => !damaged.has(index));
-  if (damaged.size > 0 && spared.length <= damaged.size) return false;
+  const remaining = remainingNodes(members, faults);
+  const spared = remaining.filter(({ index }) => !damaged.has(index));
+  const lacksMajority = (group: readonly ClusterNode[]) =>
+    2 * group.filter(({ index }) => damaged.has(index)).length >= group.length;
+  // A node may hold the only copy of a shard.
+  if (damaged.size > 0 && isSharded(loaded.manifest)) return false;
+  if ([...groupBy(remaining, ({ service }) => service).values()].some(lacksMajority)) return false;
   const { casualties, servesNobody, nodes } = await checkFinalHealth(spared, faults, loaded.manifest, giveUpAt, signal);
   if (casualties.length > 0 || servesNobody) return true;
   while (await hasRivals(nodes)) {

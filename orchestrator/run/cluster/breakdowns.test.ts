@@ -82,8 +82,9 @@ describe('the line that says why', () => {
     [`${NIL}\n${dump}\nstarting\n${PANIC}\n${dump}`, PANIC],
     [
       'java.lang.RuntimeException: Unable to run\n\tat A.b(A.java:1)\nCaused by: java.io.EOFException\n\t... 4 more',
-      'java.io.EOFException',
+      'java.lang.RuntimeException: Unable to run, caused by java.io.EOFException',
     ],
+    ['WARN retrying\nCaused by: java.net.ConnectException: refused\nFATAL a gap in the log', 'FATAL a gap in the log'],
     ['listening\nbye', undefined],
   ])('is found in %#', async (log, cause) => {
     expect((await look([{ log }])).map((each) => each.cause)).toEqual([cause]);
