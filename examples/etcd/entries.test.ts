@@ -21,3 +21,14 @@ test('without the route for a hash, the keys are read, and a skipped write shows
 test('any other refusal is no reason to hash in another way than the other members', async () => {
   await expect(hashOfKeys(member({}, 503))).rejects.toThrow('503');
 });
+
+test('a page that is too large for the gateway is asked for in smaller ones', async () => {
+  const takes = (entries: number): Ask => {
+    return (call, request: { limit?: number }) =>
+      request.limit! > entries
+        ? Promise.reject(new Refusal(call, 429, 'grpc: received message larger than max'))
+        : member({})(call, request);
+  };
+  expect(await hashOfKeys(takes(20))).toEqual(await hashOfKeys(member({})));
+  await expect(hashOfKeys(takes(0))).rejects.toThrow('larger than max');
+});

@@ -11,9 +11,16 @@ const EVERY_KEY = '\0';
 async function* pagesOf(ask: Ask, first: string, end: string, serializable: boolean): AsyncIterable<EtcdRange> {
   let from: Buffer = Buffer.from(first);
   let revision = '0';
+  let limit = PAGE_ENTRIES;
   for (;;) {
-    const request = { key: encoded(from), range_end: encoded(end), limit: PAGE_ENTRIES, revision, serializable };
-    const page = await ask<EtcdRange>('kv/range', request);
+    const request = { key: encoded(from), range_end: encoded(end), limit, revision, serializable };
+    const page = await ask<EtcdRange>('kv/range', request).catch((error: unknown) => {
+      if (limit === 1 || !isTooLarge(error)) throw error;
+    });
+    if (page === undefined) {
+      limit = Math.ceil(limit / 4);
+      continue;
+    }
     yield page;
     const last = page.kvs?.at(-1);
     if (!page.more || last === undefined) return;
@@ -21,6 +28,11 @@ async function* pagesOf(ask: Ask, first: string, end: string, serializable: bool
     if (revision === '0') revision = page.header.revision;
     from = Buffer.concat([Buffer.from(last.key, 'base64'), Buffer.alloc(1)]);
   }
+}
+
+/** The gateway of etcd 3.4 passes on no answer of more than 4 MiB. */
+function isTooLarge(error: unknown): boolean {
+  return error instanceof Refusal && error.message.includes('message larger than max');
 }
 
 /** The load's entries, by linearizable reads. */
