@@ -44,6 +44,8 @@ snapshot();
 createServer((request, response) => {
   if (request.method === 'GET') return void response.end(lines.join(''));
   const line = `${request.url!.slice(1)}\n`;
+  // A probe is in no history, so a crash at its sync would lose nothing that a checker knows.
+  if (defect === 'answers-first' && line.startsWith('gameday-probe-')) return void response.end();
   writeSync(log, line);
   if (defect === 'answers-first') response.end();
   try {
