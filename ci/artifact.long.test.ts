@@ -35,7 +35,9 @@ test("a cluster's secret is not in the artifact, also where it crosses two piece
   write('runs/broken/logs/node_0.log', `password ${secret}\n`.padEnd(2 ** 24 - 20) + secret);
   write('runs/broken/nodes/.gameday-secret', secret);
   gather({ exitCode: 1, runs: [failed] });
-  expect(read('reports/broken/logs/node_0.log').split(/\s+/)).toEqual(['password', '*'.repeat(40), '*'.repeat(40)]);
+  const stars = '*'.repeat(40);
+  // A pattern can overflow the stack on so many spaces, once V8 has compiled enough others to stop optimising them.
+  expect(read('reports/broken/logs/node_0.log').replaceAll(' ', '')).toBe(`password${stars}\n${stars}`);
   expect(globSync('reports/broken/nodes', { cwd: folder })).toEqual([]);
 });
 
