@@ -2,6 +2,7 @@
 // through a proxy, which makes computing tests several times slower.
 const vm = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
+require('./compile_once.cjs');
 
 const { createContext } = vm;
 
