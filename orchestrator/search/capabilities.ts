@@ -326,8 +326,11 @@ export class Capabilities {
 /** @param allowed the kinds of operation that the manifest lets a search use; all if it names none */
 function workloadChoice(workload: Workload, calls: readonly string[], allowed?: readonly string[]): WorkloadChoice {
   const { name, model, keys, hasValueSize } = workload;
-  const kinds = kindsOffered(workload, calls).filter((kind) => allowed?.includes(kind) ?? true);
+  const isAllowed = (kind: string) => allowed?.includes(kind) ?? true;
+  const kinds = kindsOffered(workload, calls).filter(isAllowed);
   const isRead = (kind: string) => workload.kinds[kindNamed(workload, kind, calls)!.kind]!.isRead === true;
+  const { underFaults, ...limits } = LIMITS[model] ?? {};
+  const weights = Object.entries(underFaults?.mix ?? {}).filter(([kind]) => isAllowed(kind));
   return {
     name,
     writes: kinds.filter((kind) => !isRead(kind)),
@@ -335,6 +338,7 @@ function workloadChoice(workload: Workload, calls: readonly string[], allowed?: 
     keysMax: keys === undefined ? 0 : Number.POSITIVE_INFINITY,
     clientsMin: 1,
     hasValueSize,
-    ...LIMITS[model],
+    ...limits,
+    ...(underFaults && { underFaults: { ...underFaults, mix: Object.fromEntries(weights) } }),
   };
 }

@@ -68,6 +68,16 @@ test('a bank has few accounts for races, and many accounts and few clients under
   expect(calm.map(({ load }) => load.keys)).not.toContain(20);
 });
 
+test('a bank under faults has only the operations that the manifest lets a search use', () => {
+  const calls = [...METHODS.calls, 'openAccount', 'transfer', 'readBalances'];
+  const mixes = (search = {}) =>
+    drawn(30, 1, learntCapabilities(fakeManifest({ search }), {}, { ...METHODS, calls }))
+      .filter(({ load, faults }) => load.workload === 'bank' && faults.length > 0)
+      .map(({ load }) => JSON.stringify(load.mix));
+  expect(distinct(mixes())).toEqual(['{"transfer":4,"read":1}']);
+  expect(distinct(mixes({ mix: { bank: ['transfer'] } }))).toEqual(['{"transfer":4}']);
+});
+
 describe('over many trials', () => {
   const designs = drawn(200);
   const faults = designs.flatMap(({ faults }) => faults);
