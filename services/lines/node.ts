@@ -77,6 +77,8 @@ const OF_LEADER: Readonly<Record<string, Command>> = {
 
 const OF_ALL: Readonly<Record<string, Command>> = {
   COPY(given: Batch) {
+    // The snapshot of a second leader lacks what this one has acknowledged since.
+    if (isLeader && given.isSnapshot) return;
     const batch = { ...given, changes: given.changes.filter(([, key]) => !store.strikes('diverged', key)) };
     apply(batch);
     save(batch);
