@@ -1,22 +1,30 @@
 // @needs quiet-machine
 
-/** Scenarios on real containers. They need a Docker daemon with Compose, and are skipped where there is none. */
+/** Scenarios on real containers. They need a Docker daemon with Compose, and the image on which the nodes are built. */
 
 import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseEnv } from 'node:util';
 import { expect } from '@jest/globals';
 import { testWith } from '../../../basics/testing/needs.ts';
-import { Playground } from '../../testing/cli.ts';
+import { Playground, root } from '../../testing/cli.ts';
 
 const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
 
-testWith('docker', works('compose', 'version') && works('ps')).each(['kv/leader-partition', 'graph/DS-006'])(
-  '%s in containers',
-  async (scenario) => {
-    const playground = new Playground();
-    const { code, stdout, stderr } = await playground
-      .runScenario(scenario, '--ci', '--backend', 'compose')
-      .finally(() => playground.remove());
-    expect(`${stdout}${stderr}`).toContain('✔ PASS');
-    expect(code).toBe(0);
-  },
-);
+const { NODE_VERSION } = parseEnv(readFileSync(join(root, '.env'), 'utf8'));
+const baseImage = `node:${NODE_VERSION}-bookworm-slim`;
+
+const testInContainers =
+  works('compose', 'version') && works('ps')
+    ? testWith('image-registry', works('image', 'inspect', baseImage) || works('manifest', 'inspect', baseImage))
+    : testWith('docker', false);
+
+testInContainers.each(['kv/leader-partition', 'graph/DS-006'])('%s in containers', async (scenario) => {
+  const playground = new Playground();
+  const { code, stdout, stderr } = await playground
+    .runScenario(scenario, '--ci', '--backend', 'compose')
+    .finally(() => playground.remove());
+  expect(`${stdout}${stderr}`).toContain('✔ PASS');
+  expect(code).toBe(0);
+});
