@@ -36,7 +36,15 @@ export const PROMISES: readonly ReadmePromise[] = [
   { quotes: ['npm test'], guards: long('checks/run') },
   {
     quotes: ['npm install -g .', 'You need Node 20.18.1 or later'],
-    guards: long('packaging/install', 'packing', 'tests a cluster', 'every link', 'drills an alert', 'npm install -g'),
+    guards: long(
+      'packaging/install',
+      'packing',
+      'tests a cluster',
+      'every example',
+      'every link',
+      'drills an alert',
+      'npm install -g',
+    ),
   },
   { quotes: ['pnpm', 'Yarn'], guards: long('packaging/install', 'pnpm.mjs installs it', 'under Yarn 4') },
   {
