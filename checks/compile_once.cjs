@@ -4,12 +4,12 @@ const vm = require('node:vm');
 
 const { compileFunction, SourceTextModule } = vm;
 
-/** V8's own cache serves a CommonJS module, unless it comes with a callback for `import()`. Few modules need that. */
+/** V8 does not cache a CommonJS module that has a callback for `import()`. So only modules that may call it get one. */
 vm.compileFunction = (source, parameters, options) =>
   compileFunction(
     source,
     parameters,
-    /\bimport\s*\(/.test(source) ? options : { ...options, importModuleDynamically: undefined },
+    /\bimport\s*[(/]/.test(source) ? options : { ...options, importModuleDynamically: undefined },
   );
 
 /** The code of each ES module, by its identifier. V8 refuses code from before a change of its flags, which the tag shows. */

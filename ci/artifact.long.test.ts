@@ -36,7 +36,7 @@ test("a cluster's secret is not in the artifact, also where it crosses two piece
   write('runs/broken/nodes/.gameday-secret', secret);
   gather({ exitCode: 1, runs: [failed] });
   const stars = '*'.repeat(40);
-  // A pattern can overflow the stack on so many spaces, once V8 has compiled enough others to stop optimising them.
+  // A pattern can overflow the stack on these spaces, once V8 has compiled so many patterns that it stops optimising.
   expect(read('reports/broken/logs/node_0.log').replaceAll(' ', '')).toBe(`password${stars}\n${stars}`);
   expect(globSync('reports/broken/nodes', { cwd: folder })).toEqual([]);
 });

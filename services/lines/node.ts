@@ -19,7 +19,7 @@ const leaderFile = join(directory, 'leader');
 const peers = new Map<number, Socket>();
 let isLeader = index === '0' || existsSync(leaderFile);
 
-/** Changes that take effect together. With `isSnapshot` they replace all lists. */
+/** Changes that take effect together. With `isSnapshot` they replace all lists of a follower. */
 interface Batch {
   readonly changes: readonly Change[];
   readonly isSnapshot?: true;

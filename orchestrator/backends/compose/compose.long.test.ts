@@ -5,15 +5,14 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseEnv } from 'node:util';
 import { expect } from '@jest/globals';
 import { testWith } from '../../../basics/testing/needs.ts';
 import { Playground, root } from '../../testing/cli.ts';
 
-const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
+const works = (...words: string[]) => spawnSync('docker', words, { env: process.env, timeout: 60_000 }).status === 0;
 
-const { NODE_VERSION } = parseEnv(readFileSync(join(root, '.env'), 'utf8'));
-const baseImage = `node:${NODE_VERSION}-bookworm-slim`;
+const [, nodeVersion] = /^ARG NODE_VERSION=(.+)/m.exec(readFileSync(join(root, 'deploy/Dockerfile'), 'utf8'))!;
+const baseImage = `node:${nodeVersion}-bookworm-slim`;
 
 const testInContainers =
   works('compose', 'version') && works('ps')
