@@ -22,3 +22,5 @@ faults:
 criteria:
   - { alert: AcknowledgedWriteLost, expect: silent }
   - { alert: TargetMissing, expect: silent, outside: faults }
+  # NATS waits 4 to 9 s before it elects the stream's leader, and this alert is due after 5 s. `recovery` limits the outage.
+  - { alert: CounterNatsAway, expect: silent, outside: faults }
