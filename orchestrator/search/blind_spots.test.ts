@@ -35,6 +35,11 @@ test.each<[string, Behaviour, RegExp, FakeOptions?]>([
     /^the checker durability never had a result under a fault: no node is ready$/,
   ],
   [
+    'a checker is asked in one trial, and has no result',
+    (_, __, number) => number === 3 && { undecided: { sessions: 'its time was over' } },
+    /^the checker sessions never had a result: its time was over$/,
+  ],
+  [
     'none of the named faults can be tried',
     () => false,
     /^none of the named faults can be tried/,

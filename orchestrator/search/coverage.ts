@@ -7,7 +7,7 @@ import { seenPoints, struckPoints } from './points.ts';
 
 type Counts = Record<string, number>;
 
-/** A checker, a load or a kind of fault is a blind spot if so many trials with it had no result, and none had one. */
+/** A load or a kind of fault is a blind spot if so many trials with it had no result, and none had one. With fewer it is only not covered. */
 const MISSES_MIN = 3;
 /** So is a kind of fault that never struck in so many trials, with at least this many injections. */
 const MISSED_INJECTIONS_MIN = 10;
@@ -35,10 +35,8 @@ class BlindSpots {
   }
 
   /** Returns the blind spot with the most trials, and the reason of its last trial. */
-  first() {
-    const spots = [...this.#misses.values()].filter(
-      ({ name, trials }) => trials >= MISSES_MIN && !this.#seen.has(name),
-    );
+  first(trialsMin = 1) {
+    const spots = [...this.#misses.values()].filter(({ name, trials }) => trials >= trialsMin && !this.#seen.has(name));
     return spots.sort((a, b) => b.trials - a.trials)[0];
   }
 }
@@ -153,7 +151,7 @@ export class Coverage {
 
   /** Names a load or a kind of fault with which no trial could be judged. */
   #spoiler(): string | undefined {
-    const tried = this.#loadsAndFaults.first();
+    const tried = this.#loadsAndFaults.first(MISSES_MIN);
     return tried && `none of the ${tried.trials} trials with ${tried.name} could be judged: ${tried.reason}`;
   }
 
