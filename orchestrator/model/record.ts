@@ -373,6 +373,8 @@ export interface FaultRecord {
   readonly error?: string;
   /** The effect that was seen: `its 7 processes stayed stopped`. Absent in the records of older versions. */
   readonly effect?: string;
+  /** For `disk_full` and `io_error`: the positions of the members that the heal had to start again. */
+  readonly restarted?: readonly number[];
   /** For a step of an upgrade: its nodes, once they are back and were seen to run something else. */
   readonly upgraded?: readonly UpgradedNode[];
   /** Why the injected fault had no effect, and the next step. */

@@ -106,7 +106,14 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
       expect(sound!.records[0]!.effect).toBe(
         'node 0: fsync of log (fdatasync) failed with EIO; the node exited, and was started again',
       );
+      expect(sound!.records[0]!.restarted).toEqual([0]);
     });
+  });
+
+  test('a node that hangs in its start after an I/O error is a finding', async () => {
+    const fault = 'name: a, at: 1s, io_error: any, call: fsync, file: log, heal_after: 1s';
+    const [trial] = await trials(scenario('hangs', [fault], '5s'));
+    expect(trial!.objections).toMatchObject([{ checker: 'crash', text: expect.stringContaining('not ready again') }]);
   });
 
   test('a point stays armed while other faults strike, and a trial learns the calls', async () => {

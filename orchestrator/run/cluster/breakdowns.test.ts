@@ -256,6 +256,14 @@ describe('a node that is not ready', () => {
     expect(await kinds([hung], faults)).toEqual([kind]);
   });
 
+  test.each([
+    ['disk_full', [0], 'not ready'],
+    ['io_error', [0], 'not ready'],
+    ['io_error', [1], 'excused'],
+  ])('after the heal of %s has started the nodes %j', async (kind, restarted, expected) => {
+    expect(await kinds([hung], [{ ...CUT, kind, restarted }])).toEqual([expected]);
+  });
+
   test.each([{ kind: 'disk_full' }, { isPermanent: true }, { error: 'could not be healed: no nft' }])(
     'is excused by %j',
     async (fault) => {

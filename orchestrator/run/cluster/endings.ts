@@ -143,14 +143,16 @@ export class Excuses {
     return damaging === undefined ? this.#cutShort(position, ending) : `${damaging.kind} had damaged its data`;
   }
 
-  /** Whether another fault has started each member that this one struck after its heal. A crash point may have missed its node. */
+  /** Whether each member that the fault struck was started by its heal, or later by another fault. A crash point may have missed its node. */
   #isStartedSince(fault: FaultRecord): boolean {
-    const { healedAt: since = Number.POSITIVE_INFINITY } = fault;
+    const { healedAt: since = Number.POSITIVE_INFINITY, restarted = [] } = fault;
     const starts = this.#faults.filter(
       (other) => FAULTS[other.kind].restartsNode && !waitsForCall(other) && (other.healedAt ?? 0) > since,
     );
     const struck = struckMembers(fault);
-    return struck.length > 0 && struck.every((position) => starts.some((start) => strikes(start, position)));
+    const isStarted = (position: number) =>
+      restarted.includes(position) || starts.some((start) => strikes(start, position));
+    return struck.length > 0 && struck.every(isStarted);
   }
 
   #leftInForce(harmless: readonly string[] = []): string | undefined {

@@ -31,6 +31,7 @@ function strikeOn(...traits: readonly Traits[]) {
       fill: async () => step('free'),
     };
     const node = {
+      index,
       name: `node ${index}`,
       state: 'running' as NodeState,
       exitStatus: exitsWhenFull ? { code: 1, signal: null } : undefined,
@@ -84,6 +85,7 @@ test('a node that has exited on its full disk is started when there is space aga
   await (await faults.disk_full.inject(strike))();
   expect(steps).toEqual(['free 0', 'free 1', 'start 1']);
   expect(findings[0]!.effect).toContain('node 1 exited and had to be started again');
+  expect(findings[0]!.restarted).toEqual([1]);
 });
 
 test('a stall ends as soon as the run is interrupted, since the heal of another fault may wait for the disk', async () => {

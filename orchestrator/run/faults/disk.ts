@@ -189,7 +189,8 @@ async function fill(strike: Strike, start: Start): Promise<Heal> {
     await forAll(exited, start);
     const restarts = exited.length === 0 ? '' : `; ${listNames(exited)} exited and had to be started again`;
     const effect = `${counted(nodes.length, 'disk')} had no free block and refused a write with ENOSPC${restarts}`;
-    strike.note((exited.length === 0 ? unusedDisks(nodes, written) : undefined) ?? { effect });
+    if (exited.length === 0) strike.note(unusedDisks(nodes, written) ?? { effect });
+    else strike.note({ effect, restarted: exited.map(({ index }) => index) });
   };
 }
 

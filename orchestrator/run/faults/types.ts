@@ -7,7 +7,7 @@ import type { ClusterNode } from '../cluster/types.ts';
 export type Heal = () => Promise<void>;
 
 /** A fault's report of its own effect. */
-export type Finding = Pick<FaultRecord, 'effect' | 'noEffect' | 'deviation'>;
+export type Finding = Pick<FaultRecord, 'effect' | 'noEffect' | 'deviation' | 'restarted'>;
 
 /** One injection of a fault, with its target resolved to nodes. */
 export interface Strike {

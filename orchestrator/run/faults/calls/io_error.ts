@@ -22,6 +22,12 @@ async function inject(strike: Strike, nodeState: RestartListener): Promise<Heal>
   const began = performance.now();
   const effects = new Map<ClusterNode, string>();
   const misses = new Map<ClusterNode, string>();
+  const restarted: number[] = [];
+  const onRestart = async (node: ClusterNode) => {
+    restarted.push(node.index);
+    note({ restarted: [...restarted] });
+    await nodeState.restarted(node);
+  };
   const report = () => {
     const spared = describeSpared(nodes.filter((node) => misses.has(node)));
     note({ effect: [...nodes.flatMap((node) => effects.get(node) ?? []), ...spared].join('. ') });
@@ -41,7 +47,7 @@ async function inject(strike: Strike, nodeState: RestartListener): Promise<Heal>
     return async () => {
       const { matched, sinceMs } = await point.disarm();
       const more = matched - (parameters.nth ?? 1);
-      const sequel = strike.signal.aborted ? '' : await bringBack(node, sinceMs, nodeState);
+      const sequel = strike.signal.aborted ? '' : await bringBack(node, sinceMs, onRestart);
       effects.set(node, `${failed}${more > 0 ? `, as did ${counted(more, 'later call')}` : ''}${sequel}`);
       report();
     };
@@ -52,7 +58,11 @@ async function inject(strike: Strike, nodeState: RestartListener): Promise<Heal>
 }
 
 /** A sound program may answer EIO by exiting, or by refusing all work. Returns the words for what it took to bring it back. */
-async function bringBack(node: ClusterNode, sinceErrorMs: number, nodeState: RestartListener): Promise<string> {
+async function bringBack(
+  node: ClusterNode,
+  sinceErrorMs: number,
+  onRestart: RestartListener['restarted'],
+): Promise<string> {
   const began = performance.now();
   const waitedMs = () => performance.now() - began;
   await delay(node.state === 'running' ? Math.max(0, DECISION_MS - sinceErrorMs) : 0);
@@ -65,6 +75,6 @@ async function bringBack(node: ClusterNode, sinceErrorMs: number, nodeState: Res
   if (!hasExited && node.state !== 'running') return '';
   if (!hasExited) await node.kill();
   await node.start();
-  await nodeState.restarted(node);
+  await onRestart(node);
   return `; the node ${hasExited ? 'exited' : 'was not ready'}, and was started again`;
 }

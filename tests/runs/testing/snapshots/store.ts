@@ -16,6 +16,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { createServer } from 'node:http';
+import { setTimeout as delay } from 'node:timers/promises';
 
 const WRITES_PER_SNAPSHOT = 20;
 const [port, defect] = process.argv.slice(2);
@@ -39,6 +40,7 @@ function snapshot(): void {
   ftruncateSync(log);
 }
 
+if (defect === 'hangs' && existsSync('failed')) await delay(3_600_000);
 if (defect === 'start') rmSync('snapshot', { force: true });
 snapshot();
 createServer((request, response) => {
@@ -51,6 +53,7 @@ createServer((request, response) => {
   try {
     fdatasyncSync(log);
   } catch (error) {
+    if (defect === 'hangs') writeFileSync('failed', '');
     if (defect !== 'ignores-errors') throw error;
   }
   lines.push(line);
