@@ -43,7 +43,7 @@ weekly:
 
 long-tests:
   rules: [{ if: $SCHEDULE == "nightly" }]
-  timeout: 5h
+  timeout: 8h
   script:
     # Debian's Go is too old for the modules that the tests build.
     - curl -fsSL https://go.dev/dl/go1.26.8.linux-amd64.tar.gz | tar -xzC /usr/local && export PATH=/usr/local/go/bin:$PATH

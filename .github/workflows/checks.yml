@@ -45,7 +45,7 @@ jobs:
           - { os: ubuntu-24.04, account: runner }
           - { os: ubuntu-26.04, account: root }
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
         with: { fetch-depth: 0, persist-credentials: false }

@@ -53,9 +53,17 @@ jobs:
   long-tests:
     runs-on: ubuntu-latest
     timeout-minutes: 330
+    # Together they take longer than a job may.
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - run: npm run test:full -- --strict --without fast-machine orchestrator
+          - run: npm run test:full -- --strict --without fast-machine tests
+          - run: npm run test:full -- --strict --without fast-machine alerts benchmarks checkers checks ci docs examples packaging services simulator tools
     steps:
       - uses: actions/checkout@v6
         # Some tests check out earlier versions.
         with: { persist-credentials: false, fetch-depth: 0 }
       - uses: ./.github/actions/setup
-      - run: ci/as_root.sh npm run test:full -- --strict --without fast-machine
+      - run: ci/as_root.sh ${{ matrix.run }}
