@@ -233,7 +233,7 @@ const TABLE = {
   io_error: {
     family: 'disk',
     description:
-      "The target's `call` fails with EIO, from the `nth` on until the heal. If the node has exited, healing starts it.",
+      "The target's `call` fails with EIO, from the `nth` on until the heal. If the node has exited or stays unready, healing starts it again.",
     needs: ['call'],
     takes: ['file', 'nth'],
     takesServers: true,

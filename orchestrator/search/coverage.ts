@@ -7,7 +7,7 @@ import { seenPoints, struckPoints } from './points.ts';
 
 type Counts = Record<string, number>;
 
-/** A load or a kind of fault is a blind spot if so many trials with it had no result, and none had one. With fewer it is only not covered. */
+/** A load or a kind of fault is a blind spot if so many trials with it had no result, and none had one. With fewer trials it is only listed as not covered. */
 const MISSES_MIN = 3;
 /** So is a kind of fault that never struck in so many trials, with at least this many injections. */
 const MISSED_INJECTIONS_MIN = 10;
@@ -157,9 +157,12 @@ export class Coverage {
 
   #blindSpot(areNamed: boolean): string | undefined {
     const always = this.#checkers.first();
-    if (always !== undefined) return `the checker ${always.name} never had a result: ${always.reason}`;
-    const struck = this.#checkersUnderFaults.first();
-    if (struck !== undefined) return `the checker ${struck.name} never had a result under a fault: ${struck.reason}`;
+    const checker = always ?? this.#checkersUnderFaults.first();
+    if (checker !== undefined) {
+      const { name, trials, reason } = checker;
+      const next = trials < MISSES_MIN ? `; it was asked in only ${counted(trials, 'trial')}, so raise --minutes` : '';
+      return `the checker ${name} never had a result${always ? '' : ' under a fault'}: ${reason}${next}`;
+    }
     const spoiler = this.#spoiler();
     if (spoiler !== undefined) return spoiler;
     const [kind, missed] =

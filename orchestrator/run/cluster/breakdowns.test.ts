@@ -264,6 +264,17 @@ describe('a node that is not ready', () => {
     expect(await kinds([hung], [{ ...CUT, kind, restarted }])).toEqual([expected]);
   });
 
+  test('is a breakdown after a second I/O error whose heal has started it', async () => {
+    const second = { ...CUT, kind: 'io_error', healedAt: AT + 2000, restarted: [0] };
+    expect(await kinds([hung], [{ ...CUT, kind: 'io_error' }, second])).toEqual(['not ready']);
+  });
+
+  test('is excused if an I/O error ended it while it joined', async () => {
+    const error = { ...CUT, kind: 'io_error', restarted: [0] };
+    expect(await kinds([hung], [{ ...JOINS, healedAt: AT }, error])).toEqual(['excused']);
+    expect(await kinds([hung], [{ ...JOINS, healedAt: AT - 1500 }, error])).toEqual(['not ready']);
+  });
+
   test.each([{ kind: 'disk_full' }, { isPermanent: true }, { error: 'could not be healed: no nft' }])(
     'is excused by %j',
     async (fault) => {

@@ -143,16 +143,12 @@ export class Excuses {
     return damaging === undefined ? this.#cutShort(position, ending) : `${damaging.kind} had damaged its data`;
   }
 
-  /** Whether each member that the fault struck was started by its heal, or later by another fault. A crash point may have missed its node. */
+  /** Whether each member that the fault struck was started by its heal, or by a later one. */
   #isStartedSince(fault: FaultRecord): boolean {
-    const { healedAt: since = Number.POSITIVE_INFINITY, restarted = [] } = fault;
-    const starts = this.#faults.filter(
-      (other) => FAULTS[other.kind].restartsNode && !waitsForCall(other) && (other.healedAt ?? 0) > since,
-    );
+    const { healedAt: since = Number.POSITIVE_INFINITY } = fault;
+    const heals = this.#faults.filter((other) => other === fault || (other.healedAt ?? 0) > since);
     const struck = struckMembers(fault);
-    const isStarted = (position: number) =>
-      restarted.includes(position) || starts.some((start) => strikes(start, position));
-    return struck.length > 0 && struck.every(isStarted);
+    return struck.length > 0 && struck.every((position) => heals.some((heal) => hasStarted(heal, position)));
   }
 
   #leftInForce(harmless: readonly string[] = []): string | undefined {
@@ -178,8 +174,12 @@ export class Excuses {
     const own = this.#faults.filter((fault) => strikes(fault, position));
     const joins = own.filter(({ kind }) => kind === 'add' || kind === 'replace');
     const ends = own.filter((fault) => stopsNodes(fault.kind) && !changesMembers(fault));
-    const isCut = joins.some(({ injectedAt: from, healedAt: to = Number.POSITIVE_INFINITY }) =>
-      ends.some(({ injectedAt }) => from! <= injectedAt! && injectedAt! <= to),
+    // Under a fault of its disk, the member has ended at some time before the heal.
+    const diskEnds = own.filter(({ restarted }) => restarted?.includes(position));
+    const isCut = joins.some(
+      ({ injectedAt: from, healedAt: to = Number.POSITIVE_INFINITY }) =>
+        ends.some(({ injectedAt }) => from! <= injectedAt! && injectedAt! <= to) ||
+        diskEnds.some(({ injectedAt, healedAt = to }) => from! <= healedAt && injectedAt! <= to),
     );
     const hasGivenUp = joins.some(({ healedAt }) => healedAt === undefined) && (!ending || givesUpJoining(ending));
     return isCut || hasGivenUp ? 'its joining was cut short' : undefined;
@@ -198,4 +198,10 @@ function isForPeers({ how, cause = '', isCrash }: Ending): boolean {
 
 function strikes(fault: FaultRecord, position: number): boolean {
   return struckMembers(fault).includes(position);
+}
+
+/** Whether the fault's heal has started the member. A crash point may have missed its node. */
+function hasStarted(fault: FaultRecord, position: number): boolean {
+  if (fault.restarted?.includes(position)) return true;
+  return FAULTS[fault.kind].restartsNode === true && !waitsForCall(fault) && strikes(fault, position);
 }
