@@ -184,8 +184,8 @@ describe('with an endpoint', () => {
   });
 });
 
-describe('without an endpoint', () => {
-  test('the SDK is not loaded', async () => {
+describe('the start', () => {
+  test('loads the SDK only with an endpoint, and leaves no slow import to the first batch', async () => {
     const script = `
       import { registerHooks } from 'node:module';
       const loaded = [];
@@ -195,20 +195,27 @@ describe('without an endpoint', () => {
       const service = { name: 'demo', instance: '0', version: '1' };
       const logger = { warn: (_, message) => console.error(message) };
       const { tracing, stop } = await startTelemetry({ endpoint: process.argv[1] || null, ratio: 1, service, logger });
+      const atStart = process.moduleLoadList.length;
       tracing?.begin('GET', '/lost', '/lost', {}).end(200);
       await stop();
-      console.log(JSON.stringify({ tracing: tracing !== null, sdk: loaded.some((url) => /@opentelemetry.sdk/.test(url)) }));
+      const stalls = process.moduleLoadList.slice(atStart).some((name) => name.includes('undici'));
+      console.log(JSON.stringify({ tracing: tracing !== null, sdk: loaded.some((url) => /@opentelemetry.sdk/.test(url)), stalls }));
       process.exit(0);`;
     const run = async (endpoint: string) => {
       const node = ['--no-warnings', '--input-type=module', '--eval', script, '--', endpoint];
       const { stdout, stderr } = await promisify(execFile)(process.execPath, node);
       return { ...JSON.parse(stdout), said: stderr.trim() };
     };
-    expect(await run('')).toEqual({ tracing: false, sdk: false, said: '' });
+    expect(await run('')).toEqual({ tracing: false, sdk: false, stalls: false, said: '' });
     // Nobody listens there: the end of the process neither fails nor waits.
     const said = 'the last spans could not be sent';
-    expect(await run('http://127.0.0.1:1')).toEqual({ tracing: true, sdk: true, said });
+    expect(await run('http://127.0.0.1:1')).toEqual({ tracing: true, sdk: true, stalls: false, said });
     // As gRPC has it.
-    expect(await run('127.0.0.1:4317')).toEqual({ tracing: false, sdk: false, said: 'no traces are sent' });
+    expect(await run('127.0.0.1:4317')).toEqual({
+      tracing: false,
+      sdk: false,
+      stalls: false,
+      said: 'no traces are sent',
+    });
   });
 });

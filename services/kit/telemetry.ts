@@ -62,6 +62,8 @@ async function startSdk({ endpoint, ratio, service, logger }: TelemetryOptions):
   if (!sdkSamples) process.env.OTEL_TRACES_SAMPLER = 'parentbased_always_on';
 
   const { NodeSDK, resources } = await import('@opentelemetry/sdk-node');
+  // An import of node:http loads undici, which takes 100 ms. The exporter would import it with its first batch, while clients wait.
+  await import('node:http');
   const sdk = new NodeSDK({
     resource: resources.resourceFromAttributes({
       'service.name': service.name,
