@@ -177,6 +177,7 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     });
     this.#clients = new Clients({
       host: this.#host,
+      accepting,
       transactions: this.#transactions,
       verifier,
       metrics,

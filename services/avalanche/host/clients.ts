@@ -4,6 +4,7 @@ import type { Submission, TransactionBody, TransactionView } from '../api.ts';
 import type { Id, Transaction } from '../core/types.ts';
 import type { AvalancheMetrics } from '../metrics.ts';
 import type { Verifier } from '../signatures/verifier.ts';
+import type { Accepting } from './accepting.ts';
 import { Crowd, SHORT_WAITING_MS_MAX } from './crowd.ts';
 import type { Host } from './host.ts';
 import { RefusedError, readTransaction } from './submission.ts';
@@ -12,12 +13,15 @@ import type { Transactions } from './transactions.ts';
 
 /** Signatures of clients that may wait for verification: 0.4 s of one core. */
 const CHECKED_MAX = 1000;
+/** How long connections may queue without a break. Each waits only a part of that time, so it is longer than the limit of `Crowd`. */
+const QUEUEING_MS_MAX = 2000;
 
 export interface ClientsParts {
   readonly host: Pick<
     Host,
     'nodes' | 'submit' | 'watch' | 'backlogMs' | 'elsewhereMs' | 'overloaded' | 'pauseMs' | 'lag'
   >;
+  readonly accepting: Pick<Accepting, 'queueingMs'>;
   readonly transactions: Transactions;
   readonly verifier: Pick<Verifier, 'verify'>;
   readonly metrics: AvalancheMetrics;
@@ -43,6 +47,7 @@ export class Clients {
       this.#refuseWhileBehind();
       this.#refuseOverload();
       this.#refuseCrowd();
+      this.#refuseWhileConnectionsQueue();
     } catch (error) {
       throw this.#counted(error);
     }
@@ -141,6 +146,16 @@ export class Clients {
     if (waitedMs > SHORT_WAITING_MS_MAX) host.overloaded();
     const who = elsewhereMs > waitedMs ? 'other processes are' : 'this process is';
     throw new RefusedError('overload', `${who} ${Math.round(longestMs)} ms behind: try again later`);
+  }
+
+  /**
+   * A process that accepts one connection in each turn has no other backlog. It would go on working for clients that have given up,
+   * and these connect again.
+   */
+  #refuseWhileConnectionsQueue(): void {
+    const { queueingMs } = this.#parts.accepting;
+    if (queueingMs > QUEUEING_MS_MAX)
+      throw new RefusedError('overload', `connections have queued for ${Math.round(queueingMs)} ms: try again later`);
   }
 
   #refuseOverload(): void {
