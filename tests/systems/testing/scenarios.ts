@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { afterAll, expect } from '@jest/globals';
 import { parse } from 'yaml';
+import { testWith } from '../../../basics/testing/needs.ts';
 import { Playground, root } from '../../../orchestrator/testing/cli.ts';
 import { systems } from '../../../services/index.ts';
 
@@ -16,30 +18,40 @@ const RUN_MS_MAX = 600_000;
 export function testScenarios({ judgeSpeed }: { judgeSpeed: boolean }): void {
   const playground = new Playground();
   afterAll(() => playground.remove());
-  const names = Object.keys(systems).flatMap((system) =>
-    readdirSync(join(root, 'scenarios', system))
-      .filter((name) => name.endsWith('.yaml'))
-      .filter((name) => {
-        const { objectives = {}, nodes = 0 } = parse(readFileSync(join(root, 'scenarios', system, name), 'utf8'));
-        const isOfSpeed = nodes >= MANY_NODES || Object.keys(objectives).some((objective) => SPEED.test(objective));
-        return isOfSpeed === judgeSpeed;
-      })
-      .map((name) => `${system}/${basename(name, '.yaml')}`),
-  );
 
-  test.each(names)(
-    '%s',
-    async (name) => {
-      const { code, stdout } = await playground.runScenario(name, '--ci', '--json');
-      const { record } = (JSON.parse(stdout) as { runs: { record: ReturnType<Playground['record']> }[] }).runs[0]!;
-      const criteria = record.verdict?.criteria.filter(({ result }) => result !== 'pass') ?? [];
-      expect({ error: record.error, criteria: criteria.map(({ alert, reason }) => `${alert}: ${reason}`) }).toEqual({
-        error: undefined,
-        criteria: [],
-      });
-      if (name.startsWith('kv/')) expect(record.checkers?.linearizability).toMatchObject({ linearizable: true });
-      expect(code).toBe(0);
-    },
-    2 * RUN_MS_MAX,
+  for (const { name, cores } of shippedScenarios().filter(({ isOfSpeed }) => isOfSpeed === judgeSpeed)) {
+    // With fewer cores than it states, a scenario is always inconclusive.
+    testWith(`${cores}-cores`, cores <= availableParallelism())(
+      name,
+      async () => {
+        const { code, stdout } = await playground.runScenario(name, '--ci', '--json');
+        const { record } = (JSON.parse(stdout) as { runs: { record: ReturnType<Playground['record']> }[] }).runs[0]!;
+        const criteria = record.verdict?.criteria.filter(({ result }) => result !== 'pass') ?? [];
+        expect({ error: record.error, criteria: criteria.map(({ alert, reason }) => `${alert}: ${reason}`) }).toEqual({
+          error: undefined,
+          criteria: [],
+        });
+        if (name.startsWith('kv/')) expect(record.checkers?.linearizability).toMatchObject({ linearizable: true });
+        expect(code).toBe(0);
+      },
+      2 * RUN_MS_MAX,
+    );
+  }
+}
+
+/** The scenarios of the four systems, each with the cores that it needs at CI size. */
+function shippedScenarios(): { name: string; isOfSpeed: boolean; cores: number }[] {
+  return Object.keys(systems).flatMap((system) =>
+    readdirSync(join(root, 'scenarios', system))
+      .filter((file) => file.endsWith('.yaml'))
+      .map((file) => {
+        const source = readFileSync(join(root, 'scenarios', system, file), 'utf8');
+        const { objectives = {}, nodes = 0, cores = 1, ci } = parse(source);
+        return {
+          name: `${system}/${basename(file, '.yaml')}`,
+          isOfSpeed: nodes >= MANY_NODES || Object.keys(objectives).some((objective) => SPEED.test(objective)),
+          cores: ci?.cores ?? cores,
+        };
+      }),
   );
 }
