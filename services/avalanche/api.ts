@@ -119,9 +119,10 @@ export interface AvalancheStatus {
 export interface AvalancheNodeApi {
   /**
    * Called before the body of a submission is read.
+   * @param isNewConnection whether the request is the first of its connection
    * @throws ServiceError when the process cannot take more transactions now
    */
-  admit(): void;
+  admit(isNewConnection: boolean): void;
   /** @throws ServiceError with `details.reason`, a value of the label of `avalanche_refused_total` */
   submit(transaction: TransactionBody, trace?: Trace | null, ageMs?: number): Promise<Submission>;
   /** Counts one that did not come so far. */

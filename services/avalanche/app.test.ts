@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { Agent, request } from 'node:http';
 import { expect, test } from '@jest/globals';
 import { createMetrics } from '../../basics/metrics.ts';
 import { ServiceError } from '../kit/errors.ts';
@@ -17,7 +19,7 @@ const body: TransactionBody = {
 };
 
 /** An application whose node looks at the form of a transaction only. */
-async function createApp(admit = () => {}) {
+async function createApp(admit: (isNewConnection: boolean) => void = () => {}) {
   const refused: string[] = [];
   const node = {
     admit,
@@ -103,6 +105,20 @@ test('a process that has no time for more says so before it reads them', async (
   const { status, answer } = await post('{');
   expect([status, answer.error.code]).toEqual([503, 'OVERLOADED']);
   expect(refused).toEqual([]);
+});
+
+test('the node is told which request is the first of its connection', async () => {
+  const areNew: boolean[] = [];
+  const { app } = await createApp((isNewConnection) => areNew.push(isNewConnection));
+  const url = await app.listen({ host: '127.0.0.1', port: 0 });
+  const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+  for (let sent = 0; sent < 2; sent++) {
+    const [response] = await once(request(`${url}/transactions`, { method: 'POST', agent }).end(), 'response');
+    await once(response.resume(), 'end');
+  }
+  agent.destroy();
+  await app.close();
+  expect(areNew).toEqual([true, false]);
 });
 
 test('an id is 64 hexadecimal digits', async () => {

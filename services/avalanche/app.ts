@@ -31,9 +31,9 @@ export async function createAvalancheApp(
     {
       schema: { body: schemas.submission, querystring: schemas.waitQuery },
       // Under overload every other request ends here, so this takes the shortest way to its answer.
-      onRequest: (_request, reply, done) => {
+      onRequest: (request, reply, done) => {
         try {
-          node.admit();
+          node.admit(request.raw.socket.bytesWritten === 0);
         } catch (error) {
           if (error instanceof ServiceError) return void sendError(reply, error);
           throw error;

@@ -200,8 +200,8 @@ export class AvalancheNode implements AvalancheNodeApi, Culprit {
     this.#opened.accepting.connected();
   }
 
-  admit(): void {
-    this.#clients.admit();
+  admit(isNewConnection: boolean): void {
+    this.#clients.admit(isNewConnection);
   }
 
   submit(body: TransactionBody, trace?: Trace | null, ageMs?: number): Promise<Submission> {

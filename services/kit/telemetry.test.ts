@@ -195,26 +195,25 @@ describe('the start', () => {
       const service = { name: 'demo', instance: '0', version: '1' };
       const logger = { warn: (_, message) => console.error(message) };
       const { tracing, stop } = await startTelemetry({ endpoint: process.argv[1] || null, ratio: 1, service, logger });
-      const atStart = process.moduleLoadList.length;
+      const undici = process.moduleLoadList.some((name) => name.includes('undici'));
       tracing?.begin('GET', '/lost', '/lost', {}).end(200);
       await stop();
-      const stalls = process.moduleLoadList.slice(atStart).some((name) => name.includes('undici'));
-      console.log(JSON.stringify({ tracing: tracing !== null, sdk: loaded.some((url) => /@opentelemetry.sdk/.test(url)), stalls }));
+      console.log(JSON.stringify({ tracing: tracing !== null, sdk: loaded.some((url) => /@opentelemetry.sdk/.test(url)), undici }));
       process.exit(0);`;
     const run = async (endpoint: string) => {
       const node = ['--no-warnings', '--input-type=module', '--eval', script, '--', endpoint];
       const { stdout, stderr } = await promisify(execFile)(process.execPath, node);
       return { ...JSON.parse(stdout), said: stderr.trim() };
     };
-    expect(await run('')).toEqual({ tracing: false, sdk: false, stalls: false, said: '' });
+    expect(await run('')).toEqual({ tracing: false, sdk: false, undici: false, said: '' });
     // Nobody listens there: the end of the process neither fails nor waits.
     const said = 'the last spans could not be sent';
-    expect(await run('http://127.0.0.1:1')).toEqual({ tracing: true, sdk: true, stalls: false, said });
+    expect(await run('http://127.0.0.1:1')).toEqual({ tracing: true, sdk: true, undici: true, said });
     // As gRPC has it.
     expect(await run('127.0.0.1:4317')).toEqual({
       tracing: false,
       sdk: false,
-      stalls: false,
+      undici: false,
       said: 'no traces are sent',
     });
   });

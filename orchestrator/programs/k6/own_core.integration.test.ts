@@ -20,7 +20,7 @@ test.each(['', 'Cpus_allowed_list:\t7\n'])('where no core can be set aside, k6 s
 
 const split = splitCores();
 
-testWith('two-cores', split !== undefined)('a node leaves the core on which k6 runs', async () => {
+testWith('2-cores', split !== undefined)('a node leaves the core on which k6 runs', async () => {
   const node = spawn('sleep', ['60']);
   try {
     const k6 = { command: 'cat', arguments: ['/proc/self/status'] } as unknown as ChildOptions;

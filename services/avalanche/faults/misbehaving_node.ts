@@ -6,7 +6,7 @@ export function misbehaving(node: AvalancheNodeApi, misbehaves: (how: Misbehavio
   const shown = (transaction: TransactionView): TransactionView =>
     misbehaves('claim_final') ? { ...transaction, status: 'final' } : transaction;
   return {
-    admit: () => node.admit(),
+    admit: (isNewConnection) => node.admit(isNewConnection),
     submit: async (body, trace, ageMs) => {
       const { repeated, transaction } = await node.submit(body, trace, ageMs);
       return { repeated, transaction: shown(transaction) };

@@ -1,5 +1,7 @@
 /** For this long other work waits while new connections keep coming. */
 const WAIT_MS_MAX = 30;
+/** A turn counts for at most this long, so that one pause or stall is no lasting queue. */
+const TURN_MS_MAX = 500;
 
 /**
  * Lets new connections go first. libuv accepts one in each turn of the event loop, and under load a turn takes tens of milliseconds: a crowd would
@@ -8,36 +10,40 @@ const WAIT_MS_MAX = 30;
 export class Accepting {
   readonly #now: () => number;
   #connections = 0;
-  /** Since when one has come in each turn of the loop; undefined if none came in this turn or the last. */
-  #sinceMs: number | undefined;
+  /** Whether one came in this turn of the loop, or the last. */
+  #isGoingOn = false;
+  #connectedMs = 0;
+  #queueingMs = 0;
 
   /** @param now milliseconds of a clock that never steps back */
   constructor(now = () => performance.now()) {
     this.#now = now;
   }
 
-  /** For how long the kernel's queue of connections has not been empty. */
+  /** For how long a connection has come in every turn of the loop, as it does while others wait in the kernel. */
   get queueingMs(): number {
-    return this.#sinceMs === undefined ? 0 : this.#now() - this.#sinceMs;
+    return this.#isGoingOn ? this.#queueingMs : 0;
   }
 
   connected(): void {
+    const nowMs = this.#now();
+    this.#queueingMs = this.#isGoingOn ? this.#queueingMs + Math.min(nowMs - this.#connectedMs, TURN_MS_MAX) : 0;
+    this.#connectedMs = nowMs;
     this.#connections += 1;
-    if (this.#sinceMs !== undefined) return;
-    this.#sinceMs = this.#now();
+    if (this.#isGoingOn) return;
+    this.#isGoingOn = true;
     this.#watch(0);
   }
 
   /** Does the work at once, unless clients are connecting. @param sinceMs when it began to wait */
   after(work: () => void, sinceMs = this.#now()): void {
-    if (this.#sinceMs !== undefined && this.#now() < sinceMs + WAIT_MS_MAX)
-      setImmediate(() => this.after(work, sinceMs));
+    if (this.#isGoingOn && this.#now() < sinceMs + WAIT_MS_MAX) setImmediate(() => this.after(work, sinceMs));
     else work();
   }
 
   #watch(seen: number): void {
     setImmediate(() => {
-      if (this.#connections === seen) this.#sinceMs = undefined;
+      if (this.#connections === seen) this.#isGoingOn = false;
       else this.#watch(this.#connections);
     });
   }

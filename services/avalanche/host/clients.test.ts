@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import { Accepting } from './accepting.ts';
 import { Clients, type ClientsParts } from './clients.ts';
 
-/** A process that has no work waiting. `connect` lets one client connect in each turn of the loop, and a turn take 100 ms. */
+/** A process that has no work waiting. `connect` lets one client connect in each turn of the loop. */
 function idleProcess() {
   let nowMs = 0;
   const accepting = new Accepting(() => nowMs);
@@ -14,22 +14,23 @@ function idleProcess() {
     metrics: { refused: { inc() {} } },
     unfinishedMax: 100,
   } as unknown as ClientsParts);
-  const connect = async (turns: number) => {
+  const connect = async (turns: number, turnMs = 100) => {
     for (let turn = 0; turn < turns; turn++) {
-      nowMs += 100;
+      nowMs += turnMs;
       accepting.connected();
       await nextTurn();
     }
   };
-  return { admit: () => clients.admit(), connect };
+  return { admit: (isNewConnection = true) => clients.admit(isNewConnection), connect };
 }
 
-test('clients are refused while connections have queued for more than two seconds, and no longer', async () => {
+test('new connections are refused while they have queued for more than two seconds, and others are not', async () => {
   const { admit, connect } = idleProcess();
   await connect(21);
   expect(admit).not.toThrow();
   await connect(1);
   expect(admit).toThrow('connections have queued for 2100 ms');
+  expect(() => admit(false)).not.toThrow();
   await nextTurn();
   expect(admit).not.toThrow();
 });
@@ -41,4 +42,12 @@ test('connections that the process keeps up with keep nobody out', async () => {
     expect(admit).not.toThrow();
     await nextTurn();
   }
+});
+
+test('a pause of the process is no lasting queue', async () => {
+  const { admit, connect } = idleProcess();
+  await connect(1);
+  await connect(1, 30_000);
+  await connect(5);
+  expect(admit).not.toThrow();
 });

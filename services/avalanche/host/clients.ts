@@ -42,12 +42,12 @@ export class Clients {
   }
 
   /** To be called before a request is parsed, because that takes most of the time of one that is refused. @throws RefusedError */
-  admit(): void {
+  admit(isNewConnection: boolean): void {
     try {
       this.#refuseWhileBehind();
       this.#refuseOverload();
       this.#refuseCrowd();
-      this.#refuseWhileConnectionsQueue();
+      if (isNewConnection) this.#refuseWhileConnectionsQueue();
     } catch (error) {
       throw this.#counted(error);
     }
@@ -149,8 +149,8 @@ export class Clients {
   }
 
   /**
-   * A process that accepts one connection in each turn has no other backlog. It would go on working for clients that have given up,
-   * and these connect again.
+   * Clients that wait in the kernel show in no other backlog. The process would go on working for those that have given up, and they
+   * would connect again.
    */
   #refuseWhileConnectionsQueue(): void {
     const { queueingMs } = this.#parts.accepting;

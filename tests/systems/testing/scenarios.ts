@@ -20,7 +20,7 @@ export function testScenarios({ judgeSpeed }: { judgeSpeed: boolean }): void {
   afterAll(() => playground.remove());
 
   for (const { name, cores } of shippedScenarios().filter(({ isOfSpeed }) => isOfSpeed === judgeSpeed)) {
-    // With fewer cores than it states, a scenario is always inconclusive.
+    // With fewer cores than it states, a scenario cannot pass.
     testWith(`${cores}-cores`, cores <= availableParallelism())(
       name,
       async () => {
