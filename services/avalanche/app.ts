@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { deferred } from '../../basics/deferred.ts';
 import { errorBody, ServiceError } from '../kit/errors.ts';
-import { sendError } from '../kit/http_errors.ts';
+import { isFirstOnConnection, sendError } from '../kit/http_errors.ts';
 import { createNodeApp, type NodeAppOptions } from '../kit/node_app.ts';
 import { requestOptions } from '../kit/request_options.ts';
 import { BodyError } from '../kit/request_text.ts';
@@ -31,9 +31,9 @@ export async function createAvalancheApp(
     {
       schema: { body: schemas.submission, querystring: schemas.waitQuery },
       // Under overload every other request ends here, so this takes the shortest way to its answer.
-      onRequest: (request, reply, done) => {
+      onRequest: (_request, reply, done) => {
         try {
-          node.admit(request.raw.socket.bytesWritten === 0);
+          node.admit(isFirstOnConnection(reply));
         } catch (error) {
           if (error instanceof ServiceError) return void sendError(reply, error);
           throw error;

@@ -42,8 +42,13 @@ export function toServiceError(error: unknown, bodyBytesMax: number): ServiceErr
 }
 
 export function sendError(reply: FastifyReply, error: ServiceError): FastifyReply {
-  const headers = errorHeaders(error, reply.request.raw.socket.bytesWritten === 0);
+  const headers = errorHeaders(error, isFirstOnConnection(reply));
   return reply.code(error.status).headers(headers).send(errorBody(error));
+}
+
+/** Whether nothing has been answered on the reply's connection yet. */
+export function isFirstOnConnection(reply: FastifyReply): boolean {
+  return reply.request.raw.socket.bytesWritten === 0;
 }
 
 /** @param isFirstAnswer whether this is the first response on its connection */
