@@ -1,14 +1,18 @@
 /**
  * The thread of the proxy through which the run's Prometheus scrapes a team's targets. It leads each address to a port
- * on loopback, and refuses every address that it was not given.
+ * on loopback, and refuses every address that it was not given. It passes responses on as bytes, so that only
+ * Prometheus decides which of them it can read.
  */
-import { createServer, request as httpRequest, type IncomingMessage, type ServerResponse } from 'node:http';
+import { createServer, type IncomingMessage } from 'node:http';
 import { type AddressInfo, connect, type Socket } from 'node:net';
-import type { Duplex } from 'node:stream';
 import { parentPort, workerData } from 'node:worker_threads';
+import { finalStatusLine } from '../../../basics/status_line.ts';
 
 /** For each `host:port`, the ports on loopback of the containers that have this name. */
 export type Routes = ReadonlyMap<string, number[]>;
+
+/** Go's default limit for the head of a response. */
+const HEAD_BYTES_MAX = 10 << 20;
 
 const routes = workerData as Routes;
 
@@ -29,44 +33,81 @@ async function reach(address: string): Promise<Socket> {
   throw new Error('Container Does Not Run');
 }
 
-async function forward(request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const { hostname, port, pathname, search } = new URL(request.url!);
-  const socket = await reach(`${hostname}:${port || 80}`);
-  if (response.destroyed) return void socket.destroy();
-  response.once('close', () => socket.destroy());
-  const options = { method: request.method, path: pathname + search, headers: request.headers };
-  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-    const sent = httpRequest({ ...options, createConnection: () => socket }, resolve);
-    sent.on('error', () => reject(new Error('Nothing Answers At This Port')));
-    request.pipe(sent);
+/** Connects to the address for as long as the client stays. */
+async function reachFor(client: Socket, address: string): Promise<Socket> {
+  const target = await reach(address);
+  if (client.destroyed) target.destroy();
+  client.once('close', () => target.destroy());
+  return target;
+}
+
+async function forward(request: IncomingMessage): Promise<void> {
+  const { hostname, port } = new URL(request.url!);
+  const target = await reachFor(request.socket, `${hostname}:${port || 80}`);
+  target.write(headOf(request), 'latin1');
+  request.pipe(target, { end: false });
+  await relayResponse(target, request.socket);
+}
+
+/** Returns the head that Prometheus would send without a proxy. `URL` is of no use here, since it normalises the path. */
+function headOf({ method, url, rawHeaders }: IncomingMessage): string {
+  const path = url!.replace(/^\w+:\/\/[^/?]*\/?/, '/');
+  const headers = rawHeaders.map((text, index) => (index % 2 === 0 ? `${text}: ` : `${text}\r\n`));
+  return `${method} ${path} HTTP/1.1\r\n${headers.join('')}\r\n`;
+}
+
+/**
+ * Adds `Connection: close` to the response, since Prometheus would otherwise use the connection for other targets. Rejects if
+ * no response begins.
+ */
+function relayResponse(target: Socket, client: Socket): Promise<void> {
+  return new Promise((resolve, reject) => {
+    let received = Buffer.alloc(0);
+    target.once('close', () => reject(new Error('Nothing Answers At This Port')));
+    target.on('data', function findStatus(chunk: Buffer) {
+      received = Buffer.concat([received, chunk]);
+      const line = finalStatusLine(received);
+      if (line === undefined) {
+        if (received.length > HEAD_BYTES_MAX) target.destroy();
+        return;
+      }
+      target.off('data', findStatus);
+      const added = Buffer.from('Connection: close\r\n');
+      client.write(Buffer.concat([received.subarray(0, line.end), added, received.subarray(line.end)]));
+      relay(target, client);
+      resolve();
+    });
   });
-  // Each connection to a container serves one request, whatever Prometheus does with its connection to the proxy.
-  const { connection: _, 'keep-alive': __, ...headers } = answer.headers;
-  response.writeHead(answer.statusCode!, headers);
-  answer.on('error', () => response.destroy()).pipe(response);
+}
+
+/** Passes a reset on as a reset, after all earlier bytes. A page without a length would otherwise seem complete. */
+function relay(target: Socket, client: Socket): void {
+  target.pipe(client);
+  target.once('error', () => {
+    if (client.writable) client.write('', () => client.destroyed || client.resetAndDestroy());
+  });
 }
 
 /** Carries a connection with TLS, which Prometheus itself verifies. */
-async function tunnel(address: string, client: Duplex): Promise<void> {
-  const socket = await reach(address);
-  if (client.destroyed) return void socket.destroy();
-  client.once('close', () => socket.destroy());
-  socket.once('close', () => client.destroy());
+async function tunnel({ url, socket: client }: IncomingMessage): Promise<void> {
+  const target = await reachFor(client, url!);
   client.write('HTTP/1.1 200 OK\r\n\r\n');
-  client.pipe(socket).pipe(client);
+  client.pipe(target);
+  // The client's last bytes must still be read, or its end would go unnoticed.
+  target.once('close', () => client.unpipe(target).resume());
+  relay(target, client);
 }
 
 type Failure = Error & { readonly status?: number };
 
-const server = createServer((request, response) => {
-  forward(request, response).catch(({ status = 502, message }: Failure) => response.writeHead(status, message).end());
-});
-server.on('connect', (request, client) => {
+function serve(request: IncomingMessage): void {
+  const client = request.socket;
   client.on('error', () => client.destroy());
-  tunnel(request.url!, client).catch(({ status = 502, message }: Failure) =>
-    client.end(`HTTP/1.1 ${status} ${message}\r\n\r\n`),
+  const served = request.method === 'CONNECT' ? tunnel(request) : forward(request);
+  served.catch(({ status = 502, message }: Failure) =>
+    client.end(`HTTP/1.1 ${status} ${message}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`),
   );
-});
-// A connection that the proxy closed just as Prometheus reused it would count as a failed scrape.
-server.keepAliveTimeout = 0;
+}
+
+const server = createServer({ maxHeaderSize: HEAD_BYTES_MAX }, serve).on('connect', serve);
 server.listen(0, '127.0.0.1', () => parentPort!.postMessage((server.address() as AddressInfo).port));
