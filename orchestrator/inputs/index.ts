@@ -98,10 +98,11 @@ export {
 export { type FileRule, type RuleSource, readRuleFile, rulesYaml, warningsOf } from './rules/file.ts';
 export { HEARTBEAT, withHeartbeats } from './rules/heartbeat.ts';
 export { HomeRules } from './rules/home_rules.ts';
-export { lackingAlerts, lackingProgram, lackingTarget, meets, notJudgedLine, targetMatchers } from './rules/lacks.ts';
+export { lackingAlerts, lackingProgram, lackingTarget, notJudgedLine, targetMatchers } from './rules/lacks.ts';
 export { comparisonOf, limitExpression } from './rules/limit.ts';
 export { LINKS, type LinkBases, withLinkBases } from './rules/link_bases.ts';
 export { type ScenarioCheck, scenarioFinder } from './rules/links.ts';
+export { compileMatcher, meets } from './rules/matching.ts';
 export { withNodeNumbers } from './rules/node_numbers.ts';
 export { nodeRules } from './rules/node_rules.ts';
 export { lowIsBad } from './rules/required_series.ts';

@@ -43,10 +43,12 @@ test.each([
   ['no series at all', 'code=~"5.."'],
   ['a label that is no outcome', 'handler="/error"', 'ok'],
   ['two outcomes', 'code=~"5..", result="error"', '200'],
-  ['a pattern that JavaScript lacks', 'code=~"(?P<a>5..)"', '200'],
+  ['a pattern that Prometheus refuses', 'code=~"(?=5)..."', '200'],
 ])('%s is not taken for the absence of errors', (_, matchers, ...values) => {
   expect(isAccepted(matchers, ...values)).toBe(false);
 });
+
+test('a pattern has the syntax of RE2', () => expect(isAccepted('code=~"(?P<a>5)[[:digit:]]+"', '200')).toBe(true));
 
 test('the series of any outcome have to match all other labels, and have that of the outcome', () => {
   const selector = 'requests{job="shop",code=~"5.."}';

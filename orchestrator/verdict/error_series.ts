@@ -2,7 +2,15 @@
  * Most libraries export `requests_total{code="500"}` only after the first error, so a healthy service lacks the series
  * that its error rule reads. This finds the selectors whose absence means "no errors", and not a mistake in the rule.
  */
-import { type Expression, edited, type LabelMatcher, labelMatchers, partsIn, readExpression } from '../inputs/index.ts';
+import {
+  compileMatcher,
+  type Expression,
+  edited,
+  type LabelMatcher,
+  labelMatchers,
+  partsIn,
+  readExpression,
+} from '../inputs/index.ts';
 
 /** The labels that tell how something ended. `job`, `handler` and the like must always match. */
 export const OUTCOME = /(^|_)(r?code|status|statuscode|result|outcome|error|exception|success|level)$/i;
@@ -101,18 +109,6 @@ export function mismatches(selector: string, series: readonly Readonly<Record<st
     const shown = set.slice(0, VALUES_SHOWN).map((value) => JSON.stringify(value));
     return [`its \`${label}\` is ${shown.join(', ')}${set.length > VALUES_SHOWN ? ' …' : ''}`];
   });
-}
-
-/** Returns a predicate for the matcher, or null if JavaScript cannot parse its regular expression. */
-function compileMatcher({ operator, value }: LabelMatcher): ((text: string) => boolean) | null {
-  const isNegated = operator.startsWith('!');
-  if (!operator.endsWith('~')) return (text) => (text === value) !== isNegated;
-  try {
-    const pattern = new RegExp(`^(?:${value.replace(/^\(\?i\)/, '')})$`, value.startsWith('(?i)') ? 'is' : 's');
-    return (text) => pattern.test(text) !== isNegated;
-  } catch {
-    return null;
-  }
 }
 
 /** Replaces each selector of the expression that `instead` has an entry for. */

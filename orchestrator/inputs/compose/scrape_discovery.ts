@@ -5,6 +5,7 @@
 
 import { parse } from 'yaml';
 import { parsePrometheusDuration } from '../../model/index.ts';
+import { goRegexp } from '../go_regexp.ts';
 import { type Hosts, networksOf, type Replica } from './hosts.ts';
 import type { PrometheusContainer } from './scrape_container.ts';
 import type { Labels } from './scrape_relabelling.ts';
@@ -123,7 +124,7 @@ function passes({ name: kind, values }: Fields, name: string, labels: Labels, ne
   const wanted = texts(values);
   const pairs = Object.entries(labels).flatMap(([key, value]) => [key, `${key}=${value}`]);
   if (kind === 'label') return wanted.every((each) => pairs.includes(each));
-  if (kind === 'name') return wanted.some((each) => [name, `/${name}`].some((own) => new RegExp(each).test(own)));
+  if (kind === 'name') return wanted.some((each) => [name, `/${name}`].some((own) => goRegexp(each).test(own)));
   if (kind === 'network') return wanted.some((each) => networks.includes(each));
   if (kind === 'status') return wanted.includes('running');
   throw new Error(`a run does not know the filter "${kind}" of docker_sd_configs`);

@@ -4,6 +4,7 @@ import type { SyntaxNode, Tree } from '@lezer/common';
 import { parser } from '@prometheus-io/lezer-promql';
 import { GamedayError } from '../../model/index.ts';
 import { computedDuration } from './computed_duration.ts';
+import { unescaped } from './string_literal.ts';
 
 export interface Expression {
   readonly text: string;
@@ -318,16 +319,6 @@ export function labelMatchers(selector: string): LabelMatcher[] {
       },
     ];
   });
-}
-
-/** Returns the value of a string literal. */
-function unescaped(literal: string): string {
-  if (!literal.includes('\\') || literal.startsWith('`')) return unquote(literal);
-  try {
-    return JSON.parse(`"${unquote(literal).replaceAll("\\'", "'")}"`) as string;
-  } catch {
-    return unquote(literal);
-  }
 }
 
 function unquote(literal: string): string {

@@ -4,6 +4,7 @@ import { listText } from '../../../basics/list_text.ts';
 import type { AlertNotJudged } from '../../model/index.ts';
 import { type LabelMatcher, labelMatchers, readExpression, type Selector, selectorsOf } from './expression.ts';
 import type { FileRule } from './file.ts';
+import { meets } from './matching.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -23,18 +24,6 @@ const PROGRAMS: Readonly<Record<string, string>> = {
 export function notJudgedLine({ alert, reason }: AlertNotJudged): string {
   const text = (value: string) => (/^[A-Za-z][\w ./-]*$/.test(value) ? value : `'${value.replaceAll("'", "''")}'`);
   return `- { alert: ${text(alert)}, not_judged: ${text(reason)} }`;
-}
-
-/** Returns whether labels meet a matcher. A pattern that only Go knows counts as met. */
-export function meets(labels: Labels, { label, operator, value }: LabelMatcher): boolean {
-  const actual = labels[label] ?? '';
-  if (!operator.endsWith('~')) return (actual === value) === (operator === '=');
-  try {
-    const pattern = new RegExp(`^(?:${value.replace('(?i)', '')})$`, value.includes('(?i)') ? 'is' : 's');
-    return pattern.test(actual) === (operator === '=~');
-  } catch {
-    return true;
-  }
 }
 
 /** Returns the matchers that choose among targets. Only `up` is known to have no labels but those of its target. */

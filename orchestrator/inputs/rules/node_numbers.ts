@@ -5,7 +5,7 @@
 import type { SyntaxNode } from '@lezer/common';
 import { anyOf, type NodeRecord } from '../../model/index.ts';
 import { calledFunction, type Edit, edited, labelMatchers, operands, readExpression, textOf } from './expression.ts';
-import { meets } from './lacks.ts';
+import { meets } from './matching.ts';
 
 /** Matches the series of Gameday and of k6, which have their own label `node` or none. */
 const OF_THE_RUN = /^(k6_|gameday_|ALERTS)/;

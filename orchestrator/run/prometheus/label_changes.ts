@@ -2,7 +2,7 @@
 import { groupBy } from '../../../basics/group_by.ts';
 import { listText } from '../../../basics/list_text.ts';
 import type { Rule } from '../../inputs/index.ts';
-import { type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../inputs/index.ts';
+import { compileMatcher, type LabelMatcher, labelMatchers, type Selector, selectorsOf } from '../../inputs/index.ts';
 import type { Change } from '../../model/index.ts';
 import { groupingLabels } from './label_use.ts';
 import { nodeNumberEdits } from './run_rules.ts';
@@ -133,12 +133,7 @@ function labelMatchersIn(reader: Reader, metric: string, label: string): LabelMa
 }
 
 /** Returns whether the matcher's value or pattern matches the candidate, ignoring any negation. */
-function matchesValue({ operator, value }: LabelMatcher, candidate: string): boolean {
-  if (!operator.endsWith('~')) return value === candidate;
-  try {
-    // JavaScript has RE2's `(?i)` as a flag only.
-    return new RegExp(`^(?:${value.replace('(?i)', '')})$`, value.includes('(?i)') ? 'is' : 's').test(candidate);
-  } catch {
-    return false;
-  }
+function matchesValue(matcher: LabelMatcher, candidate: string): boolean {
+  const accepts = compileMatcher(matcher);
+  return accepts !== null && accepts(candidate) !== matcher.operator.startsWith('!');
 }
