@@ -70,6 +70,14 @@ describeWith('linux', whyNoCallWatcher() === undefined)('crash points', () => {
       /^node 0, before rename of snapshot-\d+\.tmp to snapshot: its 2 processes ended by SIGKILL$/,
     ));
 
+  test('a kill before a link finds a snapshot that is replaced in two steps, and a trial learns that call', async () => {
+    const fault = 'name: a, at: 1s, kill: any, before_call: link, file: snapshot, nth: 2, heal_after: 200ms';
+    const [trial] = await trials('--calls', scenario('links', [fault]));
+    expect(trial!.records[0]!.effect).toMatch(/^node 0, before link of snapshot-\d+\.tmp to snapshot: /);
+    expect(trial!.objectors).toEqual(['durability']);
+    expect(trial!.calls).toContainEqual(expect.objectContaining({ call: 'link', file: 'snapshot' }));
+  });
+
   test('a kill during the start finds a recovery that deletes the old snapshot first', () =>
     expectToTellApart(
       'start',

@@ -4,6 +4,7 @@ package main
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,35 +14,58 @@ import (
 	"syscall"
 )
 
-const atWorkingDirectory = -100
+const (
+	atWorkingDirectory = -100
+	atEmptyPath        = 0x1000
+	rwfDsync           = 0x2
+	rwfSync            = 0x4
+	sysOpenat2         = 437
+)
 
-// A systemCall is a member of a family. If it has a flag, it is one only while its flagArgument has that bit.
+// A systemCall is a member of a family.
 type systemCall struct {
 	name, family string
-	files        []fileArgument
+	// files is empty if the call means all files.
+	files   []fileArgument
+	changes condition
+	// If there is a flag, the filter passes the call on only while its flagArgument has one of those bits.
 	flagArgument int
 	flag         uint32
 }
+
+// A condition says whether a call would change anything in its files.
+type condition func(call notification, files []string) bool
 
 // A fileArgument returns the absolute path of a file that the call names.
 type fileArgument func(call notification) (string, error)
 
 var systemCalls = withOlderCalls(map[int32]systemCall{
-	syscall.SYS_FSYNC:     {"fsync", "fsync", files(descriptor(0)), 0, 0},
-	syscall.SYS_FDATASYNC: {"fdatasync", "fsync", files(descriptor(0)), 0, 0},
-	syscall.SYS_MSYNC:     {"msync", "fsync", files(mapping(0)), 2, syscall.MS_SYNC},
-	syscall.SYS_RENAMEAT:  {"renameat", "rename", files(pathAt(0, 1), pathAt(2, 3)), 0, 0},
-	sysRenameat2:          {"renameat2", "rename", files(pathAt(0, 1), pathAt(2, 3)), 0, 0},
-	syscall.SYS_TRUNCATE:  {"truncate", "truncate", files(path(0)), 0, 0},
-	syscall.SYS_FTRUNCATE: {"ftruncate", "truncate", files(descriptor(0)), 0, 0},
-	syscall.SYS_OPENAT:    {"openat", "truncate", files(pathAt(0, 1)), 2, syscall.O_TRUNC},
-	syscall.SYS_UNLINKAT:  {"unlinkat", "unlink", files(pathAt(0, 1)), 0, 0},
+	syscall.SYS_FSYNC:     {"fsync", "fsync", files(descriptor(0)), always, 0, 0},
+	syscall.SYS_FDATASYNC: {"fdatasync", "fsync", files(descriptor(0)), always, 0, 0},
+	syscall.SYS_MSYNC:     {"msync", "fsync", files(mapping(0)), always, 2, syscall.MS_SYNC},
+	sysPwritev2:           {"pwritev2", "fsync", files(descriptor(0)), always, 5, rwfDsync | rwfSync},
+	sysSyncfs:             {"syncfs", "fsync", files(descriptor(0)), always, 0, 0},
+	syscall.SYS_SYNC:      {"sync", "fsync", files(), always, 0, 0},
+
+	// This is no member of `fsync`, because it makes nothing durable.
+	syscall.SYS_SYNC_FILE_RANGE: {"sync_file_range", "sync_file_range", files(descriptor(0)), always, 0, 0},
+
+	syscall.SYS_RENAMEAT:  {"renameat", "rename", files(pathAt(0, 1), pathAt(2, 3)), exists, 0, 0},
+	sysRenameat2:          {"renameat2", "rename", files(pathAt(0, 1), pathAt(2, 3)), exists, 0, 0},
+	syscall.SYS_TRUNCATE:  {"truncate", "truncate", files(path(0)), exists, 0, 0},
+	syscall.SYS_FTRUNCATE: {"ftruncate", "truncate", files(descriptor(0)), always, 0, 0},
+	syscall.SYS_OPENAT:    {"openat", "truncate", files(pathAt(0, 1)), hasData, 2, syscall.O_TRUNC},
+	sysOpenat2:            {"openat2", "truncate", files(pathAt(0, 1)), opensToTruncate, 0, 0},
+	syscall.SYS_UNLINKAT:  {"unlinkat", "unlink", files(pathAt(0, 1)), exists, 0, 0},
+	syscall.SYS_LINKAT:    {"linkat", "link", files(pathAt(0, 1), pathAt(2, 3)), canLink, 0, 0},
+	syscall.SYS_SYMLINKAT: {"symlinkat", "link", files(pathAt(1, 2)), isNew, 0, 0},
+	syscall.SYS_MKDIRAT:   {"mkdirat", "mkdir", files(pathAt(0, 1)), isNew, 0, 0},
+	syscall.SYS_FALLOCATE: {"fallocate", "fallocate", files(descriptor(0)), always, 0, 0},
 })
 
 func files(arguments ...fileArgument) []fileArgument { return arguments }
 
-// filesOf returns the files of the call. It returns none if the call changes nothing: its file is missing, or it opens
-// an empty one.
+// filesOf returns the files of the call. It returns none if the call changes nothing.
 func filesOf(call notification) ([]string, error) {
 	known := systemCalls[call.number]
 	var found []string
@@ -52,15 +76,44 @@ func filesOf(call notification) ([]string, error) {
 		}
 		found = append(found, file)
 	}
-	if known.family == "fsync" || known.name == "ftruncate" {
-		return found, nil
-	}
-	status, err := os.Lstat(inProc(call, "root") + found[0])
-	isOpen := known.family == "truncate" && known.name != "truncate"
-	if errors.Is(err, fs.ErrNotExist) || (err == nil && isOpen && status.Size() == 0) {
+	if !known.changes(call, found) {
 		return nil, nil
 	}
 	return found, nil
+}
+
+func always(notification, []string) bool { return true }
+
+func exists(call notification, files []string) bool { return !isMissing(call, files[0]) }
+
+func hasData(call notification, files []string) bool {
+	status, err := os.Lstat(inProc(call, "root") + files[0])
+	if err != nil {
+		return !errors.Is(err, fs.ErrNotExist)
+	}
+	return status.Size() > 0
+}
+
+// The flags of openat2 are the first field of a structure, which a filter cannot read.
+func opensToTruncate(call notification, files []string) bool {
+	flags, _ := readMemory(call, call.arguments[2], 8)
+	return len(flags) == 8 && binary.NativeEndian.Uint64(flags)&syscall.O_TRUNC != 0 && hasData(call, files)
+}
+
+func isNew(call notification, files []string) bool {
+	return isMissing(call, files[0]) && !isMissing(call, filepath.Dir(files[0]))
+}
+
+// A file that was opened with O_TMPFILE has no name yet, and is linked by its descriptor.
+func canLink(call notification, files []string) bool {
+	hasEmptyPath := call.number == syscall.SYS_LINKAT && call.arguments[4]&atEmptyPath != 0
+	isDescriptor := hasEmptyPath || strings.HasPrefix(files[0], "/proc/") || strings.HasPrefix(files[0], "/dev/fd/")
+	return (isDescriptor || exists(call, files)) && isNew(call, files[1:])
+}
+
+func isMissing(call notification, file string) bool {
+	_, err := os.Lstat(inProc(call, "root") + file)
+	return errors.Is(err, fs.ErrNotExist)
 }
 
 func inProc(call notification, name string) string {
@@ -96,18 +149,24 @@ func relativeTo(folder fileArgument, argument int) fileArgument {
 }
 
 func readText(call notification, address uint64) (string, error) {
+	text, err := readMemory(call, address, syscall.PathMax)
+	name, _, _ := bytes.Cut(text, []byte{0})
+	return string(name), err
+}
+
+// readMemory returns fewer bytes if the mapping ends before them.
+func readMemory(call notification, address uint64, size int) ([]byte, error) {
 	memory, err := syscall.Open(inProc(call, "mem"), syscall.O_RDONLY, 0)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	defer syscall.Close(memory)
-	text := make([]byte, syscall.PathMax)
-	length, err := syscall.Pread(memory, text, int64(address))
+	read := make([]byte, size)
+	length, err := syscall.Pread(memory, read, int64(address))
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	name, _, _ := bytes.Cut(text[:length], []byte{0})
-	return string(name), nil
+	return read[:length], nil
 }
 
 func mapping(argument int) fileArgument {

@@ -182,11 +182,11 @@ func (w *watcher) handle(n *node, call notification) {
 			reached = p
 		}
 	}
-	// A call that is not made does not fail either.
-	isMade := reached == nil || reached.Action == "after"
+	// A call that is not made does not fail either, and sync(2) has no way to report an error.
+	canFail := (reached == nil || reached.Action == "after") && call.number != syscall.SYS_SYNC
 	var errno syscall.Errno
 	for _, p := range w.points {
-		if p.Action != "fail" || !isMade || !isDue(p) {
+		if p.Action != "fail" || !canFail || !isDue(p) {
 			continue
 		}
 		errno = syscall.EIO
@@ -237,12 +237,15 @@ func (w *watcher) note(call notification) []string {
 	paths, err := filesOf(call)
 	family := systemCalls[call.number].family
 	var names []string
+	if len(systemCalls[call.number].files) == 0 {
+		names = append(names, ".")
+	}
 	for _, each := range paths {
 		if name, ok := w.nameOf(each); ok {
 			names = append(names, name)
 		}
 	}
-	// A rename counts under its new name, since the old one is often random.
+	// A rename or a link counts under its new name, since the old one is often random.
 	if len(names) > 0 {
 		w.counted.add(family, names[len(names)-1])
 	}

@@ -102,6 +102,7 @@ describeWith('linux', whyNoCallWatcher() === undefined)('the call watcher', () =
       'fsync . 1',
       'fsync wal 1',
       'fsync wal/*.log 2',
+      'mkdir wal 1',
       'rename snap 1',
       'truncate wal/*.log 2',
       'unlink wal 1',

@@ -8,6 +8,7 @@ import {
   fdatasyncSync,
   fsyncSync,
   ftruncateSync,
+  linkSync,
   openSync,
   readFileSync,
   renameSync,
@@ -35,7 +36,11 @@ function snapshot(): void {
   const temporary = `snapshot-${lines.length}.tmp`;
   writeFileSync(temporary, lines.join(''), { flush: true });
   if (defect === 'order') ftruncateSync(log);
-  renameSync(temporary, 'snapshot');
+  if (defect === 'links') {
+    rmSync('snapshot', { force: true });
+    linkSync(temporary, 'snapshot');
+    rmSync(temporary);
+  } else renameSync(temporary, 'snapshot');
   syncFolder();
   ftruncateSync(log);
 }
