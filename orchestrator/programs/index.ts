@@ -45,6 +45,7 @@ export { filesOf, sourcesOf, unresolvedImports } from './k6/imports.ts';
 export { K6, type K6Options, type LoadProgress } from './k6/k6.ts';
 export { ignoredOptions } from './k6/k6_environment.ts';
 export { readJsonLog } from './k6/log.ts';
+export { machineHosts } from './k6/machine_addresses.ts';
 export { blockingOptions, hostOf, namedAddresses, namedHosts, variableAddress } from './k6/named_hosts.ts';
 export { pidsExceptK6, splitCores } from './k6/own_core.ts';
 export { fittedLoad, inspect, STAND_IN } from './k6/own_load.ts';

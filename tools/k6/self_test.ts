@@ -1,4 +1,4 @@
-/** Tries, in one short load on loopback, whether a k6 does what runs rely on. */
+/** Tries, in two short loads on loopback, whether a k6 does what runs rely on. */
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, request, type Server, type ServerResponse } from 'node:http';
@@ -23,7 +23,15 @@ import {
   runArguments,
   STATUS,
 } from './interface.ts';
-import { CONSOLE_LINE, FILES, HANDLED_SUMMARY, TAG, wrapperIn } from './self_test_script.ts';
+import {
+  CONSOLE_LINE,
+  FILES,
+  HANDLED_SUMMARY,
+  HOST_FORMS,
+  hostsWrapperIn,
+  TAG,
+  wrapperIn,
+} from './self_test_script.ts';
 
 /** A working k6 needs about a second. The rest of this limit is for a busy machine. */
 const LIMIT_MS = 30_000;
@@ -73,7 +81,7 @@ export async function selfTest(binary: string, shell: Environment, signal: Abort
   try {
     const fixture = { folder, server, k6, signal: limited };
     await Promise.all([tryLoad(fixture), tryInspection(fixture)]);
-    await tryArchive(fixture);
+    await Promise.all([tryArchive(fixture), tryHosts(fixture)]);
     return undefined;
   } catch (error) {
     signal.throwIfAborted();
@@ -111,6 +119,35 @@ async function tryArchive({ folder, k6 }: Fixture): Promise<void> {
   assertThat(packed.code === 0 && existsSync(file), `\`k6 archive\` does not pack a script: ${errorText(packed)}`);
   const read = await k6([...INSPECT, '-'], readFileSync(file), ARCHIVE_VARIABLES);
   assertThat(read.code === 0, `it does not read an archive from its standard input: ${errorText(read)}`);
+}
+
+/** Only the option `hosts` keeps the load of a Compose run away from the user's own containers. */
+async function tryHosts({ folder, k6, server }: Fixture): Promise<void> {
+  const [apiPort, closedPort, ...ports] = await freePorts(HOST_FORMS.length + 2);
+  const forms = HOST_FORMS.map(([key, address], index) => ({
+    key: key.replace('PORT', String(ports[index])),
+    address: address.replace('PORT', String(ports[index])),
+  }));
+  const hosts = Object.fromEntries(forms.map(({ key }) => [key, new URL(server.url).host]));
+  // A key with a port must win over one without, even if it is a pattern.
+  const ownHosts = { localhost: `127.0.0.1:${closedPort}`, 'any.localhost': `127.0.0.1:${closedPort}` };
+  const settings = {
+    apiPort: apiPort!,
+    configFile: join(folder, 'config.json'),
+    summaryFile: join(folder, 'hosts-summary.json'),
+    writesRemotely: false,
+    isPaused: false,
+    isProfiled: false,
+  };
+  const ended = await k6([...runArguments(settings), '-'], hostsWrapperIn(folder, hosts), {
+    OWN_HOSTS: JSON.stringify(ownHosts),
+    ADDRESSES: JSON.stringify(forms.map(({ address }) => address)),
+    NO_PROXY: '*',
+    no_proxy: '*',
+  });
+  assertThat(ended.code === 0, `it does not accept Gameday's option \`hosts\`: ${errorText(ended)}`);
+  for (const { key, address } of forms)
+    assertThat(server.redirected.has(address), `its option \`hosts\` does not redirect ${address} by the key ${key}`);
 }
 
 async function tryLoad(fixture: Fixture): Promise<void> {
@@ -186,6 +223,8 @@ async function askApi(url: string, body: string | undefined, signal: AbortSignal
 
 /** A server that stands in for the node that gets the load, and for Prometheus. */
 class StandInServer implements AsyncDisposable {
+  /** The `Host` headers of the requests for `/redirected`. */
+  readonly redirected = new Set<string | undefined>();
   readonly #server: Server;
   readonly #written: Buffer[] = [];
   #held: ServerResponse | undefined;
@@ -194,6 +233,11 @@ class StandInServer implements AsyncDisposable {
     this.#server = createServer(async (asked, response) => {
       if (asked.url === '/held') {
         this.#held = response;
+        return;
+      }
+      if (asked.url === '/redirected') {
+        this.redirected.add(asked.headers.host);
+        response.end();
         return;
       }
       try {
@@ -235,8 +279,14 @@ class StandInServer implements AsyncDisposable {
 }
 
 async function freePort(): Promise<number> {
+  return (await freePorts(1))[0]!;
+}
+
+/** Each port is held until the last is found, so that all differ. */
+async function freePorts(count: number): Promise<number[]> {
+  if (count === 0) return [];
   await using peer = await StandInServer.listen();
-  return Number(new URL(peer.url).port);
+  return [Number(new URL(peer.url).port), ...(await freePorts(count - 1))];
 }
 
 function errorText({ code, errors, output }: ClientResult): string {

@@ -6,6 +6,20 @@ export const TAG = 'tag-of-the-wrapper';
 /** What the script writes to the console: its import and its file, the wrapper's variable, and the code of a refused connection. */
 export const CONSOLE_LINE = '{"imported":"module","opened":"text","variable":"set","refused":1212}';
 export const HANDLED_SUMMARY = 'handled.txt';
+/**
+ * Each form of a key that a run adds to the option `hosts`, with an address that only this key leads to the server. `PORT`
+ * stands for a free port, another for each form. All names mean this machine, in case k6 ignores a key.
+ */
+export const HOST_FORMS = [
+  ['*:PORT', '127.0.0.1:PORT'],
+  ['*:PORT', '[::1]:PORT'],
+  ['*:PORT', 'any.localhost:PORT'],
+  ['127.0.0.1:PORT', '127.0.0.1:PORT'],
+  ['localhost:PORT', 'localhost:PORT'],
+  ['*.localhost:PORT', 'www.shop.localhost:PORT'],
+  ['*service.localhost:PORT', 'user_service.localhost:PORT'],
+  ['bare.localhost', 'bare.localhost:PORT'],
+] as const;
 
 /**
  * The files of the self-test, by name. The script's second iteration waits for the answer to `/held`, and its threshold is
@@ -36,6 +50,15 @@ export default function () {
 
 export const handleSummary = (data) => ({ '${HANDLED_SUMMARY}': String(data.metrics.operations.values.count) });
 `,
+  'hosts.js': `
+import http from 'k6/http';
+
+export const options = { hosts: JSON.parse(__ENV.OWN_HOSTS) };
+
+export default function () {
+  for (const address of JSON.parse(__ENV.ADDRESSES)) http.get('http://' + address + '/redirected');
+}
+`,
   'changes.js': `
 import http from 'k6/http';
 
@@ -56,4 +79,14 @@ Object.defineProperty(globalThis, '__ENV', {
 export function wrapperIn(folder: string): string {
   const script = importSpecifier(`${folder}/script.ts`);
   return `import ${importSpecifier(`${folder}/changes.js`)};\nexport * from ${script};\nexport { default } from ${script};\n`;
+}
+
+/** Returns a script for k6's standard input that adds to the `hosts` of `hosts.js`, as the wrapper of a Compose run does. */
+export function hostsWrapperIn(folder: string, hosts: Readonly<Record<string, string>>): string {
+  const script = importSpecifier(`${folder}/hosts.js`);
+  return `import * as script from ${script};
+export const options = { ...script.options, hosts: { ...script.options.hosts, ...${JSON.stringify(hosts)} } };
+export * from ${script};
+export default script.default;
+`;
 }

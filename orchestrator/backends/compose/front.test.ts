@@ -140,6 +140,12 @@ test.each<[string, Given, string]>([
   expect([url, 'https://localhost', 'https://www.shop.test'].map(reach)).toEqual(['outside', 'nginx:443', 'nginx:443']);
 });
 
+test('IPv6 loopback is refused only if a published port is shared with another machine', () => {
+  const refusedWith = (HTTP_PROXY: string) => plan(withDefault('http://localhost'), { shell: { HTTP_PROXY } }).refused;
+  expect(refusedWith('http://proxy.example.org:8082')).toContain('::1');
+  expect(refusedWith('http://proxy.example.org:3128')).not.toContain('::1');
+});
+
 test.each<Aliases>([
   { 'shop.example.org': '127.0.0.1:8082' },
   { 'shop.example.org:443': '127.0.0.1:8082' },

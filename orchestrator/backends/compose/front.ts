@@ -1,11 +1,13 @@
 /** Leads a script into the run's copy of a project. The script keeps its URLs, and k6's option `hosts` changes where it connects. */
 
+import { isIPv6 } from 'node:net';
 import { textOrEmpty } from '../../files/index.ts';
 import { type Layout, type ReplicaPort, replicaPorts, scriptFile, testedOf } from '../../inputs/index.ts';
 import { type HostPort, hostPortOf, isLoopbackName, type RoutesRecord } from '../../model/index.ts';
 import {
   hostOf,
   inspect,
+  machineHosts,
   namedAddresses,
   namedHosts,
   sourcesOf,
@@ -34,6 +36,8 @@ const NOWHERE = '127.0.0.254';
 const PROXY_VARIABLES = ['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'];
 /** Matches the import of an extension in a script without k6's own protocols. An extension need not follow `hosts`. */
 const ONLY_EXTENSIONS = /^(?!.*['"]k6\/(http|ws|net\/grpc|(experimental\/)?websockets)['"]).*['"]k6\/x\//s;
+/** Matches a script that names the option `hosts`, or may take its options from a file. */
+const MAY_SET_HOSTS = /\bhosts\b|\bopen\(/;
 
 /** Reads the script of the run. Throws LOAD_FAILED. */
 export async function readScript(layout: Layout, { options, tools }: RunContext): Promise<Script> {
@@ -42,7 +46,7 @@ export async function readScript(layout: Layout, { options, tools }: RunContext)
   const { environment = {} } = manifest;
   const aliases = localAliases(textOrEmpty('/etc/hosts'));
   const script = { source: sourcesOf(file).join('\n'), environment, shell: process.env, ownHosts: {}, aliases };
-  if (!/\bhosts\b/.test(script.source) || script.source.includes('GAMEDAY_LOAD')) return script;
+  if (!MAY_SET_HOSTS.test(script.source) || script.source.includes('GAMEDAY_LOAD')) return script;
   // The script may throw if a variable without a default is empty.
   const main = mainAddress(layout, script);
   const empty = Object.entries(valuesAt(main, entryOrigin(layout, script, 80))).filter(([name]) => !main.values[name]);
@@ -98,7 +102,9 @@ export function planFront(
   const moved = movedVariables(layout, script, unmapped, portOf);
   const values = mainValues(layout, script, main, calls, portOf).map((each) => ({ ...moved, ...each }));
   const sharedPorts = [...outsideAddresses(layout, script, calls), ...unmapped].map(({ port }) => port);
-  const map = hostMap(layout, { places: publications, calls, ownHosts: script.ownHosts, sharedPorts });
+  const aliases = Object.keys(script.aliases).filter((name) => name !== '*' && isLoopbackName(script.aliases[name]!));
+  const machine = [...machineHosts(), ...aliases];
+  const map = hostMap(layout, { places: publications, calls, ownHosts: script.ownHosts, sharedPorts, machine });
   for (const place of publications) map.set(`*:${place.published}`, place);
   const named = [...new Set(calls.map(({ host }) => host))];
   // On a port that the project lacks, a site's name would lead to the real site.
@@ -107,17 +113,16 @@ export function planFront(
     ...closed.map((host) => [host, NOWHERE]),
     ...[...map].map(([key, place]) => [key, `127.0.0.1:${portOf(place)}`]),
   ]);
-  const refused = [
-    NOWHERE,
-    ...(calls.some(({ host, port }) => host === '[::1]' && sharedPorts.includes(port)) ? ['::1'] : []),
-  ];
+  // Only `*` matches an IPv6 address, so on a shared port it would lead to the user's own containers.
+  const isShared = sharedPorts.some((port) => map.has(`127.0.0.1:${port}`));
+  const refused = [NOWHERE, ...(isShared ? new Set(['::1', ...machine.filter(isIPv6)]) : [])];
   const all = [...map].map(([address, place]) => ({ address, service: place.service, ...nodeOf(layout, place) }));
   const unreached = unmapped.filter(
     ({ host }) => !Object.values(values[0]!).some((value) => hostPortOf(value)?.host === host),
   );
   const warnings = [...warningsOf(layout, script, main), ...new Set(unreached.map(unreachedWarning))];
   return {
-    front: { values, hosts, named, refused, warnings },
+    front: { values, hosts, named, machine, refused, warnings },
     routes: { all, ...testedOf(layout) },
   };
 }

@@ -46,6 +46,8 @@ export interface MapOptions {
   readonly ownHosts: Aliases;
   /** The ports on which k6 also has to reach another machine, such as a login server. */
   readonly sharedPorts: readonly number[];
+  /** The names and addresses of this machine, besides those that every machine has. */
+  readonly machine: readonly string[];
 }
 
 /**
@@ -54,10 +56,11 @@ export interface MapOptions {
  */
 export function hostMap(
   layout: Layout,
-  { places, calls, ownHosts, sharedPorts }: MapOptions,
+  { places, calls, ownHosts, sharedPorts, machine }: MapOptions,
 ): Map<string, ReplicaPort> {
   const { project, started, entry } = layout;
   const local = ['127.0.0.1', '0.0.0.0', ...LOCAL_DOMAINS.flatMap((domain) => [domain, `*.${domain}`])];
+  local.push(...machine.filter((host) => K6_HOST.test(host)));
   const ofHost = new Hosts(project, started).published
     .toReversed()
     .flatMap(([port, place]) =>

@@ -5,6 +5,7 @@
 import { join, sep } from 'node:path';
 import { importSpecifier } from '../../../tools/k6/interface.ts';
 import { sourcesOf } from './imports.ts';
+import { machineIps } from './machine_addresses.ts';
 import { blockingOptions } from './named_hosts.ts';
 
 /**
@@ -47,9 +48,10 @@ export function entryFor(
   const isChanged = Object.values(changes).some(Boolean);
   if (!isChanged && !sourcesOf(script).some((source) => HIDES_ADDRESSES.test(source))) return undefined;
   const spreader = changes.isSpread ? `import ${importSpecifier(join(own, 'spread.ts'))};\n` : '';
+  const merger = changes.hosts ? `import { mergeHosts } from ${importSpecifier(join(own, 'hosts.ts'))};\n` : '';
   const tagger = importSpecifier(join(own, 'addresses.ts'));
   const itself = importSpecifier(script);
-  return `${spreader}import { keepOutcomeTags, tagAsWritten } from ${tagger};
+  return `${spreader}${merger}import { keepOutcomeTags, tagAsWritten } from ${tagger};
 import * as script from ${itself};
 
 keepOutcomeTags(script.options);
@@ -80,7 +82,9 @@ ${DEFAULT_EXPORT}
 function changedOptions({ hosts, blocked, scenarios, segment }: ScriptChanges): string {
   const fields = [
     ...blockingOptions(blocked),
-    ...(hosts ? [`hosts: { ...script.options?.hosts, ...${JSON.stringify(hosts)} }`] : []),
+    ...(hosts
+      ? [`hosts: mergeHosts(script.options?.hosts, ${JSON.stringify(hosts)}, ${JSON.stringify(machineIps())})`]
+      : []),
     ...(segment ? [`tags: { ...script.options?.tags, segment: '${segment}' }`] : []),
     // k6 refuses `scenarios` beside their short forms.
     ...(scenarios

@@ -27,8 +27,8 @@ export function k6Environment(
   return {
     ...Object.fromEntries(ignoredOptions(shell).map((name) => [name, undefined])),
     ...rareCollections(shell),
-    ...proxyBypass(shell, environment),
     ...environment,
+    ...proxyBypass(shell, environment),
   };
 }
 
@@ -42,12 +42,13 @@ function rareCollections({ GOGC, GOMEMLIMIT }: NodeJS.ProcessEnv): Record<string
 
 /**
  * Makes k6 bypass the shell's proxy for the nodes, as readiness checks, scrapes and checkers do. It also bypasses it for the hosts
- * that a run blocks or redirects, since the proxy would connect to the real ones.
+ * that a run blocks or redirects, since the proxy would connect to the real ones. A manifest's `NO_PROXY` replaces only the nodes.
  */
 function proxyBypass(
   shell: NodeJS.ProcessEnv,
-  { GAMEDAY_LOAD = '{}', GAMEDAY_DIRECT_HOSTS }: Readonly<Record<string, string>>,
+  { GAMEDAY_LOAD = '{}', GAMEDAY_DIRECT_HOSTS, NO_PROXY }: Readonly<Record<string, string>>,
 ): Record<string, string> {
+  if (NO_PROXY !== undefined) return { NO_PROXY: [NO_PROXY, GAMEDAY_DIRECT_HOSTS].filter(Boolean).join(',') };
   if (shell.NODE_USE_ENV_PROXY) return GAMEDAY_DIRECT_HOSTS ? { NO_PROXY: GAMEDAY_DIRECT_HOSTS } : {};
   const { targets = [] } = JSON.parse(GAMEDAY_LOAD) as Partial<LoadInput>;
   const hosts = targets.map((url) => new URL(url).hostname.replace(/^\[|\]$/g, ''));

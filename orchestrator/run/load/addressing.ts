@@ -65,8 +65,9 @@ export function addressing(
   // A blocked host needs no warning if it is only the default of a variable that was replaced.
   const lost = foreignIn(variables.reduce((text, { fallback = '' }) => text.replace(fallback, ''), source));
   const blocked = [...foreign, ...(front?.refused ?? [])];
+  const local = front ? [...LOCAL_DOMAINS, ...(front.machine ?? [])] : [];
   // NO_PROXY has no pattern for a port, but it takes a domain for all its names.
-  const direct = [...foreign, ...(front ? LOCAL_DOMAINS : []), ...redirected.filter((key) => !key.startsWith('*:'))];
+  const direct = [...foreign, ...local, ...redirected.filter((key) => !key.startsWith('*:'))];
   return {
     environment: {
       ...values[0],
