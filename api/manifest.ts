@@ -263,7 +263,10 @@ export interface SystemManifest {
   readonly backing?: BackingService;
   /** How long a run waits until all nodes are ready, started or not; 30 when absent. */
   readonly readyWithinSeconds?: number;
-  /** How long `restart` and `upgrade` wait for a node or a backing server to end after SIGTERM, before they kill it; 30 when absent. */
+  /**
+   * How long `restart` and `upgrade` wait for a node or a backing server to end after SIGTERM, before they kill it. When absent, a
+   * container of Compose has its `stop_grace_period`, and any other node 30.
+   */
   readonly stopWithinSeconds?: number;
   /** HTTP paths on the first port. */
   readonly paths?: {

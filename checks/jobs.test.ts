@@ -39,7 +39,7 @@ describe.each([
 });
 
 test('.ci/run leaves out nothing that a pull request has to pass', () => {
-  expect(testCommands(read('.ci/run'))).toEqual([['ci', '--strict']]);
+  expect(testCommands(read('.ci/run'))).toContainEqual(['ci', '--strict']);
 });
 
 test('no job asks sudo to keep the environment, which the sudo of Ubuntu 26.04 does not do', () => {

@@ -79,6 +79,10 @@ export const PROMISES: readonly ReadmePromise[] = [
     guards: long('orchestrator/backends/compose/named_services', 'passes when it is healthy', 'fails with 40 % errors'),
   },
   {
+    quotes: ['your own stack stays untouched'],
+    guards: long('orchestrator/backends/compose/own_copy', 'changes nothing of the original'),
+  },
+  {
     quotes: ['leads to a found loss and a pass'],
     guards: long('docs/guides/tutorials', 'your-own-system.md'),
   },

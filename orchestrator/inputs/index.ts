@@ -13,6 +13,7 @@ export type { OwnInput } from './checkers/own/checker.ts';
 export { states } from './checkers/replicas.ts';
 export { type Dependencies, dependenciesOf } from './compose/dependencies.ts';
 export { type Aliases, Hosts, isSameReplica, placeAt, type Replica, type ReplicaPort } from './compose/hosts.ts';
+export { harmlessPart, SECOND_FILE, SHAREABLE_DEVICE } from './compose/keys.ts';
 export {
   LABELLED_FILE,
   LABELLED_PROJECT,
@@ -22,7 +23,7 @@ export {
 } from './compose/labels.ts';
 export { type Layout, layoutOf, namedEndpoint, readLayout, replicaPorts } from './compose/layout.ts';
 export { containersOf, isAwaitedJob, isJob, isMeantToLast } from './compose/members.ts';
-export type { ComposeProject, Mount, Service } from './compose/project.ts';
+export type { Attachment, ComposeProject, Hook, Mount, Network, Service, Volume } from './compose/project.ts';
 export { DEFAULT_FILES, listedFiles, readProject } from './compose/reading.ts';
 export { hasBackingName, isBacking, isOtherProtocol, isProxy, takesNoLoad } from './compose/roles.ts';
 export { PrometheusContainer } from './compose/scrape_container.ts';
@@ -30,6 +31,7 @@ export { readRulePatterns, timesAtHome } from './compose/scrape_file.ts';
 export { readScrapeJobs, scrapeSettings, type TeamTarget, withFiles } from './compose/scrape_jobs.ts';
 export { instanceName, planScrapes, type Scrape, type ScrapePlan } from './compose/scrape_plan.ts';
 export {
+  dockerfileOf,
   type Endpoint,
   healthRequest,
   hostNamesOf,

@@ -129,7 +129,7 @@ const TABLE = {
   restart: {
     ...PROCESS_FAULT,
     description:
-      "SIGTERM, and SIGKILL after the manifest's `stopWithinSeconds`. Healing starts the node on the same data.",
+      "SIGTERM, and SIGKILL after the manifest's `stopWithinSeconds`, else a container's `stop_grace_period`. Healing starts the node on the same data.",
     hooks: ['stop', 'start'],
     restartsNode: true,
   },

@@ -37,6 +37,10 @@ const REMEDIES: readonly (readonly [pattern: RegExp, remedy: string, reason?: ty
     /port is already allocated|address already in use|already in use by container/,
     'a port or a name of the containers is in use: stop what has it (`gameday down --all`, `docker compose down`)',
   ],
+  [
+    /Pool overlaps with other one/,
+    'the services name fixed addresses, so the copy needs a subnet that is in use: free it with `docker compose down`, or use the names of the services',
+  ],
 ];
 
 /** Resolves with the output of `docker`. Throws COMPOSE. */
@@ -59,6 +63,10 @@ export async function docker(words: readonly string[], options: DockerOptions = 
     child.once('error', ({ message }) => {
       const missing = `cannot run docker (${message}): install Docker with Compose`;
       reject(signal?.aborted ? signal.reason : new GamedayError('COMPOSE', missing, { reason: NOT_INSTALLED }));
+    });
+    input?.once('error', (error) => {
+      child.kill();
+      reject(error);
     });
     child.once('close', resolve);
   });

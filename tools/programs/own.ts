@@ -23,6 +23,11 @@ export const LINK_FILTER: OwnProgram = {
   folder: 'link_filter',
   text: 'the filter that drops and delays packets',
 };
+export const PORT_REDIRECT: OwnProgram = {
+  name: 'port-redirect',
+  folder: 'port_redirect',
+  text: 'the program that redirects published ports',
+};
 export const CALL_WATCHER: OwnProgram = {
   name: 'call-watcher',
   folder: 'call_watcher',

@@ -4,10 +4,11 @@ import { LABELLED_FILE } from '../../inputs/index.ts';
 import type { Backend } from '../../run/index.ts';
 import { LIVE_FEATURES, liveSource } from '../../run/index.ts';
 import { elsewhere } from '../elsewhere/backend.ts';
+import { copyLeftBy } from './copy_place.ts';
 import { withLinkFaults } from './links/driver.ts';
 import { copyDriver, withContainers } from './named_services.ts';
 import { cleanUpOlderRun } from './older_runs.ts';
-import { copyLeftBy, removeCopy } from './removal.ts';
+import { removeCopy } from './removal.ts';
 
 export const compose: Backend = {
   name: 'compose',

@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import { withBaseImages } from './base_images.ts';
-import { OwnMounts } from './mounts.ts';
+import { OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy } from './own_copy.ts';
 
 const parent = temporaryFolder();

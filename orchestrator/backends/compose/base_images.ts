@@ -3,10 +3,11 @@
  * would find nothing, or an image of an earlier build. Such a build gets a Dockerfile that names the copy's tag.
  */
 
-import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { orUndefined } from '../../files/index.ts';
+import { textOrEmpty } from '../../files/index.ts';
 import { type Layout, replicasOf, type Service } from '../../inputs/index.ts';
+import { unescaped } from './dollars.ts';
 import { imageOf, type OwnCopy } from './own_copy.ts';
 
 type Build = NonNullable<Service['build']>;
@@ -51,8 +52,24 @@ export function withBaseImages(copy: OwnCopy, layout: Layout, folder: string): {
     }
     services[name] = { ...services[name], build: withSources(build, tagOf, join(folder, `${name}.Dockerfile`)) };
   };
-  for (const name of Object.keys(copy.services)) visit(name);
+  const inCopy = (image: string | undefined) => {
+    const builder = builders.get(fullTag(image ?? ''));
+    return builder === undefined ? image : need(builder);
+  };
+  for (const name of Object.keys(copy.services)) {
+    visit(name);
+    services[name] = withOtherImages(services[name]!, inCopy);
+  }
   return { copy: { ...copy, services }, bases: [...bases] };
+}
+
+/** Replaces the images that a service names in `pre_start` and in its mounts. */
+function withOtherImages(service: Service, replace: (image: string | undefined) => string | undefined): Service {
+  return {
+    ...service,
+    pre_start: service.pre_start?.map((hook) => ({ ...hook, image: replace(hook.image) })),
+    volumes: service.volumes?.map((each) => (each.type === 'image' ? { ...each, source: replace(each.source) } : each)),
+  };
 }
 
 /** Lists the images that `docker compose up` would build. */
@@ -76,7 +93,7 @@ function fullTag(image: string): string {
 function withSources(build: Build, tagOf: (image: string) => string | undefined, file: string): Build {
   const { dockerfile_inline: inline, ...rest } = build;
   const original = resolve(build.context ?? '.', build.dockerfile ?? 'Dockerfile');
-  const text = inline?.replaceAll('$$', '$') ?? orUndefined(() => readFileSync(original, 'utf8')) ?? '';
+  const text = inline === undefined ? textOrEmpty(original) : unescaped(inline);
   const stages = [...text.matchAll(/^[ \t]*FROM\s.*\sAS[ \t]+(\S+)/gim)].map(([, stage]) => stage);
   const changed = text.replaceAll(SOURCE, (word) => {
     const source = expanded(word, text, build);

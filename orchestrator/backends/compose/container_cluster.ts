@@ -1,9 +1,9 @@
 /** Makes a cluster of the ready containers of a copy: the nodes, the backing servers, and then all other containers. */
 
-import type { ElsewhereTarget } from '../../../api/system.ts';
+import type { ElsewhereTarget, SystemManifest } from '../../../api/system.ts';
 import { containersOf, isJob, isMeantToLast, type Layout, labelledTargets } from '../../inputs/index.ts';
 import { baseUrl, type ContainerName, manifestOfServers, mayExit, urlOf } from '../../model/index.ts';
-import type { Cluster, ClusterOptions, RunContext } from '../../run/index.ts';
+import type { Cluster, ClusterNode, ClusterOptions, RunContext } from '../../run/index.ts';
 import { NodeClient, untilWritable, waitUntilReady } from '../../run/index.ts';
 import { placeOf } from '../elsewhere/cluster.ts';
 import { startBridge } from '../elsewhere/source.ts';
@@ -11,7 +11,7 @@ import { ContainerExits } from './container_exits.ts';
 import { type Access, ContainerNode } from './container_node.ts';
 import { serviceOfReplica } from './own_copy.ts';
 import { expectationsOf, type Needed, ProbedClient, untilContainersReady } from './readiness.ts';
-import type { RunningCopy } from './running_copy.ts';
+import type { ContainerState, RunningCopy } from './running_copy.ts';
 
 export interface ReadyCopy {
   readonly layout: Layout;
@@ -89,6 +89,8 @@ export async function containerCluster(ready: ReadyCopy, given: ClusterOptions, 
         initial,
         setConnected: (isConnected) =>
           copy.setConnected(initial.service, isConnected, layout.labelled && 'gameday.partition'),
+        runHooks: (kind) => copy.runHooks(initial.service, kind),
+        stopTimeout: stopTimeoutOf(initial, manifest),
         access,
         needsHealth: initial.health === 'healthy' && initial.healthCheck !== undefined && !hasOwnTest,
         // A service that shows nothing of its purpose is taken for a job if it ends before the load, and else for a worker.
@@ -118,6 +120,12 @@ export async function containerCluster(ready: ReadyCopy, given: ClusterOptions, 
     await stop();
     throw error;
   }
+}
+
+/** A container has the time that `docker compose stop` gives it, unless the manifest sets one. */
+function stopTimeoutOf({ stopGraceMs }: ContainerState, manifest: SystemManifest): ClusterNode['stopTimeout'] {
+  if (manifest.stopWithinSeconds !== undefined) return undefined;
+  return { ms: stopGraceMs, setting: '`stop_grace_period` in the Compose file' };
 }
 
 /** Names a container as a scenario does: `db`, or `worker:1` for one of several. */

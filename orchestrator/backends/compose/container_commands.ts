@@ -1,7 +1,7 @@
 /** Asks Docker how the containers of a run were started. */
 import { docker, type StartedCommand } from '../../programs/index.ts';
+import { ofCopy } from './copy_place.ts';
 import type { OwnCopy } from './own_copy.ts';
-import { ofCopy } from './removal.ts';
 
 interface Inspected {
   readonly Path: string;

@@ -3,7 +3,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { orUndefined } from '../../files/index.ts';
-import { ofCopy } from './removal.ts';
+import { ofCopy } from './copy_place.ts';
 
 export interface ContainerEvent {
   /** Such as `start`, `die`, `oom` or `health_status: unhealthy`. */

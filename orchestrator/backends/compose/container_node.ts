@@ -7,6 +7,7 @@ import type { ContainerName } from '../../model/index.ts';
 import { docker, type Ending, type ExitStatus, stopContainer } from '../../programs/index.ts';
 import type { ClusterNode, NodeClient, NodeState } from '../../run/index.ts';
 import type { ContainerEvent } from './container_events.ts';
+import type { HookKind } from './hooks.ts';
 import type { ContainerState } from './running_copy.ts';
 
 const COMMAND_MS = 30_000;
@@ -28,6 +29,9 @@ export interface ContainerOptions {
   readonly initial: ContainerState;
   /** Takes the container off the networks that a partition cuts, or puts it back. */
   readonly setConnected: (isConnected: boolean) => Promise<void>;
+  readonly runHooks: (kind: HookKind) => Promise<void>;
+  /** See `ClusterNode.stopTimeout`. */
+  readonly stopTimeout: ClusterNode['stopTimeout'];
   /** How Gameday reaches a node or a backing server. Other containers need no port. */
   readonly access?: Access | undefined;
   /** Whether the container is ready only if its health check passes. */
@@ -87,6 +91,10 @@ export class ContainerNode implements ClusterNode {
     return this.#held ?? (this.#exitCode === undefined ? 'running' : 'stopped');
   }
 
+  get stopTimeout(): ClusterNode['stopTimeout'] {
+    return this.#options.stopTimeout;
+  }
+
   get containerLog(): string | undefined {
     return this.#options.log;
   }
@@ -134,13 +142,17 @@ export class ContainerNode implements ClusterNode {
 
   async terminate(graceMs: number, interruption?: AbortSignal): Promise<Ending> {
     const stop = () => stopContainer(this.container.id, graceMs);
-    const ending = await this.#end(() =>
-      within(COMMAND_MS + graceMs, `stopping ${this.name}`, stop, interruption).catch(async (error: unknown) => {
+    const isRunning = this.state === 'running';
+    const ending = await this.#end(async () => {
+      if (isRunning) await this.#options.runHooks('pre_stop');
+      try {
+        return await within(COMMAND_MS + graceMs, `stopping ${this.name}`, stop, interruption);
+      } catch (error) {
         if (!interruption?.aborted) throw error;
         await this.#docker('kill').catch(() => undefined);
         return 'killed' as const;
-      }),
-    );
+      }
+    });
     return ending ?? 'in order';
   }
 
@@ -157,8 +169,9 @@ export class ContainerNode implements ClusterNode {
     }
   }
 
-  start(): Promise<void> {
-    return this.#restore('start');
+  async start(): Promise<void> {
+    await this.#restore('start');
+    await this.#options.runHooks('post_start');
   }
 
   async pause(): Promise<void> {

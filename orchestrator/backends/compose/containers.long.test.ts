@@ -1,23 +1,14 @@
 // @needs quiet-machine
 
-/**
- * Faults of services by their names, containers that end by themselves, and the form with labels, on real containers. It needs a
- * Docker daemon with Compose on Linux. No registry is asked: the image is empty, and the containers run this machine's Node.
- */
-import { execFileSync, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
-import { describeWith } from '../../../basics/testing/needs.ts';
 import { readLogMarks } from '../../files/index.ts';
 import { type Files, writeRepository } from '../../init/testing/repository.ts';
 import { freePort } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';
-
-const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
-const docker = (words: string[], input?: Buffer) =>
-  execFileSync('docker', words, { env: process.env, input, encoding: 'utf8', stdio: 'pipe' });
+import { describeWithDocker, docker, importEmptyImage, SYSTEM_MOUNTS } from './testing/docker.ts';
 
 const IMAGE = `containers-${randomBytes(4).toString('hex')}`;
 const RUN_MS = 300_000;
@@ -62,8 +53,7 @@ export default () => void http.get((__ENV.BASE_URL || 'http://localhost:8080') +
 `;
 
 function service(words: string, more: object = {}): object {
-  const system = ['/usr', '/lib', '/lib64'].filter(existsSync).map((folder) => `${folder}:${folder}:ro`);
-  const volumes = [...system, `${process.execPath}:/node:ro`, './program.cjs:/program.cjs:ro'];
+  const volumes = [...SYSTEM_MOUNTS, './program.cjs:/program.cjs:ro'];
   return { image: IMAGE, command: ['/node', '/program.cjs', ...words.split(' ')], volumes, ...more };
 }
 
@@ -73,11 +63,10 @@ const cache = () =>
     healthcheck: { test: ['CMD', '/node', '-e', 'require("net").connect(6379).end().unref()'], interval: '5s' },
   });
 
-describeWith('docker', process.platform === 'linux' && works('compose', 'version') && works('ps'))('containers', () => {
+describeWithDocker('containers', () => {
   let playground: Playground;
   beforeAll(() => {
-    // Two blocks of zeros are an empty archive.
-    docker(['import', '-', IMAGE], Buffer.alloc(1024));
+    importEmptyImage(IMAGE);
   });
   afterAll(() => void docker(['rmi', IMAGE]));
   beforeEach(() => {

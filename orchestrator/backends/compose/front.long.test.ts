@@ -4,17 +4,16 @@
  * A script with its own URLs, on real containers: a proxy with TLS and virtual hosts, and a service without metrics behind it.
  * It needs a Docker daemon with Compose on Linux, and `openssl`. The image is empty, and the containers run this machine's Node.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { describeWith } from '../../../basics/testing/needs.ts';
 import { Playground } from '../../testing/cli.ts';
+import { describeWithDocker, importEmptyImage, SYSTEM_MOUNTS, works } from './testing/docker.ts';
 
-const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
 const IMAGE = `front-${randomBytes(4).toString('hex')}`;
 
 const API = `
@@ -55,7 +54,7 @@ export default function () {
   ws.connect('ws://feed.shop.test/', (socket) => socket.on('open', () => socket.close()));
 }`;
 
-describeWith('docker', process.platform === 'linux' && works('compose', 'version') && works('ps'))('a script', () => {
+describeWithDocker('a script', () => {
   const playground = new Playground();
   const shop = join(playground.directory, 'shop');
   const run = () => playground.runScenario(join(shop, 'load.js'), '--system', join(shop, 'system.ts'));
@@ -71,13 +70,11 @@ describeWith('docker', process.platform === 'linux' && works('compose', 'version
 
   beforeAll(async () => {
     await Promise.all(bystanders.map((server) => once(server.listen(0, '127.0.0.1'), 'listening')));
-    // Two blocks of zeros are an empty archive.
-    execFileSync('docker', ['import', '-', IMAGE], { env: process.env, input: Buffer.alloc(1024) });
+    importEmptyImage(IMAGE);
     mkdirSync(shop);
     const request = 'req -x509 -newkey rsa:2048 -nodes -subj /CN=shop -addext subjectAltName=DNS:www.shop.test';
     execFileSync('openssl', `${request} -keyout key.pem -out site.pem`.split(' '), { cwd: shop, stdio: 'ignore' });
-    const folders = ['/usr', '/lib', '/lib64'].filter((folder) => existsSync(folder));
-    const volumes = [...folders.map((each) => `${each}:${each}:ro`), `${process.execPath}:/node:ro`, '.:/app:ro'];
+    const volumes = [...SYSTEM_MOUNTS, '.:/app:ro'];
     const service = (file: string) => ({ image: IMAGE, volumes, command: ['/node', `/app/${file}`] });
     const services = {
       api: { ...service('api.cjs'), expose: ['3000'] },

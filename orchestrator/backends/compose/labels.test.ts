@@ -7,7 +7,7 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { readLabelledLayout } from '../../inputs/index.ts';
 import { dockerError } from '../../programs/index.ts';
 import { ContainerNode, type ContainerOptions } from './container_node.ts';
-import { OwnMounts } from './mounts.ts';
+import { OwnMounts } from './mounts/own_mounts.ts';
 import { withContainers } from './named_services.ts';
 import { ownCopy } from './own_copy.ts';
 import { RunningCopy } from './running_copy.ts';
@@ -110,7 +110,7 @@ test('a partition cuts only the networks with the label, and fails without one',
 
 function container(): ContainerNode {
   const given = { name: 'db', container: {}, initial: { id: 'a' }, signal: new AbortController().signal };
-  return new ContainerNode(given as ContainerOptions);
+  return new ContainerNode({ ...(given as ContainerOptions), runHooks: async () => {} });
 }
 
 test.each([

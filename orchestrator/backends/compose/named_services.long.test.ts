@@ -4,20 +4,16 @@
  * A team's repository from `init` to a verdict, on real containers, while the team's own project runs. It needs a Docker
  * daemon with Compose on Linux. No registry is asked: the image is empty, and the containers run this machine's Node.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from '@jest/globals';
-import { describeWith } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { writeRepository } from '../../init/testing/repository.ts';
 import { freePort } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';
-
-const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
-const docker = (words: string[], input?: Buffer) =>
-  execFileSync('docker', words, { env: process.env, input, encoding: 'utf8', stdio: 'pipe' });
+import { describeWithDocker, docker, importEmptyImage, SYSTEM_MOUNTS } from './testing/docker.ts';
 
 const NAME = `shop-${randomBytes(4).toString('hex')}`;
 const RUN_MS = 300_000;
@@ -36,9 +32,6 @@ require('node:http').createServer((request, response) => {
 }).listen(3000);`;
 
 function composeFile(port: number): string {
-  const system = ['/usr', '/lib', '/lib64']
-    .filter((folder) => existsSync(folder))
-    .map((folder) => `${folder}:${folder}:ro`);
   const api = {
     build: 'api',
     image: `${NAME}-api`,
@@ -46,128 +39,124 @@ function composeFile(port: number): string {
     environment: { ERRORS: '$ERRORS' },
     deploy: { replicas: 2 },
     ports: [`127.0.0.1:${port}:3000`],
-    volumes: [...system, `${process.execPath}:/node:ro`, './api:/app', 'data:/data'],
+    volumes: [...SYSTEM_MOUNTS, './api:/app', 'data:/data'],
   };
   const prometheus = { image: 'prom/prometheus', profiles: ['watch'], volumes: ['./monitoring:/etc/prometheus'] };
   const services = { api, common: { build: 'common', scale: 0 }, prometheus };
   return JSON.stringify({ name: NAME, services, volumes: { data: { name: `${NAME}-data` } } });
 }
 
-describeWith('docker', process.platform === 'linux' && works('compose', 'version') && works('ps'))(
-  'a repository',
-  () => {
-    const playground = new Playground();
-    const shop = join(playground.directory, 'shop');
-    const system = ['--system', join(shop, 'system.ts')];
-    const own = ['compose', '--project-directory', shop];
-    let port: number;
-    let before: object;
+describeWithDocker('a repository', () => {
+  const playground = new Playground();
+  const shop = join(playground.directory, 'shop');
+  const system = ['--system', join(shop, 'system.ts')];
+  const own = ['compose', '--project-directory', shop];
+  let port: number;
+  let before: object;
 
-    /** The team's project and files, and all that Docker has of this test's runs. */
-    async function surroundings(copy = NAME): Promise<object> {
-      const listings = [
-        ['ps', '--all', '--format', '{{.Names}} {{.ID}} {{.State}}'],
-        ['network', 'ls', '--format', '{{.Name}} {{.ID}}'],
-        ['volume', 'ls', '--quiet'],
-        ['image', 'ls', '--format', '{{.Repository}} {{.ID}}'],
-      ];
-      const lines = listings.flatMap((words) => docker(words).split('\n'));
-      return {
-        objects: lines.filter((line) => line.includes(NAME) || line.includes(copy)).sort(),
-        starts: readFileSync(join(shop, 'api/starts'), 'utf8'),
-        served: await (await fetch(`http://127.0.0.1:${port}/stats`)).text(),
-      };
-    }
+  /** The team's project and files, and all that Docker has of this test's runs. */
+  async function surroundings(copy = NAME): Promise<object> {
+    const listings = [
+      ['ps', '--all', '--format', '{{.Names}} {{.ID}} {{.State}}'],
+      ['network', 'ls', '--format', '{{.Name}} {{.ID}}'],
+      ['volume', 'ls', '--quiet'],
+      ['image', 'ls', '--format', '{{.Repository}} {{.ID}}'],
+    ];
+    const lines = listings.flatMap((words) => docker(words).split('\n'));
+    return {
+      objects: lines.filter((line) => line.includes(NAME) || line.includes(copy)).sort(),
+      starts: readFileSync(join(shop, 'api/starts'), 'utf8'),
+      served: await (await fetch(`http://127.0.0.1:${port}/stats`)).text(),
+    };
+  }
 
-    async function expectNothingLeft(said: string): Promise<void> {
-      const [copy] = /gameday-[0-9a-f]{12}/.exec(said)!;
-      expect(await surroundings(copy)).toEqual(before);
-      expect(existsSync(join(playground.runDirectory, 'compose'))).toBe(false);
-      expect(playground.processes()).toEqual([]);
-      await until(() => spawnSync('pgrep', ['-f', `events .*=${copy}`]).status === 1);
-    }
+  async function expectNothingLeft(said: string): Promise<void> {
+    const [copy] = /gameday-[0-9a-f]{12}/.exec(said)!;
+    expect(await surroundings(copy)).toEqual(before);
+    expect(existsSync(join(playground.runDirectory, 'compose'))).toBe(false);
+    expect(playground.processes()).toEqual([]);
+    await until(() => spawnSync('pgrep', ['-f', `events .*=${copy}`]).status === 1);
+  }
 
-    beforeAll(async () => {
-      port = await freePort();
-      // Two blocks of zeros are an empty archive.
-      docker(['import', '-', `${NAME}-base`], Buffer.alloc(1024));
-      writeRepository(shop, {
-        'common/Dockerfile': `FROM ${NAME}-base\nENV A=1\n`,
-        'api/Dockerfile': `FROM ${NAME}-common\nENV B=1\n`,
-        'api/server.cjs': SERVER,
-        '.env': 'ERRORS=0',
-        'compose.yaml': composeFile(port),
-      });
-      docker([...own, 'build', 'common']);
-      docker([...own, 'up', '--detach', '--build', '--scale', 'api=1']);
-      // A run has to build the image from which that of the api starts.
-      docker(['rmi', `${NAME}-common`]);
-      before = await until(() => surroundings().catch(() => undefined), { everyMs: 250 });
-      expect(await playground.run('init', shop)).toMatchObject({ code: 0 });
+  beforeAll(async () => {
+    port = await freePort();
+    importEmptyImage(`${NAME}-base`);
+    writeRepository(shop, {
+      'common/Dockerfile': `FROM ${NAME}-base\nENV A=1\n`,
+      'api/Dockerfile': `FROM ${NAME}-common\nENV B=1\n`,
+      'api/server.cjs': SERVER,
+      '.env': 'ERRORS=0',
+      'compose.yaml': composeFile(port),
     });
+    docker([...own, 'build', 'common']);
+    docker([...own, 'up', '--detach', '--build', '--scale', 'api=1']);
+    // A run has to build the image from which that of the api starts.
+    docker(['rmi', `${NAME}-common`]);
+    before = await until(() => surroundings().catch(() => undefined), { everyMs: 250 });
+    expect(await playground.run('init', shop)).toMatchObject({ code: 0 });
+  });
 
-    afterEach(() => {
-      delete playground.environment.ERRORS;
-    });
+  afterEach(() => {
+    delete playground.environment.ERRORS;
+  });
 
-    afterAll(async () => {
-      docker([...own, 'down', '--volumes', '--timeout', '0']);
-      docker(['rmi', `${NAME}-api`, `${NAME}-base`]);
-      await playground.remove();
-    });
+  afterAll(async () => {
+    docker([...own, 'down', '--volumes', '--timeout', '0']);
+    docker(['rmi', `${NAME}-api`, `${NAME}-base`]);
+    await playground.remove();
+  });
 
-    test('passes when it is healthy, and both replicas get load', async () => {
-      const { code, stdout, stderr } = await playground.runScenario(...system);
-      expect(stdout).toMatch(/requests to node 0 \(\d+\) and node 1 \(\d+\): all served/);
-      expect(stdout).toMatch(/the system's alerts \w+ and \w+/);
-      expect(code).toBe(0);
-      await expectNothingLeft(stderr);
-    });
+  test('passes when it is healthy, and both replicas get load', async () => {
+    const { code, stdout, stderr } = await playground.runScenario(...system);
+    expect(stdout).toMatch(/requests to node 0 \(\d+\) and node 1 \(\d+\): all served/);
+    expect(stdout).toMatch(/the system's alerts \w+ and \w+/);
+    expect(code).toBe(0);
+    await expectNothingLeft(stderr);
+  });
 
-    test('fails with 40 % errors, by its own rule, also when the script is named and shortened', async () => {
-      playground.environment.ERRORS = '40';
-      const { code, stdout, stderr } = await playground.run(
-        'run',
-        join(shop, 'k6/load.js'),
-        '--time-scale',
-        '0.75',
-        ...system,
-      );
-      expect(stdout).toContain('HighErrorRate: if this lasted, it would fire after');
-      expect(code).toBe(1);
-      const { scenario, load } = playground.record();
-      expect(scenario.load.durationMs).toBe(15_000);
-      expect(load?.exitCode).toBe(0);
-      await expectNothingLeft(stderr);
-    });
+  test('fails with 40 % errors, by its own rule, also when the script is named and shortened', async () => {
+    playground.environment.ERRORS = '40';
+    const { code, stdout, stderr } = await playground.run(
+      'run',
+      join(shop, 'k6/load.js'),
+      '--time-scale',
+      '0.75',
+      ...system,
+    );
+    expect(stdout).toContain('HighErrorRate: if this lasted, it would fire after');
+    expect(code).toBe(1);
+    const { scenario, load } = playground.record();
+    expect(scenario.load.durationMs).toBe(15_000);
+    expect(load?.exitCode).toBe(0);
+    await expectNothingLeft(stderr);
+  });
 
-    test('says why a container ends at its start', async () => {
-      playground.environment.ERRORS = 'crash';
-      const { code, stdout, stderr } = await playground.run('run', ...system);
-      expect(stdout + stderr).toMatch(/ended at its start with code 1: .*DATABASE_URL is not set/);
-      expect(code).toBe(4);
-      await expectNothingLeft(stderr);
-    });
+  test('says why a container ends at its start', async () => {
+    playground.environment.ERRORS = 'crash';
+    const { code, stdout, stderr } = await playground.run('run', ...system);
+    expect(stdout + stderr).toMatch(/ended at its start with code 1: .*DATABASE_URL is not set/);
+    expect(code).toBe(4);
+    await expectNothingLeft(stderr);
+  });
 
-    test.each(['starting api', 'running for'])('leaves nothing after Ctrl-C at "%s"', async (moment) => {
+  test.each(['starting api', 'running for'])('leaves nothing after Ctrl-C at "%s"', async (moment) => {
+    const run = playground.start('run', ...system);
+    await run.says(moment, RUN_MS);
+    run.signal('SIGINT');
+    expect((await run.ended).code).toBe(130);
+    await expectNothingLeft(run.said);
+  });
+
+  test.each(['building', 'starting api', 'running for'])(
+    'leaves nothing after a SIGKILL at "%s" and `down --all`',
+    async (moment) => {
       const run = playground.start('run', ...system);
       await run.says(moment, RUN_MS);
-      run.signal('SIGINT');
-      expect((await run.ended).code).toBe(130);
-      await expectNothingLeft(run.said);
-    });
-
-    test.each(['building', 'starting api', 'running for'])(
-      'leaves nothing after a SIGKILL at "%s" and `down --all`',
-      async (moment) => {
-        const run = playground.start('run', ...system);
-        await run.says(moment, RUN_MS);
-        run.signal('SIGKILL');
-        await run.ended;
-        const { stdout } = await playground.run('down', '--all');
-        expect(stdout).toContain('removed the Compose project');
-        await expectNothingLeft(stdout);
-      },
-    );
-  },
-);
+      run.signal('SIGKILL');
+      await run.ended;
+      const { stdout } = await playground.run('down', '--all');
+      expect(stdout).toContain('removed the Compose project');
+      await expectNothingLeft(stdout);
+    },
+  );
+});

@@ -25,12 +25,16 @@ import { Addresses, portsToPublish } from './addresses.ts';
 import { withBaseImages } from './base_images.ts';
 import { containerCluster, labelledCluster } from './container_cluster.ts';
 import { containerCommands } from './container_commands.ts';
+import { claimCopy } from './copy_place.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
-import { OwnMounts } from './mounts.ts';
+import { copySources } from './mounts/host_copies.ts';
+import { OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
+import { assertBuildsStayApart, outsideReach } from './reach/outside.ts';
+import { PortRedirect } from './reach/redirect.ts';
 import { expectationsOf, type Needed, succeeds, untilContainersReady } from './readiness.ts';
-import { claimCopy, removeCopy } from './removal.ts';
+import { removeCopy } from './removal.ts';
 import { RunningCopy } from './running_copy.ts';
 import { withScrapedContainers } from './scraped_containers.ts';
 import { answersAnywhere } from './scraped_readiness.ts';
@@ -95,8 +99,10 @@ async function startCopy(
   const reservation = await reservePorts(wanted.length);
   const publications = wanted.map((each, index) => ({ ...each, published: reservation.ports[index]! }));
   const place = claimCopy(run.journal.directory.path);
+  const redirect = new PortRedirect({ name: place.name, layout, publications, run, signal: options.signal });
   let copy: RunningCopy | undefined;
   const remove = async () => {
+    redirect.close();
     copy?.events.close();
     // A container whose log cannot be read must be removed all the same.
     const limitMs = options.signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
@@ -112,6 +118,8 @@ async function startCopy(
     const onEventsLost = () => run.journal.update({ inconclusive: [...run.journal.record.inconclusive, EVENTS_LOST] });
     copy = new RunningCopy(project, place, { ...options, projectDirectory, onEventsLost });
     const built = Object.keys(project.services).filter((name) => project.services[name]!.build !== undefined);
+    await assertBuildsStayApart(layout, built);
+    for (const message of outsideReach(layout, mounts)) run.options.emit({ type: 'warning', message });
     if (built.length > 0)
       await obtainImages(place, run.options.images, async () => {
         say(`building ${listText(built)}`);
@@ -119,7 +127,8 @@ async function startCopy(
         await copy!.compose('build');
       });
     say(`starting ${listText(layout.started)} as the project ${place.name}`);
-    await fillMounts(copy, mounts, options.signal);
+    for (const folder of await copySources(mounts, place, options.signal)) say(`the copy of ${folder} starts empty`);
+    await redirect.start(() => copy!.compose('create', '--no-build'));
     await reservation.release();
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
     for (const command of await containerCommands(project)) options.registry.commands.add(command);
@@ -134,14 +143,6 @@ async function startCopy(
     await remove();
     throw error;
   }
-}
-
-async function fillMounts(copy: RunningCopy, mounts: OwnMounts, signal: AbortSignal): Promise<void> {
-  mounts.copyFiles();
-  if (!mounts.hasFolders) return;
-  await copy.compose('create', '--no-build');
-  await copy.states();
-  await mounts.copyFolders((service) => copy.containerOf(service), signal);
 }
 
 async function readyCluster(

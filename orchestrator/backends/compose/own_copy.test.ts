@@ -1,13 +1,14 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
 import { layoutOf } from '../../inputs/compose/layout.ts';
 import type { ComposeProject } from '../../inputs/compose/project.ts';
 import { Addresses, portsToPublish } from './addresses.ts';
-import { OwnMounts } from './mounts.ts';
+import { claimCopy, copyLeftBy } from './copy_place.ts';
+import { OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy } from './own_copy.ts';
-import { claimCopy, copyLeftBy } from './removal.ts';
+import { outsideReach } from './reach/outside.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'own-copy-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -88,16 +89,57 @@ test("the copy names none of the user's containers, networks, volumes, tags and 
   expect(copy.networks).toEqual({ back: { internal: true }, default: {}, 'gameday-door-api': {} });
 });
 
-test("no container can write to the user's files", () => {
-  mounts.copyFiles();
-  const [source, file] = copy.services.api.volumes;
-  expect(source).toMatchObject({ type: 'volume', target: '/app', volume: { nocopy: true } });
-  expect(copy.services.worker.volumes).toEqual([{ ...source, read_only: true }]);
-  expect(file.source).toContain(join(folder, 'copies'));
-  expect(readFileSync(file.source, 'utf8')).toBe('mine');
-  expect(copy.services.db.volumes).toMatchObject([
-    { type: 'volume', volume: { nocopy: false } },
-    services.db.volumes[1],
+function copyWith(api: object, more: object = {}) {
+  const changed = { name: 'shop', services: { api: { expose: ['80'], ...api } }, ...more };
+  const own = layoutOf(changed, undefined, described);
+  return ownCopy({ name: 'copy', layout: own, publications: [], mounts: new OwnMounts(own, folder) });
+}
+
+test('nothing is passed on that moves a tag, ships logs or shares a limit', () => {
+  const build = { context: folder, pull: true, cache_to: ['mine'], 'x-bake': { output: 'mine' } };
+  const api = { pull_policy: 'always', logging: { driver: 'mine' }, cgroup_parent: 'mine', label_file: ['mine'] };
+  expect(JSON.stringify(copyWith({ ...api, build, labels: { backup: 'mine' } }))).not.toMatch(/mine|pull/);
+});
+
+test("a service on Docker's default bridge gets a bridge of the copy", () => {
+  const { services: copied, networks } = copyWith({ network_mode: 'bridge' });
+  expect(copied.api!.network_mode).toBeUndefined();
+  expect(networks).toEqual({ 'gameday-bridge': {} });
+});
+
+test('only the first replica runs `pre_start`, and the others wait for it', () => {
+  const [once, each] = [{ command: ['migrate'] }, { command: ['warm'], per_replica: true }];
+  expect(copyWith({ scale: 2, pre_start: [once, each] }).services).toMatchObject({
+    api: { pre_start: [once, each] },
+    'api-replica-2': { pre_start: [each], depends_on: { api: { condition: 'service_started' } } },
+  });
+});
+
+test('a fixed address is kept if a setting names it, and refused on a network that others share', () => {
+  const ipam = { config: [{ subnet: '10.9.0.0/24' }] };
+  const networks = { back: { ipv4_address: '10.9.0.5' } };
+  expect(JSON.stringify(copyWith({ networks }, { networks: { back: { ipam } } }))).not.toContain('10.9');
+  const naming = { networks, command: ['--announce', '10.9.0.5'] };
+  expect(copyWith(naming, { networks: { back: { ipam } } })).toMatchObject({
+    services: { api: { networks } },
+    networks: { back: { ipam } },
+  });
+  expect(() => copyWith(naming, { networks: { back: { ipam, driver: 'macvlan' } } })).toThrow('names 10.9.0.5');
+});
+
+test('what leads outside the copy is named, without passwords', () => {
+  writeFileSync(join(folder, 'site.conf'), '# see http://nginx.example\nproxy_pass http://pay.example:81;');
+  const environment = {
+    DATABASE_URL: 'postgres://me:p.w/d:12@x@db.example:5432/shop',
+    MAIL_HOST: 'host.docker.internal',
+    MAIL_PORT: '25',
+    OWN: 'http://db:5432,http://host.docker.internal:5432,http://localhost:80',
+  };
+  const api = { ...services.api, environment, privileged: true, volumes: [bind('site.conf', '/site.conf')] };
+  const own = layoutOf({ ...project, services: { api, db: { ...services.db, volumes: [] } } }, undefined, described);
+  expect(outsideReach(own, mounts)).toEqual([
+    'the copy of api can reach db.example:5432 (DATABASE_URL), host.docker.internal:25 (MAIL_HOST), ' +
+      "pay.example:81 (site.conf) and this machine's kernel and devices (`privileged`)",
   ]);
 });
 
@@ -135,7 +177,16 @@ test.each<[string[], object, string]>([
   [['api'], { db: { pid: 'host' } }, 'db has `pid: host`'],
   [['api'], { db: { provider: { type: 'cloud' } } }, 'db has `provider`'],
   [['api'], { db: { volumes_from: ['container:mine'] } }, 'db has `volumes_from: container:mine`'],
-  [['api'], { db: { volumes: [{ type: 'bind', source: '/dev/null', target: '/x' }] } }, 'mount it with `:ro`'],
+  [['api'], { db: { volumes: [{ type: 'bind', source: '/dev', target: '/x' }] } }, 'mount it with `:ro`'],
+  [['api'], { db: { network_mode: 'shop_default' } }, 'call other services by their names'],
+  [['api'], { db: { ipc: 'host' } }, 'use `shm_size`'],
+  [['api'], { db: { ipc: 'container:mine' } }, 'db has `ipc: container:mine`'],
+  [['api'], { db: { devices: [{ source: '/dev/fuse' }, { source: '/dev/sdb' }] } }, 'db has `devices: /dev/sdb`'],
+  [['api'], { db: { models: { chat: {} } } }, 'db has `models`'],
+  [['api'], { db: { build: { network: 'shop_default' } } }, 'db has `build.network: shop_default`'],
+  [['api'], { db: { volumes: [{ type: 'cluster', target: '/x' }] } }, 'db has `volumes.type: cluster`'],
+  [['api'], { db: { teleport: true } }, 'db has `teleport`, and Gameday does not know'],
+  [['api'], { db: { build: { push: true } } }, 'db has `build.push`, and Gameday does not know'],
 ])('%j with %j is refused', (names, changed, message) => {
   const other = { ...project, services: { ...project.services, ...changed } };
   expect(() => new OwnMounts(layoutOf(other, undefined, { compose: { file: '', services: names } }), folder)).toThrow(

@@ -1,12 +1,13 @@
 /**
  * Derives the run's own copy of a user's Compose project. The copy shares no name, port, network, volume, image tag or
  * writable file with the original, so both can run at the same time. Only a project with Gameday's labels keeps its
- * ports and addresses.
+ * ports and addresses. `inputs/compose/keys.ts` says which keys are kept as they are.
  */
 
-import type { ComposeProject, Layout, ReplicaPort, Service } from '../../inputs/index.ts';
-import { replicaNames, replicasOf } from '../../inputs/index.ts';
-import type { OwnMounts } from './mounts.ts';
+import type { ComposeProject, Layout, ReplicaPort, Service, Volume } from '../../inputs/index.ts';
+import { harmlessPart, replicasOf } from '../../inputs/index.ts';
+import type { OwnMounts } from './mounts/own_mounts.ts';
+import { OwnNetworks } from './own_networks.ts';
 
 /** A container's port with the port on loopback that leads to it. */
 export interface Publication extends ReplicaPort {
@@ -22,17 +23,12 @@ export interface CopyOptions {
 }
 
 /** A Compose file, as JSON. */
-export interface OwnCopy {
+export interface OwnCopy extends Pick<ComposeProject, 'configs' | 'secrets'> {
   readonly name: string;
   readonly services: Readonly<Record<string, Service>>;
   readonly networks: NonNullable<ComposeProject['networks']>;
   readonly volumes: Readonly<Record<string, object>>;
 }
-
-/** Fields that name something outside the project, or that the copy has in another form. */
-const DROPPED = ['container_name', 'profiles', 'scale', 'external_links', 'logging', 'mac_address', 'pull_policy'];
-/** Labels by which a proxy or an updater among the user's containers would take the copy for one of its own. */
-const FOREIGN_LABEL = /^(traefik|caddy|com\.centurylinklabs\.watchtower|autoheal|prometheus)\b/;
 
 /** Names the service for one replica. Each replica is a service of its own, so that it keeps its port when it restarts. */
 export function serviceOfReplica({ service, replica }: Pick<ReplicaPort, 'service' | 'replica'>): string {
@@ -41,11 +37,12 @@ export function serviceOfReplica({ service, replica }: Pick<ReplicaPort, 'servic
 
 export function ownCopy(options: CopyOptions): OwnCopy {
   const { project, started } = options.layout;
+  const ownNetworks = new OwnNetworks(options.layout);
   const replicas = started.flatMap((service) =>
     Array.from({ length: replicasOf(project.services[service]!) }, (_, replica) => ({ service, replica })),
   );
   const services = Object.fromEntries(
-    replicas.map((each) => [serviceOfReplica(each), copyOfService(each.service, each.replica, options)]),
+    replicas.map((each) => [serviceOfReplica(each), copyOfService(each.service, each.replica, ownNetworks, options)]),
   );
   const all = Object.values(services);
   const networks = all.flatMap((service) => Object.keys(service.networks ?? {}));
@@ -53,36 +50,44 @@ export function ownCopy(options: CopyOptions): OwnCopy {
     .flatMap((service) => service.volumes ?? [])
     .filter(({ type, source }) => type === 'volume' && source);
   return {
-    ...project,
     name: options.name,
     services,
-    networks: Object.fromEntries(networks.map((key) => [key, copyOfNetwork(key, options.layout)])),
-    volumes: Object.fromEntries(volumes.map(({ source }) => [source, {}])),
+    networks: Object.fromEntries(networks.map((key) => [key, ownNetworks.definition(key)])),
+    volumes: Object.fromEntries(volumes.map(({ source }) => [source, copyOfVolume(source!, project)])),
+    configs: project.configs,
+    secrets: project.secrets,
   };
 }
 
-/** Names, drivers and subnets are dropped, so that Docker creates new objects for the copy. */
-function copyOfNetwork(key: string, { project, labelled }: Layout): OwnCopy['networks'][string] {
-  const network = project.networks?.[key];
-  if (labelled === undefined) return { internal: network?.internal };
-  return network?.external ? network : { ...network, name: undefined };
+/** Only a volume in memory keeps its options. Others would lead to the user's disk or server. */
+function copyOfVolume(key: string, { volumes }: ComposeProject): Volume {
+  const options = volumes?.[key]?.driver_opts;
+  const isInMemory = options?.type === 'tmpfs' && !options.o?.includes('bind');
+  return { ...harmlessPart('volume', key, volumes?.[key]), ...(isInMemory && { driver_opts: options }) };
 }
 
-function copyOfService(name: string, replica: number, options: CopyOptions): Service {
+function copyOfService(name: string, replica: number, networks: OwnNetworks, options: CopyOptions): Service {
   const { layout, publications, mounts } = options;
   const service = layout.project.services[name]!;
+  const kept = harmlessPart('service', name, service);
   const ports = publications
     .filter((each) => networkOwner(layout.project, each.service) === name && each.replica === replica)
     .map(({ port, published }) => ({ target: port, published: String(published), host_ip: '127.0.0.1' }));
+  // Compose runs `pre_start` once for a service, before any replica starts. So the first replica has it, and the others wait.
+  const waitsForFirst = replica > 0 && kept.pre_start !== undefined;
   return {
-    ...without(service, DROPPED),
+    ...kept,
+    pull_policy: service.pull_policy === 'never' ? 'never' : undefined,
     ...imageOf(name, replica, options),
-    deploy: service.deploy && without(service.deploy, ['replicas']),
-    labels: Object.fromEntries(Object.entries(service.labels ?? {}).filter(([key]) => !FOREIGN_LABEL.test(key))),
+    ...networks.attach(name, replica, ports.length > 0),
+    labels: Object.fromEntries(Object.entries(service.labels ?? {}).filter(([key]) => key.startsWith('gameday.'))),
     ports: layout.labelled === undefined ? ports : service.ports,
-    volumes: service.volumes?.map((mount) => mounts.replace(mount)),
-    networks: service.network_mode === undefined ? networksOf(name, replica, ports.length > 0, layout) : undefined,
-    depends_on: dependenciesOf(service, layout),
+    volumes: kept.volumes && mounts.replace(kept.volumes),
+    pre_start: kept.pre_start?.filter((hook) => replica === 0 || hook.per_replica),
+    depends_on: {
+      ...dependenciesOf(service, layout),
+      ...(waitsForFirst && { [name]: { condition: 'service_started' } }),
+    },
     links: service.links?.filter((link) => layout.started.includes(link.split(':')[0]!)),
   };
 }
@@ -103,24 +108,7 @@ export function imageOf(name: string, replica: number, { layout, name: copy }: P
   if (builder === undefined) return {};
   const tag = `${copy}-${builder.toLowerCase()}`;
   if (builder !== name || replica > 0) return { image: tag, build: undefined, pull_policy: 'never' };
-  return { image: tag, build: without(build!, ['tags', 'cache_to']) };
-}
-
-function networksOf(
-  name: string,
-  replica: number,
-  isPublished: boolean,
-  { project, labelled }: Layout,
-): Service['networks'] {
-  const own = Object.entries(project.services[name]!.networks ?? { default: null });
-  const names = [name, ...replicaNames(project, name, replica)];
-  const networks = own.map(([key, settings]) => [
-    key,
-    { ...(labelled && settings), aliases: [...new Set([...names, ...(settings?.aliases ?? [])])] },
-  ]);
-  // Docker publishes no port of a container that is only on internal networks.
-  const needsDoor = isPublished && own.every(([key]) => project.networks?.[key]?.internal);
-  return Object.fromEntries([...networks, ...(needsDoor ? [[`gameday-door-${name}`, {}]] : [])]);
+  return { image: tag, ...harmlessPart('service', name, { build }) };
 }
 
 function dependenciesOf({ depends_on: needed = {} }: Service, { project, started }: Layout): Service['depends_on'] {
@@ -133,8 +121,4 @@ function dependenciesOf({ depends_on: needed = {} }: Service, { project, started
       ]),
     ),
   );
-}
-
-function without<Fields extends object>(fields: Fields, keys: readonly string[]): Partial<Fields> {
-  return Object.fromEntries(Object.entries(fields).filter(([key]) => !keys.includes(key))) as Partial<Fields>;
 }

@@ -3,18 +3,24 @@
 import { spawn } from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { messageOf } from '../../../basics/message_of.ts';
+import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { appendStampedLog } from '../../files/index.ts';
 import { GamedayError, withoutSecrets } from '../../model/index.ts';
 import { Child, causeIn, docker, dockerError } from '../../programs/index.ts';
 import type { ClusterOptions } from '../../run/index.ts';
 import { LOG_LINES } from '../../run/index.ts';
 import { ContainerEvents } from './container_events.ts';
+import { type CopyPlace, ofCopy } from './copy_place.ts';
+import { type HookKind, runHook } from './hooks.ts';
 import type { OwnCopy } from './own_copy.ts';
-import { type CopyPlace, ofCopy } from './removal.ts';
 
 /** Docker's default for the timeout of a health check. */
 const HEALTH_TIMEOUT_MS = 30_000;
+/** Docker's default for `stop_grace_period`. */
+const STOP_SECONDS = 10;
+const HOOK_MS = 300_000;
 const SAVED_LINES_MAX = 1_000_000;
 
 export interface ContainerState {
@@ -25,6 +31,8 @@ export interface ContainerState {
   readonly exitCode: number;
   /** The time of its last start, by Docker's clock. */
   readonly startedAt: number;
+  /** The time from its stop signal to SIGKILL. */
+  readonly stopGraceMs: number;
   /** `starting`, `healthy` or `unhealthy`; absent without a health check. */
   readonly health: string | undefined;
   /** The health check, from the Compose file or from the image. */
@@ -37,6 +45,8 @@ interface Inspected {
     readonly Labels: Readonly<Record<string, string>>;
     /** The timeout is in nanoseconds. */
     readonly Healthcheck?: { readonly Test?: readonly string[]; readonly Timeout?: number };
+    /** In seconds. */
+    readonly StopTimeout?: number;
     readonly Shell?: readonly string[];
   };
   readonly State: {
@@ -106,6 +116,7 @@ export class RunningCopy {
       status: State.Status,
       exitCode: State.ExitCode,
       startedAt: Date.parse(State.StartedAt),
+      stopGraceMs: (Config.StopTimeout ?? STOP_SECONDS) * 1000,
       health: State.Health?.Status,
       healthCheck: healthCheckOf(Config),
     }));
@@ -146,8 +157,20 @@ export class RunningCopy {
     if (cut.length === 0) throw new GamedayError('COMPOSE', `the service ${service} ${why}, so it cannot be cut off`);
     for (const [key, settings] of cut) {
       const aliases = (settings?.aliases ?? []).flatMap((alias) => ['--alias', alias]);
-      const words = isConnected ? ['connect', ...aliases] : ['disconnect'];
+      const address = settings?.ipv4_address === undefined ? [] : ['--ip', settings.ipv4_address];
+      const words = isConnected ? ['connect', ...address, ...aliases] : ['disconnect'];
       await docker(['network', ...words, networks[key]?.name ?? `${name}_${key}`, this.containerOf(service)]);
+    }
+  }
+
+  /** An interruption ends the hooks, since the copy is then removed. Throws COMPOSE if one fails. */
+  async runHooks(service: string, kind: HookKind): Promise<void> {
+    const { signal } = this.#options;
+    try {
+      for (const hook of this.#copy.services[service]![kind] ?? [])
+        await runHook(this.containerOf(service), hook, dirname(this.#file), withTimeLimit(signal, HOOK_MS));
+    } catch (error) {
+      if (!signal.aborted) throw new GamedayError('COMPOSE', `\`${kind}\` of ${service}: ${messageOf(error)}`);
     }
   }
 

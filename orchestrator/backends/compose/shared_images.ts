@@ -2,7 +2,8 @@
 
 import { docker } from '../../programs/index.ts';
 import type { SharedImages } from '../../run/index.ts';
-import { type CopyPlace, removeCopy } from './removal.ts';
+import { type CopyPlace, helperImage } from './copy_place.ts';
+import { removeCopy } from './removal.ts';
 
 /** @param build builds the images of the copy */
 export async function obtainImages(place: CopyPlace, shared: SharedImages | undefined, build: () => Promise<void>) {
@@ -14,5 +15,6 @@ export async function obtainImages(place: CopyPlace, shared: SharedImages | unde
     return;
   }
   const tags = await docker(['image', 'ls', '--format', '{{.Repository}}', '--filter', `reference=${from}-*`]);
-  for (const tag of tags.split('\n').filter(Boolean)) await docker(['tag', tag, tag.replace(from, place.name)]);
+  const built = tags.split('\n').filter((tag) => tag !== '' && !tag.startsWith(helperImage(from, '')));
+  for (const tag of built) await docker(['tag', tag, tag.replace(from, place.name)]);
 }

@@ -5,7 +5,8 @@ import type { ComposeNodes, SystemMetrics } from '../../../api/system.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { GamedayError } from '../../model/index.ts';
 import { Hosts, type ReplicaPort } from './hosts.ts';
-import type { ComposeProject, Service } from './project.ts';
+import { harmlessPart } from './keys.ts';
+import type { ComposeProject } from './project.ts';
 import { readProject } from './reading.ts';
 import { readPrometheusFile } from './scrape_file.ts';
 import { planScrapes, type ScrapePlan, type ScrapeSources } from './scrape_plan.ts';
@@ -50,7 +51,8 @@ export function layoutOf(project: ComposeProject, prometheus: string | undefined
   if (twice !== undefined) throw mistake(`\`compose.services\` has ${twice} twice`);
   const entry = namedEndpoint(project, entryWord);
   const started = startedServices(project, [...names, entry.service]);
-  for (const name of started) assertIsolable(name, project.services[name]!);
+  // This throws for a key that the copy refuses, so that `init` and `check` report it, too.
+  for (const name of started) harmlessPart('service', name, project.services[name]);
   const lacking = tested?.find((name) => !started.includes(name));
   if (lacking !== undefined)
     throw mistake(
@@ -103,21 +105,4 @@ function startedServices(project: ComposeProject, named: readonly string[]): str
   for (const name of started)
     for (const needed of Object.keys(services[name]!.depends_on ?? {}).filter(canStart)) started.add(needed);
   return [...started];
-}
-
-/** Refuses a service whose copy would share ports, volumes or processes with what runs on the machine. */
-function assertIsolable(name: string, service: Service): void {
-  const { volumes_from: volumeSources = [], provider } = service;
-  const shared = [
-    ...(['network_mode', 'pid'] as const)
-      .filter((field) => /^(host$|container:)/.test(service[field] ?? ''))
-      .map((field) => `${field}: ${service[field]}`),
-    ...(provider === undefined ? [] : ['provider']),
-    ...volumeSources.filter((source) => source.startsWith('container:')).map((source) => `volumes_from: ${source}`),
-  ];
-  if (shared.length > 0)
-    throw mistake(
-      `the service ${name} has \`${shared[0]}\`, so a run could not keep it apart from your own containers and ports: ` +
-        'change that in a second Compose file, and name both',
-    );
 }

@@ -6,7 +6,20 @@ export interface ComposeProject {
   readonly name: string;
   readonly services: Readonly<Record<string, Service>>;
   readonly networks?: Readonly<Record<string, Network | null>>;
-  readonly volumes?: Readonly<Record<string, { readonly external?: boolean } | null>>;
+  readonly volumes?: Readonly<Record<string, Volume | null>>;
+  readonly configs?: Readonly<Record<string, GivenFile>>;
+  readonly secrets?: Readonly<Record<string, GivenFile>>;
+}
+
+/** A config or a secret. */
+interface GivenFile {
+  readonly file?: string;
+  readonly content?: string;
+}
+
+export interface Volume {
+  readonly external?: boolean;
+  readonly driver_opts?: Texts;
 }
 
 export interface Network {
@@ -14,6 +27,17 @@ export interface Network {
   readonly internal?: boolean | undefined;
   readonly external?: boolean;
   readonly labels?: Texts;
+  readonly driver?: string;
+  readonly driver_opts?: Texts;
+  readonly enable_ipv6?: boolean;
+  readonly ipam?: { readonly config?: readonly { readonly subnet?: string }[] };
+}
+
+/** The place of a service on a network. */
+export interface Attachment {
+  readonly aliases?: readonly string[];
+  readonly ipv4_address?: string;
+  readonly ipv6_address?: string;
 }
 
 export interface Service {
@@ -26,6 +50,10 @@ export interface Service {
     readonly args?: Readonly<Record<string, string | null>>;
     readonly tags?: readonly string[];
     readonly additional_contexts?: Texts;
+    readonly network?: string;
+    readonly extra_hosts?: readonly string[];
+    readonly privileged?: boolean;
+    readonly entitlements?: readonly string[];
   };
   readonly command?: readonly string[] | null;
   readonly entrypoint?: readonly string[] | null;
@@ -43,13 +71,29 @@ export interface Service {
   readonly links?: readonly string[];
   readonly healthcheck?: { readonly test?: readonly string[] };
   readonly volumes?: readonly Mount[];
-  readonly volumes_from?: readonly string[];
-  readonly networks?: Readonly<Record<string, { readonly aliases?: readonly string[] } | null>>;
+  readonly configs?: readonly { readonly source: string }[];
+  readonly secrets?: readonly { readonly source: string }[];
+  readonly networks?: Readonly<Record<string, Attachment | null>>;
   readonly network_mode?: string;
-  readonly pid?: string;
+  /** Entries such as `db=10.0.0.5`. */
+  readonly extra_hosts?: readonly string[];
+  readonly dns?: readonly string[];
+  readonly privileged?: boolean;
+  readonly cap_add?: readonly string[];
+  readonly device_cgroup_rules?: readonly string[];
   readonly use_api_socket?: boolean;
-  /** A program that makes the service outside Docker, such as in a cloud. */
-  readonly provider?: object;
+  readonly pre_start?: readonly (Hook & { readonly image?: string; readonly per_replica?: boolean })[];
+  readonly post_start?: readonly Hook[];
+  readonly pre_stop?: readonly Hook[];
+}
+
+export interface Hook extends Pick<Service, 'command' | 'environment' | 'privileged'> {
+  readonly user?: string;
+  readonly working_dir?: string;
+}
+
+export interface Device {
+  readonly source: string;
 }
 
 export interface Port {
@@ -66,4 +110,6 @@ export interface Mount {
   readonly source?: string;
   readonly target: string;
   readonly read_only?: boolean;
+  readonly bind?: { readonly selinux?: string; readonly recursive?: string };
+  readonly volume?: { readonly subpath?: string };
 }

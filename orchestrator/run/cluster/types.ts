@@ -22,6 +22,8 @@ export interface ClusterNode {
   readonly containerName?: string;
   /** For a container: the time from its first start until all were ready. */
   readonly startMs?: number;
+  /** Its own time from SIGTERM to SIGKILL in a restart, and where the user sets that. */
+  readonly stopTimeout?: { readonly ms: number; readonly setting: string } | undefined;
   /** Whether it is a container that is neither a node nor a backing server. Gameday has no address of it. */
   readonly isOtherContainer?: boolean;
   /** Whether it is a container that has ended and may do so, such as a migration. Nobody waits for it. */

@@ -12,7 +12,7 @@ export interface RestartListener {
 
 /**
  * A node's own faults outlive its process: `nodeState` applies them again after a start or a resume.
- * @param stopTimeoutMs the time after SIGTERM at which a node is killed, so that a restart always finishes
+ * @param stopTimeoutMs the time after SIGTERM at which a node without a time of its own is killed, so that a restart always finishes
  */
 export function processFaults(
   nodeState: RestartListener,
@@ -58,7 +58,7 @@ export function processFaults(
   const restart = async (strike: Strike, whileDown?: (node: ClusterNode) => void) => {
     const killed: ClusterNode[] = [];
     const heal = await takeOutOfService(strike, async (node) => {
-      if ((await node.terminate(stopTimeoutMs, strike.signal)) === 'killed') {
+      if ((await node.terminate(node.stopTimeout?.ms ?? stopTimeoutMs, strike.signal)) === 'killed') {
         killed.push(node);
         strike.note({ deviation: describeKills(killed, strike.signal.aborted ? undefined : stopTimeoutMs) });
       }
@@ -107,7 +107,9 @@ function describeKills(nodes: readonly ClusterNode[], waitedMs: number | undefin
   const names = listText(nodes.map(({ name }) => name));
   const killed = nodes.length === 1 ? 'was killed' : 'were killed';
   if (waitedMs === undefined) return `${names} had not ended after SIGTERM when Gameday was interrupted, and ${killed}`;
-  return `${names} did not end within ${waitedMs / 1000} s of SIGTERM and ${killed}: \`stopWithinSeconds\` in the manifest sets that time`;
+  const times = new Set(nodes.map(({ stopTimeout }) => `${(stopTimeout?.ms ?? waitedMs) / 1000} s`));
+  const setting = nodes[0]!.stopTimeout?.setting ?? '`stopWithinSeconds` in the manifest';
+  return `${names} did not end within ${listText([...times])} of SIGTERM and ${killed}: ${setting} sets that time`;
 }
 
 /** Applies the fault to each node, and verifies that each stops answering. */

@@ -2,14 +2,13 @@
 
 import { messageOf } from '../../../../basics/message_of.ts';
 import { within } from '../../../../basics/within.ts';
-import { LINK_FILTER, obtainOwnProgram } from '../../../../tools/programs/obtain.ts';
+import { LINK_FILTER } from '../../../../tools/programs/obtain.ts';
 import { type FaultPlan, GamedayError } from '../../../model/index.ts';
-import { docker } from '../../../programs/index.ts';
-import type { Cluster, ClusterDriver, ClusterNode, ClusterOptions, RunContext } from '../../../run/index.ts';
+import type { Cluster, ClusterDriver, ClusterNode } from '../../../run/index.ts';
 import { ContainerNode } from '../container_node.ts';
-import { copyLeftBy } from '../removal.ts';
+import { copyLeftBy } from '../copy_place.ts';
+import { importHelper, obtainHelper } from '../program_image.ts';
 import { containerLinkFaults, needsFilters } from './faults.ts';
-import { importFilterImage } from './filter.ts';
 import { ContainerNetwork, type Member } from './network.ts';
 
 const START_MS = 120_000;
@@ -24,7 +23,7 @@ export function withLinkFaults(driver: ClusterDriver): ClusterDriver {
       const { faults } = run.options.loaded.scenario;
       const plans = faults.filter((plan) => needsFilters(plan, faults));
       if (plans.length === 0) return driver.start(options, run);
-      const folder = await filterFolder(options, run);
+      const program = await obtainHelper(LINK_FILTER, run, options.signal);
       const cluster = await driver.start(options, run);
       const copy = copyLeftBy(run.journal.directory.path)!.name;
       const network = new ContainerNetwork(copy, cluster.all.map(memberOf), sendersOf(plans, cluster));
@@ -33,7 +32,7 @@ export function withLinkFaults(driver: ClusterDriver): ClusterDriver {
         await cluster.stop(graceMs);
       };
       try {
-        await importFilterImage(copy, folder, options.signal);
+        await importHelper(copy, program, options.signal);
         await within(START_MS, 'starting the filters', () => network.update(), options.signal);
       } catch (error) {
         await stop(0);
@@ -48,16 +47,6 @@ export function withLinkFaults(driver: ClusterDriver): ClusterDriver {
       return { ...driver.faults?.(members), ...(network && containerLinkFaults(network, members)) };
     },
   };
-}
-
-/** Returns the folder with the filter's program for the machine on which Docker runs containers. */
-async function filterFolder({ signal }: ClusterOptions, { options }: RunContext): Promise<string> {
-  const architecture = (await docker(['version', '--format', '{{.Server.Arch}}'], { signal })).trim();
-  const { folder } = await obtainOwnProgram(LINK_FILTER, architecture, {
-    signal,
-    onProgress: (progress) => options.emit({ type: 'tool', progress }),
-  });
-  return folder;
 }
 
 function memberOf(node: ClusterNode): Member {

@@ -4,20 +4,16 @@
  * Partitions and latencies between real containers, as the containers themselves measure them. It needs a Docker daemon with
  * Compose on Linux. No registry is asked: the image is empty, and the containers run this machine's Node.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { describeWith } from '../../../../basics/testing/needs.ts';
 import { until } from '../../../../basics/until.ts';
 import { writeRepository } from '../../../init/testing/repository.ts';
 import type { RunRecord } from '../../../model/index.ts';
 import { Playground } from '../../../testing/cli.ts';
-
-const works = (...words: string[]) => spawnSync('docker', words, { env: process.env }).status === 0;
-const docker = (words: string[], input?: Buffer) =>
-  execFileSync('docker', words, { env: process.env, input, encoding: 'utf8', stdio: 'pipe' });
+import { describeWithDocker, docker, importEmptyImage, SYSTEM_MOUNTS } from '../testing/docker.ts';
 
 const IMAGE = `links-${randomBytes(4).toString('hex')}`;
 const RUN_MS = 300_000;
@@ -67,11 +63,10 @@ interface Trip {
 }
 
 function composeFile(): string {
-  const system = ['/usr', '/lib', '/lib64'].filter(existsSync).map((folder) => `${folder}:${folder}:ro`);
   const service = (networks: string[], ...peers: string[]) => ({
     image: IMAGE,
     command: ['/node', '/app/program.mjs', ...peers],
-    volumes: [...system, `${process.execPath}:/node:ro`, './app:/app:ro'],
+    volumes: [...SYSTEM_MOUNTS, './app:/app:ro'],
     networks,
     expose: ['3000'],
     sysctls: { 'net.ipv4.conf.all.rp_filter': 1 },
@@ -101,134 +96,130 @@ faults:
   - { name: db-dies, after: lasting, wait: 1s, kill: db, heal_after: 1s }
 `;
 
-describeWith('docker', process.platform === 'linux' && works('compose', 'version') && works('ps'))(
-  'faults between services',
-  () => {
-    const playground = new Playground();
-    const shop = join(playground.directory, 'shop');
-    const run = ['run', '--system', join(shop, 'system.ts')];
-    const REPLICAS = ['api', 'api-replica-2'];
-    let record: RunRecord;
-    let ended: Awaited<ReturnType<Playground['run']>>;
-    let logs: string;
+describeWithDocker('faults between services', () => {
+  const playground = new Playground();
+  const shop = join(playground.directory, 'shop');
+  const run = ['run', '--system', join(shop, 'system.ts')];
+  const REPLICAS = ['api', 'api-replica-2'];
+  let record: RunRecord;
+  let ended: Awaited<ReturnType<Playground['run']>>;
+  let logs: string;
 
-    const fault = (name: string) => record.faults.find((each) => each.name === name)!;
+  const fault = (name: string) => record.faults.find((each) => each.name === name)!;
 
-    function trips(from: string, to: string, protocol = 'tcp'): Trip[] {
-      const lines = readFileSync(join(logs, `container-${from}.log`), 'utf8').split('\n');
-      const all = lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line) as Trip);
-      return all.filter((trip) => trip.to === to && trip.protocol === protocol);
-    }
+  function trips(from: string, to: string, protocol = 'tcp'): Trip[] {
+    const lines = readFileSync(join(logs, `container-${from}.log`), 'utf8').split('\n');
+    const all = lines.filter((line) => line.startsWith('{')).map((line) => JSON.parse(line) as Trip);
+    return all.filter((trip) => trip.to === to && trip.protocol === protocol);
+  }
 
-    /** The round trips that were complete in the second half of a fault. In the first, it may still be injected. */
-    function during(name: string, all: readonly Trip[]): Trip[] {
-      const { injectedAt = 0, healedAt = 0 } = fault(name);
-      return all.filter(({ sentAt, ms }) => sentAt > (injectedAt + healedAt) / 2 && sentAt + ms < healedAt);
-    }
+  /** The round trips that were complete in the second half of a fault. In the first, it may still be injected. */
+  function during(name: string, all: readonly Trip[]): Trip[] {
+    const { injectedAt = 0, healedAt = 0 } = fault(name);
+    return all.filter(({ sentAt, ms }) => sentAt > (injectedAt + healedAt) / 2 && sentAt + ms < healedAt);
+  }
 
-    /** The number of delays in the quickest round trip. A busy machine only makes round trips slower. */
-    const delays = (some: readonly Trip[]) => Math.floor(Math.min(...some.map(({ ms }) => ms + 1)) / DELAY_MS);
+  /** The number of delays in the quickest round trip. A busy machine only makes round trips slower. */
+  const delays = (some: readonly Trip[]) => Math.floor(Math.min(...some.map(({ ms }) => ms + 1)) / DELAY_MS);
 
-    function leftBy(said: string): string {
-      const [copy] = /gameday-[0-9a-f]{12}/.exec(said)!;
-      const listings = [['ps', '--all', '--no-trunc'], ['network', 'ls'], ['images']];
-      const lines = listings.flatMap((words) => docker(words).split('\n'));
-      return lines.filter((line) => line.includes(copy)).join('\n');
-    }
+  function leftBy(said: string): string {
+    const [copy] = /gameday-[0-9a-f]{12}/.exec(said)!;
+    const listings = [['ps', '--all', '--no-trunc'], ['network', 'ls'], ['images']];
+    const lines = listings.flatMap((words) => docker(words).split('\n'));
+    return lines.filter((line) => line.includes(copy)).join('\n');
+  }
 
-    beforeAll(async () => {
-      // Two blocks of zeros are an empty archive.
-      docker(['import', '-', IMAGE], Buffer.alloc(1024));
-      writeRepository(shop, { 'compose.yaml': composeFile(), 'app/program.mjs': PROGRAM });
-      expect(await playground.run('init', shop)).toMatchObject({ code: 0 });
-      writeRepository(shop, { 'compose.yaml': undefined, 'scenarios/load.yaml': SCENARIO });
-      ended = await playground.run(...run);
-      if (ended.code === 2 || ended.code === 4) throw new Error(ended.stderr);
-      record = playground.record();
-      logs = join(playground.runDirectory, 'logs');
-    }, RUN_MS);
+  beforeAll(async () => {
+    importEmptyImage(IMAGE);
+    writeRepository(shop, { 'compose.yaml': composeFile(), 'app/program.mjs': PROGRAM });
+    expect(await playground.run('init', shop)).toMatchObject({ code: 0 });
+    writeRepository(shop, { 'compose.yaml': undefined, 'scenarios/load.yaml': SCENARIO });
+    ended = await playground.run(...run);
+    if (ended.code === 2 || ended.code === 4) throw new Error(ended.stderr);
+    record = playground.record();
+    logs = join(playground.runDirectory, 'logs');
+  }, RUN_MS);
 
-    afterAll(async () => {
-      docker(['rmi', IMAGE]);
-      await playground.remove();
-    });
+  afterAll(async () => {
+    docker(['rmi', IMAGE]);
+    await playground.remove();
+  });
 
-    test.each(REPLICAS)('a latency delays the open connection of %s both ways, and ends with its heal', (api) => {
-      const { injectedAt = 0, healedAt = 0, effect } = fault('pair');
-      const all = trips(api, 'db').filter(({ sentAt }) => sentAt < fault('answers').injectedAt!);
-      expect(delays(all.filter(({ sentAt }) => sentAt < injectedAt))).toBe(0);
-      expect(delays(during('pair', all))).toBe(2);
-      expect(delays(all.filter(({ sentAt }) => sentAt > healedAt))).toBe(0);
-      expect(during('pair', all)[0]!.connectedAt).toBeLessThan(injectedAt);
-      expect(all.at(-1)!.connectedAt).toBeLessThan(injectedAt);
-      expect(delays(during('pair', trips(api, 'db', 'udp')))).toBe(2);
-      expect(effect).toMatch(/^\d+ packets were delayed$/);
-    });
+  test.each(REPLICAS)('a latency delays the open connection of %s both ways, and ends with its heal', (api) => {
+    const { injectedAt = 0, healedAt = 0, effect } = fault('pair');
+    const all = trips(api, 'db').filter(({ sentAt }) => sentAt < fault('answers').injectedAt!);
+    expect(delays(all.filter(({ sentAt }) => sentAt < injectedAt))).toBe(0);
+    expect(delays(during('pair', all))).toBe(2);
+    expect(delays(all.filter(({ sentAt }) => sentAt > healedAt))).toBe(0);
+    expect(during('pair', all)[0]!.connectedAt).toBeLessThan(injectedAt);
+    expect(all.at(-1)!.connectedAt).toBeLessThan(injectedAt);
+    expect(delays(during('pair', trips(api, 'db', 'udp')))).toBe(2);
+    expect(effect).toMatch(/^\d+ packets were delayed$/);
+  });
 
-    test('a pair keeps its links to all others, and k6 reaches it', () => {
-      expect(delays(during('pair', trips('api', 'cache')))).toBe(0);
-      expect(delays(during('pair', trips('worker', 'db')))).toBe(0);
-      expect(ended.stdout).toMatch(/requests to .*: all served/);
-    });
+  test('a pair keeps its links to all others, and k6 reaches it', () => {
+    expect(delays(during('pair', trips('api', 'cache')))).toBe(0);
+    expect(delays(during('pair', trips('worker', 'db')))).toBe(0);
+    expect(ended.stdout).toMatch(/requests to .*: all served/);
+  });
 
-    test('a single service is slow for all others, on each of its networks, and only in the direction given', () => {
-      for (const from of [...REPLICAS, 'worker']) expect(delays(during('answers', trips(from, 'db')))).toBe(1);
-      expect(delays(during('answers', trips('api', 'cache')))).toBe(0);
-    });
+  test('a single service is slow for all others, on each of its networks, and only in the direction given', () => {
+    for (const from of [...REPLICAS, 'worker']) expect(delays(during('answers', trips(from, 'db')))).toBe(1);
+    expect(delays(during('answers', trips('api', 'cache')))).toBe(0);
+  });
 
-    test('a partition cuts only the replica that it names, and its connection goes on after the heal', () => {
-      const { injectedAt = 0, healedAt = 0, effect } = fault('cut');
-      const all = trips('api-replica-2', 'db');
-      expect(during('cut', all)).toEqual([]);
-      expect(during('cut', trips('api-replica-2', 'db', 'udp'))).toEqual([]);
-      expect(all.find(({ sentAt, ms }) => sentAt + ms > healedAt)!.connectedAt).toBeLessThan(injectedAt);
-      expect(delays(during('cut', trips('api', 'db')))).toBe(0);
-      expect(delays(during('cut', trips('api-replica-2', 'cache')))).toBe(0);
-      expect(effect).toMatch(/^\d+ packets were dropped$/);
-    });
+  test('a partition cuts only the replica that it names, and its connection goes on after the heal', () => {
+    const { injectedAt = 0, healedAt = 0, effect } = fault('cut');
+    const all = trips('api-replica-2', 'db');
+    expect(during('cut', all)).toEqual([]);
+    expect(during('cut', trips('api-replica-2', 'db', 'udp'))).toEqual([]);
+    expect(all.find(({ sentAt, ms }) => sentAt + ms > healedAt)!.connectedAt).toBeLessThan(injectedAt);
+    expect(delays(during('cut', trips('api', 'db')))).toBe(0);
+    expect(delays(during('cut', trips('api-replica-2', 'cache')))).toBe(0);
+    expect(effect).toMatch(/^\d+ packets were dropped$/);
+  });
 
-    test('a fault holds for a container that another fault has started again', () => {
-      const last = during('lasting', trips('api', 'db')).slice(-3);
-      expect(last[0]!.connectedAt).toBeGreaterThan(fault('db-dies').healedAt!);
-      expect(delays(last)).toBe(2);
-      expect(fault('lasting').effect).toContain('db started again');
-    });
+  test('a fault holds for a container that another fault has started again', () => {
+    const last = during('lasting', trips('api', 'db')).slice(-3);
+    expect(last[0]!.connectedAt).toBeGreaterThan(fault('db-dies').healedAt!);
+    expect(delays(last)).toBe(2);
+    expect(fault('lasting').effect).toContain('db started again');
+  });
 
-    test('a fault that no packet met makes the run inconclusive', () => {
-      const objections = record.faults.filter(({ noEffect, error }) => noEffect ?? error);
-      expect(objections).toMatchObject([{ name: 'idle', noEffect: expect.stringContaining('no packet met it') }]);
-      expect(ended.code).toBe(3);
-      expect(leftBy(ended.stderr)).toBe('');
-    });
+  test('a fault that no packet met makes the run inconclusive', () => {
+    const objections = record.faults.filter(({ noEffect, error }) => noEffect ?? error);
+    expect(objections).toMatchObject([{ name: 'idle', noEffect: expect.stringContaining('no packet met it') }]);
+    expect(ended.code).toBe(3);
+    expect(leftBy(ended.stderr)).toBe('');
+  });
 
-    test('Ctrl-C during a fault leaves no filter', async () => {
-      const interrupted = playground.start(...run);
-      await interrupted.says('pair: ', RUN_MS);
-      interrupted.signal('SIGINT');
-      expect((await interrupted.ended).code).toBe(130);
-      // On a busy machine, the removal goes on after the command has ended.
-      await until(() => leftBy(interrupted.said) === '', { what: 'the removal of the copy', everyMs: 500 });
-      expect(playground.processes()).toEqual([]);
-    });
+  test('Ctrl-C during a fault leaves no filter', async () => {
+    const interrupted = playground.start(...run);
+    await interrupted.says('pair: ', RUN_MS);
+    interrupted.signal('SIGINT');
+    expect((await interrupted.ended).code).toBe(130);
+    // On a busy machine, the removal goes on after the command has ended.
+    await until(() => leftBy(interrupted.said) === '', { what: 'the removal of the copy', everyMs: 500 });
+    expect(playground.processes()).toEqual([]);
+  });
 
-    test('a Docker that gives the filters no NET_ADMIN ends the run before the load', async () => {
-      const real = execFileSync('sh', ['-c', 'command -v docker'], { env: process.env, encoding: 'utf8' }).trim();
-      const withoutCapability = `#!/bin/sh
+  test('a Docker that gives the filters no NET_ADMIN ends the run before the load', async () => {
+    const real = execFileSync('sh', ['-c', 'command -v docker'], { env: process.env, encoding: 'utf8' }).trim();
+    const withoutCapability = `#!/bin/sh
 for word; do shift; case $word in NET_ADMIN) set -- "$@" NET_RAW ;; *) set -- "$@" "$word" ;; esac; done
 exec '${real}' "$@"
 `;
-      const folder = join(playground.directory, 'bin');
-      mkdirSync(folder);
-      writeFileSync(join(folder, 'docker'), withoutCapability, { mode: 0o755 });
-      playground.environment.PATH = folder + delimiter + process.env.PATH;
-      const { code, stdout, stderr } = await playground.run(...run);
-      expect(stdout + stderr).toMatch(
-        /the fault "pair" \(latency\) needs filters .* veth device: operation not permitted/,
-      );
-      expect(stdout + stderr).toContain('use `pause` or `kill`');
-      expect(code).toBe(4);
-      expect(playground.record().load).toBeNull();
-      expect(leftBy(stderr)).toBe('');
-    });
-  },
-);
+    const folder = join(playground.directory, 'bin');
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'docker'), withoutCapability, { mode: 0o755 });
+    playground.environment.PATH = folder + delimiter + process.env.PATH;
+    const { code, stdout, stderr } = await playground.run(...run);
+    expect(stdout + stderr).toMatch(
+      /the fault "pair" \(latency\) needs filters .* veth device: operation not permitted/,
+    );
+    expect(stdout + stderr).toContain('use `pause` or `kill`');
+    expect(code).toBe(4);
+    expect(playground.record().load).toBeNull();
+    expect(leftBy(stderr)).toBe('');
+  });
+});

@@ -1,0 +1,53 @@
+/** Names the copy of a project and its objects in Docker. */
+
+import { randomBytes } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** This folder stays in the run directory for as long as any object of the copy may exist. */
+const FOLDER = 'compose';
+const NAME_FILE = 'project.txt';
+/** Only a name of this form is ever removed, whatever a run directory says. */
+const NAME = /^gameday-[0-9a-f]{12}$/;
+
+export interface CopyPlace {
+  readonly name: string;
+  /** The folder for the copy's files. They may hold secrets, and are removed with the copy. */
+  readonly folder: string;
+}
+
+/** Chooses a new name, and records it before Docker makes anything. */
+export function claimCopy(runDirectory: string): CopyPlace {
+  const place = { name: `gameday-${randomBytes(6).toString('hex')}`, folder: join(runDirectory, FOLDER) };
+  mkdirSync(place.folder, { mode: 0o700 });
+  writeFileSync(join(place.folder, NAME_FILE), place.name);
+  return place;
+}
+
+/** Returns the copy that a run has left behind, if any. */
+export function copyLeftBy(runDirectory: string): CopyPlace | undefined {
+  const folder = join(runDirectory, FOLDER);
+  const file = join(folder, NAME_FILE);
+  const name = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  return NAME.test(name) ? { name, folder } : undefined;
+}
+
+/** The words that restrict a listing of Docker to the copy. */
+export function ofCopy(name: string): string[] {
+  return ['--filter', `label=com.docker.compose.project=${name}`];
+}
+
+/** The label of the containers that filter the packets of the copy's containers. They are no part of the Compose project. */
+export function filterLabel(name: string): string {
+  return `gameday.filter=${name}`;
+}
+
+/** The label of Gameday's other containers. They are removed after those of the copy. */
+export function helperLabel(name: string): string {
+  return `gameday.helper=${name}`;
+}
+
+/** The image has the prefix of the copy's images, so it is removed with them. */
+export function helperImage(name: string, program: string): string {
+  return `${name}-gameday-helper-${program}`;
+}

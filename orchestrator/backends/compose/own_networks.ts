@@ -1,0 +1,92 @@
+/** The networks of a project's copy. They are new, and keep their subnets only if the services rely on fixed addresses. */
+
+import { BlockList, isIPv4 } from 'node:net';
+import {
+  type Attachment,
+  harmlessPart,
+  type Layout,
+  type Network,
+  replicaNames,
+  SECOND_FILE,
+  type Service,
+} from '../../inputs/index.ts';
+import { GamedayError } from '../../model/index.ts';
+import { settingsOf } from './reach/named_hosts.ts';
+
+/** Takes the place of Docker's default bridge, on which the user's containers may be. */
+const OWN_BRIDGE = 'gameday-bridge';
+/** Matches the options of a bridge that concern only its own traffic. */
+const HARMLESS_OPTION = /^com\.docker\.network\.(driver\.mtu|bridge\.enable_(icc|ip_masquerade))$/;
+
+export class OwnNetworks {
+  readonly #layout: Layout;
+  /** The keys of the networks that keep their subnets and fixed addresses. */
+  readonly #fixed: readonly string[];
+
+  /** @throws COMPOSE if a service relies on an address that the copy cannot have */
+  constructor(layout: Layout) {
+    this.#layout = layout;
+    const keys = Object.keys(layout.project.networks ?? {});
+    this.#fixed = layout.labelled ? keys : keys.filter((key) => needsAddresses(layout, key));
+  }
+
+  definition(key: string): Network {
+    const network = this.#layout.project.networks?.[key] ?? {};
+    if (this.#layout.labelled) return network.external ? network : { ...network, name: undefined };
+    const options = Object.entries(network.driver_opts ?? {}).filter(([name]) => HARMLESS_OPTION.test(name));
+    return {
+      ...harmlessPart('network', key, network),
+      ...(options.length > 0 && { driver_opts: Object.fromEntries(options) }),
+      ...(this.#fixed.includes(key) && { ipam: { config: network.ipam?.config }, enable_ipv6: network.enable_ipv6 }),
+    };
+  }
+
+  /** Returns the keys that put a replica on its networks, under the names that it has in the original. */
+  attach(name: string, replica: number, isPublished: boolean): Pick<Service, 'networks' | 'network_mode'> {
+    const { project } = this.#layout;
+    const service = project.services[name]!;
+    const { network_mode: mode, networks: kept } = harmlessPart('service', name, service);
+    if (mode === 'none' || mode?.startsWith('service:')) return { network_mode: mode, networks: undefined };
+    const own = mode === undefined ? (service.networks ?? { default: null }) : { [OWN_BRIDGE]: null };
+    const networks: Record<string, Attachment> = {};
+    for (const [key, settings] of Object.entries<Attachment | null>(own)) {
+      const { aliases = [], ipv4_address, ipv6_address } = settings ?? {};
+      networks[key] = {
+        ...kept?.[key],
+        ...(this.#fixed.includes(key) && { ipv4_address, ipv6_address }),
+        aliases: [...new Set([name, ...replicaNames(project, name, replica), ...aliases])],
+      };
+    }
+    // Docker publishes no port of a container that is only on internal networks.
+    if (isPublished && Object.keys(own).every((key) => project.networks?.[key]?.internal))
+      networks[`gameday-door-${name}`] = {};
+    return { network_mode: undefined, networks };
+  }
+}
+
+/** Whether a setting names a fixed address on the network, or an address in its subnet. */
+function needsAddresses({ project, started }: Layout, key: string): boolean {
+  const { ipam, external, driver = 'bridge' } = project.networks![key] ?? {};
+  const isOwnBridge = !external && driver === 'bridge';
+  const addresses = new BlockList();
+  for (const { networks } of Object.values(project.services)) {
+    const address = networks?.[key]?.ipv4_address ?? '';
+    if (isIPv4(address)) addresses.addAddress(address);
+  }
+  for (const { subnet = '' } of ipam?.config ?? []) {
+    const [base = '', bits] = subnet.split('/');
+    if (isOwnBridge && isIPv4(base)) addresses.addSubnet(base, Number(bits));
+  }
+  if (addresses.rules.length === 0) return false;
+  for (const name of started) {
+    const service = project.services[name]!;
+    const texts = [...settingsOf(project, service).map(({ text }) => text), service.extra_hosts, service.dns];
+    const named = texts.join(' ').match(/\b\d+(\.\d+){3}\b/g) ?? [];
+    const address = named.find((each) => addresses.check(each));
+    if (address === undefined) continue;
+    if (isOwnBridge) return true;
+    const problem = `the service ${name} names ${address}, which is your own container on the network ${key}`;
+    throw new GamedayError('COMPOSE', `${problem}: use the name of that service. ${SECOND_FILE}`);
+  }
+  return false;
+}

@@ -1,0 +1,23 @@
+/** Makes images of Gameday's own programs, for the containers that run next to those of a copy. No registry is asked. */
+
+import { Readable } from 'node:stream';
+import { type OwnProgram, obtainOwnProgram, type Program } from '../../../tools/programs/obtain.ts';
+import { docker } from '../../programs/index.ts';
+import type { RunContext } from '../../run/index.ts';
+import { helperImage } from './copy_place.ts';
+
+/** Builds a program for the machine on which Docker runs containers, or finds it in the cache. */
+export async function obtainHelper(own: OwnProgram, { options }: RunContext, signal: AbortSignal): Promise<Program> {
+  const architecture = (await docker(['version', '--format', '{{.Server.Arch}}'], { signal })).trim();
+  return obtainOwnProgram(own, architecture, {
+    signal,
+    onProgress: (progress) => options.emit({ type: 'tool', progress }),
+  });
+}
+
+/** Makes an image that holds only the program. */
+export async function importHelper(copy: string, { name, folder }: Program, signal: AbortSignal): Promise<void> {
+  const { create } = await import('tar');
+  const input = Readable.from(create({ cwd: folder, portable: true }, [name]));
+  await docker(['import', '-', helperImage(copy, name)], { input, signal });
+}

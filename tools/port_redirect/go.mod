@@ -1,0 +1,3 @@
+module gameday/port_redirect
+
+go 1.21
