@@ -1,6 +1,6 @@
 /**
  * Builds the programs in Go and Rust under `benchmarks/` into the tool cache, once for each state of their source. A build
- * resolves with the binary's path, or with null if the compiler is not on the PATH. It rejects with the compiler's output.
+ * resolves with the binary's path, or with null if the compiler cannot be had. It rejects with the compiler's output.
  */
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -8,12 +8,20 @@ import { existsSync, readdirSync } from 'node:fs';
 import { copyFile, mkdir, readFile, rename, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
+import { needOfModule } from '../tools/go_compiler.ts';
 import { findOnPath } from '../tools/locate.ts';
+import { obtainGo } from '../tools/obtain.ts';
 import { cacheDirectory } from '../tools/places.mjs';
+import { Unobtainable } from '../tools/programs/types.ts';
 import { thisMachine } from '../tools/surroundings.ts';
 
+interface Compiler {
+  readonly path: string;
+  readonly variables?: Readonly<Record<string, string>>;
+}
+
 interface Build {
-  readonly compiler: string;
+  readonly compiler: (project: string) => Promise<Compiler | undefined>;
   readonly binary: string;
   /** All files that the result depends on, relative to the project. */
   readonly sources: readonly string[];
@@ -27,7 +35,7 @@ interface Build {
 export function buildGoModule(name: string): Promise<string | null> {
   const files = readdirSync(join(import.meta.dirname, name)).filter((file) => file.endsWith('.go'));
   return buildOnce(name, {
-    compiler: 'go',
+    compiler: goFor,
     binary: basename(name),
     sources: ['go.mod', 'go.sum', ...files.sort()],
     arguments: (target) => ['build', '-mod=readonly', '-trimpath', '-buildvcs=false', '-o', target, '.'],
@@ -39,7 +47,7 @@ export function buildGoModule(name: string): Promise<string | null> {
 /** @param binary the name of the package */
 export function buildCargoProject(name: string, binary: string): Promise<string | null> {
   return buildOnce(name, {
-    compiler: 'cargo',
+    compiler: findCargo,
     binary,
     sources: ['Cargo.toml', 'Cargo.lock', 'src/main.rs'],
     // Keeps Cargo's intermediate files in the target directory, out of the project.
@@ -48,21 +56,33 @@ export function buildCargoProject(name: string, binary: string): Promise<string 
   });
 }
 
+function goFor(project: string): Promise<Compiler | undefined> {
+  return obtainGo(needOfModule(project)).catch((error: unknown) => {
+    if (error instanceof Unobtainable) return undefined;
+    throw error;
+  });
+}
+
+async function findCargo(): Promise<Compiler | undefined> {
+  const path = await findOnPath('cargo', thisMachine());
+  return path === undefined ? undefined : { path };
+}
+
 async function buildOnce(name: string, build: Build): Promise<string | null> {
-  const compiler = await findOnPath(build.compiler, thisMachine());
-  if (!compiler) return null;
   const project = join(import.meta.dirname, name);
   const hash = createHash('sha256');
   for (const file of build.sources) hash.update(await readFile(join(project, file)));
   const directory = join(cacheDirectory(process.env), name.replaceAll('_', '-'), hash.digest('hex').slice(0, 12));
   const built = join(directory, build.binary);
   if (existsSync(built)) return built;
+  const compiler = await build.compiler(project);
+  if (!compiler) return null;
   await mkdir(directory, { recursive: true });
   // Two builds at once have separate targets. The later one replaces the result of the earlier one, which is the same.
   const target = `${built}.${process.pid}`;
   try {
-    const env = { ...process.env, ...build.environment };
-    await promisify(execFile)(compiler, build.arguments(target), { cwd: project, env });
+    const env = { ...process.env, ...compiler.variables, ...build.environment };
+    await promisify(execFile)(compiler.path, build.arguments(target), { cwd: project, env });
     await copyFile(build.result(target), `${target}.done`);
     await rename(`${target}.done`, built);
   } finally {

@@ -75,7 +75,7 @@ async function main(): Promise<void> {
       `expected [--failed-cas ${CHOICES.failedCas.join('|')}] [--rounds N] [--per-key N] [--gameday PATH] [FILE…]`,
     );
   const binary = await buildGoModule('porcupine');
-  if (binary === null) return console.error(`skipped: ${PORCUPINE} is built with Go, and Go is not on the PATH`);
+  if (binary === null) return console.error(`skipped: ${PORCUPINE} is built with Go, and no current Go was found`);
   using folder = mkdtempDisposableSync(join(tmpdir(), 'gameday-benchmark-'));
   const files = positionals.length > 0 ? positionals : [join(folder.path, 'history.edn')];
   if (positionals.length === 0) writeFileSync(files[0]!, easyHistory(EASY_OPERATIONS, perKey));

@@ -1,8 +1,11 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
-import { cpSync, linkSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, linkSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
+import { isOnPath, testWith } from '../basics/testing/needs.ts';
+import { writeExecutable } from '../tools/testing/folders.ts';
+import { WITHOUT_LIBATOMIC } from '../tools/testing/machine.ts';
 
 const project = mkdtempSync(join(tmpdir(), 'gameday-handover-'));
 /** A Node that plays an older one: the same binary elsewhere, whose version the command misstates. */
@@ -35,6 +38,9 @@ beforeAll(() => {
   writeFileSync(join(project, 'bin/stress_node.mjs'), COMMAND);
   writeFileSync(join(project, 'services/kv/main.ts'), MAIN);
   symlinkSync(join(root, 'node_modules'), join(project, 'node_modules'));
+  // Where the machine lacks this library, Gameday's Node has it in its own folder.
+  const library = join(dirname(process.execPath), 'libatomic.so.1');
+  if (existsSync(library)) cpSync(library, join(project, 'libatomic.so.1'));
   try {
     linkSync(process.execPath, olderNode);
   } catch {
@@ -82,7 +88,9 @@ describe.each(['in place', 'as a child'])('an older Node hands over, %s', (way) 
     expect(await ended(child)).toMatchObject({ code: 7, signal: null });
   });
 
-  test('pkill by flags finds the real process and only that, and the command ends with it', async () => {
+  const withPkill = testWith('pkill', isOnPath('pkill'));
+
+  withPkill('pkill by flags finds the real process and only that, and the command ends with it', async () => {
     const child = start(way, ['wait', '--port', `${process.pid}8082`]);
     const pattern = `stress_node.*--port ${process.pid}8082`;
     const found = new Promise<number[]>((resolve) =>
@@ -120,12 +128,22 @@ test.each<[string, object]>([
   expect(JSON.parse(stdout)).toMatchObject({ direct: true, rest: ['--port', '1'] });
 });
 
-test('a Node that is too old and named by GAMEDAY_NODE is refused in one line', () => {
-  const env = { ...process.env, GAMEDAY_NODE: olderNode };
-  const { stderr, status } = spawnSync(olderNode, [join(project, 'bin/stress_node.mjs')], { env, encoding: 'utf8' });
+test('a Node that is too old and named by GAMEDAY_NODE is refused in one line, also behind a link', () => {
+  const link = join(project, 'link-to-older-node');
+  symlinkSync(olderNode, link);
+  const options = { env: { ...process.env, GAMEDAY_NODE: link }, encoding: 'utf8', timeout: 60_000 } as const;
+  const { stderr, status } = spawnSync(olderNode, [join(project, 'bin/stress_node.mjs')], options);
   expect(stderr).toMatch(
     /^\S+older-node is Node v22\.0\.0, too old: GAMEDAY_NODE has to name Node 26\.10 or later\.\n$/,
   );
+  expect(status).toBe(4);
+});
+
+test('a Node that lacks a library is refused with the cause', () => {
+  cpSync(join(import.meta.dirname, '../tools/start_failure.mjs'), join(project, 'tools/start_failure.mjs'));
+  const env = { ...process.env, GAMEDAY_NODE: writeExecutable(project, 'broken-node', WITHOUT_LIBATOMIC) };
+  const { stderr, status } = spawnSync(olderNode, [join(project, 'bin/stress_node.mjs')], { env, encoding: 'utf8' });
+  expect(stderr).toMatch(/needs the library libatomic.so.1, which is not installed: .*install.* libatomic/);
   expect(status).toBe(4);
 });
 

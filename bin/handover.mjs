@@ -1,7 +1,7 @@
 // What the commands in this folder share: plain JavaScript that any Node can run. An installed package holds compiled
 // JavaScript for every supported Node. A clone holds TypeScript, which only a current Node runs as it stands: there this
 // finds the pinned Node, and hands over to it.
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import module from 'node:module';
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -49,11 +49,28 @@ function isAtLeast(wanted, version) {
   return major > wanted.major || (major === wanted.major && minor >= wanted.minor);
 }
 
-/** Path of the Node that runs the source: `GAMEDAY_NODE`, or the pinned one in the cache of tools; undefined when it is not there. */
+/**
+ * Path of the Node that runs the source: `GAMEDAY_NODE`, or the pinned one in the cache of tools. Undefined when that is not there or
+ * does not start, as in a cache that was filled on another machine.
+ */
 export async function sourceNode() {
-  if (process.env.GAMEDAY_NODE) return process.env.GAMEDAY_NODE;
-  const { cachedNode } = await import('../tools/places.mjs');
-  return cachedNode(process.env);
+  const named = process.env.GAMEDAY_NODE;
+  const node = named || (await import('../tools/places.mjs')).cachedNode(process.env);
+  if (!node) return undefined;
+  // Once this process has replaced itself, nothing is left to explain a failure.
+  const { spawnSync } = await import('node:child_process');
+  const { status, signal, stderr, error } = spawnSync(node, ['--version'], { encoding: 'utf8' });
+  if (status === 0) return node;
+  if (!named) return undefined;
+  const { explainStartFailure } = await import('../tools/start_failure.mjs');
+  const failure = explainStartFailure(node, { code: error?.code, signal, stderr });
+  if (failure) refuse(`${failure.message}: ${failure.remedy}, or unset GAMEDAY_NODE.`);
+  refuse(`cannot start ${node} (${error?.code ?? signal ?? stderr.trim()}): correct or unset GAMEDAY_NODE.`);
+}
+
+/** Like `sourceNode`, but obtains the pinned Node when it has to. */
+export async function obtainSourceNode() {
+  return (await sourceNode()) ?? import('./install.mjs').then(sourceNode);
 }
 
 /**
@@ -69,13 +86,16 @@ export async function runUnderCurrentNode(entry, version = process.version) {
     else await importEntry(isCompiled ? entry.replace(/\.ts$/, '.js') : entry);
     return;
   }
-  if (!(await sourceNode())) await import('./install.mjs');
-  const node = await sourceNode();
-  if (node === process.execPath)
-    refuse(
-      `${node} is Node ${version}, too old: GAMEDAY_NODE has to name Node ${REQUIRED.major}.${REQUIRED.minor} or later.`,
-    );
+  const node = await obtainSourceNode();
+  // A Node that hands over to itself would never end.
+  if (existsSync(node) && realpathSync(node) === process.execPath) refuseOldNode(node, version);
   handOver(node, [...process.execArgv, ...process.argv.slice(1)]);
+}
+
+function refuseOldNode(node, version) {
+  refuse(
+    `${node} is Node ${version}, too old: GAMEDAY_NODE has to name Node ${REQUIRED.major}.${REQUIRED.minor} or later.`,
+  );
 }
 
 function refuseBrokenInstallation() {

@@ -155,6 +155,7 @@ async function installNode() {
     await obtainNode({ environment: process.env, signal: controller.signal, onStep });
   } catch (error) {
     if (controller.signal.aborted) process.exit();
+    if (error.remedy) refuse(`cannot obtain Node: ${error.message}.\nWhat to do: ${error.remedy}.`);
     const isReadOnly = ['EACCES', 'EPERM', 'EROFS'].includes(error.code);
     refuse(
       `cannot obtain Node: ${error.message}. ${isReadOnly ? 'Set XDG_CACHE_HOME to a folder that you can write to, or install' : 'Install'} ` +

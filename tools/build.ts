@@ -3,6 +3,7 @@ import { join, sep } from 'node:path';
 import type { GoDistribution, ToolName } from './catalogue.ts';
 import { runClient } from './client.ts';
 import { Deadline } from './deadline.ts';
+import type { Go } from './go_compiler.ts';
 import type { Surroundings } from './surroundings.ts';
 
 export interface BuildOptions {
@@ -20,8 +21,6 @@ export interface Compilation extends Omit<GoDistribution['build'], 'module'> {
   /** The binary of one package, or the directory for those of several. */
   readonly output: string;
 }
-
-export const NO_GO = 'Go is not installed: get it from https://go.dev/dl';
 
 const STEP_INTERVAL_MS = 1000;
 /** No time is estimated before this, because the first packages say little about the rest. */
@@ -51,21 +50,20 @@ export class Builds {
 
   /** Builds tools of one distribution into `directory`. Throws an Error that says why it cannot; the caller removes the directory. */
   build(
-    go: string,
+    go: Go,
     distribution: GoDistribution,
     tools: readonly ToolName[],
     directory: string,
     options: BuildOptions,
   ): Promise<void> {
-    const { module, ...settings } = distribution.build;
     const packages = tools.map((tool) => distribution.tools[tool]?.goPackage ?? '');
     // With several packages `-o` must be a directory and binaries take the package's name; with one it is the file.
     const output = packages.length > 1 ? directory + sep : join(directory, tools[0] ?? '');
-    return this.compile(go, { ...settings, folder: join(import.meta.dirname, module), packages, output }, options);
+    return this.compile(go, { ...distribution.build, folder: moduleOf(distribution), packages, output }, options);
   }
 
   /** Compiles the packages. Throws an Error with the reason if that fails. */
-  async compile(go: string, compilation: Compilation, options: BuildOptions): Promise<void> {
+  async compile(go: Go, compilation: Compilation, options: BuildOptions): Promise<void> {
     const { folder, packages, output, tags, ldflags, cgo } = compilation;
     // The binaries hold no debugging information, so the compiler need not write any.
     const flags = ['-mod=readonly', '-trimpath', '-buildvcs=false', '-gcflags=all=-dwarf=false', `-tags=${tags}`];
@@ -102,6 +100,11 @@ export class Builds {
   }
 }
 
+/** Returns the folder of the module that pins the distribution. */
+export function moduleOf({ build }: GoDistribution): string {
+  return join(import.meta.dirname, build.module);
+}
+
 /** Describes the progress: `from source, 412 of 1391 packages in 92 s, about 4 min left`. */
 export function describeBuild(compiled: ReadonlySet<string>, missing: ReadonlySet<string>, seconds: number): string {
   const done = `from source, ${compiled.size} of ${compiled.size + missing.size} packages in ${Math.round(seconds)} s`;
@@ -119,7 +122,7 @@ function weightedCount(packages: ReadonlySet<string>): number {
  * that it compiles. Throws an Error with Go's message.
  */
 export async function runGo(
-  go: string,
+  go: Go,
   parameters: readonly string[],
   { cwd, cgo }: { readonly cwd: string; readonly cgo?: boolean | undefined },
   onLine: (line: string) => void,
@@ -128,10 +131,16 @@ export async function runGo(
   const limit = surroundings.limits.build;
   using deadline = new Deadline(signal, limit, `not built within ${limit / 60_000} minutes`);
   const complaints: string[] = [];
-  const { code, output } = await runClient(go, parameters, {
+  const { code, output } = await runClient(go.path, parameters, {
     workingDirectory: cwd,
     // With GOGC=400 the compiler needs a fifth less time for the large packages, and up to 800 MB for one.
-    environment: { GOGC: '400', ...surroundings.environment, CGO_ENABLED: cgo ? '1' : '0', GOWORK: 'off' },
+    environment: {
+      GOGC: '400',
+      ...surroundings.environment,
+      ...go.variables,
+      CGO_ENABLED: cgo ? '1' : '0',
+      GOWORK: 'off',
+    },
     signal: deadline.signal,
     onErrorLine(line) {
       if (line.startsWith('go: downloading ')) onLine(line.slice('go: '.length));

@@ -1,8 +1,9 @@
 /** Locks the tool cache for writing. This is plain JavaScript, because a clone needs it to obtain the Node that runs TypeScript. */
-import { mkdir, mkdtemp, open, readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, open, readdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { cacheDirectory } from './places.mjs';
+import { explainStartFailure, isOnNoexecMount, noexecFailure } from './start_failure.mjs';
 
 const TEMPORARY = '.tmp-';
 
@@ -13,7 +14,12 @@ const TEMPORARY = '.tmp-';
  */
 export async function lockCache({ name, version }, environment, signal, onWait) {
   // The import is dynamic, so that the rest of this file works in a clone whose dependencies are not installed yet.
-  const { tryLock } = await import('fs-native-extensions');
+  const { tryLock } = await import('fs-native-extensions').catch((error) => {
+    throw (
+      explainStartFailure("Gameday's installation", error.cause?.code === 'ERR_DLOPEN_FAILED' ? error.cause : error) ??
+      error
+    );
+  });
   const home = join(cacheDirectory(environment), name);
   await mkdir(home, { recursive: true });
   const file = await open(join(home, '.lock'), 'a+');
@@ -28,6 +34,13 @@ export async function lockCache({ name, version }, environment, signal, onWait) 
     const workDirectory = await mkdtemp(join(home, TEMPORARY));
     return {
       workDirectory,
+      assertExecutable: async () => {
+        const sample = join(workDirectory, 'sample');
+        await writeFile(sample, '', { mode: 0o700 });
+        const isRefused = isOnNoexecMount(sample);
+        await rm(sample);
+        if (isRefused) throw noexecFailure(home);
+      },
       clear: async () => {
         await rm(workDirectory, { recursive: true });
         await mkdir(workDirectory);

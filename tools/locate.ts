@@ -3,6 +3,7 @@ import { accessSync, constants, existsSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { type Distribution, distributionOf, type ToolName, variableOf } from './catalogue.ts';
+import { explainStartFailure, type Symptoms } from './start_failure.mjs';
 import { cachedPath, type Surroundings } from './surroundings.ts';
 
 export type Source = 'environment' | 'running' | 'path' | 'cache' | 'release' | 'conda-forge' | 'built' | 'npm';
@@ -12,10 +13,15 @@ export interface Attempt {
   /** `GAMEDAY_K6`, `PATH`, `cache`, `release`, `conda-forge`, `go build`, `npm`. */
   readonly way: string;
   readonly reason: string;
-  /** Set if a binary exists, but its version is out of range or it has failed the self-test. */
+  /** The step that helps, if this machine cannot start the binary. */
+  readonly remedy?: string;
+  /** Set if a binary exists, but cannot start, has a version out of range, or has failed the self-test. */
   readonly isPresent?: true;
   readonly hasFailedSelfTest?: true;
 }
+
+/** Why a binary will not do. */
+export type Flaw = Omit<Attempt, 'way'>;
 
 export interface LocatedTool {
   readonly name: ToolName;
@@ -39,7 +45,7 @@ export async function probe(
   distribution: Distribution,
   tool: ToolName,
   path: string,
-): Promise<{ version: string } | { reason: string }> {
+): Promise<{ version: string } | Flaw> {
   const row = distribution.tools[tool];
   if (!row) throw new RangeError(`${distribution.name} has no ${tool}`);
   const [program, ...parameters] = row.folder
@@ -49,7 +55,9 @@ export async function probe(
     accessSync(path, constants.X_OK);
   } catch (error) {
     const missing = (error as NodeJS.ErrnoException).code === 'ENOENT';
-    return { reason: `${path} ${missing ? 'does not exist' : 'is not executable'}` };
+    return (
+      startFlaw(path, error as Symptoms) ?? { reason: `${path} ${missing ? 'does not exist' : 'is not executable'}` }
+    );
   }
   try {
     const { stdout } = await promisify(execFile)(program, parameters, { timeout: 15_000 });
@@ -60,8 +68,13 @@ export async function probe(
     };
   } catch (error) {
     const { message, stderr } = error as Error & { stderr?: string };
-    return { reason: `${path} does not run: ${firstLine(stderr || message)}` };
+    return startFlaw(path, error as Symptoms) ?? { reason: `${path} does not run: ${firstLine(stderr || message)}` };
   }
+}
+
+function startFlaw(path: string, symptoms: Symptoms): Flaw | undefined {
+  const failure = explainStartFailure(path, symptoms);
+  return failure && { reason: failure.message, remedy: failure.remedy, isPresent: true };
 }
 
 /** Whether the tool's variable is `off`: it is then neither looked for nor obtained. */
@@ -82,7 +95,7 @@ export async function locate(
   if (named) {
     const path = await unwrapped(name, resolve(named), surroundings);
     const found = await probe(distribution, name, path);
-    if ('reason' in found) return { attempts: [{ way: variable, reason: found.reason }], final: true };
+    if ('reason' in found) return { attempts: [{ way: variable, ...found }], final: true };
     const inRange = await isAccepted(found.version, distribution);
     const tool = await selfTested(
       { name, ...found, path, source: 'environment', inRange },
@@ -159,7 +172,7 @@ async function accept(
 ): Promise<LocatedTool | Attempt> {
   const way = source === 'path' ? 'PATH' : source;
   const found = await probe(distribution, name, path);
-  if ('reason' in found) return { way, reason: found.reason };
+  if ('reason' in found) return { way, ...found };
   const { version } = found;
   if (await isAccepted(version, distribution)) return { name, version, path, source, inRange: true };
   return { way, reason: `${path} is version ${version}, not in the range ${distribution.accepts}`, isPresent: true };

@@ -10,7 +10,9 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { lockCache } from './cache.mjs';
+import { addLibrary } from './debian_library.mjs';
 import { cacheDirectory, cachedNode, pinnedVersion } from './places.mjs';
+import { debianPackageOf, explainStartFailure, StartFailure } from './start_failure.mjs';
 
 const HERE = dirname(fileURLToPath(import.meta.url));
 const STEP_INTERVAL_MS = 1000;
@@ -49,8 +51,8 @@ const KEEP = {
 export async function obtainNode({ environment, signal, onStep }) {
   const version = pinnedVersion('node');
   const isWhole = async (path) => {
-    const { stdout } = await promisify(execFile)(path, ['--version']);
-    if (stdout.trim() !== `v${version}`) throw new Error(`${path} is ${stdout.trim()}, expected v${version}`);
+    const found = await askVersion(path);
+    if (found !== `v${version}`) throw new Error(`${path} is ${found}, expected v${version}`);
     return true;
   };
   const lock = await lockCache({ name: 'node', version }, environment, signal, () =>
@@ -59,6 +61,7 @@ export async function obtainNode({ environment, signal, onStep }) {
   try {
     const cached = cachedNode(environment);
     if (cached && (await isWhole(cached).catch(() => false))) return cached;
+    await lock.assertExecutable();
     await installPackage('node', lock.workDirectory, { environment, signal, onStep });
     await isWhole(join(lock.workDirectory, 'node'));
     await lock.place();
@@ -83,6 +86,39 @@ export async function installPackage(name, directory, { environment, signal, onS
   }
   await KEEP[name](directory, platform);
   for (const file of ['package.json', 'package-lock.json']) await rm(join(directory, file));
+  if (name === 'node') await completeNode(join(directory, 'node'), { environment, signal, onStep });
+}
+
+/** Throws a `StartFailure` if this machine cannot start the Node at `path`. */
+async function askVersion(path) {
+  try {
+    return (await promisify(execFile)(path, ['--version'])).stdout.trim();
+  } catch (error) {
+    const failure = explainStartFailure(path, error);
+    if (failure === undefined) throw error;
+    // The path is a temporary one.
+    failure.message = failure.message.replace(path, `Node ${pinnedVersion('node')}`);
+    throw failure;
+  }
+}
+
+/** From version 25 on, Node needs libatomic, which Debian and Ubuntu install only with a compiler. */
+async function completeNode(path, options) {
+  try {
+    await askVersion(path);
+  } catch (failure) {
+    const { library, message, remedy } = failure;
+    if (debianPackageOf(library) === undefined) throw failure;
+    options.onStep(`${library} is not installed, so apt downloads it into Gameday's cache`);
+    try {
+      await addLibrary(path, library, options);
+      await askVersion(path);
+    } catch (error) {
+      options.signal.throwIfAborted();
+      if (error instanceof StartFailure) throw error;
+      throw new StartFailure(`${message} and could not be added (${error.message.trim()})`, remedy, library);
+    }
+  }
 }
 
 /**

@@ -25,7 +25,7 @@ afterEach(() => open.disposeAsync());
 
 /** A machine with a home of its own, no tools and no Go. */
 function machine(environment: Record<string, string> = {}, platform = 'linux-x64'): Surroundings {
-  return fakeMachine({ HOME: home, PATH: '/usr/bin:/bin', GRAFANA_HOME: home, ...environment }, platform);
+  return fakeMachine({ HOME: home, PATH: join(home, 'bin'), GRAFANA_HOME: home, ...environment }, platform);
 }
 
 async function release(...parameters: Parameters<typeof serveRelease>): Promise<LocalServer> {
@@ -68,14 +68,14 @@ describe('what the machine has', () => {
 
   test('the PATH counts when its version is in range', async () => {
     const path = writeExecutable(home, 'bin/etcd', fakeBinary('etcd Version: 3.6.1'));
-    const tools = await obtain(['etcd'], { surroundings: machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin` }) });
+    const tools = await obtain(['etcd'], { surroundings: machine({ PATH: join(home, 'bin') }) });
     expect(tools.get('etcd')).toEqual({ name: 'etcd', version: '3.6.1', path, source: 'path' });
   });
 
   test('the PATH is passed over when its version is out of range', async () => {
     writeExecutable(home, 'bin/k6', fakeBinary('k6 v0.57.0 (go1.23)'));
     const server = await release(new Map());
-    const PATH = `${join(home, 'bin')}:/usr/bin:/bin`;
+    const PATH = join(home, 'bin');
     const error = await failure(['k6'], machine({ PATH, GAMEDAY_MIRROR: server.url }));
     expect(reasonOf(error, 'PATH')).toMatch(/bin\/k6 is version 0\.57\.0, not in the range >=1\.2\.0 <3/);
   });
@@ -87,7 +87,7 @@ describe('what the machine has', () => {
   });
 
   test('for a tool without a release, no download is tried or advised', async () => {
-    const error = await failure(['kubectl'], machine({ PATH: home }));
+    const error = await failure(['kubectl'], machine({ PATH: home, GAMEDAY_MICROMAMBA: 'off' }));
     expect(error.failures[0]?.attempts.map(({ way }) => way)).toEqual(['GAMEDAY_KUBECTL', 'PATH', 'cache', 'go build']);
     expect(error.message).toContain('What to do: put it on the PATH, or install Go');
   });
@@ -95,7 +95,7 @@ describe('what the machine has', () => {
   test('the survey tells what was found and what would be tried, and obtains nothing', async () => {
     const path = writeExecutable(home, 'bin/k6', K6);
     const server = await release(await goodFiles());
-    const PATH = `${join(home, 'bin')}:/usr/bin:/bin`;
+    const PATH = join(home, 'bin');
     const rows = await survey(machine({ PATH, GAMEDAY_MIRROR: server.url }));
     expect(rows.map(({ name }) => name)).toEqual([
       'k6',
@@ -283,8 +283,8 @@ describe('from a release', () => {
         '  PATH              no promtool on it',
         `  cache             ${home}/.cache/gameday/tools/prometheus/3.15.0/promtool does not exist`,
         '  release           no release of prometheus for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
-        '  go build          Go is not installed: get it from https://go.dev/dl',
-        'What to do: give access to github.com (HTTPS_PROXY, or GAMEDAY_MIRROR=<base URL that mirrors https://github.com>), or install Go (https://go.dev/dl), or set GAMEDAY_PROMTOOL to a binary of version >=3.15.0 <4.',
+        '  go build          there is no go on the PATH, and none came from conda-forge: micromamba cannot be had: no release of micromamba for freebsd-x64 (there are: linux-x64, linux-arm64, darwin-x64, darwin-arm64)',
+        'What to do: give access to github.com (HTTPS_PROXY, or GAMEDAY_MIRROR=<base URL that mirrors https://github.com>), or install Go (https://go.dev/dl) or micromamba, or set GAMEDAY_PROMTOOL to a binary of version >=3.15.0 <4.',
       ].join('\n'),
     );
   });
@@ -365,8 +365,9 @@ describe('two at once, and interrupted', () => {
 });
 
 describe('from the pinned module', () => {
+  const GO = '#!/bin/sh\nPATH=/usr/bin:/bin\n[ "$1" != version ] || exec echo go version go1.99.0';
   /** A `go` that has a module to download, two packages to compile, and writes the script `binary` to wherever `-o` says. */
-  const fakeGo = (binary: string, work = '') => `#!/bin/sh
+  const fakeGo = (binary: string, work = '') => `${GO}
 [ -f go.mod ] || exit 1
 if [ "$1" = list ]; then
   echo "go: downloading example.org/module v1.0.0" >&2
@@ -385,7 +386,7 @@ chmod 755 "$2"
     writeExecutable(home, 'bin/go', fakeGo(fakeBinary('etcd Version: 3.7.5')));
     const server = await release(new Map());
     const progress: string[] = [];
-    const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
+    const surroundings = machine({ PATH: join(home, 'bin'), GAMEDAY_MIRROR: server.url });
     const tools = await obtain(['etcd'], {
       surroundings,
       onProgress: (line) => void progress.push(describeProgress(line)),
@@ -411,7 +412,7 @@ chmod 755 "$2"
     const binary = `#!/bin/sh\ncase $0 in *etcd) echo etcd Version: 3.7.5;; *) echo prometheus, version 3.15.0;; esac\n`;
     writeExecutable(home, 'bin/go', fakeGo(binary, `echo begin >> ${log}; sleep 0.3; echo end >> ${log}`));
     const server = await release(new Map());
-    const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
+    const surroundings = machine({ PATH: join(home, 'bin'), GAMEDAY_MIRROR: server.url });
     await obtain(['etcd', 'prometheus', 'promtool'], { surroundings });
     expect(await readFile(log, 'utf8')).toBe('begin\nend\nbegin\nend\n');
     expect(cachedFiles(home)).toEqual([
@@ -423,22 +424,19 @@ chmod 755 "$2"
   });
 
   test('a failing build is told with what Go said', async () => {
-    writeExecutable(home, 'bin/go', '#!/bin/sh\necho "go: errors parsing go.mod" >&2; exit 1\n');
+    writeExecutable(home, 'bin/go', `${GO}\necho "go: errors parsing go.mod" >&2; exit 1\n`);
     const server = await release(new Map());
-    const error = await failure(
-      ['etcd'],
-      machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url }),
-    );
+    const error = await failure(['etcd'], machine({ PATH: join(home, 'bin'), GAMEDAY_MIRROR: server.url }));
     expect(reasonOf(error, 'go build')).toMatch(/go list in .*tools\/etcd failed: go: errors parsing go\.mod/);
     expect(cachedFiles(home)).toEqual([]);
   });
 
   test('an abort ends Go and its children', async () => {
     // The sleeping child holds Go's stderr, whose end is awaited: this test ends only when both are gone.
-    writeExecutable(home, 'bin/go', '#!/bin/sh\nsleep 600 &\necho "go: downloading x" >&2; wait\n');
+    writeExecutable(home, 'bin/go', `${GO}\nsleep 600 &\necho "go: downloading x" >&2; wait\n`);
     const server = await release(new Map());
     const controller = new AbortController();
-    const surroundings = machine({ PATH: `${join(home, 'bin')}:/usr/bin:/bin`, GAMEDAY_MIRROR: server.url });
+    const surroundings = machine({ PATH: join(home, 'bin'), GAMEDAY_MIRROR: server.url });
     const running = obtain(['etcd'], {
       surroundings,
       signal: controller.signal,

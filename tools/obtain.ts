@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import satisfies from 'semver/functions/satisfies.js';
-import { Builds, NO_GO } from './build.ts';
+import { Builds, moduleOf } from './build.ts';
 import { lockCache } from './cache.mjs';
 import {
   allDistributions,
@@ -20,9 +20,10 @@ import {
 } from './catalogue.ts';
 import { type CondaClient, findConda, installFromConda, micromambaClient } from './conda.ts';
 import { Deadline } from './deadline.ts';
+import { chooseGo, type Go, type GoNeed, needOfModule } from './go_compiler.ts';
 import {
   type Attempt,
-  findOnPath,
+  type Flaw,
   type LocatedTool,
   type Location,
   locate,
@@ -32,9 +33,15 @@ import {
 } from './locate.ts';
 import { installPackage } from './npm_package.mjs';
 import { cacheDirectory } from './places.mjs';
+import { fromConda } from './programs/conda.ts';
+import type { CondaName } from './programs/name.ts';
+import { type InstallContext, type Program, Unobtainable } from './programs/types.ts';
+import type { ToolProgress } from './progress.ts';
+import { StartFailure } from './start_failure.mjs';
 import { isSkippedInCi, type Surroundings, siteOf, thisMachine } from './surroundings.ts';
 
 export type { ToolName } from './catalogue.ts';
+export type { ToolProgress } from './progress.ts';
 export { type SurveyRow, survey } from './survey.ts';
 
 export interface ObtainedTool {
@@ -42,18 +49,6 @@ export interface ObtainedTool {
   readonly version: string;
   readonly path: string;
   readonly source: Source;
-}
-
-/** The progress of obtaining one distribution, for display to the user. */
-export interface ToolProgress {
-  /** `k6`, `prometheus + promtool`. */
-  readonly label: string;
-  readonly step: 'waiting' | 'downloading' | 'explaining' | 'building' | 'installing' | 'ready' | 'failed';
-  /** One phrase: the file and its size, why it is built, the packages compiled, where it was found. */
-  readonly detail: string;
-  /** Only while downloading. `totalBytes` when the server tells. */
-  readonly bytes?: number;
-  readonly totalBytes?: number;
 }
 
 export interface ObtainOptions {
@@ -130,7 +125,31 @@ export async function obtainConda(options: ObtainOptions): Promise<CondaClient |
   return failures[0] ?? micromambaClient(tools.get('micromamba')!, surroundings);
 }
 
-export function whyNoConda({ attempts }: ToolFailure): string {
+/** Obtains a package of conda-forge with its environment. Throws `Unobtainable`. */
+export function obtainCondaPackage(wanted: CondaName, context: InstallContext): Promise<Program> {
+  return fromConda(wanted, context, async () => {
+    const onProgress = ({ step, detail }: ToolProgress) => step === 'downloading' && context.onStep(step, detail);
+    const client = await obtainConda({ ...context, onProgress });
+    if ('remedy' in client) throw new Unobtainable(whyNoConda(client), client.remedy);
+    return client;
+  });
+}
+
+/** Returns a Go that is new enough: the user's own, or else that of conda-forge. Throws `Unobtainable`. */
+export function obtainGo(need: GoNeed, options: Partial<InstallContext> = {}): Promise<Go> {
+  const { surroundings = thisMachine(), signal = new AbortController().signal } = options;
+  const context: InstallContext = {
+    surroundings,
+    signal,
+    onStep: (step, detail) => options.onStep?.(step, step === 'installing' ? `Go ${detail}` : detail),
+  };
+  // This package brings no C compiler.
+  return chooseGo(need, context, (version) =>
+    obtainCondaPackage({ from: 'conda', name: 'go-nocgo', version }, context),
+  );
+}
+
+function whyNoConda({ attempts }: ToolFailure): string {
   return `micromamba cannot be had: ${attempts.at(-1)?.reason}`;
 }
 
@@ -214,23 +233,22 @@ class Obtainer {
       );
       const meanwhile = await this.#fromCache(distribution, names);
       if (meanwhile) return meanwhile;
+      await lock.assertExecutable();
       for (const way of this.#waysTo(order)) {
-        const reason = await way.take(lock.workDirectory).then(
-          () => this.#verify(order, lock.workDirectory),
-          (error: Error) => error.message,
-        );
+        const flaw = await way.take(lock.workDirectory).then(() => this.#verify(order, lock.workDirectory), flawOf);
         this.#signal.throwIfAborted();
-        if (reason === undefined) {
+        if (flaw === undefined) {
           await lock.place();
           return (await this.#fromCache(distribution, names, way.source)) ?? fail(distribution, names, tried);
         }
-        tried.push({ way: way.name, reason });
+        tried.push({ way: way.name, ...flaw });
         await lock.clear();
       }
     } catch (error) {
       this.#signal.throwIfAborted();
       const directory = cacheDirectory(this.#surroundings.environment);
-      tried.push({ way: 'cache', reason: `${UNWRITABLE} ${directory}: ${(error as Error).message}` });
+      if (error instanceof StartFailure) tried.push({ way: 'cache', ...flawOf(error) });
+      else tried.push({ way: 'cache', reason: `${UNWRITABLE} ${directory}: ${(error as Error).message}` });
     }
     return fail(distribution, names, tried);
   }
@@ -290,8 +308,11 @@ class Obtainer {
 
   async #build({ distribution, names, label, tried }: Order<GoDistribution>, directory: string): Promise<void> {
     const surroundings = this.#surroundings;
-    const go = await findOnPath('go', surroundings);
-    if (!go) throw new Error(NO_GO);
+    const go = await obtainGo(needOfModule(moduleOf(distribution)), {
+      surroundings,
+      signal: this.#signal,
+      onStep: (step, detail) => this.#onProgress({ label, step, detail }),
+    });
     const [cause, ways] = isReleased(distribution)
       ? [`the download failed (${tried.at(-1)?.reason})`, 'set HTTPS_PROXY or GAMEDAY_MIRROR, or put it on the PATH']
       : [`no version ${distribution.accepts} is on the PATH`, 'put it there'];
@@ -303,12 +324,12 @@ class Obtainer {
   }
 
   /** The reason why what a way has brought is not the pinned version; undefined if it is. */
-  async #verify({ distribution, names }: Order, directory: string): Promise<string | undefined> {
+  async #verify({ distribution, names }: Order, directory: string): Promise<Flaw | undefined> {
     for (const tool of names) {
       const result = await probe(distribution, tool, join(directory, placeOf(distribution, tool)));
-      if ('reason' in result) return result.reason;
+      if ('reason' in result) return result;
       if (!satisfies(result.version, distribution.version))
-        return `${tool} is version ${result.version}, expected ${distribution.version}`;
+        return { reason: `${tool} is version ${result.version}, expected ${distribution.version}` };
     }
     return undefined;
   }
@@ -332,6 +353,10 @@ function withoutRange({ name, version, path, source }: LocatedTool): ObtainedToo
   return { name, version, path, source };
 }
 
+function flawOf(error: Error): Flaw {
+  return { reason: error.message, ...(error instanceof StartFailure && { remedy: error.remedy }) };
+}
+
 const UNWRITABLE = 'cannot write';
 const NOT_IN_CI = 'it is not downloaded where the variable CI is set';
 
@@ -341,8 +366,10 @@ function fail(distribution: Distribution, tools: readonly ToolName[], attempts: 
   const own = `set ${variables} to ${isFolder ? 'the folder' : 'a binary'} of version ${distribution.accepts}`;
   const wasTried = attempts.some(({ way }) => ['release', 'conda-forge', 'go build', 'npm'].includes(way));
   let remedy = `${accessTo(distribution)}, or ${own}`;
+  const toStart = attempts.findLast((attempt) => attempt.remedy !== undefined)?.remedy;
   if (attempts.some(({ reason }) => reason.startsWith(UNWRITABLE)))
     remedy = `make that directory writable, or set XDG_CACHE_HOME to one that is, or ${own}`;
+  else if (toStart !== undefined) remedy = `${toStart}, or ${own} that runs here`;
   else if (attempts.some(({ reason }) => reason === NOT_IN_CI)) remedy = `install it, or unset CI, or ${own}`;
   else if (!wasTried && attempts.some(({ hasFailedSelfTest }) => hasFailedSelfTest))
     remedy = `unset ${variables}, and Gameday takes the tested version ${distribution.version}`;
@@ -360,7 +387,7 @@ function accessTo(distribution: Distribution): string {
   }
   if (hasInstructions(distribution)) return `install ${distribution.name} (${distribution.instructions}), or ${site}`;
   if (!isGo(distribution)) return 'give npm access to its registry (HTTPS_PROXY, or "npm config set registry <URL>")';
-  const go = 'install Go (https://go.dev/dl)';
+  const go = 'install Go (https://go.dev/dl) or micromamba';
   if (!isReleased(distribution)) return `put it on the PATH, or ${go}`;
   return `${site}, or ${go}`;
 }

@@ -1,5 +1,16 @@
 import { CLEAR_LINE, createColors, type OutputStream, TextStream } from '../basics/text_stream.ts';
-import type { ToolProgress } from './obtain.ts';
+
+/** The progress of obtaining one distribution, for display to the user. */
+export interface ToolProgress {
+  /** `k6`, `prometheus + promtool`. */
+  readonly label: string;
+  readonly step: 'waiting' | 'downloading' | 'explaining' | 'building' | 'installing' | 'ready' | 'failed';
+  /** One phrase: the file and its size, why it is built, the packages compiled, where it was found. */
+  readonly detail: string;
+  /** Only while downloading. `totalBytes` when the server tells. */
+  readonly bytes?: number;
+  readonly totalBytes?: number;
+}
 
 export interface ProgressRenderer {
   readonly onProgress: (line: ToolProgress) => void;

@@ -1,7 +1,9 @@
+import { moduleOf } from './build.ts';
 import {
   catalogue,
   type Distribution,
   distributionOf,
+  type GoDistribution,
   hasInstructions,
   isConda,
   isGo,
@@ -11,6 +13,7 @@ import {
   variableOf,
 } from './catalogue.ts';
 import { findConda } from './conda.ts';
+import { findGo, needOfModule } from './go_compiler.ts';
 import { type Attempt, findOnPath, type LocatedTool, locate } from './locate.ts';
 import { isSkippedInCi, releaseUrl, type Surroundings, thisMachine } from './surroundings.ts';
 
@@ -37,12 +40,11 @@ interface Way {
 }
 
 /** Paths of the programs that obtain tools; undefined where one is not installed. */
-type Clients = Readonly<Record<'go' | 'npm' | 'conda', string | undefined>>;
+type Clients = Readonly<Record<'npm' | 'conda', string | undefined>>;
 
 /** Locates each tool of the catalogue, without obtaining any. */
 export async function survey(surroundings: Surroundings = thisMachine()): Promise<SurveyRow[]> {
   const clients: Clients = {
-    go: await findOnPath('go', surroundings),
     npm: await findOnPath('npm', surroundings),
     conda: await findConda(surroundings),
   };
@@ -59,14 +61,16 @@ export async function survey(surroundings: Surroundings = thisMachine()): Promis
       };
       if (tool) return { ...row, found: tool, next: [], obtainable: true };
       if (final) return { ...row, next: [`unset ${row.variable}`], obtainable: false };
-      const ways = waysTo(distribution, surroundings, clients);
+      const ways = await waysTo(distribution, surroundings, clients);
       return { ...row, next: ways.map(({ text }) => text), obtainable: ways.some(({ isOpen }) => isOpen) };
     }),
   );
 }
 
-function waysTo(distribution: Distribution, surroundings: Surroundings, clients: Clients): Way[] {
-  const last = lastWayTo(distribution, clients);
+async function waysTo(distribution: Distribution, surroundings: Surroundings, clients: Clients): Promise<Way[]> {
+  const last = isGo(distribution)
+    ? await wayToBuild(distribution, surroundings, clients)
+    : lastWayTo(distribution, clients);
   if (!isReleased(distribution) || isSkippedInCi(distribution, surroundings)) return [last];
   const archive = distribution.release.archives[surroundings.platform];
   const text = archive
@@ -75,13 +79,18 @@ function waysTo(distribution: Distribution, surroundings: Surroundings, clients:
   return [{ text, isOpen: archive !== undefined }, last];
 }
 
-function lastWayTo(distribution: Distribution, { go, npm, conda }: Clients): Way {
+async function wayToBuild(distribution: GoDistribution, surroundings: Surroundings, { conda }: Clients): Promise<Way> {
+  // Inside the module, Go might download a toolchain.
+  const { version } = needOfModule(moduleOf(distribution));
+  const go = await findGo({ version }, { surroundings, signal: new AbortController().signal });
+  if (typeof go !== 'string') return { text: `build it with ${go.path}, which takes minutes`, isOpen: true };
+  if (conda) return { text: 'build it with Go from conda-forge, which takes minutes', isOpen: true };
+  return { text: `install Go ${version} or later (https://go.dev/dl) to build it`, isOpen: false };
+}
+
+function lastWayTo(distribution: Distribution, { npm, conda }: Clients): Way {
   if (isConda(distribution) && conda) return { text: `get it from conda-forge with ${conda}`, isOpen: true };
   if (hasInstructions(distribution)) return { text: `install it (${distribution.instructions})`, isOpen: false };
-  if (isGo(distribution)) {
-    const text = go ? `build it with ${go}, which takes minutes` : 'install Go (https://go.dev/dl) to build it';
-    return { text, isOpen: go !== undefined };
-  }
   const text = npm
     ? `get ${distribution.name} ${distribution.version} with npm`
     : 'npm is not installed: it comes with Node, https://nodejs.org';

@@ -1,4 +1,6 @@
 /** Skips tests whose needs the machine does not meet. `checks/skips.ts` reads the need from the title of a skipped test. */
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { describe, test } from '@jest/globals';
 
 /** Returns `test`, or a stand-in that skips the test and names what is missing. */
@@ -13,6 +15,11 @@ export function describeWith(need: string, isMet: boolean): typeof describe {
 
 export const testOnLinux = testWith('linux', process.platform === 'linux');
 export const describeOnLinux = describeWith('linux', process.platform === 'linux');
+
+/** For programs that a minimal system lacks, such as `git` and `ps`. */
+export function isOnPath(program: string): boolean {
+  return (process.env.PATH ?? '').split(delimiter).some((folder) => existsSync(join(folder, program)));
+}
 
 function skipFor(need: string, extent = '') {
   const skip = (title: string) => test.skip(`${title}${extent} [needs ${need}]`, () => {});

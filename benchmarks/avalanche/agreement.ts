@@ -42,7 +42,7 @@ export async function measureAgreement({ onProgress, signal, settings }: BenchCo
     );
   }
   const missing =
-    binary === null ? ['avalanchego was not measured: it is built with Go, and Go is not on the PATH'] : [];
+    binary === null ? ['avalanchego was not measured: it is built with Go, and no current Go was found'] : [];
   return {
     metrics,
     notes: [

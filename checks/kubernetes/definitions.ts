@@ -2,7 +2,10 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { distributionOf } from '../../tools/catalogue.ts';
-import { run } from './command.ts';
+import { needOfModule } from '../../tools/go_compiler.ts';
+import { obtainGo } from '../../tools/obtain.ts';
+import { Unobtainable } from '../../tools/programs/types.ts';
+import { ClusterError, run } from './command.ts';
 import type { Kubectl } from './kubectl.ts';
 
 /** By module and version: files and folders in it. */
@@ -16,9 +19,15 @@ const DEFINITIONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 export async function installDefinitions(kubectl: Kubectl): Promise<void> {
+  const need = needOfModule(join(import.meta.dirname, '../../tools/testing/chaos_mesh'));
+  const go = await obtainGo(need).catch((error: unknown) => {
+    if (!(error instanceof Unobtainable)) throw error;
+    throw new ClusterError(`the local cluster needs Go, but ${error.message}: ${error.remedy}`);
+  });
+  const env = { ...process.env, ...go.variables };
   const files: string[] = [];
   for (const [module, paths] of Object.entries(DEFINITIONS)) {
-    const downloaded = await run(['go', 'mod', 'download', '-json', module], { cwd: tmpdir() });
+    const downloaded = await run([go.path, 'mod', 'download', '-json', module], { cwd: tmpdir(), env });
     const { Dir } = JSON.parse(downloaded) as { Dir: string };
     files.push(...paths.map((path) => `--filename=${join(Dir, path)}`));
   }

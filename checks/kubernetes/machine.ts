@@ -39,13 +39,7 @@ export async function requirePrograms(): Promise<void> {
     if (!(await findOnPath(program, thisMachine()))) missing.set(program, source);
   }
   if (!cniFolder()) missing.set('the CNI plugins', 'containernetworking-plugins');
-  if (missing.size === 0) return requireGo();
+  if (missing.size === 0) return;
   const install = `apt-get install ${[...new Set(missing.values())].join(' ')}`;
   throw new ClusterError(`the local cluster needs ${[...missing.keys()].join(', ')}: run \`${install}\`, ${OTHERWISE}`);
-}
-
-/** The definitions of resources come from Go modules, even when every program is on the PATH. */
-async function requireGo(): Promise<void> {
-  if (await findOnPath('go', thisMachine())) return;
-  throw new ClusterError(`the local cluster needs Go: get it from https://go.dev/dl, ${OTHERWISE}`);
 }

@@ -2,21 +2,23 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { type CondaClient, createEnvironment } from '../conda.ts';
-import { obtainConda, type ToolProgress, whyNoConda } from '../obtain.ts';
 import type { CondaName } from './name.ts';
 import { ProgramCache } from './program_cache.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
 const STEP_INTERVAL_MS = 1000;
 
-export async function fromConda(wanted: CondaName, context: InstallContext): Promise<Program> {
+/** @param obtainClient is called only if the package is not in the cache */
+export async function fromConda(
+  wanted: CondaName,
+  context: InstallContext,
+  obtainClient: () => Promise<CondaClient>,
+): Promise<Program> {
   const cache = new ProgramCache('conda', context);
   const key = `${wanted.name}+${wanted.version ?? 'any'}`;
   const kept = await cache.find(key);
   if (kept !== undefined) return kept;
-  const onProgress = ({ step, detail }: ToolProgress) => step === 'downloading' && context.onStep(step, detail);
-  const client = await obtainConda({ ...context, onProgress });
-  if ('remedy' in client) throw new Unobtainable(whyNoConda(client), client.remedy);
+  const client = await obtainClient();
   return cache.add(key, async (prefix) => {
     await install(client, wanted, prefix, context);
     return installed(wanted.name, prefix);

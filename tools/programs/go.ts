@@ -4,11 +4,15 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { type BuildOptions, Builds, runGo } from '../build.ts';
 import { catalogue, distributionOf, isGo, type ToolName, toolNames } from '../catalogue.ts';
-import { findOnPath, locate, locateInCache } from '../locate.ts';
-import { obtainAvailable } from '../obtain.ts';
+import type { Go } from '../go_compiler.ts';
+import { locate, locateInCache } from '../locate.ts';
+import { obtainAvailable, obtainGo } from '../obtain.ts';
 import type { GoName } from './name.ts';
 import { ProgramCache } from './program_cache.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
+
+/** From this version on, Go refuses a module that needs a later one, and names that. */
+const GO_VERSION_MIN = '1.21';
 
 export async function fromGo(wanted: GoName, context: InstallContext): Promise<Program> {
   const cache = new ProgramCache('go', context);
@@ -17,9 +21,15 @@ export async function fromGo(wanted: GoName, context: InstallContext): Promise<P
   const key = `${binaryName(wanted)}+${wanted.version}+${hash}`;
   const kept = (await cache.find(key)) ?? (await fromCatalogue(wanted, context));
   if (kept !== undefined) return kept;
-  const go = await findOnPath('go', context.surroundings);
-  if (go === undefined) throw new Unobtainable('there is no go on the PATH', 'install Go (https://go.dev/dl)');
-  return cache.add(key, (folder, scratch) => build(go, wanted, { folder, scratch }, context));
+  const buildWith = async (version: string) => {
+    const go = await obtainGo({ version }, context);
+    return cache.add(key, (folder, scratch) => build(go, wanted, { folder, scratch }, context));
+  };
+  return buildWith(GO_VERSION_MIN).catch((error: Error) => {
+    const needed = /requires go >= (\d+(?:\.\d+)+)/.exec(error.message)?.[1];
+    if (needed === undefined) throw error;
+    return buildWith(needed);
+  });
 }
 
 /** The binary has its name in the catalogue, such as `etcd`, or else the name that `go install` would give it. */
@@ -61,19 +71,19 @@ async function fromCatalogue(
 
 /** Builds the package as a dependency of an empty module, since `go install` refuses a module with `replace` directives. */
 async function build(
-  go: string,
+  go: Go,
   wanted: GoName,
   { folder, scratch }: { readonly folder: string; readonly scratch: string },
   { surroundings, signal, onStep }: InstallContext,
 ): Promise<Program> {
   const options: BuildOptions = {
-    // The installed Go builds the program. No other toolchain is fetched unless the user asks for that.
+    // Go fetches no other toolchain unless the user asks for that.
     surroundings: { ...surroundings, environment: { GOTOOLCHAIN: 'local', ...surroundings.environment } },
     signal,
     onStep: (detail) => onStep('building', detail),
   };
   options.onStep('from source, once');
-  await writeFile(join(scratch, 'go.mod'), 'module gameday/program\n\ngo 1.21\n');
+  await writeFile(join(scratch, 'go.mod'), `module gameday/program\n\ngo ${GO_VERSION_MIN}\n`);
   const version = await resolve(go, wanted, scratch, options);
   const name = binaryName(wanted);
   await mkdir(folder);
@@ -91,7 +101,7 @@ async function build(
 }
 
 /** Adds the package to the module in `scratch`, and returns the version that Go has chosen. */
-async function resolve(go: string, { name, version }: GoName, scratch: string, options: BuildOptions): Promise<string> {
+async function resolve(go: Go, { name, version }: GoName, scratch: string, options: BuildOptions): Promise<string> {
   const run = (...words: string[]) =>
     runGo(go, words, { cwd: scratch }, (line) => options.onStep(`from source, ${line}`), options).catch(
       refusal(

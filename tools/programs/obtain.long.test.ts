@@ -158,7 +158,7 @@ esac`;
   test.each([
     [
       'a version that cannot be had',
-      'echo "go: invalid version: unknown revision v9.0.0" >&2; exit 1',
+      '[ "$1" != version ] || exit 0; echo "go: invalid version: unknown revision v9.0.0" >&2; exit 1',
       /go get failed: go: invalid version: unknown revision v9.0.0\nWhat to do: check the package, the version/,
     ],
     ['a library', go('store'), /example.com\/store is a library\nWhat to do: name the package with the program/],

@@ -1,8 +1,8 @@
 /** Obtains the programs that a manifest names: from conda-forge, from Go modules, from Maven, or from the PATH. */
 import { delimiter } from 'node:path';
-import type { ObtainOptions } from '../obtain.ts';
+import { type ObtainOptions, obtainCondaPackage } from '../obtain.ts';
+import { StartFailure } from '../start_failure.mjs';
 import { thisMachine } from '../surroundings.ts';
-import { fromConda } from './conda.ts';
 import { binaryName, fromGo } from './go.ts';
 import { fromMaven } from './maven.ts';
 import { type ProgramName, parseProgramName } from './name.ts';
@@ -10,7 +10,7 @@ import { buildOwn, type OwnProgram } from './own.ts';
 import { fromPath } from './path.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
-export { CALL_WATCHER, LINK_FILTER, type OwnProgram, PORT_REDIRECT } from './own.ts';
+export { CALL_WATCHER, isAtHand, LINK_FILTER, type OwnProgram, PORT_REDIRECT } from './own.ts';
 export type { Program } from './types.ts';
 
 /** Thrown when a program cannot be had. The message has the reason and the next step. */
@@ -34,7 +34,9 @@ export async function obtainPrograms(texts: readonly string[], options: ObtainOp
   const programs: Program[] = [];
   for (const { text, name } of wanted) {
     if (name.from === 'conda')
-      programs.push(await obtainOne({ text, label: name.name }, (context) => fromConda(name, context), options));
+      programs.push(
+        await obtainOne({ text, label: name.name }, (context) => obtainCondaPackage(name, context), options),
+      );
     if (name.from === 'go')
       programs.push(await obtainOne({ text, label: binaryName(name) }, (context) => fromGo(name, context), options));
   }
@@ -96,7 +98,7 @@ async function obtainOne(
     return program;
   } catch (error) {
     signal.throwIfAborted();
-    if (!(error instanceof Unobtainable)) throw error;
+    if (!(error instanceof Unobtainable || error instanceof StartFailure)) throw error;
     context.onStep('failed', '');
     throw new ProgramUnavailableError(`cannot obtain ${text}: ${error.message}\nWhat to do: ${error.remedy}.`);
   }

@@ -4,8 +4,9 @@ import { mkdir, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
 import { Builds } from '../build.ts';
-import { findOnPath } from '../locate.ts';
-import { fromConda } from './conda.ts';
+import { findGo, needOfModule } from '../go_compiler.ts';
+import { obtainGo } from '../obtain.ts';
+import { thisMachine } from '../surroundings.ts';
 import { ProgramCache } from './program_cache.ts';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
@@ -34,28 +35,17 @@ export const CALL_WATCHER: OwnProgram = {
   text: 'the watcher that stops a node at a call',
 };
 
-/** The package of conda-forge that has Go without a C compiler. */
-const CONDA_GO = { from: 'conda', name: 'go-nocgo', version: '1' } as const;
-
 /** Go's names of the architectures that Node names otherwise. */
 const GO_ARCHITECTURES: Readonly<Record<string, string>> = { x64: 'amd64', ia32: '386', ppc64: 'ppc64le' };
 
 /** @param wanted the architecture of the Linux that runs it, as Go and Docker name it (`amd64`); this machine's if undefined */
-export async function buildOwn(
-  { name, folder: own }: OwnProgram,
-  wanted: string | undefined,
-  context: InstallContext,
-): Promise<Program> {
-  const source = join(import.meta.dirname, '..', own);
-  const architecture = wanted ?? GO_ARCHITECTURES[process.arch] ?? process.arch;
-  const files = (await readdir(source)).sort();
-  const texts = await Promise.all(files.map((file) => readFile(join(source, file), 'utf8')));
-  const version = createHash('sha256').update(texts.join('')).digest('hex').slice(0, 8);
-  const key = `${name}+${version}+${architecture}`;
+export async function buildOwn(own: OwnProgram, wanted: string | undefined, context: InstallContext): Promise<Program> {
+  const { name } = own;
+  const { source, architecture, version, key } = await identify(own, wanted);
   const cache = new ProgramCache('go', context);
   const kept = await cache.find(key);
   if (kept !== undefined) return kept;
-  const go = await obtainGo(context);
+  const go = await obtainGo(needOfModule(source), context);
   return cache.add(key, async (folder) => {
     const { surroundings, signal, onStep } = context;
     const environment = { ...surroundings.environment, GOOS: 'linux', GOARCH: architecture };
@@ -68,20 +58,28 @@ export async function buildOwn(
         { surroundings: { ...surroundings, environment }, signal, onStep: (detail) => onStep('building', detail) },
       )
       .catch((error: unknown) => {
-        throw new Unobtainable(messageOf(error), 'put Go 1.21 or later first on the PATH (https://go.dev/dl)');
+        throw new Unobtainable(
+          messageOf(error),
+          `check the settings that \`${go.path} env\` shows, or install Go again (https://go.dev/dl)`,
+        );
       });
     return { name, version, source: 'go', folder };
   });
 }
 
-/** Returns the Go on the PATH, or else that of conda-forge. The programs need only Go's standard library. */
-async function obtainGo(context: InstallContext): Promise<string> {
-  const installed = await findOnPath('go', context.surroundings);
-  if (installed !== undefined) return installed;
-  const { folder } = await fromConda(CONDA_GO, context).catch((error: unknown) => {
-    if (!(error instanceof Unobtainable)) throw error;
-    const reason = `there is no go on the PATH, and none came from conda-forge: ${error.message}`;
-    throw new Unobtainable(reason, 'install Go (https://go.dev/dl)');
-  });
-  return join(folder, 'go');
+/** Whether the program can be had without a download: it is in the cache, or the Go on the PATH builds it. */
+export async function isAtHand(own: OwnProgram, signal: AbortSignal): Promise<boolean> {
+  const context = { surroundings: thisMachine(), signal, onStep: () => {} };
+  const { source, key } = await identify(own, undefined);
+  if (await new ProgramCache('go', context).find(key)) return true;
+  return typeof (await findGo(needOfModule(source), context)) !== 'string';
+}
+
+async function identify({ name, folder }: OwnProgram, wanted: string | undefined) {
+  const source = join(import.meta.dirname, '..', folder);
+  const architecture = wanted ?? GO_ARCHITECTURES[process.arch] ?? process.arch;
+  const files = (await readdir(source)).sort();
+  const texts = await Promise.all(files.map((file) => readFile(join(source, file), 'utf8')));
+  const version = createHash('sha256').update(texts.join('')).digest('hex').slice(0, 8);
+  return { source, architecture, version, key: `${name}+${version}+${architecture}` };
 }

@@ -8,6 +8,7 @@ import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import { lockCache } from '../cache.mjs';
 import { cacheDirectory } from '../places.mjs';
+import { isOnNoexecMount, noexecFailure, StartFailure } from '../start_failure.mjs';
 import { type InstallContext, type Program, Unobtainable } from './types.ts';
 
 const RECEIPT = '.json';
@@ -24,8 +25,17 @@ export class ProgramCache {
     this.#context = context;
   }
 
-  /** Returns undefined if the program is missing, or if the cache was moved or cleaned since it was installed. */
+  /** Returns undefined if the program has to be installed. Throws a `StartFailure` if it cannot run from the cache. */
   async find(key: string): Promise<Program | undefined> {
+    const program = await this.#read(key);
+    if (program === undefined) return undefined;
+    const files = await readdir(program.folder);
+    if (files.some((file) => isOnNoexecMount(join(program.folder, file)))) throw noexecFailure(this.#home);
+    return program;
+  }
+
+  /** Returns undefined if the program is missing, or if the cache was moved or cleaned since it was installed. */
+  async #read(key: string): Promise<Program | undefined> {
     try {
       const program = JSON.parse(await readFile(join(this.#home, key + RECEIPT), 'utf8')) as Program;
       return program.folder.startsWith(this.#home + sep) && existsSync(program.folder) ? program : undefined;
@@ -42,6 +52,7 @@ export class ProgramCache {
     await using lock = await this.#lock();
     const meanwhile = await this.find(key);
     if (meanwhile !== undefined) return meanwhile;
+    await lock.assertExecutable();
     await this.#removeIncomplete();
     const place = join(this.#home, `${key}-${randomBytes(3).toString('hex')}`);
     try {
@@ -61,6 +72,7 @@ export class ProgramCache {
     const onWait = () => onStep('waiting', 'for another run, which is obtaining a program');
     return lockCache({ name: this.#name, version: '' }, surroundings.environment, signal, onWait).catch(
       (error: Error) => {
+        if (error instanceof StartFailure) throw error;
         throw new Unobtainable(
           `cannot write ${this.#home}: ${error.message}`,
           'make that directory writable, or set XDG_CACHE_HOME to one that is',
@@ -73,7 +85,7 @@ export class ProgramCache {
   async #removeIncomplete(): Promise<void> {
     const entries = (await readdir(this.#home)).filter((entry) => !entry.startsWith('.'));
     const receipts = entries.filter((entry) => entry.endsWith(RECEIPT));
-    const programs = await Promise.all(receipts.map((receipt) => this.find(receipt.slice(0, -RECEIPT.length))));
+    const programs = await Promise.all(receipts.map((receipt) => this.#read(receipt.slice(0, -RECEIPT.length))));
     for (const entry of entries.filter((each) => !receipts.includes(each))) {
       const path = join(this.#home, entry);
       const isComplete = programs.some((program) => `${program?.folder}${sep}`.startsWith(path + sep));

@@ -1,5 +1,5 @@
 /** The types that the sources of a manifest's programs share. */
-import type { ToolProgress } from '../obtain.ts';
+import type { ToolProgress } from '../progress.ts';
 import type { Surroundings } from '../surroundings.ts';
 
 export interface Program {

@@ -15,7 +15,8 @@ export default {
   ports: ['client', 'peer'],
   parameters: { bug: 'none' },
   start(node, { nodes, parameters }) {
-    if (program === null) throw new Error('the store is built with Go: put `go` on the PATH');
+    if (program === null)
+      throw new Error('the store is built with Go: put a current `go`, or `micromamba`, on the PATH');
     const founders = nodes.map((member) => `${idOf(member)}=${peerAddress(member)}`);
     return [
       program,

@@ -2,6 +2,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { SystemManifest } from '../../../api/system.ts';
+import { explainStartFailure } from '../../../tools/start_failure.mjs';
 import { GamedayError } from '../../model/index.ts';
 import type { ExitStatus } from '../../programs/index.ts';
 import { causeIn } from '../../programs/index.ts';
@@ -94,7 +95,12 @@ export function failedStart(node: Pick<ClusterNode, 'name' | 'exitStatus' | 'log
   const hint = status?.code === 0 ? `\n  Does it put itself into the background? ${FOREGROUND_ADVICE}` : '';
   const message = `${node.name} ${exitText(status)} before it was ready${causeFromLog(node)}${hint}`;
   const isPortTaken = /EADDRINUSE|address already in use/i.test(node.logTail(LOG_LINES));
-  return new GamedayError('CLUSTER_START', message, { reason: isPortTaken ? 'EADDRINUSE' : undefined });
+  // The loader's complaint is the last that a program writes.
+  const failure = explainStartFailure('its program', { stderr: node.logTail(1) });
+  return new GamedayError('CLUSTER_START', message, {
+    reason: isPortTaken ? 'EADDRINUSE' : undefined,
+    hint: failure && `${failure.message}: ${failure.remedy}`,
+  });
 }
 
 /** Returns the error that says why each node is not ready. */

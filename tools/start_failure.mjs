@@ -1,0 +1,130 @@
+/**
+ * Explains why the machine cannot start a program that Gameday has fetched. This is plain JavaScript, because the first such
+ * program is the Node that runs TypeScript.
+ */
+import { accessSync, closeSync, constants, existsSync, openSync, readSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** The package managers, each with its packages of the libraries that a minimal installation may lack. */
+const APT = {
+  program: 'usr/bin/apt-get',
+  command: 'apt-get install',
+  packages: { 'libatomic.so.1': 'libatomic1', 'libstdc++.so.6': 'libstdc++6', 'libgcc_s.so.1': 'libgcc-s1' },
+};
+const RPM_PACKAGES = { 'libatomic.so.1': 'libatomic', 'libstdc++.so.6': 'libstdc++', 'libgcc_s.so.1': 'libgcc' };
+const INSTALLERS = [
+  APT,
+  { program: 'usr/bin/dnf', command: 'dnf install', packages: RPM_PACKAGES },
+  { program: 'usr/bin/microdnf', command: 'microdnf install', packages: RPM_PACKAGES },
+  { program: 'usr/bin/zypper', command: 'zypper install', packages: { ...APT.packages, 'libgcc_s.so.1': 'libgcc_s1' } },
+];
+
+const MUSL_LOADERS = ['lib/ld-musl-x86_64.so.1', 'lib/ld-musl-aarch64.so.1'];
+const NEWER_SYSTEM = 'such as Debian 12 or Ubuntu 22.04, or a container of one';
+/** The name of a program's loader follows its ELF headers. */
+const HEAD_BYTES = 4096;
+
+export class StartFailure extends Error {
+  constructor(reason, remedy, library) {
+    super(reason);
+    this.remedy = remedy;
+    this.library = library;
+  }
+}
+
+/** @type {typeof import('./start_failure.d.mts').explainStartFailure} */
+export function explainStartFailure(path, { code, signal, stderr, message }, root = '/') {
+  const text = stderr || message || '';
+  if (code === 'EACCES' && isOnNoexecMount(path)) return noexecFailure(path);
+  if (text.includes('failed to map segment from shared object')) return noexecFailure(path);
+
+  // The kernel reports a missing loader as if the program itself were missing.
+  const loader = code === 'ENOENT' ? loaderOf(path) : undefined;
+  const hasMusl = MUSL_LOADERS.some((file) => existsSync(join(root, file)));
+  if (/Error (relocating|loading shared library) /.test(text) || (hasMusl && (loader || code === 'ADDON_NOT_FOUND')))
+    return new StartFailure(
+      `${path} needs glibc, and this system has musl`,
+      `use a system with glibc, ${NEWER_SYSTEM}`,
+    );
+  if (loader)
+    return new StartFailure(
+      `${path} needs the loader ${loader}, which this system lacks`,
+      `use a system with glibc in its usual place, ${NEWER_SYSTEM}`,
+    );
+
+  const library = /([\w+.-]+\.so[\d.]*): cannot open shared object file/.exec(text)?.[1];
+  if (library)
+    return new StartFailure(
+      `${path} needs the library ${library}, which is not installed`,
+      howToInstall(library, root),
+      library,
+    );
+  if (signal === 'SIGILL')
+    return new StartFailure(
+      `${path} uses an instruction that this CPU lacks`,
+      "use a newer machine, or give the virtual machine its host's CPU model",
+    );
+  return explainOldSystem(path, text);
+}
+
+function explainOldSystem(path, text) {
+  const versions = [...text.matchAll(/version `((?:GLIBC|GLIBCXX|CXXABI)_[\d.]+)' not found/g)].map(([, name]) => name);
+  versions.sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  if (versions.length > 0) {
+    const glibc = versions.findLast((name) => name.startsWith('GLIBC_'));
+    const needed = glibc?.replace('GLIBC_', 'glibc ') ?? `a libstdc++ with ${versions.at(-1)}`;
+    return new StartFailure(
+      `${path} needs ${needed}, and that of this system is older`,
+      'use a newer release of your Linux distribution, or a container of one',
+    );
+  }
+  const macOS = /dyld.*built for (?:macOS|Mac OS X) (\d+\.\d+)/s.exec(text)?.[1];
+  return macOS === undefined ? undefined : new StartFailure(`${path} needs macOS ${macOS} or later`, 'update macOS');
+}
+
+function howToInstall(library, root) {
+  const installer = INSTALLERS.find(({ program }) => existsSync(join(root, program)));
+  const name = installer?.packages[library];
+  if (name !== undefined) return `run "${process.getuid?.() === 0 ? '' : 'sudo '}${installer.command} ${name}"`;
+  const inDebian = debianPackageOf(library);
+  return `install the package that has ${library}${inDebian ? ` (${inDebian} in Debian and Ubuntu)` : ''}`;
+}
+
+/** @type {typeof import('./start_failure.d.mts').debianPackageOf} */
+export function debianPackageOf(library) {
+  return APT.packages[library];
+}
+
+/** @type {typeof import('./start_failure.d.mts').isOnNoexecMount} */
+export function isOnNoexecMount(path) {
+  try {
+    const stats = statSync(path);
+    const bits = stats.uid === process.getuid?.() ? 0o100 : 0o011;
+    if (stats.isFile() && (stats.mode & bits) === bits) accessSync(path, constants.X_OK);
+    return false;
+  } catch (error) {
+    return error.syscall === 'access' && error.code === 'EACCES';
+  }
+}
+
+/** @type {typeof import('./start_failure.d.mts').noexecFailure} */
+export function noexecFailure(path) {
+  const step = path.includes('/gameday/tools/') ? 'set XDG_CACHE_HOME' : 'move it';
+  return new StartFailure(
+    `${path} is on a file system that is mounted with noexec`,
+    `${step} to a folder where programs may run`,
+  );
+}
+
+/** Returns the loader that a program names, such as `/lib64/ld-linux-x86-64.so.2`. */
+function loaderOf(path) {
+  if (!existsSync(path)) return undefined;
+  const head = Buffer.alloc(HEAD_BYTES);
+  const file = openSync(path, 'r');
+  try {
+    readSync(file, head);
+  } finally {
+    closeSync(file);
+  }
+  return /\/lib\w*\/ld-linux[\w.-]+/.exec(head.toString('latin1'))?.[0];
+}
