@@ -1,4 +1,5 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { readdir, readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -69,12 +70,10 @@ export class Processes {
   }
 }
 
-/** The processes and all below them, as `ps` sees the tree. */
+/** The processes and all below them. */
 export async function withDescendants(roots: readonly number[]): Promise<number[]> {
-  const { stdout } = await promisify(execFile)('ps', ['-A', '-o', 'pid=,ppid=']);
   const children = new Map<number, number[]>();
-  for (const line of stdout.trim().split('\n')) {
-    const [pid = 0, parent = 0] = line.trim().split(/\s+/).map(Number);
+  for (const [pid = 0, parent = 0] of await pidsWithParents()) {
     children.set(parent, [...(children.get(parent) ?? []), pid]);
   }
   const found: number[] = [];
@@ -84,6 +83,20 @@ export async function withDescendants(roots: readonly number[]): Promise<number[
   };
   for (const root of roots) visit(root);
   return found;
+}
+
+/** A minimal Linux has no `ps`, and macOS has no `/proc`. */
+async function pidsWithParents(): Promise<number[][]> {
+  if (process.platform !== 'linux') {
+    const { stdout } = await promisify(execFile)('ps', ['-A', '-o', 'pid=', '-o', 'ppid=']);
+    return [...stdout.matchAll(/(\d+) +(\d+)/g)].map((row) => row.slice(1).map(Number));
+  }
+  const rows: number[][] = [];
+  for (const pid of (await readdir('/proc')).map(Number).filter(Number.isInteger)) {
+    const status = await readFile(`/proc/${pid}/status`, 'utf8').catch(() => '');
+    rows.push([pid, Number(/^PPid:\s*(\d+)/m.exec(status)?.[1] ?? 0)]);
+  }
+  return rows;
 }
 
 function isAlive(pid: number): boolean {

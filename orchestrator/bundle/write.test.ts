@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync
 import { dirname, join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { folderForEachTest } from '../../basics/testing/folders.ts';
+import { isOnPath, testWith } from '../../basics/testing/needs.ts';
 import type { RunRecord } from '../model/index.ts';
 import { START, syntheticRecord } from '../report/testdata/synthetic.ts';
 import { filesIn } from './run_files.ts';
@@ -95,7 +96,7 @@ test('no file comes from outside the repository, by a path, a mount or a link', 
   expect(read('run/logs/node_0.log')).not.toContain('flag-value');
 });
 
-test('a folder that Git ignores is not searched', async () => {
+testWith('git', isOnPath('git'))('a folder that Git ignores is not searched', async () => {
   const compose = 'services:\n  api:\n    build: .';
   write({ ...FILES, 'system.ts': "'c.yaml'", 'c.yaml': compose, '.gitignore': 'target/', 'target/deep/a.key': '' });
   execFileSync('git', ['init', '--quiet'], { cwd: home });

@@ -1,5 +1,5 @@
 /** Runs the command line as a person does, in a `.gameday` directory of the test's own. */
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -94,12 +94,12 @@ export class Playground {
     return JSON.parse(readFileSync(join(this.runDirectory, 'run.json'), 'utf8')) as RunRecord;
   }
 
-  /** Pids that bear the marker of a run of this playground; Linux only. */
+  /** Pids that bear the marker of a run of this playground. */
   processes(): number[] {
-    return readdirSync('/proc')
-      .filter((name) => /^\d+$/.test(name) && identify(Number(name)) !== undefined)
-      .filter((name) => environmentOf(name).includes(`${RUN_DIRECTORY_VARIABLE}=${this.directory}/`))
-      .map(Number);
+    const marker = `${RUN_DIRECTORY_VARIABLE}=${this.directory}/`;
+    return environments()
+      .filter(({ pid, text }) => text.includes(marker) && identify(pid) !== undefined)
+      .map(({ pid }) => pid);
   }
 
   async remove(): Promise<void> {
@@ -156,6 +156,16 @@ export class Gameday {
       await new Promise((resume) => setTimeout(resume, 20));
     }
   }
+}
+
+/** Returns the environment of each process. macOS has no `/proc`, and its `ps e` appends the environment to the command. */
+function environments(): { pid: number; text: string }[] {
+  if (process.platform === 'linux') {
+    const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
+    return pids.map((pid) => ({ pid: Number(pid), text: environmentOf(pid) }));
+  }
+  const table = execFileSync('ps', ['axeww', '-o', 'pid=,command='], { encoding: 'utf8', maxBuffer: 2 ** 28 });
+  return [...table.matchAll(/^ *(\d+) +(.*)$/gm)].map(([, pid, text]) => ({ pid: Number(pid), text: text! }));
 }
 
 function environmentOf(pid: string): string {

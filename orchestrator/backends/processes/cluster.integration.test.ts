@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
 import { portOwner } from '../../../basics/port_owner.ts';
-import { isRunning } from '../../programs/process/identity.ts';
+import { identify, isRunning } from '../../programs/process/identity.ts';
 import { freePort, isPortFree, reservePorts } from '../../programs/process/ports.ts';
 import { ProcessRegistry, readRegistry } from '../../programs/process/registry.ts';
 import type { ClusterOptions } from '../../run/cluster/types.ts';
@@ -198,13 +198,7 @@ describe('a node', () => {
     const starting = start(shell, { count: 1, readyTimeoutMs: 500 }).catch(() => undefined);
     await starting;
     const child = Number(readFileSync(join(directory, 'child'), 'utf8'));
-    await eventually(() => {
-      try {
-        return process.kill(child, 0) && readFileSync(`/proc/${child}/stat`, 'utf8').includes(' Z ');
-      } catch {
-        return true;
-      }
-    });
+    await eventually(() => identify(child) === undefined);
   });
 });
 

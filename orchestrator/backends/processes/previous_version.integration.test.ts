@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { describeWith, isOnPath } from '../../../basics/testing/needs.ts';
 import { obtainPreviousVersion } from './previous_version.ts';
 
 let root: string;
@@ -38,7 +39,7 @@ const obtain = async () => {
   return { version: previous.version, content: readFileSync(join(previous.root, 'content'), 'utf8') };
 };
 
-describe('the previous version', () => {
+describeWith('git', isOnPath('git'))('the previous version', () => {
   test('is the newest earlier tag, and not one of the same version', async () => {
     commit('0.1.0', 'first');
     git('tag', 'v0.1.0');

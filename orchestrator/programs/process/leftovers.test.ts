@@ -50,7 +50,9 @@ describe('an identity', () => {
   test('is of a process, not of a number', () => {
     const self = identify(process.pid)!;
     expect(isRunning(self)).toBe(true);
-    expect(isRunning({ ...self, started: `${self.started}0` })).toBe(false);
+    // The last digit is a tick on Linux, and a year with `ps`.
+    const started = self.started.replace(/\d(?=\D*$)/, (digit) => String(Number(digit) ^ 1));
+    expect(isRunning({ ...self, started })).toBe(false);
   });
 
   test('is nobody once the process has ended', async () => {

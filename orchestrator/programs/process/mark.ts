@@ -41,6 +41,7 @@ export function withMarkAsLimit(
   mark: string,
   { path = '', workingDirectory }: { readonly path: string | undefined; readonly workingDirectory: string },
 ): readonly string[] {
+  if (process.platform !== 'linux') return words;
   if (!/^Max file locks +\S+ +unlimited/m.test(textOrEmpty('/proc/self/limits'))) return words;
   const prlimit = findProgram('prlimit', process.env.PATH ?? '', '/');
   if (prlimit === undefined || findProgram(words[0]!, path, workingDirectory) === undefined) return words;

@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import { describeOnLinux } from '../../../basics/testing/needs.ts';
+import { describeOnLinux, describeWith, isOnPath } from '../../../basics/testing/needs.ts';
 import { until } from '../../../basics/until.ts';
 import { Child } from './child.ts';
 import { identify } from './identity.ts';
@@ -62,10 +62,10 @@ function stranger(...words: string[]): number {
 
 const pidsOf = (tree: ProcessTree) => tree.members().map(({ pid }) => pid);
 // The scripts need `setsid`.
-describeOnLinux.each([
-  ['/proc', readProcessTable],
-  ['ps', tableFromPs],
-])('by %s', (_, readTable) => {
+describeOnLinux('by /proc', () => testMembers(readProcessTable));
+(isOnPath('ps') ? describeOnLinux : describeWith('ps', false))('by ps', () => testMembers(tableFromPs));
+
+function testMembers(readTable: typeof readProcessTable): void {
   test('a child in a session of its own, an orphan without environment, and a daemon belong to the node', async () => {
     const { root } = await start(
       `env -i setsid ${sleeper('worker')} & (env -i ${sleeper('orphan')} &); (setsid ${sleeper('daemon')} &); wait`,
@@ -96,7 +96,7 @@ describeOnLinux.each([
     const root = readTable().rows.find((row) => row.pid === pid)!;
     expect(pidsOf(new ProcessTree([root], readTable))).toEqual([pid]);
   });
-});
+}
 
 describeOnLinux('a tree', () => {
   test('has a daemon without environment whose command ended before anybody looked', async () => {

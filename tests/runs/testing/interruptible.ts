@@ -1,8 +1,10 @@
 /** A run that is long enough to be interrupted at a chosen moment, as it is for the tests of interruptions. */
+
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@jest/globals';
+import { readProcess } from '../../../orchestrator/programs/process/process_table.ts';
 import { Playground } from '../../../orchestrator/testing/cli.ts';
 
 const SCENARIO = `version: 1
@@ -102,5 +104,5 @@ export class Interruptible implements AsyncDisposable {
 
 /** Processes of the playground that a signal has stopped. */
 export function stoppedOf(playground: Playground): number[] {
-  return playground.processes().filter((pid) => /\) T /.test(readFileSync(`/proc/${pid}/stat`, 'utf8')));
+  return playground.processes().filter((pid) => readProcess(pid)?.state === 'T');
 }
