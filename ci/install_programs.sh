@@ -14,6 +14,8 @@ command -v strace >/dev/null || missing="$missing strace"
 [ -x /usr/sbin/nginx ] || missing="$missing nginx"
 [ -x /usr/bin/redis-check-rdb ] || missing="$missing redis-tools"
 ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || missing="$missing postgresql"
+[ -x /usr/sbin/debootstrap ] || missing="$missing debootstrap"
+command -v ps >/dev/null || missing="$missing procps"
 command -v patch >/dev/null || missing="$missing patch"
 # For examples/kafka. It brings Java.
 command -v mvn >/dev/null || missing="$missing maven"

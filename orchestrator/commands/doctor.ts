@@ -3,10 +3,12 @@
 import { EXIT, type ExitCode } from '../model/index.ts';
 import { examineMachine, type MachineFinding } from '../run/index.ts';
 import { type Context, note, print, printJson } from './cli/context.ts';
+import { withProgress } from './cli/obtain_tools.ts';
 import { columns } from './cli/terminal.ts';
 
 export async function doctorCommand(context: Context, flags: { readonly json: boolean }): Promise<ExitCode> {
-  const findings = await examineMachine(context.root, await context.systems.manifests());
+  const manifests = await context.systems.manifests();
+  const findings = await withProgress(context, (options) => examineMachine(context.root, manifests, options));
   if (flags.json) printJson(context, { findings });
   else print(context, table(context, findings));
   const missing = findings.filter(({ state }) => state === 'missing').map(({ subject }) => subject);

@@ -13,7 +13,10 @@ export {
 } from './bridge_api.ts';
 export { obtainCallWatcher, whyNoCallWatcher } from './call_watcher/availability.ts';
 export { isGlob, mergeCounts } from './call_watcher/file_patterns.ts';
+export { howToSeeCalls } from './call_watcher/permissions.ts';
+export { tryCrashPoint } from './call_watcher/self_test.ts';
 export { type ArmedPoint, CallWatcher, type Hit, type Seen } from './call_watcher/watcher.ts';
+export { hasCapability, whatRootLacks } from './capabilities.ts';
 export { whyNoOwnDisks } from './disk/availability.ts';
 export { Disk, type PowerLoss } from './disk/disk.ts';
 export { IMAGE_ENDING } from './disk/image.ts';

@@ -5,7 +5,7 @@ import type { ParameterValues, SystemManifest } from '../../api/system.ts';
 import { checkPromises, forWorkloads, type LoadedScenario } from '../inputs/index.ts';
 import type { ExitCode, FaultKind } from '../model/index.ts';
 import { describeValues, GamedayError, parameterValues } from '../model/index.ts';
-import { isInNamespaces } from '../programs/index.ts';
+import { isInNamespaces, THIS_MACHINE, whatRootLacks } from '../programs/index.ts';
 import { enterTrialNamespaces, runId, whyNoCrashPoints } from '../run/index.ts';
 import { Capabilities, type Restrictions } from './capabilities.ts';
 import { SEARCHES, SearchFolder } from './folder.ts';
@@ -80,7 +80,7 @@ export async function searchSystem(
 
 /** Obtains what watches the nodes' calls, and returns whether trials should record them. */
 async function prepareCrashPoints(
-  { launcher, plan }: SearchHost,
+  { launcher, plan, progress }: SearchHost,
   plain: LoadedScenario,
   capabilities: Capabilities,
   { strategy }: SearchOptions,
@@ -93,6 +93,8 @@ async function prepareCrashPoints(
     reason = await whyNoCrashPoints(backend, options);
   });
   if (reason !== undefined) capabilities.excludeCrashPoints(reason);
+  const lack = reason === undefined && THIS_MACHINE.isRoot && whatRootLacks(['SYS_PTRACE']);
+  if (lack) progress.note(`only nodes that run as root get crash points, since ${lack}`);
   return reason === undefined;
 }
 

@@ -2,12 +2,12 @@
  * Lets an account reach chosen paths below folders that it may not enter, such as `/root`. Its command gets a mount namespace
  * in which each such folder is an empty one that has only these paths. Nothing changes for other processes.
  */
-import { lstatSync, readFileSync, readlinkSync, type Stats, statSync } from 'node:fs';
+import { lstatSync, readlinkSync, type Stats, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import type { Owner } from '../../files/index.ts';
 import { orUndefined } from '../../files/index.ts';
 import { shellWord } from '../../model/index.ts';
-import { findProgram, isInOwn } from '../../programs/index.ts';
+import { findProgram, hasCapability, isInOwn } from '../../programs/index.ts';
 
 /** A folder that the account may not enter, and the paths that stay visible in the empty folder that is mounted over it. */
 export interface Cover {
@@ -17,7 +17,6 @@ export interface Cover {
 
 /** A path may lead through this many symbolic links, as in the kernel. */
 const LINKS_MAX = 40;
-const CAP_SYS_ADMIN = 21n;
 
 export function isClosed(stats: Stats, { uid, gid }: Owner): boolean {
   const bit = stats.uid === uid ? 0o100 : stats.gid === gid ? 0o010 : 0o001;
@@ -79,8 +78,7 @@ export function statsOf(path: string): Stats | undefined {
 
 /** Whether this process may mount covers. Root in an unprivileged container may not. */
 export function mayCover(): boolean {
-  const [, effective = '0'] = /^CapEff:\s+(\w+)$/m.exec(readFileSync('/proc/self/status', 'utf8')) ?? [];
-  return ((BigInt(`0x${effective}`) >> CAP_SYS_ADMIN) & 1n) === 1n;
+  return hasCapability('SYS_ADMIN');
 }
 
 /** Returns the words that run a command behind the covers, with the same process id. */

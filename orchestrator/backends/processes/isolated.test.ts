@@ -12,6 +12,7 @@ import { isolationObstacle } from './obstacles.ts';
 const LINUX: Machine = {
   platform: 'linux',
   isRoot: true,
+  hasCapability: () => true,
   has: () => true,
   setting: () => undefined,
   attempt: () => undefined,

@@ -11,6 +11,7 @@ import {
   openEntrance,
   relayTo,
   THIS_MACHINE,
+  whatRootLacks,
 } from '../../programs/index.ts';
 import type { Cluster, ClusterDriver, ClusterOptions, RunContext } from '../../run/index.ts';
 import { Delays, filterFaults } from '../../run/index.ts';
@@ -33,6 +34,8 @@ export function isIsolated(subject: Subject, machine = THIS_MACHINE): boolean {
 /** Returns the path of the program that delays packets, or undefined if the scenario has no `latency`. */
 export async function obtainFilter({ scenario }: Subject, options: ObtainOptions): Promise<string | undefined> {
   if (!scenario.faults.some(({ kind }) => kind === 'latency')) return undefined;
+  const lack = THIS_MACHINE.isRoot ? whatRootLacks(['NET_RAW']) : undefined;
+  if (lack !== undefined) throw new GamedayError('FAULT_UNAVAILABLE', `latency is not possible, since ${lack}`);
   return join((await obtainOwnProgram(LINK_FILTER, undefined, options)).folder, LINK_FILTER.name);
 }
 

@@ -9,7 +9,8 @@ import { diskBytes } from './node_disks.ts';
 const ABLE: DiskMachine = {
   platform: 'linux',
   isRoot: true,
-  mayMount: () => true,
+  hasCapability: () => true,
+  isInUserNamespace: () => false,
   hasLoopDevices: () => true,
   hasProgram: () => true,
 };
@@ -18,7 +19,12 @@ const without = (...missing: string[]) => ({ hasProgram: (name: string) => !miss
 test.each([
   ['macOS', { platform: 'darwin' }, 'needs Linux, and this is macOS: run it in a virtual machine'],
   ['no root', { isRoot: false }, 'needs root, to mount a disk for each node: put `sudo env "PATH=$PATH"` before'],
-  ['a plain container', { mayMount: () => false }, 'may not mount disks: in a container, start that with --privileged'],
+  [
+    'a plain container',
+    { hasCapability: () => false },
+    'SYS_ADMIN, without which root may not mount disks: in a container, start that with --privileged',
+  ],
+  ['a rootless container', { isInUserNamespace: () => true }, 'that is not rootless'],
   ['no loop devices', { hasLoopDevices: () => false }, 'needs loop devices'],
   ['no mkfs', without('mkfs.ext4'), 'needs mkfs.ext4: install the package e2fsprogs'],
   ['no way to make an ioctl', without('perl', 'python3'), 'needs perl or python3'],

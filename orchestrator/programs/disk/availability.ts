@@ -1,12 +1,14 @@
 /** Says whether this machine can give each node a disk of its own. It starts no program. */
 import { accessSync, constants, readFileSync } from 'node:fs';
+import { type Capability, hasCapability } from '../capabilities.ts';
 import { findProgram } from './system_programs.ts';
 
 export interface DiskMachine {
   readonly platform: string;
   readonly isRoot: boolean;
-  /** Whether this process may mount disks. Root of a user namespace, or of an unprivileged container, may not. */
-  mayMount(): boolean;
+  hasCapability(name: Capability): boolean;
+  /** Root of a user namespace may not mount disks, whatever its capabilities. */
+  isInUserNamespace(): boolean;
   hasLoopDevices(): boolean;
   hasProgram(name: string): boolean;
 }
@@ -20,7 +22,6 @@ const PACKAGES = {
   fallocate: 'util-linux',
   unshare: 'util-linux',
 };
-const CAP_SYS_ADMIN = 21n;
 
 /** Returns why nodes cannot have disks of their own here, with the next step, or undefined if they can. */
 export function whyNoOwnDisks(machine: DiskMachine = thisMachine()): string | undefined {
@@ -30,8 +31,10 @@ export function whyNoOwnDisks(machine: DiskMachine = thisMachine()): string | un
   }
   if (!machine.isRoot)
     return 'needs root, to mount a disk for each node: put `sudo env "PATH=$PATH"` before the command, or give the GitHub action `root: true`';
-  if (!machine.mayMount())
-    return "needs the machine's own root, and this one may not mount disks: in a container, start that with --privileged";
+  if (machine.isInUserNamespace())
+    return "needs the machine's own root, and that of a user namespace may not mount disks: run it on the host, or in a container with --privileged that is not rootless";
+  if (!machine.hasCapability('SYS_ADMIN'))
+    return 'needs the capability SYS_ADMIN, without which root may not mount disks: in a container, start that with --privileged, which also gives it loop devices';
   if (!machine.hasLoopDevices())
     return 'needs loop devices, and /dev/loop-control cannot be used: run `modprobe loop`, or start the container with --privileged';
   for (const [program, name] of Object.entries(PACKAGES))
@@ -45,15 +48,11 @@ function thisMachine(): DiskMachine {
   return {
     platform: process.platform,
     isRoot: process.geteuid?.() === 0,
-    mayMount,
+    hasCapability,
+    isInUserNamespace,
     hasLoopDevices,
     hasProgram: (name) => findProgram(name) !== undefined,
   };
-}
-
-function mayMount(): boolean {
-  const capabilities = /^CapEff:\s*(\w+)/m.exec(readFileSync('/proc/self/status', 'utf8'))?.[1] ?? '0';
-  return ((BigInt(`0x${capabilities}`) >> CAP_SYS_ADMIN) & 1n) === 1n && !isInUserNamespace();
 }
 
 function isInUserNamespace(): boolean {

@@ -6,6 +6,7 @@ import { inOwn, unshareWords } from './own.ts';
 const ABLE: Machine = {
   platform: 'linux',
   isRoot: false,
+  hasCapability: () => true,
   has: () => true,
   setting: () => undefined,
   attempt: () => undefined,
@@ -45,6 +46,11 @@ test.each<[string, Partial<Machine>, string]>([
   ],
   ['a refusal without a known cause', failing('--net', DENIED), `was refused (${DENIED}): run Gameday as root`],
   ['root in a container', { isRoot: true, ...failing('--net', DENIED) }, 'a container needs `--privileged`'],
+  [
+    'root without NET_ADMIN',
+    { isRoot: true, hasCapability: (name) => name !== 'NET_ADMIN', ...failing('lo up', DENIED) },
+    'root lacks the capability NET_ADMIN: start the container with `--cap-add NET_ADMIN`',
+  ],
   ['no veth', failing('veth', 'Error: Unknown device type.'), 'the kernel needs the modules bridge and veth'],
   ['no nftables in the kernel', failing('table inet', 'Not supported'), 'the family inet (Not supported)'],
 ])('%s: the reason says what to do', (_, change, reason) => {

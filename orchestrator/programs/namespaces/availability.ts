@@ -5,12 +5,14 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { orUndefined } from '../../files/index.ts';
+import { type Capability, hasCapability, whatRootLacks } from '../capabilities.ts';
 import { type Namespace, unshareWords } from './own.ts';
 import { findSystemProgram, PACKAGES, type SystemProgram, systemProgram } from './system_programs.ts';
 
 export interface Machine {
   readonly platform: string;
   readonly isRoot: boolean;
+  hasCapability(name: Capability): boolean;
   has(program: SystemProgram): boolean;
   /** Returns the value of a setting below `/proc/sys`, or undefined if the kernel lacks it. */
   setting(path: string): string | undefined;
@@ -21,6 +23,7 @@ export interface Machine {
 export const THIS_MACHINE: Machine = {
   platform: process.platform,
   isRoot: process.getuid?.() === 0,
+  hasCapability,
   has: (program) => findSystemProgram(program) !== undefined,
   setting: (path) => orUndefined(() => readFileSync(`/proc/sys/${path}`, 'utf8').trim()),
   attempt([command, ...words]) {
@@ -52,7 +55,7 @@ export function namespaceAvailable(kind: Namespace, machine = THIS_MACHINE): tru
   const inside = (...words: string[]) => machine.attempt([...unshareWords([kind], isRoot), ...words]);
   // Ubuntu grants the namespace, and then refuses every use of it.
   const refused = kind === 'network' ? inside(systemProgram('ip'), 'link', 'set', 'lo', 'up') : inside('true');
-  if (refused !== undefined) return whyRefused(refused, machine);
+  if (refused !== undefined) return whyRefused(kind, refused, machine);
   if (kind === 'mount') return true;
   const devices = '"$0" link add name t0 type bridge && "$0" link add name t1 type veth peer name t2';
   const noDevices = inside('/bin/sh', '-c', devices, systemProgram('ip'));
@@ -62,9 +65,13 @@ export function namespaceAvailable(kind: Namespace, machine = THIS_MACHINE): tru
   return noRules === undefined ? true : `the kernel needs nftables with counters and the family inet (${noRules})`;
 }
 
-function whyRefused(complaint: string, { isRoot, setting }: Machine): string {
+function whyRefused(kind: Namespace, complaint: string, machine: Machine): string {
+  const { isRoot, setting } = machine;
   if (isRoot)
-    return `root may not make namespaces here (${complaint}): a container needs \`--privileged\`, or the capabilities SYS_ADMIN and NET_ADMIN`;
+    return (
+      whatRootLacks(kind === 'network' ? ['SYS_ADMIN', 'NET_ADMIN'] : ['SYS_ADMIN'], machine.hasCapability) ??
+      `root has the capabilities, but may not make namespaces here (${complaint}): a container needs \`--privileged\``
+    );
   const restriction = RESTRICTIONS.find(({ path, forbids }) => setting(path) === forbids);
   if (restriction === undefined)
     return `without root it takes a user namespace, which was refused (${complaint}): ${AS_ROOT}`;

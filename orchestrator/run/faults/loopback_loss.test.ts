@@ -5,6 +5,7 @@ import { loopbackLossAvailable } from './loopback_loss.ts';
 const ABLE: Machine = {
   platform: 'linux',
   isRoot: true,
+  hasCapability: () => true,
   has: () => true,
   setting: () => undefined,
   attempt: () => undefined,
@@ -19,6 +20,7 @@ test("packet loss is tried in a namespace, and not on the machine's loopback", (
 test.each<[string, Partial<Machine>, string]>([
   ['on another system', { platform: 'darwin' }, 'packet loss needs Linux, and this is darwin'],
   ['without root', { isRoot: false }, 'needs root'],
+  ['in a container', { hasCapability: () => false }, '`--cap-add SYS_ADMIN --cap-add NET_ADMIN`'],
   ['without nft', { has: () => false }, 'install the package nftables'],
   ['on a kernel without it', { attempt: () => 'Not supported' }, 'nft_numgen: Not supported'],
 ])('packet loss is not available %s, and says why', (_, change, reason) => {

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { GamedayError } from '../../model/index.ts';
 import type { Child, ChildOptions } from '../../programs/index.ts';
-import { runProgram, systemProgram, THIS_MACHINE, unshareWords } from '../../programs/index.ts';
+import { runProgram, systemProgram, THIS_MACHINE, unshareWords, whatRootLacks } from '../../programs/index.ts';
 import { dropAtRandom, effectText, packetsIn, priorityOf, tableText } from './nft_rules.ts';
 import type { Fault, Finding, Heal, Strike } from './types.ts';
 
@@ -37,6 +37,8 @@ export function loopbackLossAvailable(machine = THIS_MACHINE): true | string {
   if (machine.platform !== 'linux') return `packet loss needs Linux, and this is ${machine.platform}`;
   if (!machine.isRoot) return 'packet loss needs root';
   if (!machine.has('nft')) return 'packet loss needs `nft`: install the package nftables';
+  const lack = whatRootLacks(['SYS_ADMIN', 'NET_ADMIN'], machine.hasCapability);
+  if (lack !== undefined) return `packet loss is not possible, since ${lack}`;
   const refused = machine.attempt([
     ...unshareWords(['network'], true),
     systemProgram('nft'),

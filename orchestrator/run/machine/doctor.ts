@@ -4,13 +4,23 @@ import { availableParallelism, freemem, release, totalmem, type } from 'node:os'
 import type { SystemManifest } from '../../../api/system.ts';
 import { freeBytes } from '../../../basics/free_bytes.ts';
 import { listText } from '../../../basics/list_text.ts';
+import { messageOf } from '../../../basics/message_of.ts';
 import { portOwner } from '../../../basics/port_owner.ts';
 import { distributionOf, isOptional } from '../../../tools/catalogue.ts';
 import { isSwitchedOff } from '../../../tools/locate.ts';
+import type { ObtainOptions } from '../../../tools/obtain.ts';
+import { CALL_WATCHER, isAtHand } from '../../../tools/programs/obtain.ts';
 import { survey } from '../../../tools/survey.ts';
 import { textOrEmpty } from '../../files/index.ts';
-import { NAMESPACE_FAULTS } from '../../model/index.ts';
-import { isPortFree, namespaceAvailable, whyNoCallWatcher, whyNoOwnDisks } from '../../programs/index.ts';
+import { errorRecord, errorText, GamedayError, NAMESPACE_FAULTS } from '../../model/index.ts';
+import {
+  isPortFree,
+  namespaceAvailable,
+  obtainCallWatcher,
+  tryCrashPoint,
+  whyNoCallWatcher,
+  whyNoOwnDisks,
+} from '../../programs/index.ts';
 import { loopbackLossAvailable } from '../faults/loopback_loss.ts';
 
 export interface MachineFinding {
@@ -23,8 +33,19 @@ export interface MachineFinding {
 const DISK_BYTES_MIN = 5e9;
 
 /** @param root the root of Gameday's own files */
-export async function examineMachine(root: string, manifests: readonly SystemManifest[]): Promise<MachineFinding[]> {
-  return [...(await tools()), runtime(), await disk(root), ...(await ports(manifests)), ...kernel(), ...faults()];
+export async function examineMachine(
+  root: string,
+  manifests: readonly SystemManifest[],
+  options: ObtainOptions,
+): Promise<MachineFinding[]> {
+  return [
+    ...(await tools()),
+    runtime(),
+    await disk(root),
+    ...(await ports(manifests)),
+    ...kernel(),
+    ...(await faults(options)),
+  ];
 }
 
 /** A tool that the first run can obtain is a `note`. One that cannot be obtained here is `missing`, unless no run needs it. */
@@ -36,7 +57,8 @@ async function tools(): Promise<MachineFinding[]> {
       const unusable = attempts.filter(({ isPresent }) => isPresent).map(({ reason }) => reason);
       if (found === undefined) {
         const state = unusable.length > 0 ? unusable.join('; ') : `not installed (needs ${accepts})`;
-        const detail = `${state}; next: ${[...next, `set ${variable}`].join(', or ')}`;
+        const remedies = new Set(attempts.flatMap(({ remedy }) => remedy ?? []));
+        const detail = `${state}; next: ${[...remedies, ...next, `set ${variable}`].join(', or ')}`;
         const isNeeded = name !== 'micromamba' && !isOptional(distributionOf(name));
         return { subject: name, state: obtainable || !isNeeded ? 'note' : 'missing', detail };
       }
@@ -101,7 +123,7 @@ function kernel(): MachineFinding[] {
 }
 
 /** Lists only the faults that depend on the machine. The others depend on the system and on how its cluster was started. */
-function faults(): MachineFinding[] {
+async function faults(options: ObtainOptions): Promise<MachineFinding[]> {
   const pause = process.platform === 'win32' ? 'Windows has no SIGSTOP' : true;
   const disks = whyNoOwnDisks() ?? true;
   const loss = loopbackLossAvailable();
@@ -128,13 +150,25 @@ function faults(): MachineFinding[] {
         ? `available: ${listText(NAMESPACE_FAULTS)} need no \`links\``
         : `${network}. Faults of the network need \`links\` here`,
   };
-  const lack = whyNoCallWatcher();
+  const lack = whyNoCallWatcher() ?? (await flawOfCrashPoints(options));
   const points: MachineFinding = {
     subject: 'crash points, io_error',
     state: lack === undefined ? 'ok' : 'note',
-    detail: lack ?? 'available; the first use builds a small program with Go',
+    detail: lack ?? 'available: a test program was stopped at its rename',
   };
   return [namespaces, points, ...kinds];
+}
+
+/** Builds the call watcher, unless that takes a download, and tries it. */
+async function flawOfCrashPoints(options: ObtainOptions): Promise<string | undefined> {
+  const { signal = new AbortController().signal } = options;
+  try {
+    if (await isAtHand(CALL_WATCHER, signal)) return await tryCrashPoint(await obtainCallWatcher(options));
+    return 'not tried, since no current Go is on the PATH; the first use builds a small program with Go from conda-forge';
+  } catch (error) {
+    signal.throwIfAborted();
+    return (error instanceof GamedayError ? errorText(errorRecord(error)) : messageOf(error)).replaceAll('\n', ' ');
+  }
 }
 
 function gigabytes(bytes: number): string {

@@ -1,4 +1,5 @@
 import { expect, jest, test } from '@jest/globals';
+import { howToSeeCalls } from '../../../programs/index.ts';
 import type { ClusterNode } from '../../cluster/types.ts';
 import { arm, describeMiss } from './points.ts';
 
@@ -12,7 +13,7 @@ test.each([
     '2 calls to rename of snap/*, and `nth` is 3, within 5.0 s. Its calls were rename of snap/*.db (2) and fsync of wal/* (90): name',
   ],
   [{ outside: 7 }, "It made 7 calls on other files: a node's data must lie in `node.dataDirectory`"],
-  [{ hidden: 1, calls: [SYNCS] }, 'Gameday had no right to see the files of 1 call: run it as root'],
+  [{ hidden: 1, calls: [SYNCS] }, `Gameday had no right to see the files of 1 call: ${howToSeeCalls()}`],
 ])('a point that is missed after %j says why', (seen, text) => {
   const point = { call: 'rename', file: 'snap/*', nth: 3 } as const;
   expect(describeMiss({ name: 'node 1' }, point, { ...NOTHING, ...seen }, 5000)).toContain(text);

@@ -2,7 +2,7 @@
 import { counted } from '../../../../basics/counted.ts';
 import { listText } from '../../../../basics/list_text.ts';
 import type { FaultParameters } from '../../../model/index.ts';
-import type { ArmedPoint, Hit, Seen } from '../../../programs/index.ts';
+import { type ArmedPoint, type Hit, howToSeeCalls, type Seen } from '../../../programs/index.ts';
 import type { ClusterNode } from '../../cluster/types.ts';
 
 const CALLS_NAMED_MAX = 8;
@@ -48,7 +48,7 @@ export function describeMiss(
   const when = `${during ? 'in its start of' : 'within'} ${(waitedMs / 1000).toFixed(1)} s`;
   const missed = matched >= nth ? `${name} reached its ${wanted} too late` : `${name} made ${made} ${when}`;
   if (hidden > 0)
-    return `${missed}. Gameday had no right to see the files of ${counted(hidden, 'call')}: run it as root, or set kernel.yama.ptrace_scope to 0`;
+    return `${missed}. Gameday had no right to see the files of ${counted(hidden, 'call')}: ${howToSeeCalls()}`;
   if (calls.length === 0 && outside > 0)
     return `${missed}. It made ${counted(outside, 'call')} on other files: a node's data must lie in \`node.dataDirectory\``;
   const next = during ? 'name another call' : 'name another call, or raise `within`';
