@@ -2,6 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
+import type { Ended } from './processes.ts';
 import { judgeSkips, missingNeed, SKIPPED_GROUP, type SkipPolicy } from './skips.ts';
 import { describeTally, type StageContext, type StageResult } from './stage.ts';
 
@@ -21,13 +22,30 @@ export interface JestReport {
   }[];
 }
 
-export async function runJest({ paths, flags, titles }: JestRun, context: StageContext): Promise<StageResult> {
-  const { root, processes, skipPolicy, onStep, variables } = context;
+interface EndedJest extends Ended {
+  /** Absent if jest did not finish. */
+  readonly report: JestReport | undefined;
+}
+
+export async function runJest(run: JestRun, context: StageContext): Promise<StageResult> {
+  let done = 0;
+  const ended = await startJest(run, context, (ok, file) =>
+    context.onStep(`${++done} of ${run.paths.length} files, ${ok ? 'PASS' : 'FAIL'} ${relative(context.root, file)}`),
+  );
+  return judgeRun(ended, context, run.titles);
+}
+
+/** Runs jest to its end. `onFile` gets the result and the absolute path of each file that has ended. */
+export async function startJest(
+  { paths, flags, titles }: JestRun,
+  { root, processes, variables }: StageContext,
+  onFile: (ok: boolean, file: string) => void,
+): Promise<EndedJest> {
   const directory = mkdtempSync(join(tmpdir(), 'gameday-checks-'));
   const reportFile = join(directory, 'jest.json');
   const words = [
     '--experimental-vm-modules',
-    `--require=${join(root, 'checks/quiet.cjs')}`,
+    '--disable-warning=ExperimentalWarning',
     join(root, 'node_modules/jest/bin/jest.js'),
     '--runTestsByPath',
     ...paths,
@@ -36,29 +54,40 @@ export async function runJest({ paths, flags, titles }: JestRun, context: StageC
     '--json',
     `--outputFile=${reportFile}`,
   ];
-  let done = 0;
+  // Jest repeats the line of a failed file in its summary.
+  const seen = new Set<string>();
   const onLine = (line: string) => {
-    if (/^(PASS|FAIL) /.test(line)) onStep(`${++done} of ${paths.length} files, ${line}`);
+    const [, result, path] = /^(PASS|FAIL) (\S+)/.exec(line) ?? [];
+    if (path === undefined || seen.has(path)) return;
+    seen.add(path);
+    onFile(result === 'PASS', join(root, path));
   };
   try {
-    const { code, output } = await processes.run(process.execPath, words, onLine, variables);
-    // With --json jest prints the report on stdout as well: one line that nobody reads. The files that passed would hide a failure.
-    const shown = output.replaceAll(/^(\{"num|PASS ).*\n?/gm, '');
-    const report = readReport(reportFile);
-    if (!report) {
-      return { ok: false, summary: 'jest did not finish', output: shown, tally: { passed: 0, failed: 1, skipped: 0 } };
-    }
-    const { ok, notes, tally } = judgeReport(report, { root, titles, skipPolicy });
-    return {
-      ok: ok && code === 0,
-      summary: describeTally(tally),
-      output: code === 0 ? '' : shown,
-      notes: [...notes, ...(shown.match(/^repeated: .*$/gm) ?? [])],
-      tally,
-    };
+    const ended = await processes.run(process.execPath, words, onLine, variables);
+    return { ...ended, report: readReport(reportFile) };
   } finally {
     rmSync(directory, { recursive: true, force: true });
   }
+}
+
+export function judgeRun(
+  { code, output, report }: EndedJest,
+  { root, skipPolicy }: StageContext,
+  titles?: JestRun['titles'],
+): StageResult {
+  // With --json jest prints the report on stdout as well: one line that nobody reads. The files that passed would hide a failure.
+  const shown = output.replaceAll(/^(\{"num|PASS ).*\n?/gm, '');
+  if (!report) {
+    return { ok: false, summary: 'jest did not finish', output: shown, tally: { passed: 0, failed: 1, skipped: 0 } };
+  }
+  const { ok, notes, tally } = judgeReport(report, { root, titles, skipPolicy });
+  return {
+    ok: ok && code === 0,
+    summary: describeTally(tally),
+    output: code === 0 ? '' : shown,
+    notes: [...notes, ...(shown.match(/^repeated: .*$/gm) ?? [])],
+    tally,
+  };
 }
 
 interface Judging extends Pick<JestRun, 'titles'> {

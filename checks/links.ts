@@ -3,11 +3,18 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { marked, type Token, type Tokens } from 'marked';
 
+/** Many links lead to the same page. */
+const partsByText = new Map<string, Token[]>();
+
 function partsOf(root: string, page: string): Token[] {
+  const text = readFileSync(join(root, page), 'utf8');
+  const known = partsByText.get(text);
+  if (known !== undefined) return known;
   const parts: Token[] = [];
-  marked.walkTokens(marked.lexer(readFileSync(join(root, page), 'utf8')), (token) => {
+  marked.walkTokens(marked.lexer(text), (token) => {
     parts.push(token);
   });
+  partsByText.set(text, parts);
   return parts;
 }
 

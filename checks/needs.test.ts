@@ -6,7 +6,7 @@ import { projectFiles } from './selection.ts';
 const root = join(import.meta.dirname, '..');
 
 test('a test with programs gets only those that it names', () => {
-  expect(parseNeeds('a.integration.test.ts', '// @needs etcd k6\n')).toEqual({ programs: ['k6', 'etcd'] });
+  expect(parseNeeds('a.integration.test.ts', '// @needs promtool k6\n')).toEqual({ programs: ['k6', 'promtool'] });
   expect(parseNeeds('a.integration.test.ts', '/** A test. */\n')).toEqual({ programs: [] });
 });
 
@@ -22,6 +22,7 @@ test.each([
   ['a.long.test.ts', '/** A test. */\n// @needs time', 'must be the first line'],
   ['a.long.test.ts', '// @needs time quiet-machine', 'name either time or quiet-machine'],
   ['a.integration.test.ts', '// @needs time', 'only a long test can need time'],
+  ['a.integration.test.ts', '// @needs k6 etcd', 'only a long test can need etcd'],
   ['a.test.ts', '// @needs k6', 'a unit test needs no program'],
 ])('%s with %j is refused', (path, source, message) => {
   expect(() => parseNeeds(path, source)).toThrow(message);

@@ -1,6 +1,6 @@
 /** Reads what a test file needs from its first line, such as `// @needs quiet-machine alertmanager`. */
 import { readFileSync } from 'node:fs';
-import { allDistributions, type ToolName, toolNames } from '../tools/catalogue.ts';
+import { allDistributions, distributionOf, isGo, type ToolName, toolNames, variableOf } from '../tools/catalogue.ts';
 
 /** What a long test can ask of the machine. CONTRIBUTING.md explains each. */
 const MACHINE_NEEDS = ['time', 'quiet-machine', 'fast-machine', 'kubernetes'] as const;
@@ -17,6 +17,8 @@ export type Kind = 'unit' | 'integration' | 'long';
 export const PROGRAMS: readonly ToolName[] = allDistributions.flatMap(toolNames);
 /** Every run needs these, so a long test gets them without asking. */
 export const PROGRAMS_OF_A_RUN: readonly ToolName[] = ['k6', 'prometheus', 'promtool'];
+/** `npm test` does without these, since each may have to be built. Node is there before any test runs. */
+const FURTHER_PROGRAMS = PROGRAMS.filter((program) => program !== 'node' && !PROGRAMS_OF_A_RUN.includes(program));
 
 export function testKind(path: string): Kind {
   if (path.endsWith('.long.test.ts')) return 'long';
@@ -25,6 +27,13 @@ export function testKind(path: string): Kind {
 
 export function readNeeds(path: string): Needs {
   return parseNeeds(path, readFileSync(path, 'utf8'));
+}
+
+/** Returns variables that make an integration test fail if it uses a further program, even one that is in the cache. */
+export function withheldPrograms(path: string): Record<string, string> {
+  const withheld =
+    testKind(path) === 'integration' ? FURTHER_PROGRAMS.filter((name) => isGo(distributionOf(name))) : [];
+  return Object.fromEntries(withheld.map((name) => [variableOf(name), `/only-a-long-test-can-use/${name}`]));
 }
 
 /** Throws if a need is unknown, or does not fit the kind of test. */
@@ -46,6 +55,8 @@ export function parseNeeds(path: string, source: string): Needs {
   if (another !== undefined) throw new Error(`${path}: name either ${machine} or ${another}`);
   if (machine !== undefined && kind !== 'long') throw new Error(`${path}: only a long test can need ${machine}`);
   if (words.length > 0 && kind === 'unit') throw new Error(`${path}: a unit test needs no program`);
+  const further = FURTHER_PROGRAMS.find((program) => words.includes(program));
+  if (further !== undefined && kind !== 'long') throw new Error(`${path}: only a long test can need ${further}`);
   const wanted = kind === 'long' ? [...words, ...PROGRAMS_OF_A_RUN] : words;
   return { machine, programs: PROGRAMS.filter((program) => wanted.includes(program)) };
 }

@@ -3,14 +3,15 @@ import { expect, test } from '@jest/globals';
 import { plan } from './plan.ts';
 
 const root = join(import.meta.dirname, '..');
+const ofPullRequest = plan(root, ['ci']).files;
 const stagesOf = (...words: string[]) =>
   plan(root, words)
     .phases.flat()
     .map((lane) => lane.map(({ name }) => name))
     .filter((lane) => lane.length > 0);
 
-test('`npm test` runs three lanes at once, then the runs, and no long test', () => {
-  expect(stagesOf('test')).toEqual([['types', 'lint', 'rules'], ['tools', 'unit'], ['integration'], ['runs']]);
+test('`npm test` begins with what needs no program, ends with the runs, and has no long test', () => {
+  expect(stagesOf('test')).toEqual([['lint', 'types', 'tools', 'rules'], ['unit', 'integration'], ['runs']]);
 });
 
 test('nothing works beside the smoke run', () => {
@@ -20,7 +21,7 @@ test('nothing works beside the smoke run', () => {
 });
 
 test('`npm run check` obtains no program', () => {
-  expect(stagesOf('check')).toEqual([['types', 'lint'], ['unit']]);
+  expect(stagesOf('check')).toEqual([['lint', 'types'], ['unit']]);
 });
 
 test('a file that needs no program gets none', () => {
@@ -30,6 +31,21 @@ test('a file that needs no program gets none', () => {
 test('a test that needs a quiet machine runs alone, after all others', () => {
   expect(stagesOf('ci').at(-1)).toEqual(['runs', 'long', 'alone']);
   expect(stagesOf('test', join(root, 'tests/runs/sabotage.long.test.ts'))).toEqual([['tools'], ['alone']]);
+});
+
+test.each([
+  ['examples/etcd/member', undefined],
+  ['orchestrator/backends/processes/regions', undefined],
+  ['orchestrator/run/faults/link_effect', undefined],
+  ['orchestrator/run/faults/links', undefined],
+  ['services/counter/node', undefined],
+  ['simulator/kv/seeds', undefined],
+  ['tests/runs/interruption', expect.arrayContaining(['SIGTERM while a link is cut'])],
+  // Packing checks the types of packaging/tsconfig.json.
+  ['packaging/install', expect.arrayContaining(['packing'])],
+])('a pull request runs %s, for which `npm test` has no substitute', (name, titles) => {
+  const runs = ofPullRequest.filter(({ path }) => path === `${name}.long.test.ts`);
+  expect(runs.map((file) => file.titles)).toEqual([titles]);
 });
 
 test('--without leaves out the files that have the need, and says so', () => {

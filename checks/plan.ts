@@ -1,6 +1,5 @@
 /** From the command line of `npm test` to the stages that it runs. */
 import { existsSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { closest } from 'fastest-levenshtein';
@@ -11,7 +10,7 @@ import { PROGRAMS } from './needs.ts';
 import { isSelected, type Selection } from './selection.ts';
 import type { SkipPolicy } from './skips.ts';
 import type { Stage } from './stage.ts';
-import { alone, kubernetes, lint, rules, together, tools, types } from './stages.ts';
+import { alone, kubernetes, lint, rules, together, tools, types, unit } from './stages.ts';
 
 export const USAGE = `usage: npm test [-- SYSTEM…] [-- FILE…] [-- --only STAGE] [-- --strict] [-- --without NEED]\nsystems: ${Object.keys(systems).join(', ')}`;
 
@@ -76,12 +75,11 @@ function arrange(files: readonly TestFile[], checks: Mode['checks']): Phase[] {
   };
   const needed = [...files.flatMap(({ programs }) => programs), ...(checks.includes('rules') ? ['promtool'] : [])];
   const programs = PROGRAMS.filter((program) => needed.includes(program));
-  const cores = availableParallelism();
-  // Builds and unit tests each keep all cores busy. The integration tests wait most of the time, so they run beside both.
+  const check = (stage: Stage): Lane => (checks.some((name) => name === stage.name) ? [stage] : []);
+  // Each lane begins with the stages that need no program.
   const short: Phase = [
-    [types, lint, rules].filter(({ name }) => checks.some((check) => check === name)),
-    [...(programs.length > 0 ? [tools(programs)] : []), ...tests('unit', (own) => together('unit', own, cores))],
-    tests('integration', (own) => together('integration', own, 4)),
+    [...check(lint), ...check(types), ...(programs.length > 0 ? [tools(programs)] : []), ...check(rules)],
+    [...tests('unit', unit), ...tests('integration', (own) => together('integration', own, 4))],
   ];
   // A run that waits for the processors is inconclusive, so runs begin when the builds and the unit tests have ended.
   const later: Lane = [

@@ -104,7 +104,10 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['gameday run kv/soak --observe', 'gameday up'],
     guards: long('orchestrator/run/observe/observe', 'run --observe shows the run', 'starts Grafana without'),
   },
-  { quotes: ['Ctrl-C judges the run so far'], guards: long('tests/runs/soak_end') },
+  {
+    quotes: ['Ctrl-C judges the run so far'],
+    guards: [...long('tests/runs/soak_end'), ...long('tests/runs/interruption', 'SIGTERM while a link is cut')],
+  },
   { quotes: ['gameday report --bundle'], guards: long('tests/runs/bundle') },
   {
     quotes: ['gameday watch', 'turns red when a forbidden alert fires'],

@@ -47,6 +47,18 @@ export function addTallies(tallies: readonly (Tally | undefined)[]): Tally {
   return { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped') };
 }
 
+/** Combines the results of several runs of jest. */
+export function addResults(results: readonly StageResult[]): StageResult {
+  const tally = addTallies(results.map((result) => result.tally));
+  return {
+    ok: results.every(({ ok }) => ok),
+    summary: describeTally(tally),
+    output: results.flatMap(({ output }) => output || []).join('\n'),
+    notes: results.flatMap(({ notes }) => notes ?? []),
+    tally,
+  };
+}
+
 /** `12 passed, 0 failed, 1 skipped` */
 export function describeTally({ passed, failed, skipped }: Tally): string {
   return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;

@@ -1,4 +1,5 @@
 /** The stages of the checks. `plan.ts` chooses among them. */
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { counted } from '../basics/counted.ts';
 import { type ObtainedTool, obtain, type ToolName, type ToolProgress, ToolUnavailableError } from '../tools/obtain.ts';
@@ -8,12 +9,15 @@ import { openSession } from './kubernetes/session.ts';
 import type { TestFile } from './modes.ts';
 import { PROGRAMS_OF_A_RUN } from './needs.ts';
 import { isSelected, projectFiles, systemOf } from './selection.ts';
-import { addTallies, describeTally, type Stage, type StageResult } from './stage.ts';
+import { addResults, type Stage, type StageResult } from './stage.ts';
+import { runInSuites } from './suites.ts';
 
 export const types: Stage = {
   name: 'types',
   async run({ root, processes, onStep }) {
-    const projects = projectFiles(root, 'tsconfig.json', '*/tsconfig*.json', 'examples/*/loadtests/tsconfig.json');
+    const all = projectFiles(root, 'tsconfig.json', '*/tsconfig*.json', 'examples/*/loadtests/tsconfig.json');
+    // The package's files are all in the root project. Its build checks them again, against an older standard library.
+    const projects = all.filter((project) => project !== 'packaging/tsconfig.json');
     const outputs: string[] = [];
     for (const project of projects) {
       onStep(project);
@@ -75,12 +79,19 @@ export const rules: Stage = {
       // One promtool uses one core.
       ...[...new Set(testFiles)].map((file) => ['test', 'rules', file]),
     ];
-    const ended = await Promise.all(commands.map((parameters) => processes.run(promtool, parameters)));
+    // Collecting garbage less often saves promtool much of its time.
+    const run = (parameters: string[]) => processes.run(promtool, parameters, undefined, { GOGC: '400' });
+    const ended = await Promise.all(commands.map(run));
     const outputs = ended.filter(({ code }) => code !== 0).map(({ output }) => output);
     const summary = `${counted(ruleFiles.length, 'rule file')}, ${counted(new Set(testFiles).size, 'rule test')}`;
     return { ok: outputs.length === 0, summary, output: outputs.join('\n') };
   },
 };
+
+export function unit(files: readonly TestFile[]): Stage {
+  const paths = files.map(({ path }) => path);
+  return { name: 'unit', run: (context) => runInSuites(paths, [`--maxWorkers=${availableParallelism()}`], context) };
+}
 
 /** Runs test files beside each other. */
 export function together(name: string, files: readonly TestFile[], workers: number): Stage {
@@ -104,14 +115,7 @@ export function alone(name: string, files: readonly TestFile[]): Stage {
         context.onLine(`${result.ok ? '✓' : '✗'} ${path}: ${result.summary} in ${seconds} s`);
         results.push(result);
       }
-      const tally = addTallies(results.map((result) => result.tally));
-      return {
-        ok: results.every(({ ok }) => ok),
-        summary: describeTally(tally),
-        output: results.flatMap(({ output }) => output || []).join('\n'),
-        notes: results.flatMap(({ notes }) => notes ?? []),
-        tally,
-      };
+      return addResults(results);
     },
   };
 }

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { expect, test } from '@jest/globals';
 import { Prng } from '../basics/prng.ts';
 import { EventQueue } from './event_queue.ts';
@@ -17,7 +18,7 @@ test('events come by time, those of one time as they were added, and more may be
   const expected = [...waiting].sort((a, b) => a.at - b.at || a.number - b.number).map(({ number }) => number);
   const seen: number[] = [];
   for (let event = queue.pop(); event !== undefined; event = queue.pop()) {
-    expect(queue.now).toBe(waiting[event.b]!.at);
+    assert.equal(queue.now, waiting[event.b]!.at);
     seen.push(event.b);
   }
   expect(seen).toEqual(expected);

@@ -39,10 +39,13 @@ describe('beside the definition, tried out order by order', () => {
     return { seed, operations, changes, expected: isLinearizable(operations) };
   });
 
+  /** By seed. Building the columns takes longer than checking them. */
+  const columns = histories.map(({ operations }) => historyOf(operations));
+
   test('the histories are a fair question', () => {
     const wrong = histories.filter(({ expected }) => !expected).length;
     expect(wrong / HISTORIES).toBeGreaterThan(0.25);
-    const searched = histories.filter(({ operations }) => new Zones(historyOf(operations)).verdicts[0] === UNDECIDED);
+    const searched = histories.filter(({ seed }) => new Zones(columns[seed]!).verdicts[0] === UNDECIDED);
     expect(searched.length / HISTORIES).toBeGreaterThan(0.15);
     expect(searched.length / HISTORIES).toBeLessThan(0.5);
     // What was simulated and not changed has an order: the oracle is right about those.
@@ -50,13 +53,14 @@ describe('beside the definition, tried out order by order', () => {
   });
 
   test('the checker gives the same answers', () => {
-    expect(histories.filter(({ operations, expected }) => verdict(operations) !== expected)).toEqual([]);
+    const answer = (seed: number) => checkLinearizabilityAtOnce(columns[seed]!).linearizable;
+    expect(histories.filter(({ seed, expected }) => answer(seed) !== expected)).toEqual([]);
   });
 
   test('so does the search on what the zones decide', () => {
     const limits = { deadline: Number.POSITIVE_INFINITY, stepsMax: 1_000_000 };
-    const differ = histories.filter(({ operations, expected }) => {
-      const history = historyOf(operations);
+    const differ = histories.filter(({ seed, expected }) => {
+      const history = columns[seed]!;
       return new Search(history).run([...history.keys.keys()], 'absent', limits) !== expected;
     });
     expect(differ).toEqual([]);
@@ -64,9 +68,9 @@ describe('beside the definition, tried out order by order', () => {
 
   test('a window is not linearizable by itself, and no observation in it can be spared', () => {
     let seen = 0;
-    for (const { operations, expected } of histories) {
+    for (const { seed, expected } of histories) {
       if (expected) continue;
-      const [violation] = checkLinearizabilityAtOnce(historyOf(operations)).violations;
+      const [violation] = checkLinearizabilityAtOnce(columns[seed]!).violations;
       expect(violation).toBeDefined();
       const { window, before, impossible } = violation!;
       expect(window[impossible]).toBeDefined();

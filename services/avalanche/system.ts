@@ -86,6 +86,7 @@ export default {
     ruleTests: [
       'alerts/tests/avalanche.test.yml',
       'alerts/tests/avalanche_capacity.test.yml',
+      'alerts/tests/avalanche_slow_growth.test.yml',
       'alerts/tests/avalanche_confirmed.test.yml',
     ],
     scenarios: 'scenarios/avalanche',

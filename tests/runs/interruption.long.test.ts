@@ -1,4 +1,4 @@
-// @needs quiet-machine
+// @needs quiet-machine toxiproxy-server
 
 /** SIGINT, SIGTERM, SIGHUP and SIGKILL of the orchestrator at many moments: no orphan, every fault healed, what can be known is written. */
 import { existsSync, readFileSync } from 'node:fs';
@@ -44,6 +44,18 @@ test('`down --all` leaves a run in progress alone', async () => {
   expect(playground.processes().length).toBeGreaterThanOrEqual(5);
   run.signal('SIGINT');
   expect((await run.ended).code).toBe(130);
+});
+
+test('SIGTERM while a link is cut and a disk is full heals both, and the proxies end after the nodes', async () => {
+  await using interruptible = new Interruptible(CUT_OFF);
+  const { playground } = interruptible;
+  const run = await interruptible.reachFaults();
+  run.signal('SIGTERM');
+  expect((await run.ended).code).toBe(143);
+  expect(playground.processes()).toEqual([]);
+  const { faults } = playground.record();
+  expect(faults.map(({ error }) => error)).toEqual([undefined, undefined]);
+  for (const { healedAt } of faults) expect(healedAt).toBeGreaterThan(0);
 });
 
 test('SIGKILL leaves proxies and nodes, and `down --all` ends them: with them the faults are gone', async () => {

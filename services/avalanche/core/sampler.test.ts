@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
 import { StakeSampler } from './sampler.ts';
@@ -9,7 +10,7 @@ test('draws each node as often as its stake says, never more units than it has',
   const rounds = 20_000;
   for (let round = 0; round < rounds; round++) {
     const sample = [...sampler.draw(4, random)];
-    expect(sample.filter((node) => node === 0).length).toBeLessThanOrEqual(1);
+    assert.ok(sample.filter((node) => node === 0).length <= 1, 'node 0 has only one unit');
     for (const node of sample) drawn[node]! += 1;
   }
   // 4 of 10 units a round; the standard error of each share is below 0.004.

@@ -128,7 +128,7 @@ describe('frames', () => {
       try {
         readFrame(bytes);
       } catch (error) {
-        expect(error).toBeInstanceOf(MalformedError);
+        if (!(error instanceof MalformedError)) throw error;
         refused += 1;
       }
     }

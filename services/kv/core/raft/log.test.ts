@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../../../basics/prng.ts';
 import { Log } from './log.ts';
@@ -69,8 +70,8 @@ describe('a log', () => {
       let expected = index;
       while (expected >= base && terms[expected]! > term) expected -= 1;
       const found = log.lastIndexWithTermAtMost(index, term);
-      expect(found).toEqual({ index: expected, term: expected < base ? 0 : terms[expected] });
-      expect([log.lastIndex, log.termAt(index)]).toEqual([terms.length - 1, terms[index]]);
+      assert.deepEqual(found, { index: expected, term: expected < base ? 0 : terms[expected] });
+      assert.deepEqual([log.lastIndex, log.termAt(index)], [terms.length - 1, terms[index]]);
     }
   });
 });

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { expect, test } from '@jest/globals';
 import { Prng } from '../../../../basics/prng.ts';
 import { Entries, NO_ENTRY } from './entries.ts';
@@ -19,7 +20,7 @@ test('behave like a Map by id through random additions, moves and removals', () 
     const id = random.integer(0, 1500);
     const bytes = idOf(id);
     const known = expected.get(id);
-    expect(entries.find(bytes, 3)).toBe(known?.entry ?? NO_ENTRY);
+    assert.equal(entries.find(bytes, 3), known?.entry ?? NO_ENTRY);
     if (known === undefined) {
       expected.set(id, { entry: entries.add(bytes, 3, step), slot: step });
     } else if (random.integer(0, 3) === 0) {
@@ -29,7 +30,7 @@ test('behave like a Map by id through random additions, moves and removals', () 
       entries.remove(known.entry);
       expected.delete(id);
     }
-    expect(entries.size).toBe(expected.size);
+    assert.equal(entries.size, expected.size);
   }
   expect(new Set([...expected.values()].map(({ entry }) => entry)).size).toBe(expected.size);
   for (const { entry, slot } of expected.values()) expect(entries.slot(entry)).toBe(slot);

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { describe, expect, test } from '@jest/globals';
 import { Prng } from '../../../../basics/prng.ts';
 import { type Command, encodeCommand } from './command.ts';
@@ -109,10 +110,10 @@ test('idempotency keys are known exactly as long as they are among the newest, h
   for (let i = 0; i < 6000; i++) {
     const idempotencyKey = `key ${random.integer(0, 1200)}`;
     const isKnown = newest.includes(idempotencyKey);
-    expect(apply({ type: 'delete', id: uuid(1), idempotencyKey }).replayed).toBe(isKnown);
+    assert.equal(apply({ type: 'delete', id: uuid(1), idempotencyKey }).replayed, isKnown);
     if (!isKnown) newest.push(idempotencyKey);
     if (newest.length > 700) newest.shift();
-    expect(store.remembered).toBe(newest.length);
+    assert.equal(store.remembered, newest.length);
   }
   const restored = KvStore.restore(store.snapshot(), { rememberedMax: 700, hashKey: [3, 4] });
   expect(Buffer.concat([...restored.snapshot()]).equals(Buffer.concat([...store.snapshot()]))).toBe(true);
@@ -189,7 +190,7 @@ test('behaves like a Map through random commands, whatever the hash key', () => 
         const found = store.findByKey(each, { limit: 10, after }).entries.map((entry) => entry.id);
         expect(found).toEqual(ids.filter((one) => expected.get(one)!.key === each && one > after).slice(0, 10));
       }
-      for (const one of ids) expect(store.get(one)).toMatchObject(expected.get(one)!);
+      for (const one of ids) assert.partialDeepStrictEqual(store.get(one), expected.get(one));
       expect([store.get(uuid(999_999)), store.get('no id')]).toEqual([undefined, undefined]);
     }
   }

@@ -1,3 +1,5 @@
+// @needs toxiproxy-server
+
 /** What the proxies do to bytes, proven on three servers that echo: the faults of links need no system under test. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
@@ -86,7 +88,7 @@ afterAll(async () => {
 async function inject(kind: LinkFaultKind, target: Partial<Strike>, parameters: FaultParameters = {}): Promise<Heal> {
   const fault = linkFaults({ api, dialled: links, nodes: [], readProcessTable }, 'no links')[kind];
   expect(fault.available()).toBe(true);
-  // As in an interrupted run, the heal waits for no evidence: `link_effect.integration.test.ts` is about that.
+  // As in an interrupted run, the heal waits for no evidence: `link_effect.long.test.ts` is about that.
   const signal = AbortSignal.abort();
   const heal = await fault.inject({
     name: `${kind}-test`,

@@ -1,3 +1,5 @@
+// @needs toxiproxy-server
+
 /** The evidence for faults of links. Node 0 is this process, and node 1 a server in it that is known by its port. */
 
 import { mkdtempSync, rmSync } from 'node:fs';
