@@ -47,6 +47,8 @@ export const RUN_FILES = {
   load: 'load',
   /** The figures of a run in virtual time. */
   simulation: 'simulation.json',
+  /** The files of a Compose project's copy. The folder stays for as long as any object of the copy may exist. */
+  compose: 'compose',
   /** The objects that the run created in a Kubernetes cluster, without secrets. */
   kubernetes: 'kubernetes.yaml',
   processes: 'processes.json',

@@ -141,11 +141,12 @@ export class RunDirectories {
     return { id: basename(path), path, ...(others.length > 0 && { others }), ...(!isKnown && { isOutside: true }) };
   }
 
-  /** Deletes the oldest runs beyond the limit, never one that is kept or in use. */
+  /** Deletes the oldest runs beyond the limit, never one that is kept, is in use, or still names a Compose project. */
   prune(): void {
     tidy(`list the runs in ${this.#runs}`, () => {
       const old = runsIn(this.base).slice(RUNS_MAX);
-      tidyAway(...old.map(({ path }) => path).filter((path) => !existsSync(join(path, KEEP_FILE)) && !isLocked(path)));
+      const isNeeded = (path: string) => [KEEP_FILE, RUN_FILES.compose].some((name) => existsSync(join(path, name)));
+      tidyAway(...old.map(({ path }) => path).filter((path) => !isNeeded(path) && !isLocked(path)));
     });
   }
 }

@@ -2,10 +2,10 @@
 
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { cacheDirectory } from '../../../tools/places.mjs';
+import { RUN_FILES } from '../../model/index.ts';
 
-/** This folder stays in the run directory for as long as any object of the copy may exist. */
-const FOLDER = 'compose';
 const NAME_FILE = 'project.txt';
 /** Only a name of this form is ever removed, whatever a run directory says. */
 const NAME = /^gameday-[0-9a-f]{12}$/;
@@ -18,7 +18,7 @@ export interface CopyPlace {
 
 /** Chooses a new name, and records it before Docker makes anything. */
 export function claimCopy(runDirectory: string): CopyPlace {
-  const place = { name: `gameday-${randomBytes(6).toString('hex')}`, folder: join(runDirectory, FOLDER) };
+  const place = { name: `gameday-${randomBytes(6).toString('hex')}`, folder: join(runDirectory, RUN_FILES.compose) };
   mkdirSync(place.folder, { mode: 0o700 });
   writeFileSync(join(place.folder, NAME_FILE), place.name);
   return place;
@@ -26,10 +26,19 @@ export function claimCopy(runDirectory: string): CopyPlace {
 
 /** Returns the copy that a run has left behind, if any. */
 export function copyLeftBy(runDirectory: string): CopyPlace | undefined {
-  const folder = join(runDirectory, FOLDER);
+  const folder = join(runDirectory, RUN_FILES.compose);
   const file = join(folder, NAME_FILE);
   const name = existsSync(file) ? readFileSync(file, 'utf8') : '';
   return NAME.test(name) ? { name, folder } : undefined;
+}
+
+export function isCopyName(name: string): boolean {
+  return NAME.test(name);
+}
+
+/** Returns the place for the copies of bind mounts if the original mounts the run directory, and so would see them there. */
+export function placeInCache({ name }: CopyPlace): CopyPlace {
+  return { name, folder: join(dirname(cacheDirectory(process.env)), name) };
 }
 
 /** The words that restrict a listing of Docker to the copy. */

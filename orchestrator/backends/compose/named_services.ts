@@ -25,14 +25,15 @@ import { Addresses, portsToPublish } from './addresses.ts';
 import { withBaseImages } from './base_images.ts';
 import { containerCluster, labelledCluster } from './container_cluster.ts';
 import { containerCommands } from './container_commands.ts';
-import { claimCopy } from './copy_place.ts';
+import { claimCopy, placeInCache } from './copy_place.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
 import { copySources } from './mounts/host_copies.ts';
-import { OwnMounts } from './mounts/own_mounts.ts';
+import { isMounted, OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
-import { assertBuildsStayApart, outsideReach } from './reach/outside.ts';
+import { assertBuildsStayApart, outsideReach, unguardedServices } from './reach/outside.ts';
 import { PortRedirect } from './reach/redirect.ts';
+import { runningContainers, withRunningPorts } from './reach/running_original.ts';
 import { expectationsOf, type Needed, succeeds, untilContainersReady } from './readiness.ts';
 import { removeCopy } from './removal.ts';
 import { RunningCopy } from './running_copy.ts';
@@ -92,14 +93,23 @@ async function startCopy(
   run: RunContext,
 ): Promise<Cluster> {
   const say = (text: string) => run.options.emit({ type: 'backend', label: 'compose', text });
+  const running = await runningContainers(layout, projectDirectory);
+  const exposed = withRunningPorts(layout, running);
   // A project with labels keeps its published ports, and its load goes to those of the nodes.
-  const script = layout.labelled ? undefined : await readScript(layout, run);
-  const called = script && callsOf(layout, script).map(({ place }) => place);
-  const wanted = called ? portsToPublish(layout, called) : [];
+  const script = layout.labelled ? undefined : await readScript(exposed, run);
+  const called = script && callsOf(exposed, script).map(({ place }) => place);
+  const wanted = called ? portsToPublish(exposed, called) : [];
   const reservation = await reservePorts(wanted.length);
   const publications = wanted.map((each, index) => ({ ...each, published: reservation.ports[index]! }));
   const place = claimCopy(run.journal.directory.path);
-  const redirect = new PortRedirect({ name: place.name, layout, publications, run, signal: options.signal });
+  const redirect = new PortRedirect({
+    name: place.name,
+    layout: exposed,
+    publications,
+    running,
+    run,
+    signal: options.signal,
+  });
   let copy: RunningCopy | undefined;
   const remove = async () => {
     redirect.close();
@@ -111,15 +121,17 @@ async function startCopy(
     await removeCopy(place, { keepsImages });
   };
   try {
-    const mounts = new OwnMounts(layout, place.folder);
+    const filesPlace = isMounted(layout, place.folder) ? placeInCache(place) : place;
+    const mounts = new OwnMounts(layout, filesPlace.folder);
     const plain = ownCopy({ name: place.name, layout, publications, mounts });
     const { copy: buildable, bases } = withBaseImages(plain, layout, place.folder);
     const project = withSecret(buildable, options.dataDirectory);
     const onEventsLost = () => run.journal.update({ inconclusive: [...run.journal.record.inconclusive, EVENTS_LOST] });
     copy = new RunningCopy(project, place, { ...options, projectDirectory, onEventsLost });
     const built = Object.keys(project.services).filter((name) => project.services[name]!.build !== undefined);
-    await assertBuildsStayApart(layout, built);
-    for (const message of outsideReach(layout, mounts)) run.options.emit({ type: 'warning', message });
+    assertBuildsStayApart(exposed, built, running);
+    for (const message of [...outsideReach(exposed, mounts), ...unguardedServices(layout, running)])
+      run.options.emit({ type: 'warning', message });
     if (built.length > 0)
       await obtainImages(place, run.options.images, async () => {
         say(`building ${listText(built)}`);
@@ -127,12 +139,13 @@ async function startCopy(
         await copy!.compose('build');
       });
     say(`starting ${listText(layout.started)} as the project ${place.name}`);
-    for (const folder of await copySources(mounts, place, options.signal)) say(`the copy of ${folder} starts empty`);
+    for (const folder of await copySources(mounts, filesPlace, options.signal))
+      say(`the copy of ${folder} starts empty`);
     await redirect.start(() => copy!.compose('create', '--no-build'));
     await reservation.release();
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
     for (const command of await containerCommands(project)) options.registry.commands.add(command);
-    const front = script && (await openFront(layout, script, publications, copy, run));
+    const front = script && (await openFront(exposed, script, publications, copy, run));
     const cluster = layout.labelled
       ? await labelledCluster(layout, copy, options, run)
       : await readyCluster(layout, copy, new Addresses(layout, publications), options, run);

@@ -11,6 +11,7 @@ import { until } from '../../../basics/until.ts';
 import { type Decision, KEYS } from '../../inputs/compose/keys.ts';
 import { freePort } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';
+import { placeInCache } from './copy_place.ts';
 import { writeBusyProject } from './testing/busy_project.ts';
 import { describeWithDocker, docker, importEmptyImage, works } from './testing/docker.ts';
 import { specifiedKeys } from './testing/specification.ts';
@@ -81,6 +82,7 @@ describeWithDocker('the copy of a project', () => {
       const tables = execFileSync('/usr/sbin/nft', ['list', 'tables'], { encoding: 'utf8' });
       expect([...listings, tables].join()).not.toContain(copyIn(said));
       expect(fs.existsSync(join(playground.runDirectory, 'compose'))).toBe(false);
+      expect(fs.existsSync(placeInCache({ name: copyIn(said), folder: '' }).folder)).toBe(false);
       expect(original()).toEqual(before);
     }
 
@@ -104,6 +106,10 @@ describeWithDocker('the copy of a project', () => {
       // A run has to build another image, and must not create the folder again.
       fs.appendFileSync(join(shop, 'programs/Dockerfile'), 'LABEL edited=yes\n');
       fs.rmdirSync(join(shop, 'missing'));
+      // Only Docker knows from now on that the original has this port.
+      const file = JSON.parse(fs.readFileSync(join(shop, 'compose.yaml'), 'utf8'));
+      file.services.prometheus.ports = [];
+      fs.writeFileSync(join(shop, 'compose.yaml'), JSON.stringify(file));
       before = original();
     });
 
@@ -137,6 +143,8 @@ describeWithDocker('the copy of a project', () => {
     test('has the settings of the original, and restarts as Compose does', async () => {
       const run = playground.start('run', ...scenario('restart'));
       await run.says('running for', RUN_MS);
+      // The original mounts the run directory, so the copies of its files lie elsewhere.
+      expect(fs.readdirSync(join(playground.runDirectory, 'compose'))).not.toContain('files');
       expect(settingsOf(`${copyIn(run.said)}-api-1`)).toEqual(settingsOf(`${NAME}-api-1`));
       expect(original()).toEqual(before);
       await run.ended;
@@ -173,7 +181,7 @@ describeWithDocker('the copy of a project', () => {
 
     test('is refused if a build names a port of the original', async () => {
       const { PORT } = JSON.parse(fs.readFileSync(join(shop, 'compose.yaml'), 'utf8')).services.api.environment;
-      const build = { network: 'host', args: { DATABASE_URL: `postgres://localhost:${PORT}` } };
+      const build = { dockerfile: 'migrates', network: 'host', args: { DATABASE_URL: `postgres://localhost:${PORT}` } };
       fs.writeFileSync(join(shop, 'compose.override.yaml'), JSON.stringify({ services: { api: { build } } }));
       const { code, stdout, stderr } = await playground.run('run', ...scenario('load'));
       fs.rmSync(join(shop, 'compose.override.yaml'));

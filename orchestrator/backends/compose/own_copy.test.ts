@@ -8,6 +8,7 @@ import { Addresses, portsToPublish } from './addresses.ts';
 import { claimCopy, copyLeftBy } from './copy_place.ts';
 import { OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy } from './own_copy.ts';
+import { hostsIn } from './reach/named_hosts.ts';
 import { outsideReach } from './reach/outside.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'own-copy-'));
@@ -141,6 +142,19 @@ test('what leads outside the copy is named, without passwords', () => {
     'the copy of api can reach db.example:5432 (DATABASE_URL), host.docker.internal:25 (MAIL_HOST), ' +
       "pay.example:81 (site.conf) and this machine's kernel and devices (`privileged`)",
   ]);
+});
+
+test.each([
+  ['jdbc:sqlserver://db.example:1433;user=sa;password=P@ss.word', ['db.example:1433']],
+  ['{"db":"http://db.example:81","pw":"P@ss.word"}', ['db.example:81']],
+  ['DSN=john.doe:1234@tcp(db.example:3306)/shop', ['db.example:3306']],
+  ['DB_PASSWORD=my.word:2024', []],
+  ['postgresql+asyncpg://turkey:word@db.example/shop', ['db.example:5432']],
+  ['Server=db.example,1433;Database=shop', ['db.example:1433']],
+  ['DB_HOST=production:5432', ['production:5432']],
+  ['redis://[2001:db8::1]', ['[2001:db8::1]:6379']],
+])('%s names %j', (text, expected) => {
+  expect(hostsIn({ where: '', text }).map(({ host, port }) => `${host}:${port}`)).toEqual(expected);
 });
 
 test('each port that prometheus.yml scrapes is published, also one that the Compose file does not name', () => {

@@ -53,17 +53,19 @@ export function ownCopy(options: CopyOptions): OwnCopy {
     name: options.name,
     services,
     networks: Object.fromEntries(networks.map((key) => [key, ownNetworks.definition(key)])),
-    volumes: Object.fromEntries(volumes.map(({ source }) => [source, copyOfVolume(source!, project)])),
+    volumes: Object.fromEntries(volumes.map(({ source }) => [source, copyOfVolume(source!, options)])),
     configs: project.configs,
     secrets: project.secrets,
   };
 }
 
-/** Only a volume in memory keeps its options. Others would lead to the user's disk or server. */
-function copyOfVolume(key: string, { volumes }: ComposeProject): Volume {
-  const options = volumes?.[key]?.driver_opts;
-  const isInMemory = options?.type === 'tmpfs' && !options.o?.includes('bind');
-  return { ...harmlessPart('volume', key, volumes?.[key]), ...(isInMemory && { driver_opts: options }) };
+/** A volume keeps its options if it is in memory, or bound to a folder that is copied. Others would lead to the user's data. */
+function copyOfVolume(key: string, { layout, mounts }: CopyOptions): Volume {
+  const volume = layout.project.volumes?.[key];
+  const kept = harmlessPart('volume', key, volume);
+  const device = mounts.deviceOf(key);
+  if (device !== undefined) return { ...kept, driver_opts: { type: 'none', o: 'bind', device } };
+  return volume?.driver_opts?.type === 'tmpfs' ? { ...kept, driver_opts: volume.driver_opts } : kept;
 }
 
 function copyOfService(name: string, replica: number, networks: OwnNetworks, options: CopyOptions): Service {

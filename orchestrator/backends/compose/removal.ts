@@ -2,11 +2,12 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { tidyAway } from '../../files/index.ts';
 import { GamedayError, shellWord } from '../../model/index.ts';
 import { docker } from '../../programs/index.ts';
-import { type CopyPlace, filterLabel, helperLabel, ofCopy } from './copy_place.ts';
+import { type CopyPlace, filterLabel, helperLabel, ofCopy, placeInCache } from './copy_place.ts';
 import { removeCopies } from './mounts/foreign_files.ts';
 import { copiesIn } from './mounts/own_mounts.ts';
 
@@ -39,15 +40,18 @@ export async function removeCopy({ name, folder }: CopyPlace, { keepsImages = fa
   for (let round = 0; round < ROUNDS_MAX; round += 1) {
     complaints = await removeDetached(kinds);
     const left = await Promise.all(kinds.map(([listing]) => docker(listing)));
-    if (left.join('').trim() !== '') continue;
-    // Files that remain must not cost the verdict. `tidyAway` warns of them.
-    await removeCopies({ name, folder }).catch(() => undefined);
-    const areFilesGone = tidyAway(copiesIn(folder)) === 1;
-    if (areFilesGone && !keepsImages) tidyAway(folder);
-    return;
+    if (left.join('').trim() === '') return removeFiles({ name, folder }, keepsImages);
   }
   const hint = 'try again with `gameday down --all`';
   throw new GamedayError('COMPOSE', `could not remove all of the Compose project ${name}: ${complaints}`, { hint });
+}
+
+/** Files that remain must not cost the verdict: `tidyAway` warns of them, and the folder stays for `down --all`. */
+async function removeFiles(place: CopyPlace, keepsFolder: boolean): Promise<void> {
+  const inCache = placeInCache(place);
+  for (const each of [place, inCache]) await removeCopies(each).catch(() => undefined);
+  const copies = [copiesIn(place.folder), inCache.folder].filter((path) => existsSync(path));
+  if (tidyAway(...copies) === copies.length && !keepsFolder) tidyAway(place.folder);
 }
 
 /**

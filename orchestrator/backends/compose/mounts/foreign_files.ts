@@ -3,10 +3,11 @@
  * does: `docker cp` unpacks an archive with its owners and modes, also into the mount of a container that never starts.
  */
 
-import { existsSync } from 'node:fs';
+import { existsSync, type Stats } from 'node:fs';
 import { chmod, readdir, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { Readable } from 'node:stream';
+import { messageOf } from '../../../../basics/message_of.ts';
 import { docker } from '../../../programs/index.ts';
 import { type CopyPlace, helperImage, helperLabel } from '../copy_place.ts';
 import { copiesIn } from './own_mounts.ts';
@@ -16,14 +17,31 @@ const ARCHIVE_END = Buffer.alloc(1024);
 
 type Unpack = (archive: Readable, signal?: AbortSignal) => Promise<unknown>;
 
-/** Copies these paths of the host again, with their owners. Throws COMPOSE. */
-export async function restoreOwners(place: CopyPlace, paths: readonly string[], signal: AbortSignal): Promise<void> {
+/**
+ * Gives copies the owners of their originals. A rootless Docker has other user ids than the host, and refuses that. Everybody then
+ * gets the owner's permissions instead.
+ */
+export async function restoreOwners(
+  place: CopyPlace,
+  originals: ReadonlyMap<string, Stats>,
+  signal: AbortSignal,
+): Promise<void> {
   const { create } = await import('tar');
-  await withUnpacker(place, async (unpack) => {
-    const names = paths.map((path) => `.${path}`);
-    const archive = Readable.from(create({ cwd: '/', noDirRecurse: true }, names));
-    await unpack(archive, signal);
-  });
+  const root = copiesIn(place.folder);
+  const names = [...originals.keys()].sort().map((path) => `.${path}`);
+  const onWriteEntry = ({ path, stat }: { path: string; stat?: Stats }) => {
+    const { uid, gid } = originals.get(resolve('/', path))!;
+    Object.assign(stat!, { uid, gid });
+  };
+  try {
+    await withUnpacker(place, async (unpack) => {
+      await unpack(Readable.from(create({ cwd: root, noDirRecurse: true, onWriteEntry }, names)), signal);
+    });
+  } catch (error) {
+    if (!/lchown/i.test(messageOf(error))) throw error;
+    for (const [path, entry] of originals)
+      if (!entry.isSymbolicLink()) await chmod(join(root, path), ((entry.mode >> 6) & 7) * 0o111);
+  }
 }
 
 /** Deletes the copies of the user's files. Call it when the containers are gone. */

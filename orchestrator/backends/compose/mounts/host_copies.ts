@@ -7,8 +7,9 @@ import { mapConcurrently } from '../../../../basics/map_concurrently.ts';
 import { messageOf } from '../../../../basics/message_of.ts';
 import { DATA_FOLDER } from '../../../files/index.ts';
 import type { CopyPlace } from '../copy_place.ts';
+import { type Bind, isMissing } from './binds.ts';
 import { restoreOwners } from './foreign_files.ts';
-import { type Bind, copiesIn, mountRefusal, type OwnMounts } from './own_mounts.ts';
+import { copiesIn, mountRefusal, type OwnMounts } from './own_mounts.ts';
 
 const COPY_BYTES_MAX = 2 * 2 ** 30;
 const FILES_AT_ONCE = 16;
@@ -23,6 +24,9 @@ type Entries = Map<string, Stats>;
  */
 export async function copySources(mounts: OwnMounts, place: CopyPlace, signal: AbortSignal): Promise<string[]> {
   const emptied = [...mounts.emptied];
+  if (mounts.copied.length === 0) return [];
+  await fs.mkdir(place.folder, { recursive: true, mode: 0o700 });
+  const root = copiesIn(place.folder);
   const ownFolder = await fs.realpath(place.folder);
   const entries: Entries = new Map();
   const list = (bind: Bind) => listEntries(bind, [...emptied, ownFolder, ...bind.covered], signal);
@@ -30,20 +34,28 @@ export async function copySources(mounts: OwnMounts, place: CopyPlace, signal: A
   for (const bind of mounts.copied.toSorted((a, b) => Number(b.looksLikeData) - Number(a.looksLikeData))) {
     const found = await list(bind).catch((error: unknown) => {
       signal.throwIfAborted();
-      if (!bind.looksLikeData)
-        throw mountRefusal(
-          bind,
-          `which a run cannot copy (${messageOf(error)}): mount it with \`:ro\`, or use a volume`,
-        );
+      if (!bind.looksLikeData) throw notCopied(bind, error);
       emptied.push(bind.path);
       return list(bind);
     });
     for (const [path, entry] of found) entries.set(path, entry);
   }
-  const foreign = await copyEntries(entries, copiesIn(place.folder), signal);
+  // A new data folder is open to all, since its image may run as any user.
+  for (const { path } of mounts.copied.filter((bind) => bind.looksLikeData && isMissing(bind.path))) {
+    await fs.mkdir(join(root, path), { recursive: true });
+    await fs.chmod(join(root, path), 0o777);
+  }
+  const foreign = await copyEntries(entries, root, signal);
   // On macOS, Docker's file sharing decides which owner a container sees.
-  if (foreign.length > 0 && process.platform === 'linux') await restoreOwners(place, foreign, signal);
+  if (foreign.size > 0 && process.platform === 'linux') await restoreOwners(place, foreign, signal);
   return [...new Set(emptied)].filter((path) => entries.get(path)?.isDirectory());
+}
+
+function notCopied(bind: Bind, error: unknown): Error {
+  const step = bind.isWritable
+    ? 'mount it with `:ro` and without `:z`, or use a volume'
+    : 'create the folders in it that other services mount';
+  return mountRefusal(bind, `which a run cannot copy (${messageOf(error)}): ${step}`);
 }
 
 /**
@@ -74,11 +86,11 @@ async function listEntries({ path: root }: Bind, shallow: readonly string[], sig
 }
 
 /** Returns the paths whose owners this user may not give to the copies. */
-async function copyEntries(entries: Entries, root: string, signal: AbortSignal): Promise<string[]> {
-  const foreign: string[] = [];
+async function copyEntries(entries: Entries, root: string, signal: AbortSignal): Promise<Entries> {
+  const foreign: Entries = new Map();
   const copyAttributes = async (path: string, entry: Stats) => {
     const copy = join(root, path);
-    await fs.lchown(copy, entry.uid, entry.gid).catch(() => foreign.push(path));
+    await fs.lchown(copy, entry.uid, entry.gid).catch(() => foreign.set(path, entry));
     if (!entry.isSymbolicLink()) await fs.chmod(copy, entry.mode);
     await fs.lutimes(copy, entry.atimeMs / 1000, entry.mtimeMs / 1000);
   };
@@ -96,7 +108,7 @@ async function copyEntries(entries: Entries, root: string, signal: AbortSignal):
   signal.throwIfAborted();
   // A folder gets its mode after its content, since it may be read-only.
   for (const folder of folders.reverse()) await copyAttributes(folder, entries.get(folder)!);
-  return foreign.sort();
+  return foreign;
 }
 
 /** The original may delete files while they are copied. */

@@ -37,7 +37,7 @@ async function copy(byService: Record<string, object[]>, volumes = {}) {
   const layout = { project: { services, volumes }, started, nodes: [], entry: {} } as unknown as Layout;
   const mounts = new OwnMounts(layout, folder);
   const emptied = await copySources(mounts, { name: 'copy', folder }, new AbortController().signal);
-  return { emptied, sockets: mounts.sockets, api: mounts.replace(layout.project.services.api!.volumes!) };
+  return { mounts, emptied, sockets: mounts.sockets, api: mounts.replace(layout.project.services.api!.volumes!) };
 }
 
 test('a copy has the modes, times and links of its source, and neither Git, itself, nor what is covered', async () => {
@@ -73,13 +73,11 @@ test.each<[string, () => object, string]>([
   ['Docker would relabel', () => ({ ...reads('real'), bind: { selinux: 'Z' } }), 'real'],
   ['is a link', () => writes('link'), 'real'],
   ['lies behind a link that leads nowhere', () => writes('broken/logs'), 'real/missing/logs'],
-  ['a volume is bound to', () => ({ type: 'volume', source: 'bound', target: '/mount' }), 'real'],
 ])('a source that %s is replaced', async (_, mount, expected) => {
   create('real/a');
   fs.symlinkSync(join(home, 'real'), join(home, 'link'));
   fs.symlinkSync(join(home, 'real/missing'), join(home, 'broken'));
-  const bound = { driver_opts: { type: 'none', o: 'bind', device: written(join(home, 'real')) } };
-  const { api } = await copy({ api: [mount()] }, { bound });
+  const { api } = await copy({ api: [mount()] });
   expect(api).toMatchObject([{ type: 'bind', source: written(inCopy(expected)) }]);
 });
 
@@ -94,6 +92,28 @@ test("a database starts empty, also within another source, and an application's 
   expect(listed('.')).toEqual(['data', 'data/products.json', 'pg', 'run', 'seed', 'seed/rows.csv']);
 });
 
+test('a volume that is bound to a folder is bound to its copy', async () => {
+  create('real/a');
+  const bound = { driver_opts: { type: 'none', o: 'bind', device: written(join(home, 'real')) } };
+  const { mounts } = await copy({ api: [{ type: 'volume', source: 'bound', target: '/x' }] }, { bound });
+  expect(mounts.deviceOf('bound')).toBe(written(inCopy('real')));
+  expect(listed('real')).toEqual(['a']);
+});
+
+test('a folder that a database shares keeps its files, unless they are its own', async () => {
+  create('shared/products.json', 'pg/PG_VERSION');
+  const api = [writes('shared'), reads('pg', '/backup')];
+  const { emptied } = await copy({ api, redis: [writes('shared', '/data')], store: [writes('pg')] });
+  expect(emptied).toEqual([join(home, 'pg')]);
+  expect(listed('shared')).toEqual(['products.json']);
+});
+
+test('a missing data folder is made for any user, and the folder above it is not copied for that', async () => {
+  const { api } = await copy({ api: [reads('.')], db: [writes('pg', '/bitnami/postgresql')] });
+  expect(api).toEqual([reads('.')]);
+  expect(fs.statSync(inCopy('pg')).mode & 0o777).toBe(0o777);
+});
+
 test('a folder that is too large is refused before anything is copied, unless it is a data folder', async () => {
   create('large/sparse');
   fs.truncateSync(join(home, 'large/sparse'), 3 * 2 ** 30);
@@ -106,7 +126,7 @@ test('a socket is refused if it may be of the original, and else named', async (
   create('s/a');
   await using server = createServer().listen(join(home, 's/db'));
   await once(server, 'listening');
-  expect((await copy({ api: [reads('s')] })).sockets).toEqual([{ service: 'api', path: join(home, 's/db') }]);
+  expect((await copy({ api: [reads('.')] })).sockets).toEqual([{ service: 'api', path: join(home, 's/db') }]);
   await expect(copy({ api: [reads('s')], stopped: [writes('s')] })).rejects.toThrow('socket of your running stack');
   await expect(copy({ api: [reads('s/db')], db: [writes('s')] })).rejects.toThrow('cannot be copied');
   expect((await copy({ api: [reads('s')], db: [writes('s')] })).sockets).toEqual([]);

@@ -3,42 +3,21 @@
  * copies repeat the paths of the host below one folder, so mounts that overlap on the host overlap in the same way.
  */
 
-import { existsSync, readdirSync, readlinkSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, join, posix, relative, resolve } from 'node:path';
+import { realpathSync, statSync } from 'node:fs';
+import { join, posix, relative } from 'node:path';
 import { orUndefined } from '../../../files/index.ts';
-import {
-  type ComposeProject,
-  hasBackingName,
-  isBacking,
-  isBelow,
-  isJob,
-  type Layout,
-  type Mount,
-  programOf,
-  SECOND_FILE,
-  SHAREABLE_DEVICE,
-} from '../../../inputs/index.ts';
+import { type ComposeProject, isBelow, type Layout, type Mount, SECOND_FILE } from '../../../inputs/index.ts';
 import { GamedayError } from '../../../model/index.ts';
-import { escaped, unescaped } from '../dollars.ts';
+import { escaped } from '../dollars.ts';
+import { type Bind, bindsOf, coveredPaths, hasDatabaseFiles, hostPathOf, isMissing, socketsAt } from './binds.ts';
 
-/** Where the images of databases and brokers keep their data. */
-const DATA_TARGET = /^\/(var\/lib|bitnami)\/|^\/data\/(config)?db\/?$|(\/|\/pg)data\/?$|^\/prometheus\/?$/;
-const MONITORING = /^(prometheus|grafana|alertmanager)/;
 const KERNEL_FILES = /^\/(proc|sys|dev(?!\/shm))(\/|$)/;
 const ENGINE_SOCKET = /\/(docker|podman|containerd|crio)[\w.-]*\.sock$/;
 
-export interface Bind {
-  readonly service: string;
-  /** The source on the host, without symbolic links. It may not exist. */
-  readonly path: string;
-  /** Whether the mount can change the source. */
-  readonly isWritable: boolean;
-  /** Whether the mount is where images usually keep their data. */
-  readonly looksLikeData: boolean;
-  /** Whether it is the data folder of a database. A copy of those files would be torn while the original runs. */
-  readonly isDatabase: boolean;
-  /** The paths below the source that the service does not see, because its other mounts cover them. */
-  readonly covered: readonly string[];
+/** Whether a service of the project mounts the folder, or one above it. */
+export function isMounted(layout: Layout, folder: string): boolean {
+  const real = realpathSync.native(folder);
+  return layout.started.some((service) => bindsOf(layout, service).some(({ path }) => isBelow(path, real)));
 }
 
 /** Returns the folder with the copies, within the folder of a project's copy. */
@@ -68,11 +47,12 @@ export class OwnMounts {
     const used = all.filter(({ service }) => started.includes(service));
     const written = used.filter(({ isWritable }) => isWritable);
     this.copied = used.filter((bind) => needsCopy(bind, written));
-    this.emptied = all.filter(({ isDatabase }) => isDatabase).map(({ path }) => path);
+    this.emptied = all.filter((bind) => startsEmpty(bind, used)).map(({ path }) => path);
     for (const bind of this.copied) assertCopyable(bind);
     this.sockets = used
       .filter((bind) => !this.copied.includes(bind))
-      .flatMap(({ service, path }) => socketsAt(path).map((socket) => ({ service, path: socket })));
+      .flatMap(({ service, path }) => socketsAt(path).map((socket) => ({ service, path: socket })))
+      .filter((socket) => !this.copied.some(({ path }) => isBelow(path, socket.path)));
     for (const socket of this.sockets) {
       if (ENGINE_SOCKET.test(socket.path))
         throw mountRefusal(socket, 'which gives control of your other containers: remove the mount');
@@ -83,14 +63,13 @@ export class OwnMounts {
 
   /** Returns the mounts of a service for the copy. A service that only reads a source sees what others write to its copy. */
   replace(mounts: readonly Mount[]): Mount[] {
-    return mounts.flatMap((written) => {
-      const mount = asBind(this.#project, written);
+    return mounts.flatMap((mount) => {
       if (mount.type !== 'bind') return mount;
-      const path = sourceOf(mount);
+      const path = hostPathOf(this.#project, mount)!;
       if (this.copied.some((bind) => bind.path === path)) return { ...mount, source: this.#copyOf(path) };
-      const covered = coveredPaths(mount, mounts);
+      const covered = coveredPaths(path, mount, mounts);
       const inner = new Set(this.copied.map((bind) => bind.path).filter((other) => isBelow(path, other)));
-      const visible = [...inner].filter((other) => !covered.some((each) => isBelow(each, other)));
+      const visible = [...inner].filter((other) => !isMissing(other) && !covered.some((each) => isBelow(each, other)));
       const overlays = visible.map((other) => ({
         ...mount,
         source: this.#copyOf(other),
@@ -98,6 +77,12 @@ export class OwnMounts {
       }));
       return [mount, ...overlays];
     });
+  }
+
+  /** Returns the copy of the folder that a volume is bound to, if it is. */
+  deviceOf(volume: string): string | undefined {
+    const path = hostPathOf(this.#project, { type: 'volume', source: volume });
+    return path && this.#copyOf(path);
   }
 
   #copyOf(path: string): string {
@@ -109,31 +94,16 @@ export function mountRefusal({ service, path }: Pick<Bind, 'service' | 'path'>, 
   return new GamedayError('COMPOSE', `the service ${service} mounts ${path}, ${reason}. ${SECOND_FILE}`);
 }
 
-function bindsOf(layout: Layout, name: string): Bind[] {
-  const { project } = layout;
-  const service = project.services[name]!;
-  const mounts = (service.volumes ?? []).map((mount) => asBind(project, mount));
-  const isStore = isBacking(service) || hasBackingName(name) || MONITORING.test(programOf(service));
-  const binds = mounts.filter((mount) => mount.type === 'bind' && !SHAREABLE_DEVICE.test(mount.source!));
-  return binds.map((mount) => {
-    const path = sourceOf(mount);
-    const { read_only: isReadOnly, bind = {}, target } = mount;
-    const looksLikeData = !isReadOnly && service.build === undefined && DATA_TARGET.test(target);
-    return {
-      service: name,
-      path,
-      // Docker changes the SELinux labels of a source with `:z` or `:Z`, and creates one that is missing.
-      isWritable: !isReadOnly || bind.selinux !== undefined || bind.recursive === 'writable' || isMissing(path),
-      looksLikeData,
-      isDatabase: looksLikeData && (isStore || hasBackingName(target)) && !isJob(name, layout),
-      covered: coveredPaths(mount, mounts),
-    };
-  });
+/** A database's folder keeps its files if other services mount them, too, unless they are clearly the database's own. */
+function startsEmpty({ path, isDatabase }: Bind, used: readonly Bind[]): boolean {
+  const isShared = used.some((other) => !other.isDatabase && isBelow(path, other.path));
+  return isDatabase && (!isShared || hasDatabaseFiles(path));
 }
 
 function needsCopy({ path }: Bind, written: readonly Bind[]): boolean {
   // A folder that is only read is copied for a missing folder in it, since nothing can be mounted there.
-  return written.some((other) => isBelow(other.path, path) || (isBelow(path, other.path) && isMissing(other.path)));
+  const isAwaited = (other: Bind) => isBelow(path, other.path) && !other.isDatabase && isMissing(other.path);
+  return written.some((other) => isBelow(other.path, path) || isAwaited(other));
 }
 
 function assertCopyable(bind: Bind): void {
@@ -142,48 +112,4 @@ function assertCopyable(bind: Bind): void {
     throw mountRefusal(bind, 'which is a socket or a device, and cannot be copied: use a volume, or remove the mount');
   if (KERNEL_FILES.test(bind.path))
     throw mountRefusal(bind, 'through which it could change this machine: mount it with `:ro`');
-}
-
-/** A volume with the option `bind` is a folder of the host. */
-function asBind({ volumes }: ComposeProject, mount: Mount): Mount {
-  const { o = '', device } = (mount.type === 'volume' && volumes?.[mount.source ?? '']?.driver_opts) || {};
-  if (device === undefined || !/\br?bind\b/.test(o)) return mount;
-  const source = join(device, mount.volume?.subpath ?? '');
-  // Docker fills an empty volume from the image, and a new volume does the same.
-  const isEmpty = orUndefined(() => readdirSync(unescaped(source)))?.length === 0;
-  if (isEmpty && mount.volume?.subpath === undefined) return mount;
-  return { type: 'bind', source, target: mount.target, read_only: mount.read_only };
-}
-
-function coveredPaths(mount: Mount, all: readonly Mount[]): string[] {
-  return all
-    .map(({ target }) => posix.relative(mount.target, target))
-    .filter((path) => !/^(\.\.(\/|$)|$)/.test(path))
-    .map((path) => join(sourceOf(mount), unescaped(path)));
-}
-
-/** Lists the sockets and pipes at a path, or directly in it. */
-function socketsAt(path: string): string[] {
-  const entry = orUndefined(() => statSync(path));
-  if (entry?.isSocket() || entry?.isFIFO()) return [path];
-  const entries = orUndefined(() => readdirSync(path, { withFileTypes: true })) ?? [];
-  return entries.filter((each) => each.isSocket() || each.isFIFO()).map(({ name }) => join(path, name));
-}
-
-/** A path that this user may not look at does not count as missing, and neither does one of the kernel in Docker's VM. */
-function isMissing(path: string): boolean {
-  const isAbsent = orUndefined(() => statSync(path, { throwIfNoEntry: false }) === undefined);
-  return isAbsent === true && !KERNEL_FILES.test(path);
-}
-
-function sourceOf({ source }: Mount): string {
-  return withoutLinks(resolve(unescaped(source!)));
-}
-
-/** Resolves symbolic links, also those that lead nowhere. Docker would follow a copied link back to the user's files. */
-function withoutLinks(path: string): string {
-  if (existsSync(path)) return realpathSync.native(path);
-  const parent = withoutLinks(dirname(path));
-  const target = isMissing(path) ? orUndefined(() => readlinkSync(path)) : undefined;
-  return target === undefined ? join(parent, basename(path)) : withoutLinks(resolve(parent, target));
 }

@@ -2,14 +2,10 @@
 
 import { hostname, networkInterfaces } from 'node:os';
 import { type ComposeProject, publishedAs } from '../../../inputs/index.ts';
-import { GamedayError, isLoopbackName } from '../../../model/index.ts';
-import { docker } from '../../../programs/index.ts';
+import { isLoopbackName } from '../../../model/index.ts';
 
 /** Where Docker runs in a virtual machine, these names lead out of it, also to the user's loopback. */
 export const DESKTOP_NAMES = ['host.docker.internal', 'gateway.docker.internal'];
-
-/** Matches an entry such as `0.0.0.0:8080-8082->80-82/tcp` in the ports that `docker ps` shows. */
-const LISTED_PORTS = /:(\d+)(?:-(\d+))?->[\d-]+\/(\w+)/g;
 
 /** A port or a range that the user's project publishes. */
 export interface OriginalPort {
@@ -35,16 +31,6 @@ export function originalPorts({ services }: ComposeProject): OriginalPort[] {
 /** Returns the service that publishes a TCP port. */
 export function publisherOf(ports: readonly OriginalPort[], port: number): string | undefined {
   return ports.find(({ protocol, first, last }) => protocol === 'tcp' && first <= port && port <= last)?.service;
-}
-
-/** Throws COMPOSE if a running container has one of the ports. */
-export async function assertNotRunning(ports: readonly OriginalPort[], reason: string): Promise<void> {
-  for (const line of (await docker(['ps', '--format', '{{.Names}} {{.Ports}}'])).split('\n'))
-    for (const [, first, last = first, protocol] of line.matchAll(LISTED_PORTS))
-      if (ports.some((port) => port.protocol === protocol && port.first <= Number(last) && Number(first) <= port.last))
-        throw new GamedayError('COMPOSE', `the container ${line.split(' ')[0]} runs on port ${first}, and ${reason}`, {
-          hint: 'stop your stack for the run: `docker compose stop`',
-        });
 }
 
 export function machineAddresses(): string[] {

@@ -23,23 +23,37 @@ const CONFIGURATION_FILE =
 const OTHER_FILE = /compose|lock|openapi|swagger|^(pyproject|Cargo)\.toml$|^\..*\.ya?ml$/;
 const FILE_BYTES_MAX = 256 * 1024;
 const COMMENT_LINE = /^[ \t]*(#|;|\/\/).*/gm;
-/** Matches the user and the password of a URL, so that no part of them is taken for a host and shown. */
-const CREDENTIALS = /(?<=:\/\/)(?:(?!:\/\/)\S)*@/g;
-const HOST_FORMS = [
-  /(?<=\w:\/\/)(\w[\w.-]*)(?::(\d+))?/g,
-  /(?<![\w./-])([\w-]+(?:\.[\w-]+)+|localhost):(\d{2,5})\b/g,
-  /(?<=(?:host(?:name)?|addr(?:ess)?|servers?|endpoint|\s-h)["']?[ =:]{1,3}["']?)([\w-]+(?:\.[\w-]+)+)(?::(\d+))?/gi,
+/** These match passwords, so that no part of one is taken for a host and shown: after a name, in a URL, and in a DSN. */
+const CREDENTIALS = [
+  /(?<!:\/\/\w{0,40})(password|passwd|(?<!(proxy|gi|grpc)_)pass|pwd?|secret|token|key)["']?[ =:]+("[^"\n]*"|'[^'\n]*'|\S+)/gi,
+  /(?<=:\/\/)(?:(?!:\/\/)[^\s"])*@/g,
+  /(?<!\S)(?:(?!:\/\/)\S)*@/g,
 ];
+const HOST_FORMS = [
+  /\b(?<scheme>[a-z]+)(\+\w+)?:\/\/(?<host>\w[\w.-]*|\[[\da-f:]+\])(:(?<port>\d+))?/gi,
+  /(?<![\w./-])(?<host>[\w-]+(\.[\w-]+)+|localhost):(?<port>\d{2,5})\b/g,
+  /(host(name)?|addr(ess)?|servers?|endpoint|\s-h)["']?[ =:]{1,3}["']?(?<host>[\w-]+(\.[\w-]+)+)([:,](?<port>\d+)(?![\d.]))?/gi,
+  /HOST=(?<host>[\w-]+):(?<port>\d+)/g,
+];
+const DEFAULT_PORTS: Readonly<Record<string, number>> = {
+  amqp: 5672,
+  mongodb: 27017,
+  mysql: 3306,
+  nats: 4222,
+  postgres: 5432,
+  postgresql: 5432,
+  redis: 6379,
+};
 
 export function settingsOf(project: ComposeProject, service: Service): Setting[] {
   const { pre_start: before = [], post_start: after = [], pre_stop: atStop = [], volumes = [] } = service;
   const programs = [service, ...before, ...after, ...atStop];
   const commands = [service.entrypoint, service.healthcheck?.test, ...programs.map(({ command }) => command)];
-  const given = [
-    ...(service.configs ?? []).map(({ source }) => ({ source, ...project.configs?.[source] })),
-    ...(service.secrets ?? []).map(({ source }) => ({ source, ...project.secrets?.[source] })),
-  ];
+  const given = (service.configs ?? []).map(({ source }) => ({ source, ...project.configs?.[source] }));
+  const secrets = (service.secrets ?? []).flatMap(({ source }) => project.secrets?.[source]?.file ?? []).map(unescaped);
   const files = [
+    // A secret without a URL is a password or a key.
+    ...secrets.filter((file) => isSmallFile(file) && textOrEmpty(file).includes('://')),
     ...given.flatMap(({ file }) => (file === undefined ? [] : unescaped(file))),
     ...volumes.filter(({ type }) => type === 'bind').flatMap(({ source }) => configurationFiles(unescaped(source!))),
   ];
@@ -64,12 +78,11 @@ export function withoutComments(text: string): string {
 }
 
 export function hostsIn({ where, text }: Setting): NamedHost[] {
-  const cleaned = text.replaceAll(CREDENTIALS, '');
-  return HOST_FORMS.flatMap((form) => [...cleaned.matchAll(form)]).map(([, host, port]) => ({
-    where,
-    host: host!.toLowerCase(),
-    port: port === undefined ? undefined : Number(port),
-  }));
+  const cleaned = CREDENTIALS.reduce((rest, pattern) => rest.replaceAll(pattern, ''), text);
+  return HOST_FORMS.flatMap((form) => [...cleaned.matchAll(form)]).map(({ groups }) => {
+    const { scheme = '', host = '', port } = groups!;
+    return { where, host: host.toLowerCase(), port: port === undefined ? DEFAULT_PORTS[scheme] : Number(port) };
+  });
 }
 
 /** Lists the configuration files at a path, or directly in it. */

@@ -4,8 +4,9 @@ import { listText } from '../../../../basics/list_text.ts';
 import { dockerfileOf, Hosts, type Layout, type Service } from '../../../inputs/index.ts';
 import { isLoopbackName } from '../../../model/index.ts';
 import type { OwnMounts } from '../mounts/own_mounts.ts';
-import { addressOf, assertNotRunning, isMachine, originalPorts, publisherOf } from './machine.ts';
+import { addressOf, isMachine, originalPorts, publisherOf } from './machine.ts';
 import { hostsIn, type NamedHost, settingsOf, variableSettings, withoutComments } from './named_hosts.ts';
+import { assertPortsUnused, type RunningContainer } from './running_original.ts';
 
 /** Matches the capabilities that no namespace confines. */
 const MACHINE_CAPABILITY = /^(CAP_)?(ALL|SYS_(ADMIN|MODULE|RAWIO|TIME)|DAC_READ_SEARCH|BPF)$/i;
@@ -26,20 +27,36 @@ export function outsideReach(layout: Layout, { sockets }: Pick<OwnMounts, 'socke
   });
 }
 
+/** Returns a sentence for each service that the original runs in the host's network, where it publishes no port to redirect. */
+export function unguardedServices({ started }: Layout, running: readonly RunningContainer[]): string[] {
+  return running
+    .filter(({ service = '', isOnHostNetwork }) => isOnHostNetwork && started.includes(service))
+    .map(({ name }) => `the copy can reach your own ${name}, which has \`network_mode: host\`: stop it to be safe`);
+}
+
 /** A build runs outside the copy's networks, where nothing is redirected. Throws COMPOSE if one names a running service. */
-export async function assertBuildsStayApart({ project }: Layout, built: readonly string[]): Promise<void> {
+export function assertBuildsStayApart(
+  { project }: Layout,
+  built: readonly string[],
+  running: readonly RunningContainer[],
+): void {
   const ports = originalPorts(project);
   for (const name of built) {
     const service = project.services[name]!;
     const { args, network, extra_hosts: extraHosts, dockerfile_inline: inline } = service.build!;
     const lines = withoutComments(inline ?? dockerfileOf(service)).replaceAll(/\\\r?\n/g, ' ');
-    const steps = { where: 'its Dockerfile', text: lines.match(/^\s*RUN\s.*/gim)?.join('\n') ?? '' };
+    if (!/^\s*RUN\s/im.test(lines)) continue;
+    const steps = { where: 'its Dockerfile', text: lines.replaceAll(/^\s*(CMD|ENTRYPOINT|HEALTHCHECK)\s.*/gim, '') };
     for (const named of [...variableSettings(args), steps].flatMap(hostsIn)) {
       const isHere = isMachine(named.host, extraHosts) || (network === 'host' && isLoopbackName(named.host));
       const publisher = isHere ? publisherOf(ports, named.port ?? 0) : undefined;
       if (publisher === undefined) continue;
       const reached = ports.filter((port) => port.service === publisher);
-      await assertNotRunning(reached, `the build of ${name} can reach it at ${addressText(named)} (${named.where})`);
+      assertPortsUnused(
+        running,
+        reached,
+        `the build of ${name} can reach it at ${addressText(named)} (${named.where})`,
+      );
     }
   }
 }

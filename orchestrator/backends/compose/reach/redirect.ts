@@ -17,14 +17,8 @@ import { publishedPort } from '../addresses.ts';
 import { helperImage, helperLabel, ofCopy } from '../copy_place.ts';
 import type { Publication } from '../own_copy.ts';
 import { importHelper, obtainHelper } from '../program_image.ts';
-import {
-  assertNotRunning,
-  DESKTOP_NAMES,
-  machineAddresses,
-  type OriginalPort,
-  originalPorts,
-  publisherOf,
-} from './machine.ts';
+import { DESKTOP_NAMES, machineAddresses, type OriginalPort, originalPorts, publisherOf } from './machine.ts';
+import { assertPortsUnused, assertServicesStopped, type RunningContainer } from './running_original.ts';
 
 const START_MS = 120_000;
 /** The program needs NET_ADMIN in the host's network for its rules. */
@@ -38,6 +32,7 @@ export interface RedirectOptions {
   readonly name: string;
   readonly layout: Layout;
   readonly publications: readonly Publication[];
+  readonly running: readonly RunningContainer[];
   readonly run: RunContext;
   readonly signal: AbortSignal;
 }
@@ -61,13 +56,9 @@ export class PortRedirect {
    * @throws COMPOSE if the copy could reach a running container of the original
    */
   async start(createNetworks: () => Promise<void>): Promise<void> {
-    const { layout, signal } = this.#options;
+    const { layout, running, signal } = this.#options;
+    if (layout.labelled) return assertServicesStopped(running, layout);
     const published = originalPorts(layout.project);
-    // A project with labels keeps its ports, so it cannot start while the original has them.
-    if (layout.labelled) {
-      const needed = published.filter(({ service }) => layout.started.includes(service));
-      return assertNotRunning(needed, 'the copy needs the same port');
-    }
     const isInVm = published.length > 0 && (await runsInVm());
     const ports = published.filter(({ isOnLoopback }) => isInVm || !isOnLoopback);
     if (ports.length === 0) return;
@@ -77,7 +68,7 @@ export class PortRedirect {
     } catch (error) {
       signal.throwIfAborted();
       const reason = `Gameday cannot redirect the copy's connections to your published ports: ${messageOf(error)}`;
-      await assertNotRunning(ports, reason);
+      assertPortsUnused(running, ports, reason);
       this.#warn(`do not start your own stack during this run. ${reason}`);
     }
   }
@@ -129,7 +120,7 @@ export class PortRedirect {
     const outcome =
       this.#routes[port] === undefined
         ? `The run does not start ${service}, so the connection is reset.`
-        : `That leads to the copy of ${service}, but past \`latency\` and partitions between services.`;
+        : `That leads to the copy of ${service}. Latency and partitions between services do not affect this connection.`;
     this.#warn(`a service connects to port ${port} of this machine, which ${service} publishes. ${outcome}`);
   }
 

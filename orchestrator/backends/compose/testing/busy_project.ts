@@ -156,7 +156,7 @@ function composeFile(folder: string, { name, port, leftOutPort, bridge, hasPreSt
     healthcheck: { test: ['CMD', '/usr/bin/test', '-S', '/sockets/db'], interval: '1s', retries: 100 },
   };
   const migrate = {
-    ...service('migrate', shared),
+    ...service('migrate', [...shared, '../runs:/runs:ro']),
     network_mode: 'bridge',
     depends_on: { db: { condition: 'service_healthy' } },
   };
@@ -191,6 +191,7 @@ export function writeBusyProject(folder: string, project: BusyProject): void {
     ...Object.fromEntries(texts.map((path) => [path, `text of ${path}`])),
     'api.env': 'MAIL_HOST=mail.shop.invalid',
     'programs/Dockerfile': `FROM ${project.name}\nENV VERSION=1\n`,
+    'programs/migrates': `FROM ${project.name}\nRUN migrate\n`,
     'programs/api.cjs': API,
     'programs/db.cjs': DATABASE,
     'programs/migrate.cjs': MIGRATION,
