@@ -72,7 +72,7 @@ runs:
       with:
         name: ${{ steps.artifact.outputs.name }}
         path: ${{ steps.artifact.outputs.folder }}
-        # The copy of a rule file keeps the name of its folder, such as .monitoring. ci/copy_run.mjs chooses what is there.
+        # The copy of a rule file keeps the name of its folder, such as .monitoring. ci/gameday.sh chooses what is there.
         include-hidden-files: true
     - if: ${{ !cancelled() && steps.upload.outputs.artifact-url }}
       shell: bash

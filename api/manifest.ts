@@ -316,6 +316,15 @@ export interface SystemManifest {
   readonly tools?: readonly SystemTool[];
   /** Variables for the load scripts (k6's `__ENV`), beside those that every script is given. `{}` when absent. */
   readonly environment?: Readonly<Record<string, string>>;
+  /** Secrets that Gameday cannot recognise by their names or forms. They are masked in every output, too. */
+  readonly secrets?: {
+    /** The variables, parameters, flags, headers and settings whose values are secret, such as `JOIN_CODE`. */
+    readonly names?: readonly string[];
+    /** The secrets themselves. An undefined one, as of a variable that is not set, is ignored. */
+    readonly values?: readonly (string | undefined)[];
+    /** Files that are secret as a whole, relative to the manifest. */
+    readonly files?: readonly string[];
+  };
   /** Makes, before the load, what its script cannot make itself, such as signatures. Resolves with variables for the script. */
   prepareLoad?(load: LoadRequest): Promise<Readonly<Record<string, string>>>;
   /** Further commands of `gameday`, by name. Each function loads its command when it is called. Gameday's own names take precedence. */

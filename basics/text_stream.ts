@@ -5,6 +5,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import pc from 'picocolors';
 import { printable, withoutWorkflowCommands } from './printable.ts';
+import { mask } from './secrets/mask.ts';
 
 export interface OutputStream {
   readonly isTTY?: boolean;
@@ -82,8 +83,24 @@ export class TextStream implements OutputStream {
     return this.#stream.rows;
   }
 
+  /** Writes a text without its secrets. */
   write(text: string): unknown {
-    const [first = '', ...rest] = text.split(MARK);
+    return this.#write(mask(text.split(MARK)));
+  }
+
+  /** Writes the help. It quotes no input, so it does not wait until the environment's secrets are learnt. */
+  writeHelp(text: string): unknown {
+    return this.#write(text.split(MARK));
+  }
+
+  /** Writes a document without its secrets. They are masked in its texts only, so the JSON stays valid. */
+  writeJson(document: unknown): unknown {
+    return this.#write([`${JSON.stringify(mask(JSON.parse(JSON.stringify(document))), null, 2)}\n`]);
+  }
+
+  /** @param pieces each but the first begins with a control character that may pass */
+  #write(pieces: readonly string[]): unknown {
+    const [first = '', ...rest] = pieces;
     const parts = rest.map((part) => part.charAt(0) + printable(part.slice(1)));
     return this.#stream.write(withoutWorkflowCommands(printable(first) + parts.join('')));
   }

@@ -3,6 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync, mkdtempSync, readFileSync, symlinkSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
+import { keepSecretDigests } from '../orchestrator/files/index.ts';
 import { newSecret } from '../orchestrator/model/secret.ts';
 import { folderForEachTest, writeExecutable } from '../tools/testing/folders.ts';
 
@@ -35,9 +36,9 @@ test("a cluster's secret is not in the artifact, also where it crosses two piece
   write('runs/broken/logs/node_0.log', `password ${secret}\n`.padEnd(2 ** 24 - 20) + secret);
   write('runs/broken/nodes/.gameday-secret', secret);
   gather({ exitCode: 1, runs: [failed] });
-  const stars = '*'.repeat(40);
+  const masked = 'REDACTED'.padEnd(40, 'X');
   // A pattern can overflow the stack on these spaces, once V8 has compiled so many patterns that it stops optimising.
-  expect(read('reports/broken/logs/node_0.log').replaceAll(' ', '')).toBe(`password${stars}\n${stars}`);
+  expect(read('reports/broken/logs/node_0.log').replaceAll(' ', '')).toBe(`password${masked}\n${masked}`);
   expect(globSync('reports/broken/nodes', { cwd: folder })).toEqual([]);
 });
 
@@ -82,6 +83,7 @@ test("the nodes' data, tokens, links, and paths that GitHub refuses stay out", (
     'nodes/0/wal',
     'resume.json',
     'compose/compose.json',
+    'compose/mounts/0/app.conf',
     'lock',
     '.node-credentials/0.password',
     'prometheus/targets/run.json',
@@ -89,10 +91,17 @@ test("the nodes' data, tokens, links, and paths that GitHub refuses stay out", (
     'history/0.ndjson',
   ];
   for (const file of files) write(`runs/a/${file}`);
+  keepSecretDigests(join(folder, 'runs/a'));
   symlinkSync(write('key'), join(folder, 'runs/a/logs/linked.log'));
   expect(gather({ exitCode: 1, runs: [run('a', 'fail')] }).stderr).toContain('"logs/a:b.log" of a is left out');
   const copied = globSync('{*,.*,*/*}', { cwd: join(folder, 'reports/a') }).sort();
   expect(copied).toEqual(['history', 'history/0.ndjson', 'report.html', 'report.md', 'run.json', 'tsdb', 'tsdb/wal']);
+});
+
+test('a run whose secrets cannot be recalled brings only its reports', () => {
+  for (const file of ['.secret-digests-00', 'logs/node_0.log']) write(`runs/a/${file}`);
+  expect(gather({ exitCode: 1, runs: [run('a', 'fail')] }).stderr).toContain('the logs and data of a are left out');
+  expect(globSync('**', { cwd: join(folder, 'reports/a') }).filter((file) => /logs|tsdb/.test(file))).toEqual([]);
 });
 
 test('the files that a report names or reads are in the artifact', () => {

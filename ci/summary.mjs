@@ -2,11 +2,21 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { copyRun } from './copy_run.mjs';
+import { pathToFileURL } from 'node:url';
+import { isCompiled, isCurrent, root, runUnderCurrentNode } from '../bin/handover.mjs';
 import { indexPage, summaryPage } from './pages.mjs';
 
 /** The order of the results: what needs attention comes first. */
 const ORDER = ['fail', 'error', 'inconclusive', 'expected', 'pass', 'skipped'];
+
+// In a clone, the code that masks secrets is TypeScript. The Node that takes over decides when this process ends.
+if (!isCurrent(process.version)) {
+  await runUnderCurrentNode('ci/summary.mjs');
+  await new Promise(() => {});
+}
+const { copyRun } = await import(
+  pathToFileURL(join(root, `orchestrator/bundle/artifact.${isCompiled ? 'js' : 'ts'}`)).href
+);
 
 const reports = process.argv[2];
 const printed = await json(process.stdin).catch(() => ({
@@ -17,7 +27,8 @@ const { exitCode, error, runs = [], drills = [], record: gate } = printed;
 
 mkdirSync(reports, { recursive: true });
 const directories = printed.directories ?? (gate ? [printed] : runs).map((each) => each.directory);
-const copies = new Map(directories.filter(existsSync).map((path) => [basename(path), copyRun(path, reports)]));
+const copies = new Map();
+for (const path of directories.filter(existsSync)) copies.set(basename(path), await copyRun(path, reports));
 
 const results = sorted([
   ...runs.map(({ directory, record: { scenario, verdict, error } }) =>

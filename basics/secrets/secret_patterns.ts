@@ -1,8 +1,15 @@
-/** Recognises secrets in a text by what stands around them, and files of secrets by their names. Pure. */
-import { basename } from 'node:path';
+/** Recognises secrets in a text by what stands around them. Pure. */
 
-/** A word without quotes is a variable in `code`. In a `message` it is a value only after `=`. */
-export type TextKind = 'code' | 'message' | 'text';
+/**
+ * The kind of a text decides which forms count as a secret, besides the values that are known.
+ * - `values`: none. In a history, masks would make different values equal.
+ * - `output`: only those that leave no doubt, such as a password in a URL. This is for Gameday's own text.
+ * - `code`: also settings with a quoted value. A word without quotes is a variable.
+ * - `message`: also `password=…`. This is for what other programs log.
+ * - `text`: every setting. This is for configuration files.
+ * - `address`: all before an `@`, and the query. This is for one address, which need not be a valid URL.
+ */
+export type TextKind = 'values' | 'output' | 'code' | 'message' | 'text' | 'address';
 
 export interface FoundSecret {
   /** What the text calls it, such as `DB_PASSWORD`. */
@@ -13,27 +20,31 @@ export interface FoundSecret {
 
 /** The endings of the names of secrets. nginx's `proxy_pass` and its like name servers. */
 const NAME = `(?:${[
-  'pass(?:word|wd|phrase)',
+  'pass(?:word|wd|phrase)(?:_hash|_(?:sha256|double_sha1)_hex)?',
   'requirepass',
-  'masterauth',
-  '(?:rediscli|basic)_auth',
-  '(?<=[_.;-]|db|admin|user|root)(?<!(?:proxy|cgi|uwsgi|grpc|memcached)_)(?:pass|pwd?)',
+  '(?:master|primary)auth',
+  '(?:(?:redis|valkey)(?:cli)?|basic)_auth',
+  '(?<=[_.;-]|db|admin|user|root|store|key|ssh|bind)(?<!(?:proxy|cgi|uwsgi|grpc|memcached)_)(?:pass|pwd?)',
   'secret(?:_key_base)?',
   'token',
   'credentials?',
   'cookie',
-  '(?:api|access|account|app|auth|secret|private|master|signing|encryption|licen[sc]e)[_.-]?key',
+  '(?:api|access|account|app|auth|secret|private|master|signing|encryption|gossip|shared|licen[sc]e)[_.-]?key',
 ].join('|')})`;
 const QUOTED = String.raw`(?<quote>\\?["'\x60])(?<value>(?:\\.|[^\\\n]){1,4096}?)\k<quote>`;
 const BARE = String.raw`(?<value>[^\s"'\x60\\,;]+?)(?=[)}\]]{0,9}(?:[\s"'\x60\\,;]|&\w{1,40}=|$))`;
 const IS = String.raw`\\?["']?\]?[ \t]*(?::=|=>|={1,3}|!==?|:|\|\||\?\?)[ \t]*`;
 const BEGINS_LINE = String.raw`(?<=^[ \t-]{0,40}(?:ENV |export )?[\w.-]{1,80})`;
-const DIRECTIVE = String.raw`(?:requirepass|masterauth|auth-pass [\w-]+|--[\w.-]{0,40}${NAME}|redis-cli[^\n]{0,80}?[ "']-a)`;
+const DIRECTIVE = String.raw`(?:requirepass|(?:master|primary)auth|auth-pass [\w.-]+|sentinel-pass|-setcookie|--(?!no-|ask-|skip-)[\w.-]{0,40}${NAME}|(?:redis|valkey|keydb)-(?:cli|benchmark)[^\n]{0,80}?[ "']-a)`;
 /** Where a name leaves doubt, a value needs eight characters, with a letter and a digit. */
 const GENERATED = String.raw`(?=[\w+/=.!-]{0,99}\d)(?=[\w+/=.!-]{0,99}[a-zA-Z])(?<value>[\w+/=.!-]{8,4096})`;
 const LIKELY_NAME = String.raw`(?:_KEY|(?:PASSWORD|SECRET|TOKEN)_(?!\w{0,40}(?:FILE|PATH|NAME|HOST|ID)\b)[A-Z\d_]{1,40})`;
+/** Separates a name from its value in a file, on a command line, or in a list of words. */
+const THEN = String.raw`[ \t"',=:]{1,9}`;
+const USER = String.raw`[a-z_][\w.@-]{0,80}:(?!//|\d{1,5}\b)`;
+const ACL_RULE = String.raw`(?:on|off|(?:reset|all|no)\w*|[\w-]+-payload|[~%&+<>#(-]\S*)`;
 
-interface Pattern {
+export interface Pattern {
   readonly expression: RegExp;
   /** The default is the word in which the match begins. */
   readonly name?: string | undefined;
@@ -44,11 +55,11 @@ function pattern(source: string, name?: string): Pattern {
 }
 
 /** Only capitals count: `STRIPE_KEY` is likely a secret, and `cache_key` is not. */
-function variablePattern(source: string): Pattern {
-  return { expression: new RegExp(source, 'dgm') };
+function variablePattern(source: string, name?: string): Pattern {
+  return { expression: new RegExp(source, 'dgm'), name };
 }
 
-const IN_CODE: readonly Pattern[] = [
+const WITHOUT_DOUBT: readonly Pattern[] = [
   pattern(String.raw`://[^\s/:@"']{0,200}:(?<value>[^\s/"']{1,500})@`, 'a password in a URL'),
   pattern(String.raw`(?<=[?&])(?:[\w-]{0,40}${NAME}|sig|signature)=(?<value>[^\s&"'\x60\\,;<>)}]+)`),
   pattern(String.raw`authorization\W{1,8}(?:Bearer|Basic|Token) (?<value>[\w.~+/=-]+)`, 'an Authorization header'),
@@ -57,21 +68,58 @@ const IN_CODE: readonly Pattern[] = [
   pattern(String.raw`\b(?<value>(?:gh[opsu]_|github_pat_|glpat-|xox[abp]-|[sr]k_(?:live|test)_)[\w-]{10,})`, 'a token'),
   pattern(String.raw`\b(?<value>AKIA[A-Z0-9]{16}\b|eyJ[\w-]{8,4096}\.[\w-]{8,}\.[\w-]+)`, 'a token'),
   pattern(String.raw`hooks\.slack\.com/services/(?<value>[\w/]+)`, 'a webhook'),
+  pattern(String.raw`${NAME}\\?": ?${QUOTED}`),
+];
+
+/** The settings of servers and their clients in which no name says that a secret follows. */
+const OF_SERVERS: readonly Pattern[] = [
+  // `user:password`, as Galera, HAProxy, ZooKeeper, Kafka's schema registry and etcd take it.
+  pattern(`(?:[_.-]auth|stats auth|addauth digest|superDigest|user[._]info|ETCDCTL_USER)${THEN}${USER}${BARE}`),
+  pattern(String.raw`etcdctl[^\n]{0,200}?(?:--user|user${THEN}add)${THEN}${USER}${BARE}`),
+  // A rule of a Redis or Valkey ACL. A user may have several passwords.
+  pattern(
+    String.raw` [>#](?<=\b(?:set)?user [\w.:@-]+(?: ${ACL_RULE}){0,30} .)(?![=>&])(?<value>[^\s"'\x60\\]{2,})(?<! #\S{0,63})`,
+    'a password in an ACL',
+  ),
+  variablePattern(String.raw`"(?:AUTH|auth)"(?: "[^"\n]{1,80}")? "(?<value>[^"\n]{1,500})"`, 'a password of AUTH'),
+  pattern(String.raw`user_(?<=LoginModule(?:[^;]|;(?=\S)){1,2000})[\w.@-]+ ?= ?${QUOTED}`, 'a password of JAAS'),
+  // PostgreSQL doubles the quotes of a connection string in its configuration.
+  pattern(String.raw`password ?= ?''(?<value>[^'\s,;)][^'\n]{0,500})''`),
+  pattern(String.raw`(?:password ?\(|identified (?:with \w+ )?(?:by|as) )${QUOTED}`, 'a password in SQL'),
+  variablePattern(
+    String.raw`\b(?:mongo(?:sh|dump|restore)?|cqlsh|rabbitmqadmin|sshpass)(?=[ "'])[^\n;&|]{0,200}?[ "']-p${THEN}(?!-)${BARE}`,
+  ),
+  variablePattern(String.raw`\b(?:sqlcmd|mosquitto_[ps]ub)[^\n;&|]{0,200}?[ "']-P${THEN}${BARE}`),
+  pattern(String.raw`--auth(?:(?<=nats[^\n]{1,200})|(?=${THEN}(?!scram-|md5)[^\s"']*\d))${THEN}(?!-)${BARE}`),
+  variablePattern(String.raw`\b(?<value>S[UAO][A-Z2-7]{56})\b`, 'a seed of NATS'),
+  pattern(`rabbitmqctl${THEN}(?:add_user|change_password|authenticate_user)${THEN}[\\w.@-]+${THEN}${BARE}`),
+  // An Erlang term, and a property in the XML of Hadoop.
+  pattern(String.raw`${NAME}(?<=\{\w{1,40}), ?(?:<<)?${QUOTED}`),
+  pattern(String.raw`${NAME}</name>\s*<value>(?<value>[^<\n]{1,500})<`),
+  // The gossip key of Consul and Nomad.
+  pattern(String.raw`\bencrypt${THEN}(?<value>[\w+/]{22,43}==?)`),
+];
+
+const IN_CODE: readonly Pattern[] = [
+  ...WITHOUT_DOUBT,
+  ...OF_SERVERS,
   pattern(String.raw`curl [^\n]{0,200}?(?:-u|--user) ["']?[\w.@-]+:${BARE}`, 'a password of curl'),
   pattern(String.raw`${NAME}:-(?<value>[^\s}]{1,500})\}`),
   pattern(String.raw`${NAME}>(?<value>[^\s<]{1,500})</`),
   pattern(String.raw`:(?<value>[^\s:"']{1,200})@tcp\(`, 'a password in a URL'),
-  pattern(String.raw`\buser [\w-]+ on >${BARE}`, 'a password in an ACL'),
-  pattern(String.raw`(?:${NAME}|\bpass(?=["']?: ["']))${IS}${QUOTED}`),
+  pattern(String.raw`(?:${NAME}|\b(?:pass|pwd)(?=["']?: ?["']))${IS}${QUOTED}`),
   pattern(String.raw`${DIRECTIVE}(?:["']?,\s*| +)${QUOTED}`),
   pattern(`${DIRECTIVE}(?:=| +(?!-))${BARE}`),
-  pattern(String.raw`(?:password|identified by) '(?<value>[^\s',)][^\s']*)'`),
+  pattern(String.raw`password '(?<value>[^\s',)+;\]][^\n']{0,200})'`),
   pattern(String.raw`${NAME}(?::? &?str(?:ing)? =\s{1,40}| =\r?\n[ \t]{1,40})${QUOTED}`),
   pattern(String.raw`${NAME}(?<=(?:env|environ\.get|env\.fetch|OrDefault)\(["'][\w.-]{1,80})["'], ?${QUOTED}`),
   pattern(String.raw`(?:${NAME}(?<=\(["'][\w.-]{1,80})["'], ?|authorization${IS})["']${GENERATED}["']`),
   // A setting inside a string: `'host=db password=…'`.
   pattern(String.raw`${NAME}(?<=["'\x60](?:[\w ]{1,40}=[^\s"',;]{1,200}[ ;]){0,9}\w{1,40})=(?![?:@])${BARE}`),
-  pattern(String.raw`(?:b64encode|btoa)\(b?["'][\w.@-]+:${BARE}`, 'an Authorization header'),
+  pattern(
+    String.raw`(?:b64encode|btoa|Buffer\.from(?=[^\n]{1,200}base64))\(b?["'\x60][\w.@-]+:${BARE}`,
+    'an Authorization header',
+  ),
   pattern(`(?:https?|nats)://${GENERATED}(?<=//[^/]+)@`, 'a token in a URL'),
   pattern(String.raw`cookie: (?<value>[\w.-]+=[^\s"';]*(?:; [\w.-]+=[^\s"';]*)+)`),
   pattern(String.raw`NEO4J_AUTH\W{1,4}neo4j/${BARE}`),
@@ -79,11 +127,24 @@ const IN_CODE: readonly Pattern[] = [
   variablePattern(`${LIKELY_NAME}${IS}["']${GENERATED}["']`),
 ];
 
-const IN_MESSAGE: readonly Pattern[] = [...IN_CODE, pattern(`${NAME}=${BARE}`)];
+const ASSIGNMENT = pattern(`${NAME}=(?![~=]["' ])${BARE}`);
+
+const IN_MESSAGE: readonly Pattern[] = [
+  ...IN_CODE,
+  ASSIGNMENT,
+  variablePattern(`${LIKELY_NAME}${IS}${GENERATED}`),
+  // After a colon, a message may go on with its reason: `cannot refresh token: connection refused`.
+  pattern(String.raw`(?:${NAME}|\bpass)(?: += *|: +)(?=\S{0,99}[a-z]\S{0,99}\d|[a-z]{16})(?=\S{8})${BARE}`),
+  pattern(String.raw`(?:pass(?:word|wd|phrase)|secret)(?: += *|: +)${BARE}(?! [a-z/]+\b(?![=:]))`),
+];
 
 const IN_TEXT: readonly Pattern[] = [
   ...IN_MESSAGE,
-  variablePattern(`${LIKELY_NAME}${IS}${GENERATED}`),
+  pattern(
+    String.raw`^(?:[a-z/][\w./-]*|[\d.]{7,15}|\*):(?:\d{2,5}|\*):[\w*-]+:[\w*.@-]+:(?<value>\S.*)`,
+    'a password of pgpass',
+  ),
+  pattern(String.raw`${NAME}: [|>][+-]?\r?\n +(?<value>[^\s-].*)`),
   // In YAML, the value of a variable or a flag may be on the next line.
   pattern(String.raw`(?:${NAME}["']?\r?\n *value:|${DIRECTIVE}["']?\r?\n *-) ["']?(?!-)${BARE}`),
   pattern(String.raw`${NAME}(?: +=[ \t]*|:[ \t]+)${BARE}`),
@@ -93,7 +154,32 @@ const IN_TEXT: readonly Pattern[] = [
   ),
 ];
 
-const PATTERNS = { code: IN_CODE, message: IN_MESSAGE, text: IN_TEXT };
+const PATTERNS: Readonly<Record<TextKind, readonly Pattern[]>> = {
+  values: [],
+  output: [...WITHOUT_DOUBT, ASSIGNMENT],
+  code: IN_CODE,
+  message: IN_MESSAGE,
+  text: IN_TEXT,
+  address: [
+    // A URL parser takes any number of slashes after `http:`, and backslashes too.
+    pattern(String.raw`(?:https?:[/\\]*|//)(?<value>[^]+)@`, 'a password in a URL'),
+    pattern(String.raw`(?:https?:|//)[^\s?"]*\?(?<value>[^\s"]+)`, 'a query'),
+  ],
+};
+
+/** Every match of a pattern has one of these. Most lines have none, and one search is much quicker than fifty. */
+const HINT = new RegExp(
+  [
+    String.raw`pass|pw|secret|token|credential|cookie|auth|bearer|encrypt|digest|identified|key(?<=[\w.-]key|private key)`,
+    String.raw`@(?<=:\S{1,800})|sig(?:nature)?=|gh[opsu]_|_pat_|glpat-|xox|k_live|k_test|akia|eyj|hooks\.|s[uao][a-z2-7]{56}`,
+    String.raw`user [\w.:@-]+ ${ACL_RULE}|user[._]info|LoginModule|curl |etcdctl|mqctl|-[ap](?<=[ "']..)|b64|btoa|base64`,
+    String.raw`:[\d*]+:[\w*-]+:[\w*.@-]+:`,
+  ].join('|'),
+  'gi',
+);
+/** A private key and a section of JAAS span many lines. Other settings end on the next line at the latest. */
+const BLOCK = /PRIVATE KEY|LoginModule/;
+const BLOCK_LENGTH_MAX = 20_000;
 
 /** Variables, templates, and the beginnings of nested values. */
 const REFERENCE = /\$[{(]|^\$+([A-Z_\d]+|[a-z_]+)$|^\{(\{|\w+\}?$)|^[[<]\w*[\]>]?$|^[{(|>=]+[+-]?$|^[{[]["\s]|^%\w$/;
@@ -106,12 +192,15 @@ const NO_SECRETS = [
   // The version of a package, such as `jsonwebtoken`.
   /^[\^~]\d[\d.x|^ ]*$|^[\^~]?\d+\.\d+\.[\dx]|^latest$/,
   // A mask.
-  /^(\*+|X+|REDACTEDX*|\[secret\])$/,
+  /^(\*+|X+|…|\.{3}|REDACTEDX*|\[(secret|redacted|hidden)\])$/,
 ];
 const SECRET_NAME = new RegExp(`${NAME}$|^pass$`, 'i');
+/** These variables say something about a secret, or name a key of the data. */
+const OTHER_NAME =
+  /_(FILE|PATH|DIR|NAME|HOST|URL|ENCRYPTION|ALGORITHM|METHOD|TYPE|POLICY|TTL)$|(ROUTING|PARTITION|SHARD|CACHE|SORT|PUBLIC)_KEY$/;
 
 export function isSecretName(name: string): boolean {
-  return SECRET_NAME.test(name) || /_KEY$|(^|_)(SECRET|PASSWORD)_(?!FILE|PATH)/.test(name);
+  return SECRET_NAME.test(name) || (/_KEY$|(^|_)(SECRET|PASSWORD)_|_PASSWORDS$/.test(name) && !OTHER_NAME.test(name));
 }
 
 export function mayBeSecret(value: string): boolean {
@@ -123,15 +212,57 @@ export function looksRandom(value: string): boolean {
   return /^[\w+=-][\w+/=-]{11,}$/.test(value) && /\d/.test(value) && /[a-z]/i.test(value);
 }
 
-export function* findSecrets(text: string, kind: TextKind): Iterable<FoundSecret> {
-  for (const { expression, name } of PATTERNS[kind])
-    for (const match of text.matchAll(expression)) {
+/** Returns the patterns for a setting that a manifest declares as secret. */
+export function patternsOfSetting(name: string): Pattern[] {
+  const word = String.raw`(?<![a-z\d_])${name.replace(/[^\w-]/g, '\\$&').replace(/[_-]/g, '[_-]')}`;
+  return [
+    pattern(String.raw`${word}(?:${IS}|[ \t]+)${QUOTED}`, name),
+    pattern(`${word}=${BARE}`, name),
+    pattern(String.raw`(?:--|^[ \t]*)${word}(?:[ \t]*[=:])?[ \t]+${BARE}(?=;?[ \t]*$| [#-])`, name),
+  ];
+}
+
+/** @param declared further patterns, from `patternsOfSetting` */
+export function findSecrets(text: string, kind: TextKind, declared: readonly Pattern[] = []): FoundSecret[] {
+  if (kind === 'values' || kind === 'address') return search(text, PATTERNS[kind]);
+  const found = hintedParts(text).flatMap(({ from, to }) => search(text.slice(from, to), PATTERNS[kind], from));
+  return declared.length === 0 ? found : found.concat(search(text, declared));
+}
+
+/** Returns the runs of whole lines in which a pattern may match. */
+function hintedParts(text: string): { from: number; to: number }[] {
+  const parts: { from: number; to: number }[] = [];
+  const nextLine = (at: number) => text.indexOf('\n', at) + 1 || text.length;
+  for (let hint = HINT.exec(text); hint !== null; hint = HINT.exec(text)) {
+    const from = text.lastIndexOf('\n', hint.index) + 1;
+    const end = nextLine(hint.index);
+    const to = nextLine(BLOCK.test(text.slice(from, end)) ? end + BLOCK_LENGTH_MAX : end);
+    const last = parts.at(-1);
+    if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to);
+    else parts.push({ from, to });
+    HINT.lastIndex = end;
+  }
+  return parts;
+}
+
+function search(text: string, patterns: readonly Pattern[], offset = 0): FoundSecret[] {
+  const found = [];
+  for (const { expression, name } of patterns)
+    for (const match of matchesOf(expression, text)) {
       const value = match.groups!.value!;
       // The quote may end a string, or begin an empty one.
       if (/^\s*[+,)]\s|^\s.*\s$/.test(value)) continue;
       if (!mayBeSecret(value) || REFERENCE.test(value) || value.startsWith(match.groups!.quote ?? '\n')) continue;
-      yield { name: name ?? wordAt(text, match.index), value, at: match.indices!.groups!.value![0] };
+      found.push({ name: name ?? wordAt(text, match.index), value, at: offset + match.indices!.groups!.value![0] });
     }
+  return found;
+}
+
+/** `matchAll` would copy the expression, which takes longer than the search of a short text. */
+function matchesOf(expression: RegExp, text: string): RegExpExecArray[] {
+  const matches = [];
+  for (let match = expression.exec(text); match !== null; match = expression.exec(text)) matches.push(match);
+  return matches;
 }
 
 function wordAt(text: string, at: number): string {
@@ -140,40 +271,4 @@ function wordAt(text: string, at: number): string {
     .split(/\\n|[^\w-]/)
     .at(-1);
   return `${before}${text.slice(at, at + 60).split(/[^\w-]/)[0]}`;
-}
-
-export function kindOf(file: string): TextKind {
-  return /\.([cm]?[jt]sx?|json|py|go|rs|rb|java|kt|scala|cs|c|cc|cpp|h|php|lua|exs?|sql|proto|html)$/.test(file)
-    ? 'code'
-    : 'text';
-}
-
-export function isEnvironmentFile(file: string): boolean {
-  return /^\.env|\.env$/.test(basename(file));
-}
-
-/** Returns the values in those columns of a CSV file that are named like a secret. */
-export function secretCells(file: string, text: string): string[] {
-  if (!/\.[ct]sv$/.test(file)) return [];
-  const separator = /[,;\t]/.exec(text)?.[0] ?? ',';
-  const cellsOf = (line: string) => line.split(separator).map((cell) => cell.trim().replace(/^"|"$/g, ''));
-  const [header = '', ...rows] = text.split('\n');
-  const isSecret = cellsOf(header).map(isSecretName);
-  return isSecret.includes(true) ? rows.flatMap((row) => cellsOf(row).filter((_, column) => isSecret[column])) : [];
-}
-
-/** Whether the whole file is a secret. */
-export function isSecretFile(file: string): boolean {
-  const name = basename(file);
-  if (isEnvironmentFile(file) || /\/\.(ssh|aws|kube|gnupg)\/|\/\.docker\/config\.json$/.test(file)) return true;
-  if (
-    /\.(key|p12|pfx|jks|tfstate|tfvars)$|key\.pem$|^id_(rsa|ed25519|ecdsa)|^\.(npmrc|netrc|pgpass)$|kubeconfig/.test(
-      name,
-    )
-  )
-    return true;
-  const isData = /^\.?[^.]+$|\.(txt|json|ya?ml|csv)$/.test(name);
-  return (
-    isData && (/(secret|passw(or)?d|credential|token|api.?key)s?(\.|$)/i.test(name) || /\/secrets\/[^/]+$/.test(file))
-  );
 }

@@ -1,8 +1,10 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: These are the variables of users' files.
-import { expect, test } from '@jest/globals';
-import { Secrets } from './secrets.ts';
+import { beforeEach, expect, test } from '@jest/globals';
+import { forgetSecrets, knownSecrets, mask } from './mask.ts';
 
 const VALUE = 'tr0ub4dor';
+
+beforeEach(forgetSecrets);
 
 test.each([
   'postgres://app:%@db:5432/app',
@@ -44,15 +46,52 @@ test.each([
   'DB_PASSWORD_PROD=%',
   'REDISCLI_AUTH=%',
   'NEO4J_AUTH=neo4j/%',
+  '--wsrep-sst-auth=backup:%',
+  'wsrep_sst_auth = "backup:%"',
+  'primaryauth %',
+  'sentinel sentinel-pass %',
+  'sentinel auth-pass shop.main %',
+  'user app on ~* &* +@all >%',
+  'ACL SETUSER app >% on',
+  'valkey-cli -a % ping',
+  '[0 127.0.0.1:5000] "AUTH" "app" "%"',
+  'Server {\n  DigestLoginModule required\n  user_admin="%";\n};',
+  'ssl.keystore.password=%',
+  'basic.auth.user.info=app:%',
+  'addauth digest app:%',
+  "primary_conninfo = 'host=a password=''%'' user=b'",
+  'db:5432:*:app:%',
+  "CREATE USER a IDENTIFIED WITH caching_sha2_password BY '%';",
+  "CHANGE MASTER TO MASTER_PASSWORD='%';",
+  "SET PASSWORD FOR a = PASSWORD('%');",
+  'db.createUser({ user: "a", pwd: "%" })',
+  'mongosh -u root -p % --quiet',
+  'sqlcmd -U sa -P %',
+  'nats-server --auth %',
+  'authorization { user: a, pass: % }',
+  'erl -setcookie %',
+  '{default_pass, <<"%">>}',
+  'rabbitmqctl add_user app %',
+  'etcdctl --user root:% get a',
+  'ETCDCTL_USER=root:%',
+  'stats auth admin:%',
+  '<name>ssl.password</name>\n<value>%</value>',
+  'password: >-\n  %',
 ])('the secret in %j is masked there, and wherever else it turns up', (form) => {
   const text = form.replace('%', VALUE);
-  const secrets = new Secrets();
-  expect(secrets.mask(text)).toBe(form.replace('%', 'REDACTEDX'));
+  const secrets = knownSecrets();
+  expect(mask(text, 'text')).toBe(form.replace('%', 'REDACTEDX'));
   secrets.learnText(text);
-  expect(secrets.mask(`login with ${VALUE} failed`)).toBe('login with REDACTEDX failed');
+  expect(mask(`login with ${VALUE} failed`)).toBe('login with REDACTEDX failed');
 });
 
 test.each([
+  ['text', 'initdb --auth scram-sha-256 --no-password orders'],
+  ['text', 'docker run --user app:staff -p 27017:27017'],
+  ['message', 'user_id="17" user ann logged in >home'],
+  ['message', 'wrong password: permission denied'],
+  ['output', '--token needs a value; up{token=~"a"}'],
+  ['values', '{"value":"password=1234"}'],
   ['text', 'proxy_pass http://api;'],
   ['text', 'POSTGRES_PASSWORD: ${DB_PASSWORD:?required}'],
   ['text', 'password_file: /run/secrets/db'],
@@ -68,41 +107,93 @@ test.each([
   ['text', 'postgres://orders_app@db/orders'],
   ['text', 'bypass: everything\nDB_PASSWORD_FILE: db_password1.txt'],
 ] as const)('the %s %j stays', (kind, text) => {
-  expect(new Secrets().mask(text, kind)).toBe(text);
+  expect(mask(text, kind)).toBe(text);
 });
 
 test('a password that is also a name is masked only where it is a password', () => {
   const text = 'image: postgres\nPASSWORD: postgres\nurl: postgres://postgres:postgres@db';
-  const secrets = new Secrets();
+  const secrets = knownSecrets();
   secrets.learnText(text);
-  expect(secrets.mask(text)).toBe('image: postgres\nPASSWORD: REDACTED\nurl: postgres://postgres:REDACTED@db');
+  expect(mask(text, 'text')).toBe('image: postgres\nPASSWORD: REDACTED\nurl: postgres://postgres:REDACTED@db');
   expect([...secrets.common]).toContain('PASSWORD');
 });
 
 test('a private key in a configuration is masked line by line', () => {
   const key = (line: string) =>
     `key: |\n  -----BEGIN PRIVATE KEY-----\n  ${line}\n  ${line}\n  -----END PRIVATE KEY-----`;
-  expect(new Secrets().mask(key('MIIEvQIBAD'))).toBe(key('REDACTEDXX'));
+  expect(mask(key('MIIEvQIBAD'))).toBe(key('REDACTEDXX'));
 });
 
 test.each(['correct horse, battery', '(x7;Tq]9', '$2b$10$abcdef'])('the password %j is masked as a whole', (value) => {
-  expect(new Secrets().mask(`  password: ${value} # of the database`)).toMatch(/^ {2}password: REDACTEDX* # of/);
+  expect(mask(`  password: ${value} # of the database`, 'text')).toMatch(/^ {2}password: REDACTEDX* # of/);
 });
 
 test.each(["connect('host=db password=% user=app')", "['env', 'PGPASSWORD=%']"])(
   'a string in the code %j is masked',
   (form) => {
-    expect(new Secrets().mask(form.replace('%', VALUE), 'code')).toBe(form.replace('%', 'REDACTEDX'));
+    expect(mask(form.replace('%', VALUE), 'code')).toBe(form.replace('%', 'REDACTEDX'));
   },
 );
 
 test('every cookie of a header is masked', () => {
-  expect(new Secrets().mask(`Cookie: theme=dark; session=${VALUE}`)).not.toContain(VALUE);
+  expect(mask(`Cookie: theme=dark; session=${VALUE}`, 'message')).not.toContain(VALUE);
 });
 
 test('of many secrets the longest wins, and a word matches only as a whole', () => {
-  const secrets = new Secrets();
+  const secrets = knownSecrets();
   for (let user = 0; user < 2000; user++) secrets.add('password', `s3cret-${user}`);
   secrets.add('password', 'monkey');
-  expect(secrets.maskKnown('s3cret-1999, monkeys, monkey')).toBe('REDACTEDXXX, monkeys, XXXXXX');
+  expect(mask('s3cret-1999, monkeys, monkey')).toBe('REDACTEDXXX, monkeys, XXXXXX');
+});
+
+const AWKWARD = `Tr0 "ub'4<d&ö/r@x`;
+
+test.each([
+  encodeURIComponent(AWKWARD),
+  new URLSearchParams({ a: AWKWARD }).toString().slice(2),
+  Object.assign(new URL('http://a@b'), { password: AWKWARD }).password,
+  JSON.stringify(AWKWARD).slice(1, -1),
+  String.raw`Tr0 \"ub'4\u003cd\u0026ö/r@x`,
+  'Tr0 &quot;ub&#39;4&lt;d&amp;ö/r@x',
+  AWKWARD.slice(0, 9),
+])('a secret is masked in the form %s', (form) => {
+  knownSecrets().add('password', AWKWARD);
+  expect(mask(`got ${form}…`)).toMatch(/^got REDACTEDX*…$/);
+});
+
+test.each(['a', 'an', 'ann'])('the Base64 of %s and a password is masked, and teaches the password', (user) => {
+  const encoded = btoa(`${user}:${VALUE}`);
+  knownSecrets().add('password', VALUE);
+  expect(mask(encoded)).toMatch(/^.{3,6}REDACTEDX+=*$/);
+  forgetSecrets();
+  knownSecrets().learnData({ headers: { Authorization: `Basic ${encoded}` } });
+  expect(mask(VALUE)).toBe('REDACTEDX');
+});
+
+test.each(['1', 'pass', 'postgres', 'inconclusive', 'orders-db', 'shopuser', '123456', 'segment'])(
+  'the password %s leaves names, numbers and results as they are',
+  (password) => {
+    knownSecrets().learnVariables({ DB_PASSWORD: password, DB_USER: 'shopuser' });
+    knownSecrets().keepReadable(['orders-db']);
+    const data = { results: ['pass', 'inconclusive'], segment: 123456, text: 'orders-db-1 postgres shopuser 0.123456' };
+    expect(mask(data)).toEqual(data);
+    expect(JSON.parse(mask(JSON.stringify(data), 'values'))).toEqual(data);
+  },
+);
+
+test('a short password is masked beside its name', () => {
+  knownSecrets().learnWords(['--set', 'password=kiwi']);
+  expect(mask({ password: 'kiwi', text: 'a kiwi: --password kiwi' })).toEqual({
+    password: 'XXXX',
+    text: 'a kiwi: --password XXXX',
+  });
+});
+
+test('a declared setting is a secret as a variable, as a flag and in a file', () => {
+  const secrets = knownSecrets();
+  secrets.declareSetting('JOIN_CODE');
+  secrets.learnVariables({ JOIN_CODE: 'one1' });
+  secrets.learnWords(['--join-code', 'second2']);
+  secrets.learnText('port 80\njoin_code third33');
+  expect(mask('one1 second2 third33 join_code=other')).toBe('XXXX XXXXXXX XXXXXXX join_code=XXXXX');
 });

@@ -1,15 +1,33 @@
-/**
- * Learns the secrets of a run, and masks them. A mask is as long as its secret, because the times of log lines are
- * stored by byte offset. It is also a valid password, so a server and a client that shared one still do.
- */
-import { findSecrets, isSecretName, looksRandom, mayBeSecret, type TextKind } from './secret_patterns.ts';
-import { ValueSearch } from './value_search.ts';
+/** Learns secrets, and finds them in a text. `mask.ts` hides what it finds. */
+import { encodingsOf } from './encodings.ts';
+import {
+  type FoundSecret,
+  findSecrets,
+  isSecretName,
+  looksRandom,
+  mayBeSecret,
+  type Pattern,
+  patternsOfSetting,
+  type TextKind,
+} from './secret_patterns.ts';
+import { PREFIX_LENGTH, ValueSearch } from './value_search.ts';
 
-/** The form of `plan.secret`, as in `orchestrator/model/secret.ts`. */
-const CLUSTER_SECRET = /gdsecret[0-9a-f]{32}/g;
+/** The form of `plan.secret`. It is recognised without having been learnt. */
+export const CLUSTER_SECRET = /gdsecret[0-9a-f]{32}/g;
 /** A shorter value would match by chance. */
 const SEARCHED_LENGTH_MIN = 6;
-const COMMON_WORDS = 'password secret default example postgres required string leader gameday';
+/** Usual placeholders, and the words of Gameday's own results. */
+const COMMON_WORDS = `password secret default example required optional string enabled disabled localhost 127.0.0.1
+  postgresql database server client cluster service system primary replica master leader follower development production
+  gameday prometheus grafana docker compose processes kubernetes elsewhere simulator testing passed failed failure
+  inconclusive expected skipped silent pending firing unknown timeout warning critical starting loading settling
+  stopping judging running stopped restart partition recovery safety register requests latency history report`;
+/** The value of such a variable is a name, which logs and metrics show everywhere. */
+const NAMING_VARIABLE = /(^|_|PG)(USER(NAME)?|DB|DATABASE|DB_?NAME|HOST(NAME)?)$/;
+/** The value of such a variable may look generated, and is no secret. */
+const PLAIN_VARIABLE =
+  /(^|_)(SHA|COMMIT|REF|BRANCH|VERSION|TAG|IMAGE|NAME|REGION|ZONE|DIR|PATH|FILE|TOPIC|QUEUE|BUCKET)$/;
+const DEPTH_MAX = 12;
 
 export class Secrets {
   /** The names of the secrets that were masked. */
@@ -18,121 +36,192 @@ export class Secrets {
   readonly common = new Set<string>();
   /** The name of each secret, by its value in each encoding. */
   readonly known = new Map<string, string>();
-  readonly #words: ReadonlySet<string>;
+  /** The names of further secret settings, which a manifest has declared. */
+  readonly settings = new Set<string>();
+  /** The names and paths that stay readable even if one is also a password. */
+  readonly readable = new Set<string>();
+  /** All learnt values, also those that are not searched for. */
+  readonly #values = new Set<string>();
   readonly #search = new ValueSearch();
+  readonly #searches = [this.#search];
+  readonly #patterns: Pattern[] = [];
+  readonly #done = new Set<string>();
+  #readableText = COMMON_WORDS;
 
-  /** @param publicText has names that must stay readable even if one is also a password, such as the system's */
-  constructor(publicText = '') {
-    this.#words = new Set(`${COMMON_WORDS} ${publicText}`.toLowerCase().split(/\W+/));
+  /** Returns true the first time that it gets a key, so that costly work, such as reading a file, is done once. */
+  isNew(key: string): boolean {
+    return this.#done.size < this.#done.add(key).size;
   }
 
-  add(name: string, value: string): void {
-    if (!mayBeSecret(value) || this.#isCommon(value) || value.search(CLUSTER_SECRET) >= 0) return;
-    const bytes = Buffer.from(value);
-    const forms = [
-      value,
-      // Logs are masked as Latin-1, in which a character is a byte.
-      bytes.toString('latin1'),
-      bytes.toString('base64').replace(/=+$/, ''),
-      encodeURIComponent(bytes.toString()),
-      value.replace(/%([0-7][0-9a-f])/gi, (_, code) => String.fromCharCode(Number.parseInt(code, 16))),
-      JSON.stringify(value).slice(1, -1),
-      ...value
-        .split('\n')
-        .map((line) => line.trim())
-        .filter(looksRandom),
-    ];
-    for (const form of forms.filter((each) => !this.known.has(each))) {
-      this.known.set(form, name);
-      this.#search.add(form);
+  keepReadable(names: readonly (string | undefined)[]): void {
+    for (const name of names) {
+      if (typeof name !== 'string' || this.readable.has(name)) continue;
+      this.readable.add(name);
+      this.#readableText += `\n${name.toLowerCase()}`;
     }
   }
 
+  add(name: string, value: string): void {
+    if (!mayBeSecret(value) || value.search(CLUSTER_SECRET) >= 0) return;
+    this.#values.add(value);
+    // A parser has tokens, and a cookie has a name.
+    const isWord = /(token|\bcookie|credentials?|key)$/i.test(name) && /^[A-Za-z][a-z]{0,10}$/.test(value);
+    if (!isWord && !this.isCommon(value)) this.declareValue(name, value);
+  }
+
+  /** Adds a value that is certainly a secret, whatever it looks like. */
+  declareValue(name: string, value: string): void {
+    this.#values.add(value);
+    if (this.known.has(value) || value.trim().length < PREFIX_LENGTH) return;
+    for (const form of encodingsOf(value)) {
+      if (this.known.has(form) || form.length < Math.min(value.length, SEARCHED_LENGTH_MIN)) continue;
+      this.known.set(form, name);
+      this.#search.add(this.#search.entryOf(form, name));
+    }
+  }
+
+  declareSetting(name: string): void {
+    const setting = settingOf(name);
+    if (setting === '' || this.settings.has(setting)) return;
+    this.settings.add(setting);
+    this.#patterns.push(...patternsOfSetting(setting));
+  }
+
+  /** Adds the secrets of a stored run, of which only digests are known. */
+  addSearch(search: ValueSearch): void {
+    this.#searches.push(search);
+  }
+
   learnText(text: string, kind: TextKind = 'text'): void {
-    for (const { name, value } of findSecrets(text, kind)) this.add(name, value);
+    for (const { name, value } of clusterSecrets(text)) this.declareValue(name, value);
+    for (const { name, value, at } of findSecrets(text, kind, this.#patterns)) {
+      // In a comment or a title, a sentence goes on after the name.
+      if (/^[a-z]{1,11}$/.test(value) && /^( [a-z]+){3}\b(?![=:])/.test(text.slice(at - 1, at + 60))) continue;
+      this.add(name, value);
+      const isBasic = /basic $/i.test(text.slice(Math.max(0, at - 6), at));
+      this.#addPasswordOf(name, isBasic ? Buffer.from(value, 'base64').toString() : value);
+    }
   }
 
   /** @param isPrivate whether any value that looks generated is a secret, as in `.env` */
-  learnVariables(variables: Readonly<Record<string, string | undefined>>, isPrivate = false): void {
-    for (const [name, value = ''] of Object.entries(variables)) {
-      if (isSecretName(name) || (isPrivate && looksRandom(value))) this.add(name, value);
+  learnVariables(variables: Readonly<Record<string, string | null | undefined>>, isPrivate = false): void {
+    for (const [name, value] of Object.entries(variables)) {
+      if (typeof value !== 'string') continue;
+      const isGenerated = isPrivate && looksRandom(value) && !PLAIN_VARIABLE.test(name);
+      if (this.#isDeclared(name)) this.declareValue(name, value);
+      else if (isSecretName(name)) this.#addSetting(name, value);
+      else if (NAMING_VARIABLE.test(name) && /^[\w.-]+$/.test(value)) this.keepReadable([value]);
+      else if (isGenerated) this.add(name, value);
+      else this.learnText(`${name}: ${JSON.stringify(value)}`, 'code');
       this.learnText(value);
     }
   }
 
-  /** Masks the secrets that were learnt, and whatever else looks like one. */
-  mask(text: string, kind: TextKind = 'text'): string {
-    const rest = this.maskKnown(text);
-    const parts: string[] = [];
-    let end = 0;
-    const found = [...findSecrets(rest, kind)].sort((a, b) => a.at - b.at || b.value.length - a.value.length);
-    for (const { name, value, at } of found) {
-      if (at + value.length <= end) continue;
-      parts.push(rest.slice(end, at), this.#hide(name, value).slice(Math.max(0, end - at)));
-      end = at + value.length;
+  /** Learns the secrets of a command line. */
+  learnWords(words: readonly string[]): void {
+    for (const [index, word] of words.entries()) {
+      const [, name, value] = /^(?:--set=)?([\w.-]+)=(.*)$/s.exec(word) ?? [];
+      if (name !== undefined) this.learnVariables({ [name]: value });
+      this.learnVariables({ [flagBefore(words, index)]: word });
     }
-    return parts.join('') + rest.slice(end);
+    // Some settings span several words. A word with spaces was learnt above, and its first part is no secret.
+    this.learnText(words.map((word) => (/\s/.test(word) ? JSON.stringify(word) : word)).join(' '), 'code');
   }
 
-  /** Masks only the secrets that were learnt. */
-  maskKnown(text: string): string {
-    const rest = text.replace(CLUSTER_SECRET, maskOf);
-    const parts: string[] = [];
-    let end = 0;
-    for (const { value, at } of this.#search.find(rest)) {
-      if (at < end || isPartOfWord(value, rest, at)) continue;
-      parts.push(rest.slice(end, at), this.#hide(this.known.get(value)!, value));
-      end = at + value.length;
+  /** Learns the secrets of a parsed configuration. */
+  learnData(data: unknown, name = '', depth = 0): void {
+    if (typeof data === 'string') this.learnVariables({ [name]: data });
+    if (typeof data !== 'object' || data === null || depth > DEPTH_MAX) return;
+    if (Array.isArray(data) && data.every((item) => typeof item === 'string')) this.learnWords(data);
+    for (const [key, value] of Object.entries(data)) {
+      // Kubernetes writes a variable as `{ name, value }`, and Prometheus a header as `name: { values }`.
+      const ownName = key === 'value' && 'name' in data ? String(data.name) : key;
+      this.learnData(value, Array.isArray(data) || key === 'values' ? name : ownName, depth + 1);
     }
-    return parts.join('') + rest.slice(end);
   }
 
-  /** Returns the learnt values that a text contains. */
-  knownIn(text: string): string[] {
-    return this.#search.find(text).map(({ value }) => value);
+  /**
+   * Returns the secrets in a text, in any order. They may overlap.
+   * @param name the field or flag of which the text is the value
+   */
+  find(text: string, kind: TextKind, name = ''): FoundSecret[] {
+    // In Gameday's own text, a word after `--token` is a secret only if it was learnt as one.
+    const isTaken = (value: string) => (kind === 'output' ? this.#values.has(value) : mayBeSecret(value));
+    if (name !== '' && (this.#isDeclared(name) || (isTaken(text) && isSecretName(name))))
+      return [{ name, value: text, at: 0 }];
+    const found = findSecrets(text, kind, this.#patterns).concat(clusterSecrets(text));
+    const addLearnt = (matches: Iterable<FoundSecret>) => {
+      for (const match of matches)
+        if (standsAlone(match, text, kind) && !this.#isReadable(match.value)) found.push(match);
+    };
+    for (const search of this.#searches) addLearnt(search.find(text));
+    if (text.includes('…')) addLearnt(this.#cutOff(text));
+    return kind === 'output' ? found.concat(findSecrets(text, 'message').filter(({ value }) => isTaken(value))) : found;
   }
 
-  /** Masks each string of a value that JSON can hold, and the keys of its objects. */
-  maskData<Data>(data: Data, name = ''): Data {
-    if (typeof data === 'string') {
-      const isSecret = isSecretName(name) && mayBeSecret(data) && data.search(CLUSTER_SECRET) < 0;
-      return (isSecret ? this.#hide(name, data) : this.mask(data)) as Data;
+  isCommon(value: string): boolean {
+    return value.length < SEARCHED_LENGTH_MIN || this.#isReadable(value);
+  }
+
+  #isReadable(value: string): boolean {
+    return this.#readableText.includes(value.toLowerCase());
+  }
+
+  #isDeclared(name: string): boolean {
+    return this.settings.size > 0 && this.settings.has(settingOf(name));
+  }
+
+  #addSetting(name: string, value: string): void {
+    this.add(name, value.trim());
+    this.#addPasswordOf(name, value);
+    if (/passwords$/i.test(name)) for (const each of value.split(',')) this.add(name, each);
+  }
+
+  /** Adds the second part of `user:password`. */
+  #addPasswordOf(name: string, pair: string): void {
+    if (/auth|credential/i.test(name)) this.add(name, /^[\w.@-]*:(?!\/\/)(.+)$/.exec(pair)?.[1] ?? '');
+  }
+
+  /** Finds the beginnings of secrets that a message has shortened with an ellipsis. */
+  *#cutOff(text: string): Iterable<FoundSecret> {
+    for (let end = text.indexOf('…'); end >= 0; end = text.indexOf('…', end + 1)) {
+      if (end < SEARCHED_LENGTH_MIN) continue;
+      const last = text.slice(end - SEARCHED_LENGTH_MIN, end);
+      for (const secret of this.#values) {
+        const place = secret.indexOf(last);
+        const value = secret.slice(0, place + last.length);
+        if (place >= 0 && this.known.has(secret) && text.endsWith(value, end))
+          yield { name: this.known.get(secret)!, value, at: end - value.length };
+      }
     }
-    if (Array.isArray(data)) return data.map((item, index) => this.maskData(item, flagBefore(data, index))) as Data;
-    if (typeof data !== 'object' || data === null || ArrayBuffer.isView(data)) return data;
-    // A key that is a plain word is a field, on which the readers of the data rely.
-    const entries = Object.entries(data).map(([key, value]) => [
-      /^[a-z_]+$/i.test(key) ? key : this.mask(key),
-      this.maskData(value, key),
-    ]);
-    return Object.fromEntries(entries);
-  }
-
-  #hide(name: string, value: string): string {
-    this.masked.add(name);
-    if (this.#isCommon(value)) this.common.add(name);
-    return maskOf(value);
-  }
-
-  #isCommon(value: string): boolean {
-    return value.length < SEARCHED_LENGTH_MIN || this.#words.has(value.toLowerCase());
   }
 }
 
 /** Returns the flag of which a word of a command line is the value, or an empty text. */
 export function flagBefore(words: readonly unknown[], index: number): string {
-  const isFlag = (word: unknown): word is string => typeof word === 'string' && /^-[\w.-]+$/.test(word);
   const before = words[index - 1];
-  return isFlag(before) && !String(words[index]).startsWith('--') ? before : '';
+  const takesValue = typeof before === 'string' && /^-(?!-(no|ask|skip)-)[\w.-]+$/.test(before);
+  return takesValue && !String(words[index]).startsWith('--') ? before : '';
 }
 
-function maskOf(value: string): string {
-  // A number stays a number, so that JSON stays valid.
-  if (/^\d+$/.test(value)) return '9'.repeat(value.length);
-  return value.replace(/(?<=^[ \t]*)\S.*/gm, ({ length }) => (length < 8 ? '' : 'REDACTED').padEnd(length, 'X'));
+/** `--join-code` and `JOIN_CODE` are the same setting. */
+function settingOf(name: string): string {
+  return name.replace(/^-+/, '').replaceAll('-', '_').toLowerCase();
 }
 
-/** A plain word or number matches only as a whole. */
-function isPartOfWord(value: string, text: string, at: number): boolean {
-  return /^([a-z]{1,11}|\d+)$/i.test(value) && /\w/.test(text.charAt(at - 1) + text.charAt(at + value.length));
+function clusterSecrets(text: string): FoundSecret[] {
+  if (!text.includes('gdsecret')) return [];
+  return [...text.matchAll(CLUSTER_SECRET)].map((match) => ({ name: '', value: match[0], at: match.index }));
+}
+
+/** A plain word or number is a secret only as a whole, and never as the name of a field or a number in data. */
+function standsAlone({ value, at }: FoundSecret, text: string, kind: TextKind): boolean {
+  const isNumber = /^\d{1,11}$/.test(value);
+  if (!isNumber && !/^[A-Za-z][a-z]{0,10}$/.test(value)) return true;
+  // A colour and an escaped character end with a letter or digit, which belongs to no word.
+  const before = text.slice(Math.max(0, at - 12), at).replace(/(\[[\d;]*m|\\[nrt]|%[\dA-F]{2}| -p)$/, ' ');
+  const after = text.slice(at + value.length, at + value.length + 2);
+  if (/\w$/.test(before) || /^\w/.test(after)) return false;
+  if (isNumber) return kind !== 'values' && !/(\d\.|": ?)$/.test(before) && !/^\.\d/.test(after);
+  return !(/[{,]"$/.test(before) && after === '":');
 }

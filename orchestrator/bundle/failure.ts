@@ -7,6 +7,9 @@ const EXAMPLES_SHOWN = 3;
 const THRESHOLDS_HOLD = "The load script's thresholds hold.";
 const KEEPS_RUNNING = 'The system keeps running, and serves its clients.';
 const TITLE_LENGTH_MAX = 160;
+/** A system may be named after the runtime on which it runs. */
+const RUNTIME =
+  /^(node(js)?|deno|bun|java|(open)?jdk|scala|python\d*|ruby|php|perl|lua|erl(ang)?|elixir|dotnet|go|(ba)?sh)$/;
 
 export interface Failure {
   /** A clause for the title. */
@@ -91,11 +94,23 @@ function alertFailure(criterion: CriterionResult): Failure {
 
 /** Returns a title such as `redis 8.8.0: 1,146 of 1,998 acknowledged writes are lost (fault: partition leader)`. */
 export function titleOf({ system, release, programs = [], faults }: RunRecord, { headline }: Failure): string {
-  const version = release ?? programs.find(({ name }) => name.includes(system) || programs.length === 1)?.version;
+  const version = release ?? programs.find(({ name }) => isServerOf(system, name))?.version;
   const injected = faults.filter(({ injectedAt }) => injectedAt !== undefined);
   const named = [...new Set(injected.map(({ kind, target }) => `${kind.replaceAll('_', ' ')} ${target}`))];
   const kinds = named.length > 2 ? [...new Set(injected.map(({ kind }) => kind.replaceAll('_', ' ')))] : named;
   const circumstance = kinds.length === 0 ? '' : ` (${named.length === 1 ? 'fault' : 'faults'}: ${kinds.join(', ')})`;
   const what = headline.length > TITLE_LENGTH_MAX ? `${headline.slice(0, TITLE_LENGTH_MAX)}…` : headline;
   return `${system}${version === undefined ? '' : ` ${version}`}: ${what}${circumstance}`;
+}
+
+/** Whether a program is the system itself, such as `valkey-server` of `valkey-cluster`, and not its runtime or a tool. */
+function isServerOf(system: string, program: string): boolean {
+  const name = program
+    .split(/[:/]/)
+    .at(-1)!
+    .toLowerCase()
+    .replace(/[-_](server|[\d.]+)$/, '');
+  const stem = (word: string) => word.replace(/(ql)?(db)?d?$/, '');
+  const product = system.replace(/-(server|cluster|sentinel|replicas?|replication|galera|jetstream|kraft|ha)$/, '');
+  return !RUNTIME.test(name) && stem(name) === stem(product);
 }

@@ -1,3 +1,5 @@
-/** Keeps the setup of a run, and writes a finding as a bundle that can be sent to the system's maintainers. */
+/** Keeps the setup of a run, and writes what leaves the machine: a bundle, or an artifact of CI. */
+export { copyRun } from './artifact.ts';
 export { SetupRecorder } from './setup.ts';
+export { recallRun } from './stored_setup.ts';
 export { writeBundle } from './write.ts';

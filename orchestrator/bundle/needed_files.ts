@@ -3,13 +3,15 @@
  * project is nobody else's business.
  */
 import { isUtf8 } from 'node:buffer';
-import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { PROJECT_ROOT } from '../../basics/installation.ts';
-import { isSecretFile, secretCells } from '../../basics/secrets/secret_patterns.ts';
+import { knownSecrets } from '../../basics/secrets/mask.ts';
+import { isSecretFile, secretCells, secretFilesOfSettings } from '../../basics/secrets/secret_files.ts';
 import { orUndefined } from '../files/index.ts';
 import { isBelow } from '../inputs/index.ts';
-import { secretFilesOfCompose, secretFilesOfSettings } from './declared_secrets.ts';
+import { classPathOf, pathsIn } from './command_files.ts';
+import { secretFilesOfCompose } from './declared_secrets.ts';
 import { listFolder, nearestWith, projectTop, SKIPPED_FOLDERS } from './project_folders.ts';
 
 const FILE_BYTES_MAX = 5 * 2 ** 20;
@@ -19,6 +21,7 @@ const FOLDER_FILES_MAX = 2000;
 const FOLLOWED_BYTES_MAX = 200_000;
 const OUTSIDE = 'it is outside the project';
 const SECRET = 'it may hold secrets';
+const OF_EVERY_MACHINE = /^\/(proc|sys|dev)\/|\/bin\/(sh|bash|env|node)$/;
 /** Programs read these without naming them. */
 const ENVIRONMENT_FILES = ['.env', '.env.local', '.env.test', '.env.development', '.env.production'];
 const MODULE_ENDINGS = ['.js', '.ts', '.mjs', '.cjs', '.json', '/index.js', '/index.ts'];
@@ -44,6 +47,8 @@ export class NeededFiles {
   readonly leftOut = new Map<string, string>();
   /** The texts of the files outside the project. Only their secrets are of use. */
   readonly outside = new Map<string, string>();
+  /** The files and folders outside the manifest's folder that a command names by their absolute paths. */
+  readonly ofMachine = new Set<string>();
   /** The folders of the npm packages to which the programs belong. */
   readonly packages = new Set<string>();
   readonly #home: string;
@@ -68,15 +73,40 @@ export class NeededFiles {
     for (const word of wordsOf(code))
       for (const name of spellings(word, file))
         for (const folder of new Set([dirname(file), this.#home])) this.#followName(folder, name);
+    if (/^(#!.*sh\b|-)/.test(text) || file.endsWith('.sh')) {
+      // A start script or a file of arguments continues the command.
+      this.#followClassPath(code.replaceAll('\n', ' '));
+      for (const jar of pathsIn(code).filter((path) => path.endsWith('.jar'))) this.#followWord(jar);
+    }
     if (!/\.ya?ml$/.test(file) || !/^services:|"services":/m.test(code)) return;
     for (const name of BESIDE_COMPOSE) this.follow(join(dirname(file), name));
     for (const [, name] of code.matchAll(COMPOSE_FOLDER))
       if (!isAbsolute(name!)) this.addFolder(resolve(dirname(file), name!));
   }
 
-  /** Adds what a word of a command line names in the home. */
-  followWord(word: string): void {
-    const name = word.replace(/^-[\w.-]+=/, '');
+  /** Adds what the words and variables of a command name. */
+  followCommand(words: readonly string[]): void {
+    for (const name of words.flatMap((word) => pathsIn(word.replace(/^[\w.-]+=/, '')))) this.#followWord(name);
+    this.#followClassPath(words.join(' '));
+  }
+
+  #followClassPath(text: string): void {
+    for (const entry of classPathOf(text)) {
+      const path = resolve(this.#home, entry.replace(/\*(\.jar)?$/, ''));
+      const names = orUndefined(() => readdirSync(path));
+      if (names === undefined) this.#followWord(entry);
+      else if (entry.includes('*'))
+        for (const jar of names.filter((name) => /\.jar$/i.test(name))) this.#followWord(join(path, jar));
+      else if (!isBelow(this.#top, realPath(path))) this.ofMachine.add(path);
+      else this.addFolder(path, path === this.#home ? /\.(class|beam|so)$/ : undefined);
+    }
+  }
+
+  #followWord(name: string): void {
+    if (isAbsolute(name) && !isBelow(this.#home, name)) {
+      if (!OF_EVERY_MACHINE.test(name) && orUndefined(() => statSync(name).isFile())) this.ofMachine.add(resolve(name));
+      return;
+    }
     this.#followName(this.#home, name);
     // As in `python -m shop.main` and `uvicorn shop.main:app`.
     const module = /^(\w[\w.]*)(:\w+)?$/.exec(name)?.[1]?.replaceAll('.', '/');
@@ -110,7 +140,12 @@ export class NeededFiles {
     const real = realPath(file);
     const isScenario = file === this.#scenario && /\bid["']?:/.test(text);
     const hasSecretName = !isScenario && (isSecretFile(file) || isSecretFile(real));
-    if (hasSecretName || secretCells(file, text).length > 0 || /^-----BEGIN[A-Z ]* PRIVATE KEY/.test(text)) {
+    if (
+      hasSecretName ||
+      knownSecrets().known.has(text.trim()) ||
+      secretCells(file, text).length > 0 ||
+      /^-----BEGIN[A-Z ]* PRIVATE KEY/.test(text)
+    ) {
       this.secretFiles.set(file, text);
       return leaveOut(SECRET);
     }
@@ -127,10 +162,10 @@ export class NeededFiles {
 
   /** Takes out the files that another file or a command uses as secrets. Call it when all files are added. */
   withholdDeclaredSecrets(commands: string): void {
-    const names = new Set(secretFilesOfSettings(commands));
+    const names = new Set(secretFilesOfSettings(commands).map((path) => basename(path)));
     for (const [file, { text }] of this.files) {
       if (text.length > FOLLOWED_BYTES_MAX || file.endsWith('.md')) continue;
-      for (const name of secretFilesOfSettings(text)) names.add(name);
+      for (const name of secretFilesOfSettings(text)) names.add(basename(name));
       if (/\.ya?ml$/.test(file)) for (const name of secretFilesOfCompose(text)) names.add(name);
     }
     for (const [file, text] of this.outside) if (names.has(basename(file))) this.secretFiles.set(file, text);

@@ -13,16 +13,21 @@ interface Contents {
   readonly setup: Setup | undefined;
   /** Whether the run kept its setup. Otherwise the files were read when the bundle was made. */
   readonly isKept: boolean;
+  /** Whether the run kept the digests of its secrets. */
+  readonly hasDigests: boolean;
   readonly secrets: Secrets;
 }
 
-export function omissionsOf({ record, setup, isKept, secrets }: Contents): string[] {
-  const { leftOut = {}, variables = [], files = {}, commands = [], root } = setup ?? {};
+export function omissionsOf({ record, setup, isKept, hasDigests, secrets }: Contents): string[] {
+  const { leftOut = {}, variables = [], files = {}, commands = [], ofMachine = [], root } = setup ?? {};
   const masked = [...(setup?.masked ?? []), ...secrets.masked];
   const common = setup?.common ?? [];
   const canRepeat = repetitionOf(record, setup) !== undefined;
   const bound = Object.keys(files).filter((file) => files[file]!.text.includes(`${root}/`) && root !== '/');
   const isElsewhere = ['elsewhere', 'kubernetes'].includes(backendOf(record));
+  const installed = (record.programs ?? [])
+    .filter(({ source }) => source === 'path')
+    .map(({ name, version = '' }) => `${name} ${version}`.trim());
   const sentences = [
     !canRepeat &&
       record.observed === undefined &&
@@ -30,7 +35,9 @@ export function omissionsOf({ record, setup, isKept, secrets }: Contents): strin
     canRepeat &&
       !isKept &&
       'The run kept no copy of its files. Those in `project/` were read later, and may have changed.',
-    !isKept && 'Secrets that were set only at the time of the run are unknown, so a log may still show them.',
+    !hasDigests &&
+      setup?.exposed === undefined &&
+      'Secrets that were set only at the time of the run are unknown, so a log may still show them.',
     commands.length === 0 && "The nodes' command lines were not recorded.",
     canRepeat &&
       isElsewhere &&
@@ -38,6 +45,8 @@ export function omissionsOf({ record, setup, isKept, secrets }: Contents): strin
     ...[...groupBy(Object.keys(leftOut), (file) => leftOut[file])].map(
       ([why, paths]) => `To be supplied in \`project/\`: ${names(paths)} (${why}).`,
     ),
+    ofMachine.length > 0 && `To be supplied outside \`project/\`, where the commands name them: ${names(ofMachine)}.`,
+    installed.length > 0 && `To be installed on the PATH: ${names(installed)}.`,
     variables.length > 0 && `To be set in the environment: ${names(variables)}.`,
     bound.length > 0 && `To be changed: the absolute paths in ${names(bound)}.`,
     masked.length > 0 &&

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { isSecretFile } from '../../basics/secrets/secret_patterns.ts';
+import { isSecretFile } from '../../basics/secrets/secret_files.ts';
 import { DATA_FOLDER, orUndefined } from '../files/index.ts';
 
 export const SKIPPED_FOLDERS = ['node_modules', '.git', '.venv', '__pycache__', DATA_FOLDER];

@@ -5,21 +5,14 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import {
-  isEnvironmentFile,
-  isSecretFile,
-  kindOf,
-  looksRandom,
-  secretCells,
-} from '../../basics/secrets/secret_patterns.ts';
-import { flagBefore, Secrets } from '../../basics/secrets/secrets.ts';
+import { knownSecrets, mask } from '../../basics/secrets/mask.ts';
+import { isEnvironmentFile, kindOf, learnFileText } from '../../basics/secrets/secret_files.ts';
 import { DATA_FOLDER, jsonOrUndefined, orUndefined } from '../files/index.ts';
 import { isBelow, scriptFile } from '../inputs/index.ts';
-import { RUN_FILES, type RunRecord } from '../model/index.ts';
+import type { RunRecord } from '../model/index.ts';
 import type { StartedCommand } from '../programs/index.ts';
 import { type NeededFile, NeededFiles } from './needed_files.ts';
 import { nearestWith } from './project_folders.ts';
-import { bundledFiles, filesIn, piecesOf } from './run_files.ts';
 
 const SETUP_FILE = join('setup', 'setup.json');
 const VARIABLE = /(?:\b(?:env|__ENV|environ|[gG]etenv)(?:\.get)?[.[(]["']?|\$\{?)([A-Z][A-Z\d_]+)/g;
@@ -43,36 +36,29 @@ export interface Setup {
   /** See `Secrets`. */
   readonly masked: readonly string[];
   readonly common: readonly string[];
-  /**
-   * The secrets that other files of the run contain anyway, such as a log, with their names. A bundle has to mask
-   * them, even if they have changed since. No other secret is stored.
-   */
-  readonly exposed: readonly (readonly [value: string, name: string])[];
+  /** The files outside the project that the commands name, by their absolute paths. It is absent before 0.6.0. */
+  readonly ofMachine?: readonly string[];
+  /** Only 0.5.0 wrote this: the secrets that other files of the run contain, with their names. */
+  readonly exposed?: readonly (readonly [value: string, name: string])[];
 }
 
 /** Returns undefined if the run has none, or a damaged one. */
 export function readSetup(runDirectory: string): Setup | undefined {
   const setup = jsonOrUndefined<Setup>(join(runDirectory, SETUP_FILE));
-  return [setup?.commands, setup?.packages, setup?.exposed].every(Array.isArray) ? setup : undefined;
+  return [setup?.commands, setup?.packages, setup?.exposed ?? []].every(Array.isArray) ? setup : undefined;
 }
 
-/** Returns the secrets that the record and this process's environment show. */
-export function secretsOf(record: RunRecord, commands: readonly StartedCommand[]): Secrets {
-  const names = commands.map(({ name, words, image }) => `${name} ${basename(words[0] ?? '')} ${image}`);
-  const secrets = new Secrets([record.scenario.id, record.system, ...names].join(' '));
-  secrets.learnVariables(record.scenario.parameters ?? {});
-  secrets.learnVariables(process.env);
-  return secrets;
-}
+type RunInputs = Pick<RunRecord, 'manifestFile' | 'files' | 'scenario' | 'scenarioPath'>;
 
 export class SetupRecorder {
-  readonly #record: RunRecord;
+  readonly #record: RunInputs;
   readonly #home: string;
   readonly #needed: NeededFiles;
   readonly #scenario: string;
+  readonly #learnt = new Set<string>();
 
-  /** Reads the files at once, because the user may edit them while the run lasts. */
-  constructor(record: RunRecord, home: string) {
+  /** Reads the files and learns their secrets at once, because the user may edit them while the run lasts. */
+  constructor(record: RunInputs, home: string) {
     const { manifestFile, files, scenario } = record;
     this.#scenario = resolve(home, record.scenarioPath);
     const needed = new NeededFiles(home, this.#scenario);
@@ -88,23 +74,23 @@ export class SetupRecorder {
     if (scenario.load.workload === undefined) needed.follow(scriptFile(home, scenario.load));
     for (const file of [...(files?.rules ?? []), ...(files?.dashboards ?? [])]) needed.add(resolve(home, file));
     if (files?.runbooks !== undefined) needed.addFolder(resolve(home, files.runbooks));
+    this.#learnSecrets([]);
   }
 
   /** Stores the setup where only the run's owner can read it. */
-  async keep(runDirectory: string, commands: readonly StartedCommand[]): Promise<void> {
+  keep(runDirectory: string, commands: readonly StartedCommand[]): void {
     const file = join(runDirectory, SETUP_FILE);
-    const setup = await this.finish(runDirectory, commands);
+    const setup = this.finish(runDirectory, commands);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, JSON.stringify(setup), { mode: 0o600 });
   }
 
-  async finish(runDirectory: string, started: readonly StartedCommand[]): Promise<Setup> {
+  finish(runDirectory: string, started: readonly StartedCommand[]): Setup {
     const { manifestFile } = this.#record;
     const { files, leftOut, secretFiles, packages } = this.#needed;
-    if (manifestFile !== undefined) this.#followCommands(runDirectory, started);
-    this.#needed.withholdDeclaredSecrets(JSON.stringify(started));
+    this.followCommands(runDirectory, started);
     const variables = readVariables([...files.values()]);
-    const secrets = this.#learnSecrets(started, variables);
+    const secrets = knownSecrets();
     const root = commonFolder(
       this.#home,
       [...files.keys()].filter((file) => file !== this.#scenario),
@@ -116,16 +102,16 @@ export class SetupRecorder {
     const kept = (file: string | undefined) => (file !== undefined && files.has(file) ? pathOf(file) : undefined);
     const masked = [...files].map(([file, { text, isExecutable }]) => [
       pathOf(file),
-      { text: secrets.mask(portable(file, text), kindOf(file)), isExecutable },
+      { text: mask(portable(file, text), kindOf(file)), isExecutable },
     ]);
-    const commands = secrets.maskData(started.map(withoutInherited));
+    const commands = mask(started.map(withoutInherited), 'text');
     const hasDependencies = (folder: string) =>
       /ependencies"/.test(files.get(join(folder, 'package.json'))?.text ?? '');
     const why = (file: string) => {
       const names = isEnvironmentFile(file)
         ? Object.keys(parseEnv(secretFiles.get(file) ?? '')).filter((name) => /^\w+$/.test(name))
         : [];
-      return names.length > 0 ? secrets.maskKnown(`it sets ${names.join(', ')}`) : leftOut.get(file)!;
+      return names.length > 0 ? mask(`it sets ${names.join(', ')}`) : leftOut.get(file)!;
     };
     return {
       root,
@@ -138,12 +124,13 @@ export class SetupRecorder {
       commands,
       masked: [...secrets.masked],
       common: [...secrets.common],
-      exposed: await exposedIn(runDirectory, secrets),
+      ofMachine: [...this.#needed.ofMachine],
     };
   }
 
   /** Adds the files that a manifest names in a way that only its commands show. */
-  #followCommands(runDirectory: string, commands: readonly StartedCommand[]): void {
+  followCommands(runDirectory: string, commands: readonly StartedCommand[]): void {
+    if (this.#record.manifestFile === undefined) return;
     const packageFile = join(nearestWith('package.json', this.#home) ?? this.#home, 'package.json');
     for (const { words, environment } of commands.filter(({ image }) => image === undefined).map(withoutInherited)) {
       // `npm start` runs what package.json says.
@@ -153,32 +140,30 @@ export class SetupRecorder {
             words[words[1] === 'run' ? 2 : 1] ?? ''
           ]
         : '';
-      for (const word of [...words, ...Object.values(environment), ...(script ?? '').split(' ')])
-        if (word && !word.includes(runDirectory)) this.#needed.followWord(word);
+      const variables = Object.entries(environment)
+        .filter(([name]) => name !== 'PATH')
+        .map((pair) => pair.join('='));
+      const all = [...words, ...variables, ...(script ?? '').split(' ')];
+      // The run makes the files in its own directory.
+      this.#needed.followCommand(all.map((word) => word.replaceAll(runDirectory, '/dev/null')));
     }
+    this.#learnSecrets(commands);
   }
 
-  #learnSecrets(commands: readonly StartedCommand[], variables: readonly string[]): Secrets {
-    const secrets = secretsOf(this.#record, commands);
-    secrets.learnVariables(Object.fromEntries(variables.map((name) => [name, process.env[name]])), true);
-    for (const [file, text] of this.#needed.secretFiles) {
-      secrets.learnVariables(parseEnv(text) as Record<string, string>, true);
-      if (!isEnvironmentFile(file)) for (const value of secretValues(file, text)) secrets.add(basename(file), value);
-      secrets.learnText(text);
-    }
-    for (const [file, text] of this.#needed.outside) secrets.learnText(text, kindOf(file));
-    for (const { words, environment, files = {} } of commands) {
-      secrets.learnVariables(environment);
-      for (const [index, word] of words.entries()) secrets.learnVariables({ [flagBefore(words, index)]: word });
-      for (const [name, text] of Object.entries(files)) {
-        if (isSecretFile(name)) secrets.add(name, text.trim());
-        secrets.learnText(text);
-      }
-    }
-    // The words of a manual are no values.
-    for (const [file, { text }] of this.#needed.files)
-      secrets.learnText(text, file.endsWith('.md') ? 'code' : kindOf(file));
-    return secrets;
+  #learnSecrets(commands: readonly StartedCommand[]): void {
+    const { files, secretFiles, outside } = this.#needed;
+    this.#needed.withholdDeclaredSecrets(JSON.stringify(commands));
+    const variables = readVariables([...files.values()]).map((name) => [name, process.env[name]]);
+    knownSecrets().learnVariables(Object.fromEntries(variables), true);
+    for (const [file, text] of secretFiles) this.#learn(file, text, true);
+    for (const [file, text] of outside) this.#learn(file, text, false);
+    for (const [file, { text }] of files) this.#learn(file, text, false);
+  }
+
+  #learn(file: string, text: string, isSecret: boolean): void {
+    const key = `${file} ${isSecret}`;
+    if (!this.#learnt.has(key)) learnFileText(file, text, isSecret);
+    this.#learnt.add(key);
   }
 }
 
@@ -195,14 +180,6 @@ function withoutInherited(command: StartedCommand): StartedCommand {
   return { ...command, environment: Object.fromEntries(own) };
 }
 
-/** Returns the values that a file of secrets may hold. */
-function secretValues(file: string, text: string): string[] {
-  const cells = secretCells(file, text);
-  if (cells.length > 0) return cells;
-  const generated = text.split(/[\s"',:;.]+/).filter(looksRandom);
-  return text.length < 10_000 ? [text.trim(), ...generated] : generated;
-}
-
 /** Removes from npm's files what only this machine has: its registry, its Git hooks and its copy of Gameday. */
 function portable(file: string, text: string): string {
   if (!/^package(-lock)?\.json$/.test(basename(file))) return text;
@@ -216,18 +193,4 @@ function portable(file: string, text: string): string {
 
 function commonFolder(folder: string, files: readonly string[]): string {
   return files.every((file) => isBelow(folder, file)) ? folder : commonFolder(dirname(folder), files);
-}
-
-async function exposedIn(runDirectory: string, secrets: Secrets): Promise<Setup['exposed']> {
-  const { known } = secrets;
-  if (known.size === 0) return [];
-  const found = new Set<string>();
-  const others = filesIn(runDirectory, [RUN_FILES.record, `${RUN_FILES.tsdb}/**`]);
-  for (const file of [...bundledFiles(runDirectory), ...others])
-    for await (const piece of piecesOf(join(runDirectory, file)))
-      for (const value of secrets.knownIn(piece)) found.add(value);
-  // The files were read as Latin-1, and JSON has escapes. A text that was parsed has the secret in its plain form.
-  const isFound = (value: string) =>
-    [value, Buffer.from(value).toString('latin1'), JSON.stringify(value).slice(1, -1)].some((form) => found.has(form));
-  return [...known].filter(([value]) => isFound(value));
 }

@@ -1,13 +1,16 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, test } from '@jest/globals';
+import { beforeEach, expect, test } from '@jest/globals';
+import { forgetSecrets, knownSecrets } from '../../basics/secrets/mask.ts';
 import { folderForEachTest } from '../../basics/testing/folders.ts';
 import { isOnPath, testWith } from '../../basics/testing/needs.ts';
+import { keepSecretDigests } from '../files/index.ts';
 import type { RunRecord } from '../model/index.ts';
 import { START, syntheticRecord } from '../report/testdata/synthetic.ts';
 import { filesIn } from './run_files.ts';
 import { SetupRecorder } from './setup.ts';
+import { recallRun } from './stored_setup.ts';
 import { type BundleOptions, writeBundle } from './write.ts';
 
 const folder = folderForEachTest();
@@ -32,6 +35,8 @@ const FILES = {
   '.env': 'DB_PASSWORD=schlüssel-1',
   [LOG]: 'refused schlüssel-1 and flag-value-3\n',
 };
+
+beforeEach(forgetSecrets);
 
 function write(files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(files)) {
@@ -59,8 +64,11 @@ test('has the needed files as they were, and no secret, even one that has change
   write(FILES);
   const recorder = new SetupRecorder(record, home);
   write({ 'lib/store.js': 'edited', '.env': 'DB_PASSWORD=another' });
-  await recorder.keep(run, [{ name: 'node 0', words: ['server', '--token', 'flag-value-3'], environment: {} }]);
-  expect(readFileSync(join(run, 'setup/setup.json'), 'utf8')).not.toContain('unlogged');
+  knownSecrets().add('--token', 'flag-value-3');
+  recorder.keep(run, [{ name: 'node 0', words: ['server', '--token', 'flag-value-3'], environment: {} }]);
+  expect(readFileSync(join(run, 'setup/setup.json'), 'utf8')).not.toMatch(/ssel-1|unlogged|flag-value/);
+  keepSecretDigests(run);
+  forgetSecrets();
   expect((await bundle()).projectFiles).toEqual(['crash.yaml', 'lib/store.js', 'server.js', 'system.ts']);
   expect(read('project/lib/store.js')).toBe('as it ran');
   expect(filesIn(path).filter((name) => /ssel-1|unlogged|flag-value/.test(read(name)))).toEqual([]);
@@ -150,7 +158,7 @@ test.each([
   ['.docker/nginx.conf', { '.docker/nginx.conf': '' }],
 ])('a command with %s brings the files that it needs', async (word, files) => {
   write({ ...FILES, ...files });
-  await new SetupRecorder(record, home).keep(run, [{ name: 'node 0', words: ['run', word], environment: {} }]);
+  new SetupRecorder(record, home).keep(run, [{ name: 'node 0', words: ['run', word], environment: {} }]);
   expect((await bundle()).projectFiles).toEqual(expect.arrayContaining(Object.keys(files)));
 });
 
@@ -198,4 +206,54 @@ test('a full disk leaves nothing behind', async () => {
   const report = () => Promise.reject(Object.assign(new Error('full'), { code: 'ENOSPC' }));
   await expect(bundle({ report })).rejects.toThrow(`no space left for ${path}`);
   expect(readdirSync(dirname(path))).toEqual([]);
+});
+
+test('a run of 0.5.0 is masked with the secrets that it kept', async () => {
+  const setup = { root: home, files: {}, commands: [], packages: [], exposed: [['flag-value-3', '--token']] };
+  write({ ...FILES, '.gameday/runs/one/setup/setup.json': JSON.stringify(setup) });
+  recallRun({ root: folder, record, directory: { path: run } });
+  await bundle();
+  expect(read('run/logs/node_0.log')).toBe('refused REDACTEDXXXX and REDACTEDXXXX\n');
+});
+
+test("the copies of a Compose project's folders and the digests stay out", async () => {
+  write({ ...FILES, '.gameday/runs/one/compose/mounts/0/rows.json': '[]' });
+  keepSecretDigests(run);
+  const words = ['server', `--rows=${run}/compose/mounts/0/rows.json`];
+  new SetupRecorder(record, home).keep(run, [{ name: 'node 0', words, environment: {} }]);
+  await bundle();
+  expect(filesIn(path).filter((file) => /compose|digests/.test(file))).toEqual([]);
+});
+
+const OUTSIDE_JAR = join(folder, 'opt/zk.jar');
+
+test.each([
+  [['-jar', OUTSIDE_JAR], {}, OUTSIDE_JAR],
+  [['-cp', `conf:${folder}/opt/*`], {}, OUTSIDE_JAR],
+  [['-cp', `${folder}/opt`], {}, `${folder}/opt`],
+  [['-cp', `${run}/nodes:jars/a.jar`], {}, 'jars/a.jar'],
+  [['--class-path=classes'], {}, 'classes/Main.class'],
+  [['-javaagent:jars/a.jar=9404'], {}, 'jars/a.jar'],
+  [['-c', 'exec java -cp "jars/*" Main'], {}, 'jars/a.jar'],
+  [['start.sh'], {}, OUTSIDE_JAR],
+  [[], { CLASSPATH: 'jars/*' }, 'jars/a.jar'],
+])('says what it lacks of the files that a command names (%#)', async (words, environment, lacking) => {
+  const binaries = { '../opt/zk.jar': '\0', 'jars/a.jar': '\0', 'classes/Main.class': '\0' };
+  write({ ...FILES, ...binaries, '.git/HEAD': '', 'start.sh': `java -jar ${OUTSIDE_JAR}` });
+  new SetupRecorder(record, home).keep(run, [{ name: 'node 0', words: ['java', ...words], environment }]);
+  const { omissions } = await bundle();
+  expect(omissions.filter((text) => text.startsWith('To be supplied')).join()).toContain(`\`${lacking}\``);
+});
+
+test.each([
+  ['zookeeper', 'openjdk', 'zookeeper: '],
+  ['node', 'node', 'node: '],
+  ['redis', 'redis_exporter', 'redis: '],
+  ['valkey-cluster', 'valkey-server', 'valkey-cluster 21.0: '],
+  ['postgres', 'postgresql', 'postgres 21.0: '],
+  ['kafka', 'kafka_2.13', 'kafka 21.0: '],
+])('the title for %s with the program %s begins with %j', async (system, name, start) => {
+  const programs = [{ name, version: '21.0', source: 'path' as const, folder: '/usr/bin' }];
+  const { title } = await bundle({ record: { ...record, system, programs } });
+  expect(title.slice(0, start.length)).toBe(start);
 });

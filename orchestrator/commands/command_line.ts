@@ -3,6 +3,7 @@
 import { join, resolve } from 'node:path';
 import { type Command, CommanderError } from 'commander';
 import { printable } from '../../basics/printable.ts';
+import { mask } from '../../basics/secrets/mask.ts';
 import { VERSION } from '../../basics/version.ts';
 import { EXIT, type ExitCode } from '../model/index.ts';
 import type { Cli } from './cli/cli.ts';
@@ -62,8 +63,8 @@ function lacksDependency(error: unknown): boolean {
  */
 function keepWarningsPrintable(): void {
   process.prependListener('warning', (warning) => {
-    warning.message = printable(warning.message);
-    warning.stack &&= printable(warning.stack);
+    warning.message = printable(mask(warning.message, 'message'));
+    warning.stack &&= printable(mask(warning.stack, 'message'));
   });
 }
 

@@ -8,4 +8,5 @@ export { jsonOrUndefined, orUndefined, textOrEmpty } from './or_undefined.ts';
 export { type Choice, type Entry, giveTree, type Owner } from './owned_tree.ts';
 export { readText } from './read_text.ts';
 export { replaceFile } from './replace_file.ts';
+export { keepSecretDigests, recallSecrets } from './secret_digests.ts';
 export { type ParsedYaml, parseYaml, YAML_LIMITS } from './yaml_limits.ts';

@@ -5,7 +5,8 @@
 import { appendFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { groupBy } from '../../basics/group_by.ts';
-import { type EpochMs, withoutSecrets } from '../model/index.ts';
+import { mask } from '../../basics/secrets/mask.ts';
+import type { EpochMs } from '../model/index.ts';
 import { orUndefined, textOrEmpty } from './or_undefined.ts';
 
 const MARKS_FILE = 'marks.ndjson';
@@ -59,7 +60,7 @@ function appendStampedLines(file: string, lines: readonly string[]): void {
   let bytes = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   const texts = lines.map((line) => {
     const [stamp = '', time = ''] = STAMP.exec(line) ?? [];
-    const text = `${withoutSecrets(line.slice(stamp.length))}\n`;
+    const text = `${mask(line.slice(stamp.length), 'values')}\n`;
     const at = Date.parse(time);
     bytes += Buffer.byteLength(text);
     if (!Number.isNaN(at)) marks.set(Math.floor(at / SHARED_MS), [at, basename(file), bytes]);

@@ -5,12 +5,13 @@ import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
-import { makeFolder, tidy, tidyAway } from '../files/index.ts';
+import { mask } from '../../basics/secrets/mask.ts';
+import { keepSecretDigests, makeFolder, tidy, tidyAway } from '../files/index.ts';
 import type { LoadedScenario } from '../inputs/index.ts';
 import { systemTools } from '../inputs/index.ts';
 import { hasCode, RUN_FILES } from '../model/index.ts';
 import { sendSeries } from '../programs/index.ts';
-import { type RunDirectory, runId, runRegistry } from '../run/index.ts';
+import { learnProjectFiles, type RunDirectory, runId, runRegistry } from '../run/index.ts';
 import { compare, unmeasured } from './compare.ts';
 import type { GateContext, GateHost } from './context.ts';
 import { machineText } from './measure/machine.ts';
@@ -44,6 +45,7 @@ export async function runGate(options: GateOptions, host: GateHost): Promise<Gat
   const directory = { id, path: join(host.directories.base, GATES, id) };
   host.directories.data.make();
   makeFolder(join(directory.path, RUN_FILES.logs));
+  for (const loaded of scenarios) learnProjectFiles(loaded, host.systems.manifestFile);
   const measured =
     scenarios.length === 0
       ? []
@@ -57,7 +59,7 @@ export async function runGate(options: GateOptions, host: GateHost): Promise<Gat
     machine: machineText(),
     expected,
     sides: { base: 'tree' in base ? withoutSubmodules(base) : { name: base.name }, head: withoutSubmodules(head) },
-    systems: [...skipped, ...measured],
+    systems: mask([...skipped, ...measured]),
   };
   await store({ record, directory }, plan, options, host);
   return { record, directory };
@@ -120,6 +122,7 @@ async function store(
   options: GateOptions,
   { workingDirectory, directories, say }: GateHost,
 ): Promise<void> {
+  keepSecretDigests(directory.path);
   writeFileSync(join(directory.path, GATE_FILE), `${JSON.stringify(record, null, 2)}\n`);
   const historyFile = resolve(workingDirectory, options.history ?? join(directories.data.own, GATES, 'history.ndjson'));
   const isMain = await repository.isMain(head);

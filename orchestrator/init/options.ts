@@ -2,8 +2,9 @@
 
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
+import { mask } from '../../basics/secrets/mask.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/index.ts';
-import { GamedayError, pathFrom, shellWord, withoutPassword } from '../model/index.ts';
+import { GamedayError, pathFrom, shellWord } from '../model/index.ts';
 import { type HomeOptions, nearestName } from './home.ts';
 
 export interface InitOptions {
@@ -86,7 +87,7 @@ export function checkedTargets(targets: readonly string[]): readonly string[] {
   if (wrong.length > 0)
     throw new GamedayError(
       'USAGE',
-      `--targets ${wrong.map(withoutPassword).join(',')}: expected base URLs ${BASE_URL_FORM}, separated by commas, such as http://10.0.0.1:8080,http://10.0.0.2:8080`,
+      `--targets ${mask(wrong, 'address').join(',')}: expected base URLs ${BASE_URL_FORM}, separated by commas, such as http://10.0.0.1:8080,http://10.0.0.2:8080`,
     );
   const [twice] = duplicateTargets(targets);
   if (twice !== undefined) throw new GamedayError('USAGE', `--targets: ${twice}`);

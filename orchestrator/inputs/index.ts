@@ -154,6 +154,7 @@ export { scriptFile } from './scenario/script_file.ts';
 export { needsRate } from './scenario/script_load.ts';
 export type { SimulatorOptions } from './scenario/virtual_time.ts';
 export { ALL_ALIASES, parseYamlText, readYamlText } from './scenario/yaml_text.ts';
+export { learnCommand, learnScenario } from './secrets/system.ts';
 export {
   homeHere,
   isBelow,

@@ -136,7 +136,7 @@ export { parseLabels } from './kubernetes_labels.ts';
 export { type DialledLink, dialledLinks, hasLinks, type Link } from './links.ts';
 export type { MemberRecord, MemberState } from './members.ts';
 export { absencesOf, canChange, changesMembers, scrapedMembers, unfinishedChanges } from './membership.ts';
-export { baseUrl, instanceOf, urlOf, withCredentials, withoutPassword } from './node_address.ts';
+export { baseUrl, instanceOf, urlOf, withCredentials } from './node_address.ts';
 export { nodeFinder } from './node_finder.ts';
 export { cadenceMs, SCRAPES, slowestCadenceMs } from './observed.ts';
 export { readyPath, roleTests, takesUnlistedFaults } from './older_forms.ts';
@@ -231,7 +231,7 @@ export {
   type ScrapeTimes,
   scrapeTimes,
 } from './scrape_times.ts';
-export { COMPOSE_SECRET, hasSecret, newSecret, secretFrom, withoutSecrets } from './secret.ts';
+export { COMPOSE_SECRET, hasSecret, newSecret, secretFrom } from './secret.ts';
 export { historyFile, k6Name, loadFiles, type Segment, segmentFiles } from './segment.ts';
 export {
   holdersOf,

@@ -24,12 +24,6 @@ export function withCredentials({ elsewhere }: Pick<SystemManifest, 'elsewhere'>
   return username === '' && password === '' ? url : url.replace('://', () => `://${username}:${password}@`);
 }
 
-/** Hides the password and the query of one address, which need not be a valid URL. */
-export function withoutPassword(text: string): string {
-  // A URL parser takes any number of slashes after `http:`, and backslashes too.
-  return text.replaceAll(/(?<=https?:).*@|\/\/.*@/gis, '//…@').replaceAll(/(\/\/[^\s?"]*\?)[^\s"]+/g, '$1…');
-}
-
 /** Returns the URL of a target as the manifest writes it. */
 export function urlOf(target: ElsewhereTarget): string {
   return typeof target === 'string' ? target : target.url;

@@ -1,11 +1,9 @@
 /**
- * The secret of a cluster. It has a recognisable form, so that it can be redacted from any text without knowing its
+ * The secret of a cluster. It has a recognisable form, so that it can be masked in any text without knowing its
  * value.
  */
 import { createHmac, randomBytes } from 'node:crypto';
-
-/** `ci/copy_run.mjs` has the same pattern. */
-const SECRET = /gdsecret[0-9a-f]{32}/g;
+import { CLUSTER_SECRET } from '../../basics/secrets/secrets.ts';
 
 /** A Compose file is read before its run has a secret. Until then the variable has the placeholder. */
 export const COMPOSE_SECRET = {
@@ -24,9 +22,5 @@ export function secretFrom(key: string): string {
 }
 
 export function hasSecret(text: string): boolean {
-  return text.search(SECRET) >= 0;
-}
-
-export function withoutSecrets(text: string): string {
-  return text.replaceAll(SECRET, '[secret]');
+  return text.search(CLUSTER_SECRET) >= 0;
 }

@@ -1,7 +1,6 @@
 /** Writes the reports of a copy of a run whose secrets are masked. */
 import type { RunRecord } from '../model/index.ts';
 import { openRunSeries, type SeriesAccess } from '../programs/index.ts';
-import type { SampleQueries } from './requests/batches.ts';
 import { type ReportedRun, reportOptions, requestsDashboard } from './run_options.ts';
 import { writeReports } from './write.ts';
 
@@ -9,20 +8,16 @@ export interface MaskedCopy {
   readonly record: RunRecord;
   /** The directory of the copy. */
   readonly path: string;
-  mask<Data>(data: Data): Data;
 }
 
 /** Prometheus' database cannot be masked, so the copy has none. The charts come from the original's, with masked labels. */
-export async function reportMaskedCopy(original: ReportedRun & SeriesAccess, { record, path, mask }: MaskedCopy) {
+export async function reportMaskedCopy(original: ReportedRun & SeriesAccess, { record, path }: MaskedCopy) {
   const { root, signal } = original;
   // Dashboards and runbooks are then read from the copy, as for a download.
   const options = reportOptions({ root, record, directory: { path, isOutside: true } });
   const series = await openRunSeries(original).catch(() => void signal.throwIfAborted());
   if (series === undefined) return writeReports({ ...options, signal });
-  const api: SampleQueries = {
-    queryRange: async (...query) => mask(await series.api.queryRange(...query)),
-    samples: async (...query) => mask(await series.api.samples(...query)),
-  };
+  const { api } = series;
   const requests = { api, dashboard: requestsDashboard(root) };
   return writeReports({ ...options, prometheus: api, requests, signal }).finally(() => series.stop());
 }

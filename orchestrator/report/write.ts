@@ -5,8 +5,9 @@
 
 import path from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
+import { mask } from '../../basics/secrets/mask.ts';
 import { replaceFile } from '../files/index.ts';
-import { RUN_FILES, type RunRecord, withoutSecrets } from '../model/index.ts';
+import { RUN_FILES, type RunRecord } from '../model/index.ts';
 import { readLoadSummary } from '../programs/index.ts';
 import { collectFailedAttempts } from './attempts.ts';
 import { withShortValues } from './checkers.ts';
@@ -175,7 +176,8 @@ async function collectPageInput(input: ReportInput, options: ReportOptions, prob
     return undefined;
   });
   const criterionCharts = prometheus && (await collectCriterionCharts(prometheus, record, runDirectory));
-  return { ...input, record: { ...record, clues: logs.clues }, logs, operations, criterionCharts };
+  // Logs and operations were masked before they were compressed.
+  return { ...mask({ ...input, record: { ...record, clues: logs.clues }, criterionCharts }), logs, operations };
 }
 
 /** Writes the three reports. It rejects only when the run directory cannot be written. */
@@ -189,16 +191,15 @@ export async function writeReports(options: ReportOptions): Promise<WrittenRepor
     markdown: path.join(runDirectory, RUN_FILES.reportMarkdown),
     junit: path.join(runDirectory, RUN_FILES.junit),
   };
-  replaceFile(files.junit, withoutSecrets(renderJunit(record)));
-  replaceFile(files.markdown, withoutSecrets(renderMarkdown(input)));
-  const page = renderHtml(input, await loadAssets());
-  replaceFile(files.html, withoutSecrets(page));
+  replaceFile(files.junit, renderJunit(mask(record)));
+  replaceFile(files.markdown, renderMarkdown(input));
+  replaceFile(files.html, renderHtml(input, await loadAssets()));
   return { ...files, clues: input.record.clues, problems };
 }
 
 /** Writes a page with two runs side by side into the directory of the first, and returns its absolute path. */
 export async function writeComparison(comparison: Comparison, runDirectory: string): Promise<string> {
   const file = path.join(runDirectory, `against-${path.basename(comparison.b.record.id)}.html`);
-  replaceFile(file, renderComparison(comparison, await loadAssets()));
+  replaceFile(file, renderComparison(mask(comparison), await loadAssets()));
   return file;
 }

@@ -4,6 +4,7 @@
  */
 
 import { join } from 'node:path';
+import { mask } from '../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../basics/time_limit.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
 import { type ObtainOptions, obtain } from '../../tools/obtain.ts';
@@ -64,8 +65,9 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
   let view: LiveView | undefined;
   let earlyEnd: EarlyEnd | undefined;
   try {
+    // The stored record has masks in place of the scenario's secrets.
     const record =
-      killedRun?.record ??
+      (killedRun && { ...killedRun.record, scenario: loaded.scenario }) ??
       newRecord({
         directory,
         loaded,
@@ -94,7 +96,8 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
     const registry = runRegistry(directory, killedRun?.processes);
     const cutShort = options.takeCtrlC || options.failFast ? earlyEnd?.signal : undefined;
     await perform({ options: { ...options, emit, cutShort }, journal, registry, tools: new Map() });
-    return { record: journal.record, directory };
+    // The result may go to a process that has not learnt this run's secrets.
+    return { record: mask(journal.record), directory };
   } finally {
     await view?.stop();
     earlyEnd?.[Symbol.dispose]();
@@ -106,7 +109,7 @@ export async function conduct(options: ConductOptions): Promise<StoredRun> {
 /** Performs the steps of a run, in order. */
 async function perform(withoutTools: ConductedRun): Promise<void> {
   const { options, journal, registry } = withoutTools;
-  const keepSetup = recordSetup(withoutTools);
+  const setup = recordSetup(withoutTools);
   let run = withoutTools;
   try {
     if (options.backend.features.includes('realNodes')) await reportLimits(run);
@@ -123,8 +126,9 @@ async function perform(withoutTools: ConductedRun): Promise<void> {
     if (signal === undefined) journal.update({ error: errorRecord(error) });
     else journal.update({ interrupted: journal.record.interrupted ?? { signal, at: Date.now() } });
   }
+  setup.followCommands();
   if (!options.withoutReport) await writeReport(run);
-  await keepSetup();
+  setup.keep();
   journal.enter('done');
 }
 

@@ -151,5 +151,7 @@ test('the record is not written through a link at the name of its draft, and has
   symlinkSync('other', join(path, `run.json.${process.pid}.tmp`));
   writeRecord(path, { id: `login ${newSecret()}` } as RunRecord);
   expect(readFileSync(join(path, 'other'), 'utf8')).toBe('unchanged');
-  expect(JSON.parse(readFileSync(join(path, 'run.json'), 'utf8'))).toEqual({ id: 'login [secret]' });
+  expect(JSON.parse(readFileSync(join(path, 'run.json'), 'utf8'))).toEqual({
+    id: `login ${'REDACTED'.padEnd(40, 'X')}`,
+  });
 });

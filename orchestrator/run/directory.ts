@@ -3,6 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { mask } from '../../basics/secrets/mask.ts';
 import { nearest } from '../../basics/suggestion.ts';
 import {
   DataDirectory,
@@ -13,7 +14,7 @@ import {
   tidy,
   tidyAway,
 } from '../files/index.ts';
-import { GamedayError, RUN_FILES, type RunRecord, withoutSecrets } from '../model/index.ts';
+import { GamedayError, RUN_FILES, type RunRecord } from '../model/index.ts';
 import { identify, isRunning, type ProcessIdentity } from '../programs/index.ts';
 import { holdsRuns, runsBelow } from './artifact.ts';
 
@@ -227,7 +228,7 @@ function isObject(value: unknown): boolean {
 }
 
 export function writeRecord(path: string, record: RunRecord): void {
-  const text = () => `${withoutSecrets(JSON.stringify(record, null, 2))}\n`;
+  const text = () => `${JSON.stringify(mask(record), null, 2)}\n`;
   withDiskFullError(path, () => replaceFile(join(path, RUN_FILES.record), text()));
 }
 

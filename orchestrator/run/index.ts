@@ -68,6 +68,7 @@ export { struckLinks } from './faults/struck_links.ts';
 export { divide, sidesOf, targetsOf } from './faults/target.ts';
 export type { Fault, Faults, Finding, Heal, Strike } from './faults/types.ts';
 export { Journal } from './journal.ts';
+export { learnProjectFiles } from './kept_setup.ts';
 export { liveSource, runLive } from './live_run.ts';
 export { addressing } from './load/addressing.ts';
 export type { Front, Reception, Step } from './load/front.ts';

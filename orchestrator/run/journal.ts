@@ -2,6 +2,8 @@
 
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import type { SystemManifest } from '../../api/system.ts';
+import { knownSecrets } from '../../basics/secrets/mask.ts';
+import { keepSecretDigests } from '../files/index.ts';
 import type { LoadedScenario } from '../inputs/index.ts';
 import {
   type FaultRecord,
@@ -21,7 +23,8 @@ export class Journal {
   constructor(directory: RunDirectory, record: RunRecord) {
     this.directory = directory;
     this.#record = record;
-    writeRecord(directory.path, record);
+    knownSecrets().keepReadable([directory.path, record.scenarioPath]);
+    this.update({});
   }
 
   get record(): RunRecord {
@@ -31,6 +34,7 @@ export class Journal {
   update(change: Partial<RunRecord>): void {
     this.#record = { ...this.#record, ...change };
     writeRecord(this.directory.path, this.#record);
+    keepSecretDigests(this.directory.path);
   }
 
   /**

@@ -1,20 +1,44 @@
-/** Keeps the files and commands of a run that does not pass, for `report --bundle`. */
+/** Reads the user's files for their secrets. A run that does not pass keeps them and its commands, for `report --bundle`. */
 import { messageOf } from '../../basics/message_of.ts';
+import { knownSecrets } from '../../basics/secrets/mask.ts';
 import { SetupRecorder } from '../bundle/index.ts';
+import type { LoadedScenario } from '../inputs/index.ts';
 import type { RunContext } from './backend.ts';
 
-/** Reads the files now, and returns the function that stores them when the run is over. A failure is only a warning. */
-export function recordSetup({ options, journal, registry }: RunContext): () => Promise<void> {
+export interface RunSetup {
+  /** Reads the files that only the started commands name. Call it before the report, which must mask their secrets. */
+  followCommands(): void;
+  keep(): void;
+}
+
+/** Reads the files now, to store them when the run is over. A failure is only a warning. */
+export function recordSetup({ options, journal, registry }: RunContext): RunSetup {
+  const { path } = journal.directory;
   const warn = (error: unknown) =>
     options.emit({ type: 'warning', message: `could not keep the files of the run: ${messageOf(error)}` });
-  try {
-    const recorder = new SetupRecorder(journal.record, options.loaded.home);
-    return async () => {
+  const orWarn = <Result>(work: () => Result) => {
+    try {
+      return work();
+    } catch (error) {
+      return void warn(error);
+    }
+  };
+  const recorder = orWarn(() => new SetupRecorder(journal.record, options.loaded.home));
+  return {
+    followCommands: () => orWarn(() => recorder?.followCommands(path, registry.commands.list())),
+    keep() {
       const { verdict, error } = journal.record;
       const hasFinding = verdict === undefined ? error !== undefined : verdict.result !== 'pass';
-      if (hasFinding) await recorder.keep(journal.directory.path, registry.commands.list()).catch(warn);
-    };
-  } catch (error) {
-    return async () => warn(error);
-  }
+      if (hasFinding) orWarn(() => recorder?.keep(path, registry.commands.list()));
+    },
+  };
+}
+
+/** Learns the secrets in the user's files for trials and gates, which keep no setup. It reads them once for each script. */
+export function learnProjectFiles(
+  { scenario, file, manifest, home }: LoadedScenario,
+  manifestFile: string | undefined,
+): void {
+  if (knownSecrets().isNew(`project ${manifestFile} ${scenario.load.script}`))
+    new SetupRecorder({ scenario, scenarioPath: file, files: manifest.files, manifestFile }, home);
 }

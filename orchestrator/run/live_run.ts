@@ -186,6 +186,7 @@ class LiveRun {
         writeResumeState(this.#journal.directory.path, {
           version: 1,
           ...state,
+          scenario: this.#journal.record.scenario,
           traceShare,
           prometheusUrl: prometheusUrl(),
         }),

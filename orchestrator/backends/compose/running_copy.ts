@@ -5,9 +5,10 @@ import { addAbortListener } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { appendStampedLog } from '../../files/index.ts';
-import { GamedayError, withoutSecrets } from '../../model/index.ts';
+import { GamedayError } from '../../model/index.ts';
 import { Child, causeIn, docker, dockerError } from '../../programs/index.ts';
 import type { ClusterOptions } from '../../run/index.ts';
 import { LOG_LINES } from '../../run/index.ts';
@@ -199,5 +200,5 @@ function saveLog(container: string, file: string): Promise<void> {
 
 /** @param more further words for `docker logs` */
 export async function logTail(container: string, lines: number, more: readonly string[] = []): Promise<string> {
-  return withoutSecrets(await docker(['logs', '--tail', String(lines), ...more, container], { withStderr: true }));
+  return mask(await docker(['logs', '--tail', String(lines), ...more, container], { withStderr: true }), 'message');
 }

@@ -6,7 +6,7 @@ test.each(['http://me:s3cret@host:8080/', 'http:/me:s3cret@host:8080', 'http:me:
   (target) => {
     const targets = [target, 'http://other:8080/'];
     expect(elsewhere.flags!.recorded!({ targets }, {} as never)).toEqual({
-      targets: 'http://…@host:8080,http://other:8080/',
+      targets: 'http://REDACTEDX@host:8080,http://other:8080/',
     });
   },
 );

@@ -1,7 +1,8 @@
 /** Nodes that are already running, at the addresses of `--targets` or of the manifest's `elsewhere`. */
 
 import { Option } from 'commander';
-import { baseUrl, commaSeparated, FAULT_KINDS, FAULTS, GamedayError } from '../../model/index.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
+import { commaSeparated, FAULT_KINDS, FAULTS, GamedayError } from '../../model/index.ts';
 import type { Backend } from '../../run/index.ts';
 import { LIVE_FEATURES, liveSource } from '../../run/index.ts';
 import { hookDriver } from './source.ts';
@@ -21,7 +22,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
     heading: 'On nodes that are already running:',
     options: () => [targetsOption()],
     choosing: ['--targets'],
-    recorded: ({ targets }) => ({ targets: targets?.map(withoutCredentials).join(',') }),
+    recorded: ({ targets }) => ({ targets: targets?.map(recordedTarget).join(',') }),
   },
   alsoChosenBy: 'processes',
   isDefaultFor: ({ manifest, scenario }) => manifest.start === undefined && scenario.simulator === undefined,
@@ -38,10 +39,10 @@ export const elsewhere: Backend<ElsewhereFlags> = {
   },
 };
 
-/** Hides the credentials in a URL. `withoutPassword` would also cut at an `@` in the path, and the run could not be repeated. */
-function withoutCredentials(target: string): string {
-  const { username, password } = new URL(target);
-  return username === '' && password === '' ? target : baseUrl(target).replace('//', '//…@');
+/** A URL without credentials stays as it is, also with an `@` in its path, so that the run can be repeated. */
+function recordedTarget(target: string): string {
+  const { username, password, href } = new URL(target);
+  return username === '' && password === '' ? target : mask(href.replace(/\/+$/, ''), 'address');
 }
 
 export function targetsOption(): Option {

@@ -19,10 +19,12 @@ test('targets take the place of `start`, and the hooks stay', async () => {
 
 test('an address that is none is refused, and one whose metrics nobody can find', async () => {
   await expect(at({}, ['a:1', 'http://b:1/?key'])).rejects.toThrow(
-    '--targets: "a:1", "http://b:1/?…": expected base URLs such as http://10.0.0.1:2379, without `?` or `#`, and with a user and a password percent-encoded, separated by commas',
+    '--targets: "a:1", "http://b:1/?XXX": expected base URLs such as http://10.0.0.1:2379, without `?` or `#`, and with a user and a password percent-encoded, separated by commas',
   );
   // What is refused because of a password does not show it; addresses are kept in run.json and in reports.
-  await expect(at({}, ['http://me:s3cret%@a:1'])).rejects.toThrow('--targets: "http://…@a:1": expected base URLs');
+  await expect(at({}, ['http://me:s3cret%@a:1'])).rejects.toThrow(
+    '--targets: "http://REDACTEDXX@a:1": expected base URLs',
+  );
   await expect(at({}, ['http://a:1', 'http://b:1', 'http://a:1/'])).rejects.toThrow(
     '--targets: http://a:1 is there twice: give each node once',
   );

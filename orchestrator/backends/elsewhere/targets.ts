@@ -2,12 +2,13 @@
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl, manifestError, portOf } from '../../inputs/index.ts';
-import { groupsOf, withoutPassword } from '../../model/index.ts';
+import { groupsOf } from '../../model/index.ts';
 
 /** The system with its nodes at these base URLs. It keeps its hooks. Throws MANIFEST_INVALID for a wrong address. */
 export function atTargets(manifest: SystemManifest, targets: readonly string[]): SystemManifest {
-  const wrong = targets.filter((target) => !isBaseUrl(target)).map((target) => `"${withoutPassword(target)}"`);
+  const wrong = targets.filter((target) => !isBaseUrl(target)).map((target) => `"${mask(target, 'address')}"`);
   if (wrong.length > 0)
     throw manifestError('--targets', [
       `${wrong.join(', ')}: expected base URLs such as http://10.0.0.1:2379, ${BASE_URL_FORM}, separated by commas`,

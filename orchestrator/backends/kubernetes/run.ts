@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import { yamlOf } from '../../files/index.ts';
@@ -22,6 +23,7 @@ import { refusal } from './obstacles.ts';
 import { WORK } from './order.ts';
 import { obstacleText, untilReady } from './rollout.ts';
 import { fetchResults, followRunner, sendOrder } from './runner_link.ts';
+import { learnObjects } from './secrets.ts';
 import { type KubernetesObject, RUN_LABEL, RUNNER } from './types.ts';
 
 export interface Destination {
@@ -81,6 +83,7 @@ class KubernetesRun {
         ...(this.#faultToken && { GAMEDAY_ADMIN_TOKEN: this.#faultToken }),
       },
     });
+    learnObjects(this.#objects);
   }
 
   async gather(options: RunOptions, journal: Journal): Promise<void> {
@@ -134,7 +137,7 @@ class KubernetesRun {
 
   async #deploy({ signal, emit }: RunOptions, journal: Journal): Promise<void> {
     const shown = this.#objects.filter(({ kind }) => kind !== 'Secret');
-    writeFileSync(join(journal.directory.path, RUN_FILES.kubernetes), yamlOf(shown));
+    writeFileSync(join(journal.directory.path, RUN_FILES.kubernetes), yamlOf(mask(shown)));
     await this.#kubectl.create(this.#objects, { signal }).catch((error: unknown) => {
       const obstacle = refusal(messageOf(error));
       throw obstacle === undefined ? error : new GamedayError('KUBERNETES', obstacleText(obstacle));

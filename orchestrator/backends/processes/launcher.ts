@@ -3,7 +3,8 @@
 import { appendFileSync, closeSync, constants, fchmodSync, openSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import type { ClusterPlan, NodeCommand, NodePlace } from '../../../api/system.ts';
-import { giveTree } from '../../files/index.ts';
+import { giveTree, keepSecretDigests } from '../../files/index.ts';
+import { learnCommand } from '../../inputs/index.ts';
 import type { ProcessRegistry } from '../../programs/index.ts';
 import { Child, findProgram, newMark } from '../../programs/index.ts';
 import { type Account, accountOf, asAccount, variablesOf, withoutCapabilities } from './account.ts';
@@ -46,6 +47,8 @@ export function launcher({
   const accounts = new Map<string | undefined, Account | undefined>();
   return async (name, command, logFile, prefix = []) => {
     const plan = { ...common, ...ownValues?.() };
+    learnCommand(command, [workingDirectory, place.dataDirectory]);
+    keepSecretDigests(registry.runDirectory);
     refuseForeignData(name, command, { home: workingDirectory, dataDirectory: place.dataDirectory });
     refuseSecretInWords(name, command);
     if (!accounts.has(command.user)) accounts.set(command.user, accountOf(command.user));

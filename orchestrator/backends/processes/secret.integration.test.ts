@@ -41,6 +41,6 @@ test('the error of a node that has logged the secret does not show it', async ()
     command: ['sh', '-c', 'echo "error: bad password $S"; exit 1'],
     environment: { S: secret },
   });
-  await expect(clusters.start({ start })).rejects.toThrow('bad password [secret]');
+  await expect(clusters.start({ start })).rejects.toThrow('bad password REDACTEDXXX');
   expect(statSync(clusters.path('nodes/node_0')).mode & 0o077).toBe(0);
 });

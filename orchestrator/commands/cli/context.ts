@@ -103,7 +103,7 @@ export function withProgramNames(place: Place, text: string): string {
 
 /** Prints the document of `--json`, which must be the only output on stdout. */
 export function printJson(context: Context, document: unknown): void {
-  print(context, JSON.stringify(document, null, 2));
+  context.terminal.stdout.writeJson(document);
 }
 
 /** Returns the path relative to the working directory, quoted for a shell. */

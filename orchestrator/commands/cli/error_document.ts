@@ -32,7 +32,7 @@ export function showError(
   // No command throws after it has printed its document.
   if (flags.isJson && code !== EXIT.pass) {
     const document = errorDocument(error, code, (message) => withProgramNames(cli, message));
-    stdout.write(`${JSON.stringify(document, null, 2)}\n`);
+    stdout.writeJson(document);
   }
   return code;
 }

@@ -2,7 +2,8 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { subscribe } from 'node:diagnostics_channel';
-import { shellWord, withoutPassword } from '../../model/index.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
+import { shellWord } from '../../model/index.ts';
 
 export function showPrograms(write: (line: string) => void): void {
   subscribe('child_process', (message) => {
@@ -14,5 +15,5 @@ export function showPrograms(write: (line: string) => void): void {
 
 /** Hides the passwords in URLs: this output ends up in the logs of CI jobs. */
 export function commandLineOf(words: readonly string[]): string {
-  return words.map((word) => shellWord(withoutPassword(word))).join(' ');
+  return mask(mask(words), 'address').map(shellWord).join(' ');
 }

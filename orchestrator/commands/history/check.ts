@@ -38,7 +38,7 @@ export async function checkCommand(place: CheckPlace, files: readonly string[], 
     else if (!flags.json) stdout.write(judgementText(judgement, outColors));
   }
   const exitCode = worstExitCode(histories.map((judgement) => answerOf(judgement).exitCode));
-  if (flags.json) stdout.write(`${JSON.stringify({ exitCode, histories }, null, 2)}\n`);
+  if (flags.json) stdout.writeJson({ exitCode, histories });
   else if (histories.length > 1) stdout.write(`\n${totalsText(histories)}\n`);
   return exitCode;
 }

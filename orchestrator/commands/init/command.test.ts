@@ -36,7 +36,7 @@ describe('what it refuses is exit code 2, and nothing is written', () => {
     ["a system of Gameday's own", ['kv'], "one of Gameday's own systems: --name my-kv"],
     ['both ways at once', ['home', '--command', 'x', '--targets', 'http://h:1'], 'cannot be used with'],
     ['an address', ['home', '--targets', 'localhost:8080'], 'expected base URLs without `?`'],
-    ['an address with a query', ['home', '--targets', 'http://h:1/?a'], '--targets http://h:1/?…: expected'],
+    ['an address with a query', ['home', '--targets', 'http://h:1/?a'], '--targets http://h:1/?X: expected'],
     ['an address twice', ['home', '--targets', 'http://h:1,http://h:1'], 'each node once'],
     ['what only a shell does', ['home', '--command', 'cd x && node y'], 'put the command into a script'],
     ['no command', ['home', '--command', ' '], "such as 'node server.mjs'"],

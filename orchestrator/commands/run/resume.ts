@@ -1,6 +1,8 @@
 /** `resume`: continues a run whose orchestrator was killed. */
 
 import { backendOfRun } from '../../backends/index.ts';
+import { recallSecrets } from '../../files/index.ts';
+import { learnScenario } from '../../inputs/index.ts';
 import type { ExitCode } from '../../model/index.ts';
 import { backendOf, GamedayError } from '../../model/index.ts';
 import { findLeftovers } from '../../programs/index.ts';
@@ -33,12 +35,14 @@ export async function resumeCommand(command: Context, word: string | undefined, 
   }
   const { context, name } = await oneSystem(command, record.manifestFile ?? record.system);
   const loaded = {
-    scenario: record.scenario,
+    scenario: killedRun.state.scenario ?? record.scenario,
     file: record.scenarioPath,
     manifest: await context.systems.manifest(name),
     home: context.systems.home,
     warnings: [],
   };
+  recallSecrets(directory.path);
+  learnScenario(loaded.scenario, loaded.manifest, loaded.home);
   const source = await backend!.prepare(loaded, {}, hostOf(context));
   const result = await runOne(
     context,

@@ -1,6 +1,7 @@
 /** Opens a run that is over, for `recheck`, `report` and `open`. */
 
 import { join } from 'node:path';
+import { recallRun } from '../../bundle/index.ts';
 import { makeFolder } from '../../files/index.ts';
 import type { ExitCode } from '../../model/index.ts';
 import { GamedayError, pathFrom, RUN_FILES } from '../../model/index.ts';
@@ -18,6 +19,7 @@ export async function withRun(
 ): Promise<ExitCode> {
   const directory = context.directories.find(word, context.workingDirectory);
   const record = await readConfinedRecord(directory);
+  recallRun({ root: context.root, record, directory });
   noteChoice(context, directory);
   refuseLeftovers(context, directory);
   const unlock = lockDirectory(directory.path);

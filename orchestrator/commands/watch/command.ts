@@ -1,7 +1,7 @@
 /** `watch`: shows a run in progress, or a standing cluster, live. */
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeFolder } from '../../files/index.ts';
+import { makeFolder, recallSecrets } from '../../files/index.ts';
 import type { ExitCode, RunRecord } from '../../model/index.ts';
 import { isLocked, livePrometheus, type RunDirectory, readRecord } from '../../run/index.ts';
 import { observerAnswers, trySnapshot, withTemporaryPrometheus } from '../../standing/index.ts';
@@ -33,6 +33,7 @@ function isUnderWay(run: RunDirectory): boolean {
 
 async function watchRun(context: Context, run: RunDirectory, interval: number): Promise<ExitCode> {
   const { manifestFile, system } = readRecord(run);
+  recallSecrets(run.path);
   const manifest = await (await oneSystem(context, manifestFile ?? system)).context.systems.manifest(system);
   const code = await keepWatching(context, { title: run.id, intervalSeconds: interval }, async () => {
     if (!isUnderWay(run)) return undefined;

@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import type { ComposeNodes, SystemMetrics } from '../../../api/system.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { GamedayError } from '../../model/index.ts';
+import { learnComposeProject } from '../secrets/compose.ts';
 import { Hosts, type ReplicaPort } from './hosts.ts';
 import { harmlessPart } from './keys.ts';
 import type { ComposeProject } from './project.ts';
@@ -36,6 +37,7 @@ export async function readLayout(described: Described, home: string): Promise<La
   const { file, prometheus, services, entry } = described.compose;
   const files = [file].flat().map((each) => resolve(home, each));
   const project = await readProject(files, [...services, ...(entry === undefined ? [] : [entry])]);
+  learnComposeProject(project, files);
   return layoutOf(project, prometheus && resolve(home, prometheus), described);
 }
 

@@ -4,6 +4,7 @@ import { posix } from 'node:path';
 import { parse } from 'yaml';
 import { readText } from '../../files/index.ts';
 import { GamedayError, parsePrometheusDuration } from '../../model/index.ts';
+import { learnScrapeJobs } from '../secrets/scrape_jobs.ts';
 import type { ComposeProject } from './project.ts';
 import { PrometheusContainer } from './scrape_container.ts';
 import { type Fields, isFields, mappings, readYamlFields, texts } from './yaml_file.ts';
@@ -37,6 +38,7 @@ export function readPrometheusFile(file: string, project: ComposeProject): Prome
     ...jobsIn(file, readText(file), container.configuration),
     ...included.flatMap((path) => jobsIn(container.hostPath(path) ?? path, container.read(path) ?? '', path)),
   ];
+  learnScrapeJobs(jobs, (path) => container.read(path));
   return {
     jobs: jobs.map((job) => ({ ...inherited, ...job })),
     container,

@@ -1,15 +1,16 @@
 /** Streams the lines of a log with the times at which they arrived, in bounded memory. */
 import { createReadStream } from 'node:fs';
 import { printable, withoutColors } from '../../../basics/printable.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import type { LogMark } from '../../files/index.ts';
-import { type EpochMs, withoutSecrets } from '../../model/index.ts';
+import type { EpochMs } from '../../model/index.ts';
 
 export interface LogLine {
   /** Infinite for a line after the last mark. */
   readonly at: EpochMs;
   /** Counted from 1, as an editor does. */
   readonly number: number;
-  /** Without colours, control characters and the cluster's secret. */
+  /** Without colours, control characters and secrets. */
   readonly text: string;
 }
 
@@ -41,15 +42,23 @@ export async function* readLogLines(file: string, marks: readonly LogMark[]): As
     }
     read = offset + bytes.length;
     rest = bytes.subarray(start, start + BYTES_MAX);
-    yield batch;
+    yield shown(batch);
     batch = [];
   }
   take(rest.toString(), read);
-  yield batch;
+  yield shown(batch);
 }
 
 function cleaned(raw: string): string {
   const isPlain = !/[^\t -~]/.test(raw);
-  const text = withoutSecrets(isPlain ? raw : printable(withoutColors(raw).replaceAll('\r', ' '))).trimEnd();
-  return text.length > LENGTH_MAX ? `${text.slice(0, LENGTH_MAX)}…` : text;
+  return (isPlain ? raw : printable(withoutColors(raw).replaceAll('\r', ' '))).trimEnd();
+}
+
+/** Masks the lines together, since a private key spans several. A mask keeps the length of each. */
+function shown(lines: readonly LogLine[]): LogLine[] {
+  const texts = mask(lines.map(({ text }) => text).join('\n'), 'message').split('\n');
+  return lines.map(({ at, number }, index) => {
+    const text = texts[index]!;
+    return { at, number, text: text.length > LENGTH_MAX ? `${text.slice(0, LENGTH_MAX)}…` : text };
+  });
 }

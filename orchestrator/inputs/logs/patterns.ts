@@ -84,9 +84,9 @@ export class LogPatterns {
   }
 }
 
-/** Whether the word has a digit, or may be a hexadecimal number. */
+/** Whether the word has a digit, may be a hexadecimal number, or stands for a secret. */
 export function isMasked(word: string): boolean {
-  return /\d|^[a-f]{6,}$/.test(word);
+  return /\d|^[a-f]{6,}$|REDACTED|^X{4,}$/.test(word);
 }
 
 /** Several masked words in a row become one, so the length of a list does not matter. */

@@ -5,6 +5,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:pat
 import { pathToFileURL } from 'node:url';
 import type { System, SystemManifest } from '../../../api/system.ts';
 import { GamedayError, pathFrom } from '../../model/index.ts';
+import { learnManifest } from '../secrets/system.ts';
 import { completeManifest } from './complete.ts';
 import { withConnection } from './connected.ts';
 import { withHookFile } from './hooks.ts';
@@ -32,6 +33,7 @@ export async function loadManifestFile(
     throw manifestError(word, [`is a folder${inside}`]);
   }
   const module = await importFile(file, word);
+  learnManifest(file, module.default);
   const reference = `${pathFrom(workingDirectory, REFERENCE)} explains the fields`;
   if (module.default === undefined) {
     const others = Object.keys(module);
@@ -52,6 +54,7 @@ async function importFile(file: string, word: string): Promise<{ readonly defaul
   try {
     return await importUserModule(file);
   } catch (error) {
+    learnManifest(file, undefined);
     throw manifestError(word, [describe(error, file)]);
   }
 }

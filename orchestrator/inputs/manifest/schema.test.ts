@@ -108,7 +108,7 @@ describe('a mistake names the field, what is expected, and the nearest name', ()
       '`elsewhere.targets[0]` is "10.0.0.1:80": expected a URL such as "http://10.0.0.1:2379", without `?` or `#`, and with a user and a password percent-encoded',
     );
     expect(at({ targets: ['http://me:s3cret%@a:1'] }, [])[0]).toMatch(
-      /^`elsewhere.targets\[0\]` is "http:\/\/…@a:1": /,
+      /^`elsewhere.targets\[0\]` is "http:\/\/REDACTEDX*@a:1": /,
     );
     const one = { url: 'http://a:1', ports: { metrics: 2 } };
     expect(at({ targets: [one, { ...one, url: 'http://a:1/' }] }, [])).toEqual([

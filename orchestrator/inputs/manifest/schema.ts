@@ -15,10 +15,11 @@ import {
 } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { messageOf } from '../../../basics/message_of.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { callable, list, object, oneOf, record, schemaMistakes, text, whole } from '../../../basics/zod_messages.ts';
 import { catalogue } from '../../../tools/catalogue.ts';
-import { readyPath, withoutPassword } from '../../model/index.ts';
+import { readyPath } from '../../model/index.ts';
 import { parseExpression, selectorsOf } from '../rules/expression.ts';
 import { missingHooks } from '../scenario/fault_support.ts';
 import { completeManifest } from './complete.ts';
@@ -200,6 +201,13 @@ const FIELDS = {
   ),
   tools: optional(list(oneOf(catalogue.flatMap(({ tools }) => Object.keys(tools))))),
   environment: optional(record(text('a text', /^/), 'a variable of its own', /^(?!GAMEDAY_|K6_)[A-Za-z_]\w*$/)),
+  secrets: optional(
+    object({
+      names: optional(list(text('the name of a variable, parameter, flag or setting', /^-*\w[\w.-]*$/))),
+      values: optional(list(optional(text('a text', /^/)))),
+      files: optional(list(text())),
+    }),
+  ),
   prepareLoad: optional(callable('(load) => Promise<variables>')),
   commands: optional(
     record(callable('() => Promise<{ declare }>'), 'a name of lower-case letters, digits and dashes', NAME),
@@ -229,7 +237,7 @@ export function manifestProblems(exported: unknown, home: string): string[] {
   // The fields of another version may mean something else, so they are not checked.
   if (typeof version === 'number' && version !== MANIFEST_VERSION)
     return [`\`version\` is ${version}: this Gameday reads manifests of version ${MANIFEST_VERSION}`];
-  const shape = schemaMistakes(MANIFEST_SHAPE, exported).map(withoutPassword);
+  const shape = mask(schemaMistakes(MANIFEST_SHAPE, exported), 'address');
   if (shape.length > 0) return shape;
   const ofGroups = [...groupShapeMistakes(exported as System)];
   if (ofGroups.length > 0) return ofGroups;

@@ -1,14 +1,15 @@
 /** Validates the addresses of remote nodes. */
 
 import type { ElsewhereTarget, SystemManifest } from '../../../api/system.ts';
-import { baseUrl, urlOf, withoutPassword } from '../../model/index.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
+import { baseUrl, urlOf } from '../../model/index.ts';
 
 /** Yields a problem if a remote node serves its metrics on a port whose number the target does not give. */
 export function* portOf(target: ElsewhereTarget, { metrics, ports }: SystemManifest): Iterable<string> {
   const port = metrics?.port;
   if (port === undefined || port === ports[0]!.name) return;
   if (typeof target === 'object' && target.ports?.[port] !== undefined) return;
-  const url = withoutPassword(urlOf(target));
+  const url = mask(urlOf(target), 'address');
   yield `the metrics of ${url} are on its port "${port}", whose number is missing: write the target as { url: '${url}', ports: { ${port}: 9100 } } in \`elsewhere.targets\``;
 }
 

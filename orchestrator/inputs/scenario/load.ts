@@ -21,6 +21,7 @@ import {
 import { checkPromises } from '../manifest/claims.ts';
 import { forWorkloads } from '../manifest/connected.ts';
 import { hasOwnNodeAlert } from '../manifest/systems.ts';
+import { learnScenario } from '../secrets/system.ts';
 import { checkScenario } from './check.ts';
 import type { AlertShape } from './check_input.ts';
 import { scriptThatCannotFollow } from './check_membership.ts';
@@ -125,6 +126,7 @@ export class ScenarioLoader {
       membersOf: (size) => membersOf(manifest, size),
       containersNamed: (target) => containersNamed(target, manifest),
     });
+    learnScenario(resolved, manifest, this.#surroundings.home);
     await checkPromises(manifest, resolved.parameters);
     const script = await this.#surroundings.readScript?.(manifest, resolved.load, options, at);
     const scenario = { ...resolved, load: script?.load ?? resolved.load };

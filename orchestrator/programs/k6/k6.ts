@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { knownSecrets } from '../../../basics/secrets/mask.ts';
 import {
   CONFIG,
   END,
@@ -121,6 +122,7 @@ export class K6 {
     const directory = dirname(options.summaryFile);
     const configFile = join(directory, 'k6-config.json');
     writeFileSync(configFile, CONFIG);
+    knownSecrets().learnVariables(environment);
     // k6 looks for protocol files beside its script, or in the working directory if the script comes from stdin.
     const workingDirectory = entry === undefined ? options.workingDirectory : dirname(script);
     const source = await sourceFor({ binary, script, entry, environment, workingDirectory, configFile });

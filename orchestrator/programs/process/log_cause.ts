@@ -1,8 +1,8 @@
 /** Extracts the cause of a process's failure from the end of its log, as one readable line, for any log format. */
 import { readFileSync } from 'node:fs';
 import { withoutColors } from '../../../basics/printable.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { orUndefined } from '../../files/index.ts';
-import { withoutSecrets } from '../../model/index.ts';
 
 const SERIOUS =
   /\b(error|exception|panic|fatal|cannot|could not|failed|refused|denied|in use|requires?|invalid|unknown)\b/i;
@@ -17,7 +17,7 @@ const ERROR_LEVEL = 50;
 export function tailOf(file: string, lines: number, start = 0): string {
   try {
     const log = readFileSync(file).subarray(start).toString();
-    return withoutSecrets(withoutColors(log.trimEnd().split('\n').slice(-lines).join('\n')));
+    return mask(withoutColors(log.trimEnd().split('\n').slice(-lines).join('\n')), 'message');
   } catch {
     return '';
   }

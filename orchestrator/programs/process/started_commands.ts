@@ -1,4 +1,5 @@
 /** Remembers how the nodes, sidecars and containers of a run were started. */
+import { knownSecrets } from '../../../basics/secrets/mask.ts';
 
 export interface StartedCommand {
   /** Such as `node 0`. */
@@ -17,6 +18,8 @@ export class StartedCommands {
 
   /** Ignores a restart with the same command. */
   add(command: StartedCommand): void {
+    // The command of a container may come from its image.
+    if (command.image !== undefined) knownSecrets().learnWords(command.words);
     this.#byText.set(JSON.stringify(command), command);
   }
 

@@ -1,6 +1,7 @@
 /** The parts of a live page that do not change. They are read when the page is first opened. */
 import { basename } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { type DashboardModel, loadDashboards } from '../dashboards.ts';
 import type { PageAssets } from '../page/assets.ts';
 import { loadRunbooks } from '../runbooks.ts';
@@ -45,7 +46,7 @@ export async function loadContent(subject: Subject): Promise<Content> {
   return {
     assets,
     dashboards,
-    shell: renderShell(subject, sections, problems, assets),
+    shell: renderShell(mask(subject), mask(sections), mask(problems), assets),
     runbooks,
   };
 }

@@ -8,6 +8,7 @@ import type { AddressInfo } from 'node:net';
 import { basename } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../basics/message_of.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { decoded, findPage, PROJECT_ROOT } from '../../inputs/index.ts';
 import { refusalOf } from '../../programs/index.ts';
 import { loadRunbook } from '../runbooks.ts';
@@ -38,7 +39,7 @@ const TEXT = 'text/plain; charset=utf-8';
 export class LivePage {
   readonly #subject: Subject;
   readonly #server: Server = createServer((request, response) => {
-    this.#answer(request, response).catch((error) => send(response, 503, TEXT, `${messageOf(error)}\n`));
+    this.#answer(request, response).catch((error) => send(response, 503, TEXT, `${mask(messageOf(error))}\n`));
   });
   /** The event streams of the open pages. */
   readonly #viewers = new Set<ServerResponse>();
@@ -83,7 +84,7 @@ export class LivePage {
     } catch (error) {
       state = brokenState(Date.now(), messageOf(error));
     }
-    const message = `data: ${JSON.stringify(state)}\n\n`;
+    const message = `data: ${JSON.stringify(mask(state))}\n\n`;
     // A page that does not read, such as a frozen tab, skips states.
     for (const viewer of this.#viewers) if (!viewer.writableNeedDrain) viewer.write(message);
   }
@@ -193,7 +194,7 @@ export class LivePage {
     if (this.#readings.traffic === undefined) await this.#read();
     const charts: LiveCharts =
       id === null ? await largeCharts(input, this.#readings.traffic) : await dashboardCharts(input, dashboards.get(id));
-    send(response, 200, 'application/json', JSON.stringify(charts));
+    send(response, 200, 'application/json', JSON.stringify(mask(charts)));
   }
 }
 

@@ -1,6 +1,7 @@
 /** The HTML of the live page, which its script fills and keeps up to date, and the page of a runbook. */
 import { readFile } from 'node:fs/promises';
 import { html } from '../../../basics/markup.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { loadAssets, type PageAssets } from '../page/assets.ts';
 import { renderFrame, TOOLS } from '../page/frame.ts';
 import { renderRunbook } from '../runbooks.ts';
@@ -54,6 +55,6 @@ ${dashboards}${problems.map((problem) => html`<p class="error">${problem}</p>`)}
 }
 
 export function renderRunbookPage(alert: string, markdown: string, assets: PageAssets): string {
-  const body = html`<div class="live text"><p><a href="/">Live page</a></p><h1>${alert}</h1><div class="prose">${renderRunbook(markdown)}</div></div>`;
+  const body = html`<div class="live text"><p><a href="/">Live page</a></p><h1>${alert}</h1><div class="prose">${renderRunbook(mask(markdown))}</div></div>`;
   return renderFrame(`Runbook of ${alert}`, body, { ...assets, script: '' });
 }

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { recallSecrets } from '../../files/index.ts';
 import { RUN_FILES } from '../../model/index.ts';
 import { PromApi } from '../../programs/index.ts';
 import { AlertWatch, ANSWER_MS } from './alert_watch.ts';
@@ -13,6 +14,7 @@ import { trafficOfNodes } from './traffic.ts';
 
 const { directory = '.' } = parseArgs({ options: { directory: { type: 'string' } } }).values;
 const settings = JSON.parse(readFileSync(join(directory, SETTINGS_FILE), 'utf8')) as StandingPageSettings;
+recallSecrets(directory);
 const page = new LivePage({
   ...settings.subject,
   traffic: [trafficOfNodes(settings.manifest)],

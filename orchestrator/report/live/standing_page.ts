@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { counted } from '../../../basics/counted.ts';
 import { programCommand } from '../../../basics/program_command.ts';
+import { keepSecretDigests } from '../../files/index.ts';
 import { RUNBOOKS } from '../../inputs/index.ts';
 import { scrapeTimes } from '../../model/index.ts';
 import { FAULTS_FILE } from './faults_by_hand.ts';
@@ -53,6 +54,7 @@ export function standingPage({ root, home, manifest, nodes, directory, address, 
       scrapeIntervalMs: scrapeTimes(metrics).intervalMs,
     },
   };
+  keepSecretDigests(directory);
   writeFileSync(join(directory, SETTINGS_FILE), JSON.stringify(settings, null, 2));
   // The faults of an earlier cluster ended with it.
   rmSync(join(directory, FAULTS_FILE), { force: true });

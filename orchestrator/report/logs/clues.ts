@@ -1,6 +1,5 @@
 /** Ranks the new lines around a failure by their words, their time and their writer. */
 import { groupBy } from '../../../basics/group_by.ts';
-import { Secrets } from '../../../basics/secrets/secrets.ts';
 import { isSerious, readableLine } from '../../inputs/index.ts';
 import { type Clue, RUN_FILES } from '../../model/index.ts';
 import { distance, type FailureTimes, SLACK_MS } from './failure_times.ts';
@@ -106,20 +105,16 @@ export function rankClues(lines: readonly NewLine[], times: FailureTimes, implic
     return score < SCORE_MIN && topic.weight <= 1 ? [] : [{ ...found, text, logs, topic, score }];
   });
   const clues: Clue[] = [];
-  // Clues travel further than logs: into CI's output, and its summary.
-  const secrets = new Secrets();
-  secrets.learnVariables(process.env);
   while (candidates.length > 0 && clues.length < CLUES_MAX) {
     const { source, line, text, count, logs, pattern, topic } = candidates.reduce((a, b) =>
       b.score > a.score ? b : a,
     );
-    const shown = secrets.mask(text, 'message');
     clues.push({
       at: line.at,
       source: source.name,
       file: `${RUN_FILES.logs}/${source.file}`,
       line: line.number,
-      text: shown.length > TEXT_LENGTH_MAX ? `${shown.slice(0, TEXT_LENGTH_MAX)}…` : shown,
+      text: text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)}…` : text,
       count,
       ...(logs > 1 && { logs }),
     });

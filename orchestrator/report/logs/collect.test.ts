@@ -153,7 +153,7 @@ test('a run that passed has its logs, without the secret, and no clues', async (
   const { clues, packs } = await collected(syntheticRecord('pass'), { 'node_0.log': [[2, `ERROR in ${newSecret()}`]] });
   expect(clues).toBeUndefined();
   expect(JSON.parse(inflateSync(Buffer.from(packs[0]!, 'base64')).toString())).toEqual([
-    [2000, 1, -1, 'ERROR in [secret]'],
+    [2000, 1, -1, `ERROR in ${'REDACTED'.padEnd(40, 'X')}`],
   ]);
 });
 

@@ -1,6 +1,7 @@
 /** Names the route and the group of a request. A name has no credentials, no query and no ids. */
 import { groupBy } from '../../../basics/group_by.ts';
 import { printableLine } from '../../../basics/printable.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { ADDRESS_TAG, OUTSIDE_LOAD, PATH_TAG, type Tags, withBareUrls } from '../../model/index.ts';
 import type { Protocol } from './batches.ts';
 
@@ -28,7 +29,7 @@ const LENGTH_MAX = 120;
 
 /** Makes a text of the script fit for one line of a report or a terminal. */
 export function shown(text: string): string {
-  const line = printableLine(withBareUrls(text));
+  const line = printableLine(mask(withBareUrls(text)));
   return line.length > LENGTH_MAX ? `${line.slice(0, LENGTH_MAX - 1)}…` : line;
 }
 

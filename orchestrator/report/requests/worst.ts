@@ -3,8 +3,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { counted, grouped } from '../../../basics/counted.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { replaceFile } from '../../files/index.ts';
-import { formatValue, withoutSecrets } from '../../model/index.ts';
+import { formatValue } from '../../model/index.ts';
 import type { LoadSummary } from '../../programs/index.ts';
 import type { RouteRow } from './breakdown.ts';
 import type { Limit } from './limits.ts';
@@ -78,7 +79,7 @@ function failedCheck({ summary }: Candidates): Worst[] {
 }
 
 export function storeWorst(runDirectory: string, worst: readonly Worst[]): void {
-  if (worst.length > 0) replaceFile(join(runDirectory, FILE), withoutSecrets(`${JSON.stringify(worst)}\n`));
+  if (worst.length > 0) replaceFile(join(runDirectory, FILE), `${JSON.stringify(mask(worst))}\n`);
 }
 
 /** Returns the stored lines with the terminal's labels. There are none if the file is missing or damaged. */

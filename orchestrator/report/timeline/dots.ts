@@ -1,4 +1,6 @@
 /** Collects a dot for each operation of the history, and a thinned overview if the chart has no room for all. */
+
+import { mask } from '../../../basics/secrets/mask.ts';
 import { identityOf } from '../../../checkers/index.ts';
 import { readTimedOperations, type Timing } from '../../inputs/index.ts';
 import type { RunRecord, Span } from '../../model/index.ts';
@@ -94,7 +96,7 @@ export class DotCollector {
       this.#later += 1;
       return;
     }
-    const dot: Dot = [start - this.#origin, ms, kind, text.replaceAll(this.#runId, '…')];
+    const dot: Dot = [start - this.#origin, ms, kind, mask(text).replaceAll(this.#runId, '…')];
     const column = Math.floor(Math.max(0, (start - from) / (to - from)) * COLUMNS);
     const row = ms === null ? -1 : Math.floor(Math.log10(Math.max(1, ms / LATENCY_MS_MIN)) * ROWS_PER_DECADE);
     this.#overviews.get(kind)!.add(dot, row * (COLUMNS + 1) + column);

@@ -1,8 +1,8 @@
 /** Describes the operation of a dot: `Client 7 at node 1: write k12 = a (ok)`. */
 import { printableLine } from '../../../basics/printable.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import type { Operation } from '../../../checkers/index.ts';
 import type { Timing } from '../../inputs/index.ts';
-import { withoutSecrets } from '../../model/index.ts';
 import type { MarkedOperation } from '../marked_operations.ts';
 
 const VALUE_LENGTH_MAX = 80;
@@ -46,6 +46,6 @@ function request({ operation, key, value, expected, steps }: Operation): string 
 }
 
 function short(value: unknown, lengthMax = VALUE_LENGTH_MAX): string {
-  const text = withoutSecrets(String(value));
-  return text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
+  const text = String(value);
+  return text.length > lengthMax ? `${mask(text).slice(0, lengthMax)}…` : text;
 }

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { isBaseUrl } from '../../inputs/manifest/targets.ts';
-import { baseUrl, instanceOf, withCredentials, withoutPassword } from '../../model/node_address.ts';
+import { baseUrl, instanceOf, withCredentials } from '../../model/node_address.ts';
 import { nodeTarget } from './scrape.ts';
 
 test.each([
@@ -15,7 +16,7 @@ test.each(['http://h/?key=s3cret', 'http://me:1/s3cret@h', 'http://me:s3cret%@h'
   '%s is refused, and its secret is not shown',
   (text) => {
     expect(isBaseUrl(text)).toBe(false);
-    expect(withoutPassword(text)).not.toContain('s3cret');
+    expect(mask(text, 'address')).not.toContain('s3cret');
   },
 );
 
@@ -34,12 +35,12 @@ test("the path of a node's URL comes before that of its metrics, unless they hav
 });
 
 test('a password with a slash and a space is hidden, too', () => {
-  expect(withoutPassword('http://me:m/y s3cret@host:80/')).toBe('http://…@host:80/');
+  expect(mask('http://me:m/y s3cret@host:80/', 'address')).toBe('http://REDACTEDXXXXX@host:80/');
 });
 
 test.each(['http:/me:s3cret@host:80/?q', 'http:me:s3cret@host:80/?q', 'HTTP:\\\\me:s3cret@host:80/?q'])(
   'the password of %s is hidden, although the URL lacks its two slashes',
   (text) => {
-    expect(withoutPassword(text).toLowerCase()).toBe('http://…@host:80/?…');
+    expect(mask(text, 'address')).toMatch(/^http:\W*REDACTEDX@host:80\/\?X$/i);
   },
 );

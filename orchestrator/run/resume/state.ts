@@ -6,7 +6,7 @@ import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterPlan } from '../../../api/system.ts';
 import { jsonOrUndefined, tidyAway } from '../../files/index.ts';
-import type { Segment } from '../../model/index.ts';
+import type { Scenario, Segment } from '../../model/index.ts';
 import { isInNamespaces } from '../../programs/index.ts';
 
 const FILE = 'resume.json';
@@ -15,6 +15,8 @@ export interface ResumeState {
   readonly version: 1;
   /** How the nodes were started. It is absent if they are not processes of the run. */
   readonly plan?: ClusterPlan;
+  /** The scenario with its secrets, which `run.json` has masked. It is absent before 0.6.0. */
+  readonly scenario?: Scenario;
   /** Set if the run has namespaces of its own. Its addresses and mounts then mean nothing to another process. */
   readonly isEnclosed?: true;
   readonly prometheusUrl: string;

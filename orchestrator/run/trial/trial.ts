@@ -5,6 +5,7 @@
 
 import { join } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { tidyAway } from '../../files/index.ts';
 import { CHECKER_NAMES, projectVersion } from '../../inputs/index.ts';
 import type { TrialResult } from '../../model/index.ts';
@@ -20,6 +21,7 @@ import { obtainRunTools, type PlannedRun, runRegistry } from '../conductor.ts';
 import { lockDirectory, type RunDirectories, type RunDirectory } from '../directory.ts';
 import { Experiment, runEveryStep, type Watcher } from '../experiment.ts';
 import { Journal, newRecord } from '../journal.ts';
+import { learnProjectFiles } from '../kept_setup.ts';
 import type { RunOptions } from '../options.ts';
 import { keepData } from './kept_data.ts';
 import { type Observed, observedIn } from './observed.ts';
@@ -88,7 +90,7 @@ export async function runTrial(given: TrialOptions): Promise<TrialResult> {
     signal.throwIfAborted();
     const seconds = (performance.now() - began) / 1000;
     return {
-      ...trialResult(run.journal.record, notAsked),
+      ...trialResult(mask(run.journal.record), notAsked),
       ...capabilities,
       ...(kept && { data: kept.data }),
       seconds,
@@ -121,6 +123,7 @@ async function prepare(given: TrialOptions, directory: RunDirectory): Promise<Ru
     arguments: plan.arguments,
     gamedayVersion: projectVersion(root),
   });
+  learnProjectFiles(loaded, manifestFile);
   const journal = new Journal(directory, record);
   const options: RunOptions = {
     root,

@@ -1,5 +1,6 @@
 /** A worker of `search --jobs`: the same command, started again, which runs the trials that it is sent. */
 import { once } from 'node:events';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { EXIT, type ExitCode, errorRecord } from '../../model/index.ts';
 import { JOB_VARIABLE } from '../../programs/index.ts';
 import { SearchFolder } from '../folder.ts';
@@ -31,7 +32,7 @@ export async function serveTrials(host: SearchHost, system: string, place: Worke
     cancel = new AbortController();
     running = runner.trial(message.design, message.seed, { ...message.wishes, signal: cancel.signal }).then(
       async (result) => (await send({ type: 'ended', result })) || 'refused' in result || folder.discard(result),
-      (error: unknown) => send({ type: 'failed', error: errorRecord(error) }),
+      (error: unknown) => send({ type: 'failed', error: mask(errorRecord(error)) }),
     );
   };
   process.on('message', receive);

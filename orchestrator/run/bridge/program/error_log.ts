@@ -1,5 +1,7 @@
 /** Logs the driver's errors as they happen, without letting a load flood the log. */
-import { errorPattern, withoutSecrets } from '../../../model/index.ts';
+
+import { mask } from '../../../../basics/secrets/mask.ts';
+import { errorPattern } from '../../../model/index.ts';
 
 /** An error is not repeated within this time. */
 const REPEAT_MS = 1000;
@@ -26,6 +28,6 @@ export class ErrorLog {
     const pattern = errorPattern(message);
     if (recent.has(pattern) || recent.size >= LINES_MAX) return;
     recent.set(pattern, now);
-    this.#write(`${new Date(now).toISOString()} ${source}: ${withoutSecrets(message)}`);
+    this.#write(`${new Date(now).toISOString()} ${source}: ${mask(message)}`);
   }
 }

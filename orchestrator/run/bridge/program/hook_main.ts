@@ -5,8 +5,9 @@ import module from 'node:module';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import type { NodePlace, Plan, System } from '../../../../api/system.ts';
+import { mask } from '../../../../basics/secrets/mask.ts';
 import { completeCommands, importUserModule, userPlan } from '../../../inputs/user_code.ts';
-import { type HookAnswer, type HookOrder, hasCode, withoutSecrets } from '../../../model/index.ts';
+import { type HookAnswer, type HookOrder, hasCode } from '../../../model/index.ts';
 import { strayDial } from './confinement.ts';
 import { Mistake, mistakeIn, reasonOf } from './mistakes.ts';
 import { watchSockets } from './sockets.ts';
@@ -54,8 +55,8 @@ class Call {
   /** Only logs the error of a call that is over, such as that of a connection which it has left open. */
   fail(error: unknown): void {
     const mistake = hasCode(error, 'MANIFEST_ANSWER') ? error : mistakeIn(error, this.#field);
-    console.error(withoutSecrets(error instanceof Error ? (error.stack ?? error.message) : reasonOf(error)));
-    this.#answer({ failure: withoutSecrets(reasonOf(mistake ?? error)), isMistake: mistake !== undefined });
+    console.error(mask(error instanceof Error ? (error.stack ?? error.message) : reasonOf(error)));
+    this.#answer({ failure: mask(reasonOf(mistake ?? error)), isMistake: mistake !== undefined });
   }
 
   confine(address: Parameters<typeof strayDial>[0]): void {

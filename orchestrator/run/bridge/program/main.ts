@@ -6,9 +6,9 @@ import module from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import type { NodePlace, System } from '../../../../api/system.ts';
+import { mask } from '../../../../basics/secrets/mask.ts';
 import { connectTo, importUserModule, userPlan } from '../../../inputs/user_code.ts';
 import type { BridgeOrder } from '../../../model/index.ts';
-import { withoutSecrets } from '../../../model/index.ts';
 import { isOfOther, strayDial } from './confinement.ts';
 import { DrivenNode } from './driven_node.ts';
 import { ErrorLog } from './error_log.ts';
@@ -74,7 +74,7 @@ const servers = new Map(
 const routes = bridgeRoutes({
   nodes,
   servers,
-  mistake: () => mistake && withoutSecrets(mistake),
+  mistake: () => mistake && mask(mistake),
   strainWatch,
   sharding: shardingOf(manifest, userPlan(manifest, plan), nodes, (message) => {
     mistake ??= message;

@@ -2,13 +2,13 @@
 import { once } from 'node:events';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import { messageOf } from '../../../../basics/message_of.ts';
+import { mask } from '../../../../basics/secrets/mask.ts';
 import {
   type BridgeState,
   LEADS_HEADER,
   READER_HEADER,
   TIMEOUT_HEADER,
   VALUE_SIZE_HEADER,
-  withoutSecrets,
 } from '../../../model/index.ts';
 import type { DrivenNode } from './driven_node.ts';
 import { BadCall, MethodCall, Unsupported } from './methods.ts';
@@ -49,7 +49,7 @@ export function bridgeRoutes(served: Served): RequestListener {
   const sessions = new SessionOrder();
   return (request, response) => {
     route(served, sessions, request, response).catch((error: unknown) => {
-      const body = { error: withoutSecrets(messageOf(error)) };
+      const body = { error: mask(messageOf(error)) };
       if (response.headersSent) response.end(`${JSON.stringify(body)}\n`);
       else answer(response, body, errorStatus(error));
     });

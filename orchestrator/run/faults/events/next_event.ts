@@ -1,8 +1,8 @@
 /** Waits for the event of a fault with `when`. */
 import { deferred } from '../../../../basics/deferred.ts';
+import { mask } from '../../../../basics/secrets/mask.ts';
 import { readableLine } from '../../../inputs/index.ts';
 import type { FaultEvent, SeenEvent } from '../../../model/index.ts';
-import { withoutSecrets } from '../../../model/index.ts';
 import type { ClusterNode } from '../../cluster/types.ts';
 import type { Clock } from '../clock.ts';
 import type { ClusterEvent, ClusterWatch } from './cluster_watch.ts';
@@ -43,7 +43,7 @@ async function nextLine(pattern: RegExp, { members, clock }: EventSource, over: 
     await clock.until(clock.now() + pollMs);
     const found = follower.find(pattern);
     if (found === undefined) continue;
-    const line = readableLine(withoutSecrets(found.line));
+    const line = readableLine(mask(found.line, 'message'));
     const quoted = line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line;
     return { at: clock.now(), node: found.node.index, text: `${found.node.name} logged "${quoted}"` };
   }

@@ -1,0 +1,15 @@
+import { expect, test } from '@jest/globals';
+import { mask } from '../../../basics/secrets/mask.ts';
+import { learnObjects } from './secrets.ts';
+
+test('learns the secrets of Secrets, ConfigMaps and containers', () => {
+  const metadata = { name: 'orders' };
+  const container = { env: [{ name: 'DB_PASSWORD', value: 'fourth4' }], args: ['--token', 'fifth55'] };
+  const pod = { kind: 'Pod', metadata, spec: { containers: [container] } };
+  learnObjects([
+    { kind: 'Secret', metadata, data: { a: btoa('first11') }, stringData: { b: 'second2', c: 'orders' } },
+    { kind: 'ConfigMap', metadata, data: { 'valkey.conf': 'primaryauth third33' } },
+    pod,
+  ]);
+  expect(mask('orders first11 second2 third33 fourth4 fifth55')).toBe(`orders${' XXXXXXX'.repeat(5)}`);
+});
