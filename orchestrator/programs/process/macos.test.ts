@@ -1,6 +1,7 @@
 /** What macOS does differently from Linux, played on any system. */
 import { execFileSync } from 'node:child_process';
 import { afterEach, expect, jest, test } from '@jest/globals';
+import { isOnPath, testWith } from '../../../basics/testing/needs.ts';
 import { signalGroup } from './child.ts';
 import { isSameProcess } from './identity.ts';
 
@@ -17,7 +18,7 @@ test('EPERM means that a group has ended, unless its leader still runs', () => {
   expect(() => signalGroup(process.pid, 'SIGTERM')).toThrow('kill EPERM');
 });
 
-test('a start time from ps does not depend on the time zone', () => {
+testWith('ps', isOnPath('ps'))('a start time from ps does not depend on the time zone', () => {
   // Jest's `process.env` is a copy that `ps` would not inherit, so each zone gets a process of its own.
   const script = `
     import { tableFromPs } from './orchestrator/programs/process/process_table.ts';
