@@ -64,9 +64,10 @@ export class Builds {
 
   /** Compiles the packages. Throws an Error with the reason if that fails. */
   async compile(go: Go, compilation: Compilation, options: BuildOptions): Promise<void> {
-    const { folder, packages, output, tags, ldflags, cgo } = compilation;
+    const { folder, packages, output, tags, ldflags, cgo, unoptimised = [] } = compilation;
     // The binaries hold no debugging information, so the compiler need not write any.
     const flags = ['-mod=readonly', '-trimpath', '-buildvcs=false', '-gcflags=all=-dwarf=false', `-tags=${tags}`];
+    flags.push(...unoptimised.map((pattern) => `-gcflags=${pattern}=-dwarf=false -N -l`));
     const run = (parameters: readonly string[], onLine: (line: string) => void) =>
       runGo(go, parameters, { cwd: folder, cgo }, onLine, options);
 

@@ -103,6 +103,16 @@ export const catalogue: readonly Distribution[] = [
       module: 'prometheus',
       tags: ['remove_all_sd', 'netgo'],
       ldflags: '-s -w -X github.com/prometheus/common/version.Version=3.15.0',
+      // promtool links the Kubernetes client whatever the tags say.
+      unoptimised: [
+        'k8s.io/api/...',
+        'k8s.io/client-go/applyconfigurations/...',
+        'k8s.io/client-go/discovery/...',
+        'k8s.io/client-go/gentype/...',
+        'k8s.io/client-go/kubernetes/...',
+        'k8s.io/client-go/testing/...',
+        'github.com/google/gnostic-models/...',
+      ],
     },
   },
   {

@@ -108,6 +108,8 @@ export interface GoDistribution extends Source<Tool & { readonly goPackage: stri
     readonly module: string;
     readonly tags: readonly string[];
     readonly ldflags: string;
+    /** Patterns of packages that are linked but hardly run. They compile faster without optimisation. */
+    readonly unoptimised?: readonly string[];
     /** Set if part of the program is written in C, so that the build needs a C compiler. */
     readonly cgo?: true;
   };
