@@ -39,6 +39,11 @@ test.each([
   ['orchestrator/run/faults/link_effect', undefined],
   ['orchestrator/run/faults/links', undefined],
   ['services/counter/node', undefined],
+  ['services/kv/core/raft/random', undefined],
+  ['orchestrator/search/valid_trials', undefined],
+  ['orchestrator/search/generator', undefined],
+  ['services/avalanche/model/modes', undefined],
+  ['benchmarks/gate/resample', undefined],
   ['simulator/kv/seeds', undefined],
   ['tests/runs/interruption', expect.arrayContaining(['SIGTERM while a link is cut'])],
   // Packing checks the types of packaging/tsconfig.json.
