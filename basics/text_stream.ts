@@ -88,8 +88,8 @@ export class TextStream implements OutputStream {
     return this.#write(mask(text.split(MARK)));
   }
 
-  /** Writes the help. It quotes no input, so it does not wait until the environment's secrets are learnt. */
-  writeHelp(text: string): unknown {
+  /** Writes a text without masks: the help, which quotes no input, or a file for another program. */
+  writeUnmasked(text: string): unknown {
     return this.#write(text.split(MARK));
   }
 

@@ -18,7 +18,7 @@ export interface FoundSecret {
   readonly at: number;
 }
 
-/** The endings of the names of secrets. nginx's `proxy_pass` and its like name servers. */
+/** The endings of the names of secrets. nginx's `proxy_pass` and its like name servers, and etcd's token names a cluster. */
 const NAME = `(?:${[
   'pass(?:word|wd|phrase)(?:_hash|_(?:sha256|double_sha1)_hex)?',
   'requirepass',
@@ -26,7 +26,8 @@ const NAME = `(?:${[
   '(?:(?:redis|valkey)(?:cli)?|basic)_auth',
   '(?<=[_.;-]|db|admin|user|root|store|key|ssh|bind)(?<!(?:proxy|cgi|uwsgi|grpc|memcached)_)(?:pass|pwd?)',
   'secret(?:_key_base)?',
-  'token',
+  'token(?<!initial.cluster.token)',
+  'root_token_id',
   'credentials?',
   'cookie',
   '(?:api|access|account|app|auth|secret|private|master|signing|encryption|gossip|shared|licen[sc]e)[_.-]?key',
@@ -35,7 +36,7 @@ const QUOTED = String.raw`(?<quote>\\?["'\x60])(?<value>(?:\\.|[^\\\n]){1,4096}?
 const BARE = String.raw`(?<value>[^\s"'\x60\\,;]+?)(?=[)}\]]{0,9}(?:[\s"'\x60\\,;]|&\w{1,40}=|$))`;
 const IS = String.raw`\\?["']?\]?[ \t]*(?::=|=>|={1,3}|!==?|:|\|\||\?\?)[ \t]*`;
 const BEGINS_LINE = String.raw`(?<=^[ \t-]{0,40}(?:ENV |export )?[\w.-]{1,80})`;
-const DIRECTIVE = String.raw`(?:requirepass|(?:master|primary)auth|auth-pass [\w.-]+|sentinel-pass|-setcookie|--(?!no-|ask-|skip-)[\w.-]{0,40}${NAME}|(?:redis|valkey|keydb)-(?:cli|benchmark)[^\n]{0,80}?[ "']-a)`;
+const DIRECTIVE = String.raw`(?:requirepass|(?:master|primary)auth|auth-pass [\w.-]+|sentinel-pass|-setcookie|-(?<![\w-]-)(?:password|(?:src|dest)?(?:store|key)pass)|insecure-password|--(?!no-|ask-|skip-)[\w.-]{0,40}${NAME}|(?:redis|valkey|keydb)-(?:cli|benchmark)[^\n]{0,80}?[ "']-a)`;
 /** Where a name leaves doubt, a value needs eight characters, with a letter and a digit. */
 const GENERATED = String.raw`(?=[\w+/=.!-]{0,99}\d)(?=[\w+/=.!-]{0,99}[a-zA-Z])(?<value>[\w+/=.!-]{8,4096})`;
 const LIKELY_NAME = String.raw`(?:_KEY|(?:PASSWORD|SECRET|TOKEN)_(?!\w{0,40}(?:FILE|PATH|NAME|HOST|ID)\b)[A-Z\d_]{1,40})`;
@@ -62,7 +63,10 @@ function variablePattern(source: string, name?: string): Pattern {
 const WITHOUT_DOUBT: readonly Pattern[] = [
   pattern(String.raw`://[^\s/:@"']{0,200}:(?<value>[^\s/"']{1,500})@`, 'a password in a URL'),
   pattern(String.raw`(?<=[?&])(?:[\w-]{0,40}${NAME}|sig|signature)=(?<value>[^\s&"'\x60\\,;<>)}]+)`),
-  pattern(String.raw`authorization\W{1,8}(?:Bearer|Basic|Token) (?<value>[\w.~+/=-]+)`, 'an Authorization header'),
+  pattern(
+    String.raw`authorization\W{1,8}(?:Bearer|Basic|Token|ApiKey) (?<value>[\w.~+/=-]+)`,
+    'an Authorization header',
+  ),
   pattern(String.raw`\bBearer (?<value>[\w.~+/=-]{16,})`, 'an Authorization header'),
   pattern(String.raw`PRIVATE KEY-----(?:\s|\\n)+(?<value>[^-][^]{16,16384}?)(?:\s|\\n)*-----END`, 'a private key'),
   pattern(String.raw`\b(?<value>(?:gh[opsu]_|github_pat_|glpat-|xox[abp]-|[sr]k_(?:live|test)_)[\w-]{10,})`, 'a token'),
@@ -87,7 +91,7 @@ const OF_SERVERS: readonly Pattern[] = [
   pattern(String.raw`password ?= ?''(?<value>[^'\s,;)][^'\n]{0,500})''`),
   pattern(String.raw`(?:password ?\(|identified (?:with \w+ )?(?:by|as) )${QUOTED}`, 'a password in SQL'),
   variablePattern(
-    String.raw`\b(?:mongo(?:sh|dump|restore)?|cqlsh|rabbitmqadmin|sshpass)(?=[ "'])[^\n;&|]{0,200}?[ "']-p${THEN}(?!-)${BARE}`,
+    String.raw`\b(?:mongo(?:sh|dump|restore)?|cqlsh|rabbitmqadmin|sshpass|couchbase-cli)(?=[ "'])[^\n;&|]{0,200}?[ "']-p${THEN}(?!-)${BARE}`,
   ),
   variablePattern(String.raw`\b(?:sqlcmd|mosquitto_[ps]ub)[^\n;&|]{0,200}?[ "']-P${THEN}${BARE}`),
   pattern(String.raw`--auth(?:(?<=nats[^\n]{1,200})|(?=${THEN}(?!scram-|md5)[^\s"']*\d))${THEN}(?!-)${BARE}`),
@@ -96,6 +100,15 @@ const OF_SERVERS: readonly Pattern[] = [
   // An Erlang term, and a property in the XML of Hadoop.
   pattern(String.raw`${NAME}(?<=\{\w{1,40}), ?(?:<<)?${QUOTED}`),
   pattern(String.raw`${NAME}</name>\s*<value>(?<value>[^<\n]{1,500})<`),
+  pattern(`${NAME}" value=${QUOTED}`),
+  pattern(String.raw`jdbc:oracle:\w+:\w+/(?<value>[^\s@"']{1,200})@`, 'a password in a URL'),
+  pattern(`-pass(?:in|out|word)?${THEN}pass:${BARE}`, 'a password of OpenSSL'),
+  pattern(
+    String.raw`\blogin \S+ password (?<=(?:machine \S+|default)\s+login \S+ password )${BARE}`,
+    'a password of netrc',
+  ),
+  pattern(String.raw`set[_-]header [\w-]{0,40}${NAME} +["']?${BARE}`, 'a header'),
+  pattern(`(?:client-key-data|initial_management)${THEN}${GENERATED}`),
   // The gossip key of Consul and Nomad.
   pattern(String.raw`\bencrypt${THEN}(?<value>[\w+/]{22,43}==?)`),
 ];
@@ -103,7 +116,7 @@ const OF_SERVERS: readonly Pattern[] = [
 const IN_CODE: readonly Pattern[] = [
   ...WITHOUT_DOUBT,
   ...OF_SERVERS,
-  pattern(String.raw`curl [^\n]{0,200}?(?:-u|--user) ["']?[\w.@-]+:${BARE}`, 'a password of curl'),
+  pattern(String.raw`curl [^\n]{0,200}?(?:-[sfkL]{0,4}u|--user) ["']?[\w.@-]+:${BARE}`, 'a password of curl'),
   pattern(String.raw`${NAME}:-(?<value>[^\s}]{1,500})\}`),
   pattern(String.raw`${NAME}>(?<value>[^\s<]{1,500})</`),
   pattern(String.raw`:(?<value>[^\s:"']{1,200})@tcp\(`, 'a password in a URL'),
@@ -127,7 +140,8 @@ const IN_CODE: readonly Pattern[] = [
   variablePattern(`${LIKELY_NAME}${IS}["']${GENERATED}["']`),
 ];
 
-const ASSIGNMENT = pattern(`${NAME}=(?![~=]["' ])${BARE}`);
+/** `==` and `=~` compare, as in PromQL. */
+const ASSIGNMENT = pattern(String.raw`${NAME}=(?!=|~[\\"'\x60 ])${BARE}`);
 
 const IN_MESSAGE: readonly Pattern[] = [
   ...IN_CODE,
@@ -145,6 +159,8 @@ const IN_TEXT: readonly Pattern[] = [
     'a password of pgpass',
   ),
   pattern(String.raw`${NAME}: [|>][+-]?\r?\n +(?<value>[^\s-].*)`),
+  pattern(String.raw`${NAME}${BEGINS_LINE}[ \t]+${QUOTED}`),
+  pattern(`_passwords${IS}["']?${BARE}`),
   // In YAML, the value of a variable or a flag may be on the next line.
   pattern(String.raw`(?:${NAME}["']?\r?\n *value:|${DIRECTIVE}["']?\r?\n *-) ["']?(?!-)${BARE}`),
   pattern(String.raw`${NAME}(?: +=[ \t]*|:[ \t]+)${BARE}`),
@@ -172,7 +188,7 @@ const HINT = new RegExp(
   [
     String.raw`pass|pw|secret|token|credential|cookie|auth|bearer|encrypt|digest|identified|key(?<=[\w.-]key|private key)`,
     String.raw`@(?<=:\S{1,800})|sig(?:nature)?=|gh[opsu]_|_pat_|glpat-|xox|k_live|k_test|akia|eyj|hooks\.|s[uao][a-z2-7]{56}`,
-    String.raw`user [\w.:@-]+ ${ACL_RULE}|user[._]info|LoginModule|curl |etcdctl|mqctl|-[ap](?<=[ "']..)|b64|btoa|base64`,
+    String.raw`user [\w.:@-]+ ${ACL_RULE}|user[._]info|LoginModule|curl |etcdctl|mqctl|initial_man|-[ap](?<=[ "']..)|b64|btoa|base64`,
     String.raw`:[\d*]+:[\w*-]+:[\w*.@-]+:`,
   ].join('|'),
   'gi',
@@ -183,8 +199,13 @@ const BLOCK_LENGTH_MAX = 20_000;
 
 /** Variables, templates, and the beginnings of nested values. */
 const REFERENCE = /\$[{(]|^\$+([A-Z_\d]+|[a-z_]+)$|^\{(\{|\w+\}?$)|^[[<]\w*[\]>]?$|^[{(|>=]+[+-]?$|^[{[]["\s]|^%\w$/;
+/** A selector up to a label's value, which names a token or a secret: `trades_total{token="`. */
+const LABEL_MATCHER = /_[a-z\d]+\{(?:[^{}\n]*, ?)?(?:token|secret|cookie|credential)!?=\\?"$/;
+const SELECTOR_LENGTH_MAX = 200;
 const NO_SECRETS = [
   /^(true|false|null|none|undefined|yes|no|on|off|\d{1,3})$/i,
+  // The modes of a setting such as `fencing_token` or `sticky_cookie`.
+  /^(enabled|disabled|always|never|auto|required|optional|strict|lax)$/,
   // The values of `typeof token`, and of `credentials` in a call of `fetch`.
   /^(string|object|function|number|include|omit|same-origin)$/,
   // The path of a file that holds the secret.
@@ -197,7 +218,7 @@ const NO_SECRETS = [
 const SECRET_NAME = new RegExp(`${NAME}$|^pass$`, 'i');
 /** These variables say something about a secret, or name a key of the data. */
 const OTHER_NAME =
-  /_(FILE|PATH|DIR|NAME|HOST|URL|ENCRYPTION|ALGORITHM|METHOD|TYPE|POLICY|TTL)$|(ROUTING|PARTITION|SHARD|CACHE|SORT|PUBLIC)_KEY$/;
+  /_(FILE|PATH|DIR|NAME|HOST|URL|ENCRYPTION|ALGORITHM|METHOD|TYPE|POLICY|TTL|ITERATIONS|ROUNDS|TIMEOUT|SECONDS|MS)$|(ROUTING|PARTITION|SHARD|CACHE|SORT|PUBLIC)_KEY$/;
 
 export function isSecretName(name: string): boolean {
   return SECRET_NAME.test(name) || (/_KEY$|(^|_)(SECRET|PASSWORD)_|_PASSWORDS$/.test(name) && !OTHER_NAME.test(name));
@@ -251,9 +272,11 @@ function search(text: string, patterns: readonly Pattern[], offset = 0): FoundSe
     for (const match of matchesOf(expression, text)) {
       const value = match.groups!.value!;
       // The quote may end a string, or begin an empty one.
-      if (/^\s*[+,)]\s|^\s.*\s$/.test(value)) continue;
+      if (/^\s*[+,)]\s|^\s.*\s$|^[}\]]*,[{[]*$/.test(value)) continue;
+      const at = match.indices!.groups!.value![0];
+      if (!looksRandom(value) && LABEL_MATCHER.test(text.slice(Math.max(0, at - SELECTOR_LENGTH_MAX), at))) continue;
       if (!mayBeSecret(value) || REFERENCE.test(value) || value.startsWith(match.groups!.quote ?? '\n')) continue;
-      found.push({ name: name ?? wordAt(text, match.index), value, at: offset + match.indices!.groups!.value![0] });
+      found.push({ name: name ?? wordAt(text, match.index), value, at: offset + at });
     }
   return found;
 }

@@ -77,6 +77,22 @@ test.each([
   'stats auth admin:%',
   '<name>ssl.password</name>\n<value>%</value>',
   'password: >-\n  %',
+  'user admin insecure-password %',
+  'machine db login app password %',
+  '  password "%"',
+  'jdbc:oracle:thin:app/%@db:1521',
+  '<property name="password" value="%"/>',
+  'initial_management = "%"',
+  'Authorization: ApiKey %',
+  'proxy_set_header X-Api-Key %;',
+  'VAULT_DEV_ROOT_TOKEN_ID=%',
+  'KAFKA_CLIENT_PASSWORDS=%',
+  'client-key-data: %',
+  'couchbase-cli cluster-init -u admin -p %',
+  'influx -password %',
+  'keytool -storepass %',
+  'openssl rsa -passin pass:%',
+  'curl -su elastic:% localhost',
 ])('the secret in %j is masked there, and wherever else it turns up', (form) => {
   const text = form.replace('%', VALUE);
   const secrets = knownSecrets();
@@ -91,6 +107,12 @@ test.each([
   ['message', 'user_id="17" user ann logged in >home'],
   ['message', 'wrong password: permission denied'],
   ['output', '--token needs a value; up{token=~"a"}'],
+  ['output', 'has_token==0 or up{token=~\\"a\\"}'],
+  ['output', 'gameday run smoke --set fencing_token=disabled'],
+  ['text', 'expr: trades_total{job="a", token="usd-coin"} and kube_secret_info{secret!="shop-tls"}'],
+  ['text', 'etcd --initial-cluster-token=etcd-cluster'],
+  ['text', 'proxy_set_header Cookie $http_cookie;'],
+  ['message', '{"msg":"enter password:","url":"/a?token=","level":"info"}'],
   ['values', '{"value":"password=1234"}'],
   ['text', 'proxy_pass http://api;'],
   ['text', 'POSTGRES_PASSWORD: ${DB_PASSWORD:?required}'],
@@ -180,6 +202,13 @@ test.each(['1', 'pass', 'postgres', 'inconclusive', 'orders-db', 'shopuser', '12
     expect(JSON.parse(mask(JSON.stringify(data), 'values'))).toEqual(data);
   },
 );
+
+test("a number that is also a password stays as a rule's threshold", () => {
+  knownSecrets().learnVariables({ DB_PASSWORD: '123456', PASSWORD_ITERATIONS: '100000' });
+  expect(mask('queued > 123456, 100000 rows, login with 123456')).toBe(
+    'queued > 123456, 100000 rows, login with 999999',
+  );
+});
 
 test('a short password is masked beside its name', () => {
   knownSecrets().learnWords(['--set', 'password=kiwi']);

@@ -214,7 +214,7 @@ function clusterSecrets(text: string): FoundSecret[] {
   return [...text.matchAll(CLUSTER_SECRET)].map((match) => ({ name: '', value: match[0], at: match.index }));
 }
 
-/** A plain word or number is a secret only as a whole, and never as the name of a field or a number in data. */
+/** A plain word or number is a secret only as a whole, and never as the name of a field, a number in data or a threshold. */
 function standsAlone({ value, at }: FoundSecret, text: string, kind: TextKind): boolean {
   const isNumber = /^\d{1,11}$/.test(value);
   if (!isNumber && !/^[A-Za-z][a-z]{0,10}$/.test(value)) return true;
@@ -222,6 +222,6 @@ function standsAlone({ value, at }: FoundSecret, text: string, kind: TextKind): 
   const before = text.slice(Math.max(0, at - 12), at).replace(/(\[[\d;]*m|\\[nrt]|%[\dA-F]{2}| -p)$/, ' ');
   const after = text.slice(at + value.length, at + value.length + 2);
   if (/\w$/.test(before) || /^\w/.test(after)) return false;
-  if (isNumber) return kind !== 'values' && !/(\d\.|": ?)$/.test(before) && !/^\.\d/.test(after);
+  if (isNumber) return kind !== 'values' && !/(\d\.|": ?| (?:[<>]=?|[=!]=) )$/.test(before) && !/^\.\d/.test(after);
   return !(/[{,]"$/.test(before) && after === '":');
 }

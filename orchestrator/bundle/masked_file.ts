@@ -27,5 +27,7 @@ function kindOfRunFile(file: string): TextKind {
   const [top] = file.split('/');
   if (top === RUN_FILES.history || file === `${RUN_FILES.logs}/marks.ndjson`) return 'values';
   if (top === RUN_FILES.logs || file.endsWith('.ndjson')) return 'message';
+  // k6's summary has what the script's `setup` returned, which is often the token of a login.
+  if (file.startsWith('k6-summary')) return 'message';
   return file === RUN_FILES.kubernetes ? 'text' : 'output';
 }

@@ -176,6 +176,17 @@ test("a server's own package is installed without its Git hooks, and its .env is
   expect(read('run/logs/node_0.log')).not.toContain('flag-value');
 });
 
+test("the token that a script's setup returned is masked in k6's summary", async () => {
+  write({ ...FILES, '.gameday/runs/one/k6-summary.json': JSON.stringify({ setup_data: { token: 'of-a-login' } }) });
+  await bundle();
+  expect(JSON.parse(read('run/k6-summary.json'))).toEqual({ setup_data: { token: 'REDACTEDXX' } });
+});
+
+test('says why it leaves out a file that is named like a secret', async () => {
+  write({ ...FILES, 'system.ts': "'conf/db_password'", 'conf/db_password': 'wonderland' });
+  expect((await bundle()).omissions.join()).toContain('`conf/db_password` (it may hold secrets)');
+});
+
 test('a damaged setup counts as none', async () => {
   write({ ...FILES, '.gameday/runs/one/setup/setup.json': '{}' });
   expect((await bundle()).omissions[0]).toContain('may have changed');

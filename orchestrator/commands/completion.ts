@@ -3,7 +3,7 @@
 import type { Command } from 'commander';
 import { EXIT, type ExitCode, FAULT_KINDS, GamedayError } from '../model/index.ts';
 import type { Cli } from './cli/cli.ts';
-import { type Context, print } from './cli/context.ts';
+import { type Context, printExport } from './cli/context.ts';
 
 const SHELLS = ['bash', 'zsh', 'fish'] as const;
 
@@ -31,7 +31,7 @@ async function completionCommand(context: Context, shell: string, program: Comma
   const [{ readAlerts }, { loadBenchmarks }] = await Promise.all([import('../inputs/index.ts'), import('./bench.ts')]);
   const alerts = [...(await readAlerts(context)).keys()];
   const benchmarks = Object.keys(await loadBenchmarks(context.root));
-  print(context, script(collectWords(program, { ...context, alerts, benchmarks })));
+  printExport(context, script(collectWords(program, { ...context, alerts, benchmarks })));
   return EXIT.pass;
 }
 

@@ -85,6 +85,11 @@ export function print(context: Context, text: string): void {
   context.terminal.stdout.write(`${text}\n`);
 }
 
+/** Prints a file for another program, such as rules for Prometheus. It is not masked, since a mask would change its meaning. */
+export function printExport(context: Context, text: string): void {
+  context.terminal.stdout.writeUnmasked(`${text}\n`);
+}
+
 /** Prints progress, a hint or a warning on stderr. */
 export function note(context: Context, text: string): void {
   context.terminal.stderr.write(`${withProgramNames(context, text)}\n`);

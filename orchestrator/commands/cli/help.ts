@@ -17,7 +17,7 @@ export function withHelp(program: Command, cli: Cli): Command {
   const width = () => Math.min(stdout.columns || WIDTH_DEFAULT, WIDTH_MAX);
   return program
     .configureOutput({
-      writeOut: (text) => stdout.writeHelp(text.replace(EXAMPLES, (lines) => withProgramNames(cli, lines))),
+      writeOut: (text) => stdout.writeUnmasked(text.replace(EXAMPLES, (lines) => withProgramNames(cli, lines))),
       writeErr: (text) => stderr.write(text),
       getOutHelpWidth: width,
       getErrHelpWidth: width,

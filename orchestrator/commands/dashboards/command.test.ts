@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { parse, parseAllDocuments } from 'yaml';
+import { forgetSecrets, knownSecrets } from '../../../basics/secrets/mask.ts';
 import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { configMaps } from '../../programs/grafana/config_maps.ts';
 import { commandLine, root } from '../testing/command_line.ts';
@@ -29,6 +30,13 @@ test("in the folder of a manifest, the export has that system's dashboard", asyn
   const keys = objectsIn(stdout).flatMap(({ data }) => Object.keys(data));
   expect(keys).toEqual(expect.arrayContaining(['gameday-overview.json', 'gameday-etcd.json']));
   expect(keys).not.toContain('gameday-kv.json');
+});
+
+test('a name that is also a password stays in the export', async () => {
+  knownSecrets().add('DB_PASSWORD', 'checkout');
+  const words = ['--format', 'configmaps', '--label', 'team=checkout'];
+  const { stdout } = await exported(...words).finally(forgetSecrets);
+  expect(stdout).toContain('team: checkout');
 });
 
 test('without a system, the ConfigMaps are those of the kustomization, and `kubectl apply` can take each', async () => {

@@ -14,7 +14,7 @@ import {
   sharedDashboardFiles,
   withDataSource,
 } from '../../programs/index.ts';
-import { type Context, note, pathWord, print } from '../cli/context.ts';
+import { type Context, note, pathWord, printExport } from '../cli/context.ts';
 import { manifestHere, oneSystem, type SystemFlags } from '../cli/system_choice.ts';
 
 export interface ExportFlags extends SystemFlags {
@@ -35,7 +35,7 @@ export async function exportCommand(context: Context, flags: ExportFlags): Promi
   if (read.problems.length > 0) throw new GamedayError('USAGE', `cannot export ${read.problems.join('\n')}`);
   const dashboards = read.dashboards.map((each) => (datasource ? withDataSource(each, datasource) : each));
   if (output === undefined) {
-    print(context, yamlOf(configMaps(dashboards, label)).trimEnd());
+    printExport(context, yamlOf(configMaps(dashboards, label)).trimEnd());
     return EXIT.pass;
   }
   const path = resolve(context.workingDirectory, output);

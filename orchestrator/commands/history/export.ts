@@ -2,9 +2,11 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { counted } from '../../../basics/counted.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
+import { recallRun } from '../../bundle/index.ts';
 import { EXIT, type ExitCode } from '../../model/index.ts';
 import { exportHistory, readConfinedRecord } from '../../run/index.ts';
-import { type Context, note, print } from '../cli/context.ts';
+import { type Context, note, printExport } from '../cli/context.ts';
 
 export interface ExportFlags {
   readonly format: 'edn' | 'json';
@@ -16,17 +18,18 @@ export async function exportCommand(context: Context, word: string | undefined, 
   const { signal } = context.signals;
   const directory = context.directories.find(word, context.workingDirectory);
   const record = await readConfinedRecord(directory);
+  recallRun({ root: context.root, record, directory });
   const { operations, lines: all, doubt } = await exportHistory(directory, record, flags.format, signal);
   let lines: string[] = [];
   for (const line of all) {
     if (lines.length === LINES_AT_ONCE) {
-      print(context, lines.join('\n'));
+      printExport(context, mask(lines.join('\n'), 'values'));
       lines = [];
       await setImmediate(undefined, { signal });
     }
     lines.push(line);
   }
-  print(context, lines.join('\n'));
+  printExport(context, mask(lines.join('\n'), 'values'));
   note(context, `exported ${counted(operations, 'operation')} of ${directory.id}`);
   if (doubt !== undefined) note(context, `the run has no result, so the export's is unknown: ${doubt}`);
   return EXIT.pass;

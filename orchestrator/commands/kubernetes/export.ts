@@ -6,7 +6,7 @@ import { scenarioLoader } from '../../inputs/index.ts';
 import { EXIT, type ExitCode, GamedayError } from '../../model/index.ts';
 import { parseEndpoint } from '../../programs/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
-import { type Context, note, print } from '../cli/context.ts';
+import { type Context, note, printExport } from '../cli/context.ts';
 
 export interface KubernetesExportFlags {
   readonly ci: boolean;
@@ -44,7 +44,7 @@ export async function kubernetesExportCommand(
     pods: flags.loadPods,
     prometheus,
   });
-  print(context, text.trimEnd());
+  printExport(context, text.trimEnd());
   for (const line of remarks) note(context, line);
   return EXIT.pass;
 }

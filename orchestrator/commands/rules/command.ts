@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { noteWritten } from '../../files/index.ts';
 import { type ExportRequest, exportSystemRules, scenarioLoader } from '../../inputs/index.ts';
 import { EXIT, type ExitCode, GamedayError } from '../../model/index.ts';
-import { type Context, note, print } from '../cli/context.ts';
+import { type Context, note, printExport } from '../cli/context.ts';
 import { contextOf, type SystemFlags } from '../cli/system_choice.ts';
 
 export interface ExportFlags extends SystemFlags, Omit<ExportRequest, 'objectives'> {
@@ -19,7 +19,7 @@ export async function exportCommand(command: Context, flags: ExportFlags): Promi
   const word = flags.system !== undefined && context.systems.names().includes(flags.system) ? flags.system : undefined;
   const manifest = await context.systems.manifest(word ?? scenario?.system ?? onlySystem(context));
   const { text, remarks } = await exportSystemRules(context, manifest, { ...flags, objectives: scenario?.objectives });
-  if (flags.output === undefined) print(context, text.trimEnd());
+  if (flags.output === undefined) printExport(context, text.trimEnd());
   else {
     const file = resolve(context.workingDirectory, flags.output);
     writeFileSync(file, text);
