@@ -40,7 +40,8 @@ export async function readProject(files: readonly string[], needed: readonly str
     if (!hasCode(error, 'COMPOSE')) throw error;
     if (error.details.reason === NOT_INSTALLED) return readPlainly(call.files, call.folder);
     // For a file that is no YAML or no Compose file, the plain reading has the better message.
-    if (/yaml: |validating |empty compose file|no such file/.test(error.message)) readPlainly(call.files, call.folder);
+    if (/yaml: |yaml load error|validating |empty compose file|no such file/.test(error.message))
+      readPlainly(call.files, call.folder);
     throw refusal(call, error.message);
   }
 }
