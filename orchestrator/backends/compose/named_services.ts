@@ -25,7 +25,7 @@ import { Addresses, portsToPublish } from './addresses.ts';
 import { withBaseImages } from './base_images.ts';
 import { containerCluster, labelledCluster } from './container_cluster.ts';
 import { containerCommands } from './container_commands.ts';
-import { claimCopy, placeInCache } from './copy_place.ts';
+import { type CopyPlace, claimCopy, placeInCache } from './copy_place.ts';
 import { assertLocalDocker } from './engine.ts';
 import { callsOf, openFront, readScript } from './front.ts';
 import { copySources } from './mounts/host_copies.ts';
@@ -93,6 +93,7 @@ async function startCopy(
   run: RunContext,
 ): Promise<Cluster> {
   const say = (text: string) => run.options.emit({ type: 'backend', label: 'compose', text });
+  const { signal } = options;
   const running = await runningContainers(layout, projectDirectory);
   const exposed = withRunningPorts(layout, running);
   // A project with labels keeps its published ports, and its load goes to those of the nodes.
@@ -102,23 +103,11 @@ async function startCopy(
   const reservation = await reservePorts(wanted.length);
   const publications = wanted.map((each, index) => ({ ...each, published: reservation.ports[index]! }));
   const place = claimCopy(run.journal.directory.path);
-  const redirect = new PortRedirect({
-    name: place.name,
-    layout: exposed,
-    publications,
-    running,
-    run,
-    signal: options.signal,
-  });
+  const redirect = new PortRedirect({ name: place.name, layout: exposed, publications, running, run, signal });
   let copy: RunningCopy | undefined;
   const remove = async () => {
     redirect.close();
-    copy?.events.close();
-    // A container whose log cannot be read must be removed all the same.
-    const limitMs = options.signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
-    await within(limitMs, 'saving the logs', async () => copy?.saveLogs()).catch(() => undefined);
-    const keepsImages = run.options.images?.kept?.name === place.name && !options.signal.aborted;
-    await removeCopy(place, { keepsImages });
+    await saveLogsAndRemove(copy, place, run, signal);
   };
   try {
     const filesPlace = isMounted(layout, place.folder) ? placeInCache(place) : place;
@@ -139,8 +128,7 @@ async function startCopy(
         await copy!.compose('build');
       });
     say(`starting ${listText(layout.started)} as the project ${place.name}`);
-    for (const folder of await copySources(mounts, filesPlace, options.signal))
-      say(`the copy of ${folder} starts empty`);
+    for (const folder of await copySources(mounts, filesPlace, signal)) say(`the copy of ${folder} starts empty`);
     await redirect.start(() => copy!.compose('create', '--no-build'));
     await reservation.release();
     await copy.compose('up', '--detach', '--no-build', '--no-recreate');
@@ -156,6 +144,20 @@ async function startCopy(
     await remove();
     throw error;
   }
+}
+
+async function saveLogsAndRemove(
+  copy: RunningCopy | undefined,
+  place: CopyPlace,
+  run: RunContext,
+  signal: AbortSignal,
+): Promise<void> {
+  copy?.events.close();
+  // A container whose log cannot be read must be removed all the same.
+  const limitMs = signal.aborted ? LOGS_MS.interrupted : LOGS_MS.normal;
+  await within(limitMs, 'saving the logs', async () => copy?.saveLogs()).catch(() => undefined);
+  const keepsImages = run.options.images?.kept?.name === place.name && !signal.aborted;
+  await removeCopy(place, { keepsImages });
 }
 
 async function readyCluster(
