@@ -11,10 +11,10 @@ const stagesOf = (...words: string[]) =>
     .filter((lane) => lane.length > 0);
 
 test('`npm test` begins with what needs no program, ends with the runs, and has no long test', () => {
-  expect(stagesOf('test')).toEqual([['lint', 'types', 'tools', 'rules'], ['unit', 'integration'], ['runs']]);
+  expect(stagesOf('test')).toEqual([['lint', 'types', 'integration', 'tools', 'rules'], ['unit'], ['runs']]);
 });
 
-test('nothing works beside the smoke run', () => {
+test('no other stage works beside the smoke run', () => {
   const phase = plan(root, ['test']).phases.find((lanes) => lanes.flat().some(({ name }) => name === 'runs'));
   expect(phase).toHaveLength(1);
   expect(stagesOf('test', join(root, 'tests/runs/smoke.integration.test.ts'))).toEqual([['tools'], ['runs']]);

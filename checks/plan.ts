@@ -63,7 +63,7 @@ export function plan(root: string, parameters: readonly string[]): Plan {
 
 function stageName({ kind, machine, programs, titles }: TestFile): string {
   if (machine === 'kubernetes') return 'kubernetes';
-  if (kind === 'integration' && programs.includes('k6')) return 'runs';
+  if (kind === 'integration' && programs.length > 0) return 'runs';
   const isAlone = machine === 'quiet-machine' || machine === 'fast-machine' || titles !== undefined;
   return isAlone ? 'alone' : kind;
 }
@@ -76,10 +76,12 @@ function arrange(files: readonly TestFile[], checks: Mode['checks']): Phase[] {
   const needed = [...files.flatMap(({ programs }) => programs), ...(checks.includes('rules') ? ['promtool'] : [])];
   const programs = PROGRAMS.filter((program) => needed.includes(program));
   const check = (stage: Stage): Lane => (checks.some((name) => name === stage.name) ? [stage] : []);
-  // Each lane begins with the stages that need no program.
+  const integration = tests('integration', (own) => together('integration', own, 4));
+  const builds = programs.length > 0 ? [tools(programs)] : [];
+  // The stages that need no program come first. The integration tests wait much of the time, so they run beside the unit tests.
   const short: Phase = [
-    [...check(lint), ...check(types), ...(programs.length > 0 ? [tools(programs)] : []), ...check(rules)],
-    [...tests('unit', unit), ...tests('integration', (own) => together('integration', own, 4))],
+    [...check(lint), ...check(types), ...integration, ...builds, ...check(rules)],
+    tests('unit', unit),
   ];
   // A run that waits for the processors is inconclusive, so runs begin when the builds and the unit tests have ended.
   const later: Lane = [

@@ -90,7 +90,7 @@ export const PROMISES: readonly ReadmePromise[] = [
   { quotes: ['The report puts'], guards: long('orchestrator/report/report') },
   {
     quotes: ['gameday list', 'gameday report', 'gameday open', 'gameday down'],
-    guards: [SMOKE],
+    guards: [SMOKE, { path: 'tests/runs/without_load.integration.test.ts' }],
   },
   {
     quotes: ['Correctness is checked, too'],

@@ -20,7 +20,9 @@ test('an unknown system is refused with the nearest name', async () => {
 
 test('an unknown stage is refused with the nearest name', async () => {
   const { code, output } = await check('--only', 'lnt');
-  expect(output).toContain('unknown stage "lnt": did you mean "lint"? There are: lint, types, tools, rules, unit,');
+  expect(output).toContain(
+    'unknown stage "lnt": did you mean "lint"? There are: lint, types, integration, tools, rules, unit,',
+  );
   expect(code).toBe(2);
 });
 

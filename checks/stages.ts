@@ -21,8 +21,9 @@ export const types: Stage = {
     const outputs: string[] = [];
     for (const project of projects) {
       onStep(project);
-      // Each further checker repeats much of the work.
-      const { code, output } = await processes.run(bin(root, 'tsc'), ['--noEmit', '--checkers', '2', '-p', project]);
+      // Each further checker repeats much of the work, and the unit tests keep the other cores busy.
+      const words = ['--noEmit', '--checkers', '1', '-p', project];
+      const { code, output } = await processes.run(bin(root, 'tsc'), words, undefined, { GOGC: '400' });
       if (code !== 0) outputs.push(output);
     }
     return { ok: outputs.length === 0, summary: counted(projects.length, 'project'), output: outputs.join('\n') };

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { PromApi } from '../../orchestrator/programs/prometheus/api.ts';
 import { judgeConfiguration, type Prometheus, startPrometheus } from '../../orchestrator/programs/prometheus/server.ts';
 import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
-import { Playground, portForUp } from '../../orchestrator/testing/cli.ts';
+import { Playground } from '../../orchestrator/testing/cli.ts';
 import { obtain } from '../../tools/obtain.ts';
 
 const playground = new Playground();
@@ -123,14 +123,17 @@ describe('a run without faults', () => {
   });
 });
 
-test('what cannot be run is one JSON document, too', async () => {
-  const { code, stdout: text } = await playground.run('run', 'kv/smok', '--json');
-  expect(code).toBe(2);
-  expect(JSON.parse(text)).toMatchObject({ exitCode: 2, error: { code: 'SCENARIO_UNKNOWN' } });
-});
+/** Each test gets its own copy of the run, so that they can run at the same time. */
+function testOnCopy(title: string, body: (copy: Playground) => Promise<void>): void {
+  test.concurrent(title, async () => {
+    const copy = new Playground();
+    cpSync(join(playground.directory, 'runs'), join(copy.directory, 'runs'), { recursive: true });
+    await body(copy).finally(() => copy.remove());
+  });
+}
 
 describe('afterwards', () => {
-  test('recheck comes to the same verdict', async () => {
+  testOnCopy('recheck comes to the same verdict', async (playground) => {
     const before = playground.record().verdict!;
     const { code, stdout: text, stderr: notes } = await playground.run('recheck', '--json');
     expect(code).toBe(0);
@@ -140,7 +143,7 @@ describe('afterwards', () => {
     expect(playground.processes()).toEqual([]);
   });
 
-  test('open serves the report until Ctrl-C', async () => {
+  testOnCopy('open serves the report until Ctrl-C', async (playground) => {
     const opened = playground.start('open');
     await opened.says('Press Ctrl-C to stop.');
     opened.signal('SIGINT');
@@ -150,7 +153,7 @@ describe('afterwards', () => {
     expect(playground.processes()).toEqual([]);
   });
 
-  test('it is listed, and compared with another run', async () => {
+  testOnCopy('it is listed, and compared with another run', async (playground) => {
     const other = join(playground.directory, 'other');
     cpSync(playground.runDirectory, other, { recursive: true });
     writeFileSync(join(other, 'run.json'), JSON.stringify({ ...playground.record(), seed: 8 }));
@@ -168,7 +171,7 @@ describe('afterwards', () => {
     rmSync(other, { recursive: true });
   });
 
-  test('a run whose series are gone is refused, and stays as it is', async () => {
+  testOnCopy('a run whose series are gone is refused, and stays as it is', async (playground) => {
     const before = playground.record();
     const copy = join(playground.directory, 'runs', '20990101T000000Z-copy-0000');
     cpSync(playground.runDirectory, copy, { recursive: true });
@@ -180,31 +183,12 @@ describe('afterwards', () => {
     rmSync(copy, { recursive: true });
   });
 
-  test('a directory that is no run is refused', async () => {
+  testOnCopy('a directory that is no run is refused', async (playground) => {
     const foreign = join(playground.directory, 'foreign');
     mkdirSync(foreign);
     writeFileSync(join(foreign, 'run.json'), '{"version": 1}');
     const { code, stderr: text } = await playground.run('report', foreign);
     expect(text).toContain('is not the record of a run');
     expect(code).toBe(2);
-  });
-});
-
-describe('a cluster that stays', () => {
-  test('is started, shown and ended', async () => {
-    const port = String(portForUp());
-    const up = await playground.run('up', 'kv', '--port', port);
-    const said = expect.stringContaining(`node 0  http://127.0.0.1:${port}`);
-    expect(up).toEqual({ code: 0, stdout: said, stderr: expect.any(String) });
-    const status = JSON.parse((await playground.run('status', 'kv', '--json')).stdout);
-    expect(status.systems[0].nodes.map((node: { ready: boolean }) => node.ready)).toEqual([true, true, true]);
-    expect(status.systems[0].nodes.flatMap((node: { roles: string[] }) => node.roles)).toEqual(['leader']);
-    const again = await playground.run('up', 'kv', '--port', port);
-    expect(again.stderr).toContain('kv is already running');
-    expect(again.code).toBe(4);
-    expect((await playground.run('down', 'kv')).stdout).toBe('stopped 3 processes\n');
-    expect((await playground.run('status', 'kv')).stdout).toMatch(
-      /^kv is not running: start it with `(npx )?gameday up kv`\n$/,
-    );
   });
 });
