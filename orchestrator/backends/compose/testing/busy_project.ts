@@ -27,7 +27,9 @@ const attributes = (path) => {
 };
 const view = {
   attributes: ['/uploads', '/uploads/link', '/uploads/old', '/data', '/bound', '/one.txt', '/missing'].map(attributes),
-  texts: ['/uploads/link', '/data/products', '/bound/old', '/run/secrets/key', '/motto'].map(read),
+  texts: ['/uploads/link', '/data/products', '/bound/old', '/motto'].map(read),
+  // The saved log would mask the secret itself.
+  digest: require('node:crypto').hash('sha256', read('/run/secrets/key')),
   memory: fs.statfsSync('/memory').type,
   mtu: read('/sys/class/net/eth0/mtu'),
 };
