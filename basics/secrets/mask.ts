@@ -34,22 +34,26 @@ export function forgetSecrets(): void {
  * stay. Call it before a text is escaped, shortened or compressed.
  */
 export function mask<Data>(data: Data, kind: TextKind = 'output'): Data {
-  return maskValue(data, kind, '') as Data;
+  return maskValue(data, kind, '', new Map()) as Data;
 }
 
-function maskValue(data: unknown, kind: TextKind, name: string): unknown {
+/** An object that occurs twice has one copy, since it may also be the key of a map. */
+function maskValue(data: unknown, kind: TextKind, name: string, copies: Map<object, object>): unknown {
   if (typeof data === 'string') return maskText(data, kind, name);
   if (typeof data !== 'object' || data === null) return data;
-  if (Array.isArray(data)) return data.map((item, index) => maskValue(item, kind, flagBefore(data, index)));
-  if (data instanceof Map) return new Map(maskValue([...data], kind, '') as [unknown, unknown][]);
-  if (data instanceof Set) return new Set(maskValue([...data], kind, '') as unknown[]);
+  if (Array.isArray(data)) return data.map((item, index) => maskValue(item, kind, flagBefore(data, index), copies));
+  if (data instanceof Map) return new Map(maskValue([...data], kind, '', copies) as [unknown, unknown][]);
+  if (data instanceof Set) return new Set(maskValue([...data], kind, '', copies) as unknown[]);
   if (ArrayBuffer.isView(data) || data instanceof Date || data instanceof RegExp) return data;
+  if (copies.has(data)) return copies.get(data);
   // A key that is a plain word is a field, on which the readers of the data rely.
   const entries = Object.entries(data).map(([key, value]) => [
     /^[a-z_]+$/i.test(key) ? key : maskText(key, kind, ''),
-    maskValue(value, kind, key),
+    maskValue(value, kind, key, copies),
   ]);
-  return Object.fromEntries(entries);
+  const copy = Object.fromEntries(entries);
+  copies.set(data, copy);
+  return copy;
 }
 
 function maskText(text: string, kind: TextKind, field: string): string {
