@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterAll, describe, jest, test } from '@jest/globals';
+import { forgetSecrets } from '../basics/secrets/mask.ts';
 
 export interface Suite {
   readonly root: string;
@@ -33,6 +34,7 @@ export async function declareSuite({ root, paths, postponedTitle }: Suite): Prom
       afterAll(() => {
         jest.restoreAllMocks();
         jest.useRealTimers();
+        forgetSecrets();
       });
     });
   }

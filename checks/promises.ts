@@ -108,7 +108,10 @@ export const PROMISES: readonly ReadmePromise[] = [
     quotes: ['Ctrl-C judges the run so far'],
     guards: [...long('tests/runs/soak_end'), ...long('tests/runs/interruption', 'SIGTERM while a link is cut')],
   },
-  { quotes: ['gameday report --bundle'], guards: long('tests/runs/bundle') },
+  {
+    quotes: ['gameday report --bundle'],
+    guards: [...long('tests/runs/bundle'), ...long('tests/runs/secrets_engines', 'a run of a Compose project')],
+  },
   {
     quotes: ['gameday watch', 'turns red when a forbidden alert fires'],
     guards: [...long('orchestrator/commands/watch/command'), ...long('orchestrator/report/live/page', 'turns red')],

@@ -12,7 +12,12 @@ const ENDING = '.suite.mjs';
 /** The title of the placeholder for a file that a suite cannot import. */
 const POSTPONED = 'runs outside the suite';
 /** A file that does one of these would affect the other files of a suite. */
-const SHARED_STATE = [/^jest\./m, /\bjest\.\w*mock(Module)?\(/, /\bprocess\.env\S* = /, /\bassign\(process\.env\b/];
+const SHARED_STATE = [
+  /^jest\./m,
+  /\bjest\.\w*[mM]ock(Module)?\(/,
+  /\bprocess\.env\S* [?|]*= /,
+  /\b(assign\(|delete )process\.env\b/,
+];
 
 /** Runs test files in suites, and then those that need a context of their own. */
 export async function runInSuites(

@@ -8,7 +8,8 @@ import { join } from 'node:path';
 /** The package managers, each with its packages of the libraries that a minimal installation may lack. */
 const APT = {
   program: 'usr/bin/apt-get',
-  command: 'apt-get install',
+  // The image of a container has no lists of packages.
+  command: 'apt-get update && apt-get install',
   packages: { 'libatomic.so.1': 'libatomic1', 'libstdc++.so.6': 'libstdc++6', 'libgcc_s.so.1': 'libgcc-s1' },
 };
 const RPM_PACKAGES = { 'libatomic.so.1': 'libatomic', 'libstdc++.so.6': 'libstdc++', 'libgcc_s.so.1': 'libgcc' };
@@ -85,7 +86,10 @@ function explainOldSystem(path, text) {
 function howToInstall(library, root) {
   const installer = INSTALLERS.find(({ program }) => existsSync(join(root, program)));
   const name = installer?.packages[library];
-  if (name !== undefined) return `run "${process.getuid?.() === 0 ? '' : 'sudo '}${installer.command} ${name}"`;
+  if (name !== undefined) {
+    const sudo = process.getuid?.() === 0 ? '' : 'sudo ';
+    return `run "${sudo}${installer.command.replace('&& ', `&& ${sudo}`)} ${name}"`;
+  }
   const inDebian = debianPackageOf(library);
   return `install the package that has ${library}${inDebian ? ` (${inDebian} in Debian and Ubuntu)` : ''}`;
 }

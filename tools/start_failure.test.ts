@@ -13,7 +13,12 @@ const older = (...versions: string[]) => ({
 });
 
 test.each<[string, string, Symptoms, RegExp]>([
-  ['Debian', 'usr/bin/apt-get', lacks('libatomic.so.1'), /library libatomic.so.1.*apt-get install libatomic1"$/],
+  [
+    'Debian',
+    'usr/bin/apt-get',
+    lacks('libatomic.so.1'),
+    /library libatomic.so.1.*apt-get update && (sudo )?apt-get install libatomic1"$/,
+  ],
   ['Fedora', 'usr/bin/dnf', lacks('libstdc++.so.6'), /dnf install libstdc\+\+"$/],
   ['an unknown library', 'usr/bin/apt-get', lacks('libaio.so.1'), /install the package that has libaio.so.1$/],
   ['an old glibc', 'other', older('GLIBC_2.28', 'GLIBC_2.9', 'GLIBCXX_3.4.21'), /needs glibc 2.28,.*newer release/],

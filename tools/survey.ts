@@ -82,9 +82,14 @@ async function waysTo(distribution: Distribution, surroundings: Surroundings, cl
 async function wayToBuild(distribution: GoDistribution, surroundings: Surroundings, { conda }: Clients): Promise<Way> {
   // Inside the module, Go might download a toolchain.
   const { version } = needOfModule(moduleOf(distribution));
-  const go = await findGo({ version }, { surroundings, signal: new AbortController().signal });
+  const context = { surroundings, signal: new AbortController().signal };
+  const go = await findGo({ version }, context);
   if (typeof go !== 'string') return { text: `build it with ${go.path}, which takes minutes`, isOpen: true };
   if (conda) return { text: 'build it with Go from conda-forge, which takes minutes', isOpen: true };
+  // From 1.21 on, Go fetches the toolchain that a module asks for.
+  const older = await findGo({ version: '1.21' }, context);
+  if (typeof older !== 'string' && surroundings.environment.GOTOOLCHAIN !== 'local')
+    return { text: `build it with ${older.path}, which first has to download Go ${version}`, isOpen: true };
   return { text: `install Go ${version} or later (https://go.dev/dl) to build it`, isOpen: false };
 }
 

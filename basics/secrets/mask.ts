@@ -4,7 +4,7 @@
  * A mask is as long as its secret, because the times of log lines are stored by byte offset. It is also a valid
  * password, so a server and a client that shared one still do.
  */
-import type { TextKind } from './secret_patterns.ts';
+import { isSecretName, type TextKind } from './secret_patterns.ts';
 import { flagBefore, Secrets } from './secrets.ts';
 
 /** The secrets belong to the process, as its terminal does: any message may quote any input that was read. */
@@ -30,27 +30,37 @@ export function forgetSecrets(): void {
 }
 
 /**
- * Returns a text without its secrets, or a copy of data in which each text is masked. Numbers and the names of fields
- * stay. Call it before a text is escaped, shortened or compressed.
+ * Returns a text without its secrets, or a copy of data in which each text is masked. The names of fields stay.
+ * Call it before a text is escaped, shortened or compressed.
  */
 export function mask<Data>(data: Data, kind: TextKind = 'output'): Data {
   return maskValue(data, kind, '', new Map()) as Data;
 }
 
+/** Whether a stored text may have lost a secret to a mask. */
+export function hasMask(text: string): boolean {
+  return /REDACTED|\b(X+|9{4,})\b/.test(text);
+}
+
 /** An object that occurs twice has one copy, since it may also be the key of a map. */
 function maskValue(data: unknown, kind: TextKind, name: string, copies: Map<object, object>): unknown {
   if (typeof data === 'string') return maskText(data, kind, name);
+  if (Number.isSafeInteger(data) && kind === 'message' && isSecretName(name))
+    return Number(maskText(String(data), kind, name));
   if (typeof data !== 'object' || data === null) return data;
-  if (Array.isArray(data)) return data.map((item, index) => maskValue(item, kind, flagBefore(data, index), copies));
+  if (Array.isArray(data))
+    return data.map((item, index) => maskValue(item, kind, flagBefore(data, index) || name, copies));
   if (data instanceof Map) return new Map(maskValue([...data], kind, '', copies) as [unknown, unknown][]);
   if (data instanceof Set) return new Set(maskValue([...data], kind, '', copies) as unknown[]);
   if (ArrayBuffer.isView(data) || data instanceof Date || data instanceof RegExp) return data;
   if (copies.has(data)) return copies.get(data);
-  // A key that is a plain word is a field, on which the readers of the data rely.
-  const entries = Object.entries(data).map(([key, value]) => [
-    /^[a-z_]+$/i.test(key) ? key : maskText(key, kind, ''),
-    maskValue(value, kind, key, copies),
-  ]);
+  const entries = new Map<string, unknown>();
+  for (const [key, value] of Object.entries(data)) {
+    // A key that is a plain word is a field, on which the readers of the data rely.
+    const masked = /^[a-z_]+$/i.test(key) ? key : maskText(key, kind, '');
+    // Two keys may differ only in their secrets.
+    entries.set(entries.has(masked) ? `${masked} (${entries.size})` : masked, maskValue(value, kind, key, copies));
+  }
   const copy = Object.fromEntries(entries);
   copies.set(data, copy);
   return copy;
@@ -63,11 +73,18 @@ function maskText(text: string, kind: TextKind, field: string): string {
   for (const { name, value, at } of found) {
     const end = masked.length;
     if (at + value.length <= end) continue;
-    masked += text.slice(end, at) + maskOf(value).slice(Math.max(0, end - at));
+    const ending = kind === 'values' ? endingOf(secrets.ordinalOf(value)) : '';
+    const whole = maskOf(value).slice(0, value.length - ending.length) + ending;
+    masked += text.slice(end, at) + whole.slice(Math.max(0, end - at));
     if (name !== '') secrets.masked.add(name);
     if (secrets.isCommon(value)) secrets.common.add(name);
   }
   return masked + text.slice(masked.length);
+}
+
+/** Keeps the different values of a history apart. It has no 9, since that is the mask of a digit. */
+function endingOf(ordinal: number): string {
+  return ordinal === 0 ? '' : ordinal.toString(9);
 }
 
 function maskOf(value: string): string {

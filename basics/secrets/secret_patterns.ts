@@ -2,7 +2,7 @@
 
 /**
  * The kind of a text decides which forms count as a secret, besides the values that are known.
- * - `values`: none. In a history, masks would make different values equal.
+ * - `values`: none. This is for a history, so different secrets also get different masks.
  * - `output`: only those that leave no doubt, such as a password in a URL. This is for Gameday's own text.
  * - `code`: also settings with a quoted value. A word without quotes is a variable.
  * - `message`: also `password=…`. This is for what other programs log.
@@ -109,6 +109,11 @@ const OF_SERVERS: readonly Pattern[] = [
   ),
   pattern(String.raw`set[_-]header [\w-]{0,40}${NAME} +["']?${BARE}`, 'a header'),
   pattern(`(?:client-key-data|initial_management)${THEN}${GENERATED}`),
+  pattern(String.raw`htpasswd(?: -\w+)* -\w*b\w*(?: -\w+)*(?: [^\s>|;&]+){1,2} ["']?(?![>|&])${BARE}`),
+  pattern(String.raw`\bmc (?:alias set|config host add) \S+ \S+ \S+ ["']?${BARE}`, 'a password of MinIO'),
+  variablePattern(String.raw`\bldap(?:search|add|modify|delete|whoami)[^\n;&|]{0,200}?[ "']-w${THEN}${BARE}`),
+  pattern(String.raw`^\[admins\]\r?\n[\w.@-]+ *= *${BARE}`, 'a password of CouchDB'),
+  pattern(String.raw`(?:routing|service)_key${THEN}(?<value>[a-z\d]{32})\b`, 'a key of PagerDuty'),
   // The gossip key of Consul and Nomad.
   pattern(String.raw`\bencrypt${THEN}(?<value>[\w+/]{22,43}==?)`),
 ];
@@ -189,7 +194,7 @@ const HINT = new RegExp(
     String.raw`pass|pw|secret|token|credential|cookie|auth|bearer|encrypt|digest|identified|key(?<=[\w.-]key|private key)`,
     String.raw`@(?<=:\S{1,800})|sig(?:nature)?=|gh[opsu]_|_pat_|glpat-|xox|k_live|k_test|akia|eyj|hooks\.|s[uao][a-z2-7]{56}`,
     String.raw`user [\w.:@-]+ ${ACL_RULE}|user[._]info|LoginModule|curl |etcdctl|mqctl|initial_man|-[ap](?<=[ "']..)|b64|btoa|base64`,
-    String.raw`:[\d*]+:[\w*-]+:[\w*.@-]+:`,
+    String.raw`:[\d*]+:[\w*-]+:[\w*.@-]+:|mc alias|mc config|ldap|\[admins`,
   ].join('|'),
   'gi',
 );

@@ -93,6 +93,11 @@ test.each([
   'keytool -storepass %',
   'openssl rsa -passin pass:%',
   'curl -su elastic:% localhost',
+  'htpasswd -bc /etc/nginx/users admin %',
+  'htpasswd -Bbn admin % > users',
+  'mc alias set local http://minio:9000 admin %',
+  'ldapsearch -x -D cn=admin -w % -b dc=shop',
+  '[admins]\nadmin = %',
 ])('the secret in %j is masked there, and wherever else it turns up', (form) => {
   const text = form.replace('%', VALUE);
   const secrets = knownSecrets();
@@ -105,6 +110,7 @@ test.each([
   ['text', 'initdb --auth scram-sha-256 --no-password orders'],
   ['text', 'docker run --user app:staff -p 27017:27017'],
   ['message', 'user_id="17" user ann logged in >home'],
+  ['message', 'stale fencing token=41233, current token=41234'],
   ['message', 'wrong password: permission denied'],
   ['output', '--token needs a value; up{token=~"a"}'],
   ['output', 'has_token==0 or up{token=~\\"a\\"}'],
@@ -192,12 +198,16 @@ test.each(['a', 'an', 'ann'])('the Base64 of %s and a password is masked, and te
   expect(mask(VALUE)).toBe('REDACTEDX');
 });
 
-test.each(['1', 'pass', 'postgres', 'inconclusive', 'orders-db', 'shopuser', '123456', 'segment'])(
+test.each(['1', 'pass', 'postgres', 'cassandra', 'inconclusive', 'orders-db', 'shopuser', '123456', 'segment'])(
   'the password %s leaves names, numbers and results as they are',
   (password) => {
     knownSecrets().learnVariables({ DB_PASSWORD: password, DB_USER: 'shopuser' });
     knownSecrets().keepReadable(['orders-db']);
-    const data = { results: ['pass', 'inconclusive'], segment: 123456, text: 'orders-db-1 postgres shopuser 0.123456' };
+    const data = {
+      results: ['pass', 'inconclusive'],
+      segment: 123456,
+      text: 'orders-db-1 postgres cassandra-driver shopuser 0.123456',
+    };
     expect(mask(data)).toEqual(data);
     expect(JSON.parse(mask(JSON.stringify(data), 'values'))).toEqual(data);
   },
@@ -224,5 +234,35 @@ test('a declared setting is a secret as a variable, as a flag and in a file', ()
   secrets.learnVariables({ JOIN_CODE: 'one1' });
   secrets.learnWords(['--join-code', 'second2']);
   secrets.learnText('port 80\njoin_code third33');
-  expect(mask('one1 second2 third33 join_code=other')).toBe('XXXX XXXXXXX XXXXXXX join_code=XXXXX');
+  expect(mask('one1 second2 third33 join_code=other', 'message')).toBe('XXXX XXXXXXX XXXXXXX join_code=XXXXX');
+});
+
+test("a declared name leaves Gameday's own fields, flags and labels as they are", () => {
+  for (const name of ['SEED', 'code', '--key']) knownSecrets().declareSetting(name);
+  const data = { code: 'USAGE', key: 'k1', repeat: 'gameday run --seed 1234567890', expr: 'a_total{code="5.."}' };
+  expect([mask(data), mask(data, 'values')]).toEqual([data, data]);
+});
+
+test('the values of a history stay equal or different', () => {
+  const accounts = Array.from({ length: 30 }, (_, index) => `account-${index + 10}`);
+  for (const account of accounts) knownSecrets().learnVariables({ FROM_KEY: account });
+  const masks = mask(accounts, 'values');
+  expect(new Set(masks).size).toBe(30);
+  expect(masks.filter((each) => !/^REDACTED\w\w$/.test(each))).toEqual([]);
+  expect(mask(accounts.toReversed(), 'values')).toEqual(masks.toReversed());
+});
+
+test('lists and numbers are masked by the names of their fields', () => {
+  const masked = mask({ token: [VALUE], password: 12345678, count: 12345678 }, 'message');
+  expect(masked).toEqual({ token: ['REDACTEDX'], password: 99999999, count: 12345678 });
+});
+
+test('keys that differ only in a secret keep their entries', () => {
+  expect(mask({ '/?token=aaaa': 1, '/?token=bbbb': 2 })).toEqual({ '/?token=XXXX': 1, '/?token=XXXX (1)': 2 });
+});
+
+test('an object still finds its entry in a map', () => {
+  const criterion = { alert: 'Slow' };
+  const { criteria, charts } = mask({ criteria: [criterion], charts: new Map([[criterion, 'chart']]) });
+  expect(charts.get(criteria[0]!)).toBe('chart');
 });

@@ -16,9 +16,10 @@ import { PREFIX_LENGTH, ValueSearch } from './value_search.ts';
 export const CLUSTER_SECRET = /gdsecret[0-9a-f]{32}/g;
 /** A shorter value would match by chance. */
 const SEARCHED_LENGTH_MIN = 6;
-/** Usual placeholders, and the words of Gameday's own results. */
+/** Usual placeholders, the servers whose names serve as default passwords, and the words of Gameday's own results. */
 const COMMON_WORDS = `password secret default example required optional string enabled disabled localhost 127.0.0.1
-  postgresql database server client cluster service system primary replica master leader follower development production
+  postgresql mariadb mongodb cassandra clickhouse couchdb elasticsearch influxdb keycloak rabbitmq valkey zookeeper
+  database server client cluster service system primary replica master leader follower development production
   gameday prometheus grafana docker compose processes kubernetes elsewhere simulator testing passed failed failure
   inconclusive expected skipped silent pending firing unknown timeout warning critical starting loading settling
   stopping judging running stopped restart partition recovery safety register requests latency history report`;
@@ -46,6 +47,7 @@ export class Secrets {
   readonly #searches = [this.#search];
   readonly #patterns: Pattern[] = [];
   readonly #done = new Set<string>();
+  readonly #ordinals = new Map<string, number>();
   #readableText = COMMON_WORDS;
 
   /** Returns true the first time that it gets a key, so that costly work, such as reading a file, is done once. */
@@ -147,9 +149,15 @@ export class Secrets {
   find(text: string, kind: TextKind, name = ''): FoundSecret[] {
     // In Gameday's own text, a word after `--token` is a secret only if it was learnt as one.
     const isTaken = (value: string) => (kind === 'output' ? this.#values.has(value) : mayBeSecret(value));
-    if (name !== '' && (this.#isDeclared(name) || (isTaken(text) && isSecretName(name))))
-      return [{ name, value: text, at: 0 }];
-    const found = findSecrets(text, kind, this.#patterns).concat(clusterSecrets(text));
+    // Gameday's own fields, flags and labels may have a declared name, such as `seed` or `code`.
+    const isOwnText = kind === 'output' || kind === 'values';
+    const fitsDeclared = (value: string) => !isOwnText || this.#values.has(value) || looksRandom(value);
+    const isSecretField = () => (this.#isDeclared(name) ? fitsDeclared(text) : isTaken(text) && isSecretName(name));
+    if (name !== '' && isSecretField()) return [{ name, value: text, at: 0 }];
+    const found = findSecrets(text, kind, this.#patterns)
+      .filter((match) => !this.settings.has(match.name) || isSecretName(match.name) || fitsDeclared(match.value))
+      .filter((match) => this.#values.has(match.value) || !isFencingToken(match))
+      .concat(clusterSecrets(text));
     const addLearnt = (matches: Iterable<FoundSecret>) => {
       for (const match of matches)
         if (standsAlone(match, text, kind) && !this.#isReadable(match.value)) found.push(match);
@@ -157,6 +165,12 @@ export class Secrets {
     for (const search of this.#searches) addLearnt(search.find(text));
     if (text.includes('…')) addLearnt(this.#cutOff(text));
     return kind === 'output' ? found.concat(findSecrets(text, 'message').filter(({ value }) => isTaken(value))) : found;
+  }
+
+  /** Numbers the values in the order in which they are first asked for. */
+  ordinalOf(value: string): number {
+    if (!this.#ordinals.has(value)) this.#ordinals.set(value, this.#ordinals.size);
+    return this.#ordinals.get(value)!;
   }
 
   isCommon(value: string): boolean {
@@ -207,6 +221,11 @@ export function flagBefore(words: readonly unknown[], index: number): string {
 /** `--join-code` and `JOIN_CODE` are the same setting. */
 function settingOf(name: string): string {
   return name.replace(/^-+/, '').replaceAll('-', '_').toLowerCase();
+}
+
+/** A token that is a plain number is most likely that of a lock, and evidence in a log. */
+function isFencingToken({ name, value }: FoundSecret): boolean {
+  return /^(fenc\w*|lock_?|lease_?)?token$/i.test(name) && /^\d{1,11}$/.test(value);
 }
 
 function clusterSecrets(text: string): FoundSecret[] {

@@ -1,8 +1,9 @@
 /** Copies what `gameday open` and `gameday recheck` need of a run, in a form that survives an upload as an artifact. */
-import { chmodSync, copyFileSync, lstatSync, mkdirSync, readdirSync, statSync } from 'node:fs';
+import { chmodSync, copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { parse } from 'yaml';
 import { mask } from '../../basics/secrets/mask.ts';
-import { jsonOrUndefined, recallSecrets } from '../files/index.ts';
+import { jsonOrUndefined, orUndefined, recallSecrets } from '../files/index.ts';
 import { RUN_FILES, type RunRecord } from '../model/index.ts';
 import { copyMasked } from './masked_file.ts';
 import { secretsInLabels } from './stored_labels.ts';
@@ -44,13 +45,10 @@ export async function copyRun(directory: string, reports: string): Promise<Copie
     warnings.push(
       `the logs and data of ${id} are left out, because its .secret-digests files cannot be read: check their owner`,
     );
-  const inLabels = isTooLarge ? [] : secretsInLabels(join(directory, RUN_FILES.tsdb));
-  if (inLabels.length > 0)
-    warnings.push(
-      `the series of ${id} are left out, because a label has a secret (${inLabels.join(', ')}): keep it out of labels, and give a request with a secret in its URL a \`name\` tag`,
-    );
+  const obstacle = isTooLarge ? undefined : obstacleToSeries(directory, data);
+  if (obstacle !== undefined) warnings.push(`the series of ${id} are left out, because ${obstacle}`);
   const isSeries = (file: string) => file.startsWith(RUN_FILES.tsdb);
-  const copied = isTooLarge ? [] : data.filter((file) => inLabels.length === 0 || !isSeries(file));
+  const copied = isTooLarge ? [] : data.filter((file) => obstacle === undefined || !isSeries(file));
   for (const file of [...filesOf(REPORTS), ...copied]) {
     if (REFUSED.test(file)) {
       warnings.push(`${JSON.stringify(file)} of ${id} is left out: a path in an artifact cannot have any of "<>:|*?`);
@@ -64,6 +62,28 @@ export async function copyRun(directory: string, reports: string): Promise<Copie
     chmodSync(copy, 0o644);
   }
   return { record, hasData: copied.some(isSeries), warnings };
+}
+
+/** Says why the series cannot go into the copy: they hold a secret, or `recheck` would judge them by a masked expression. */
+function obstacleToSeries(directory: string, files: readonly string[]): string | undefined {
+  const inLabels = secretsInLabels(join(directory, RUN_FILES.tsdb));
+  if (inLabels.length > 0)
+    return `a label has a secret (${inLabels.join(', ')}): keep it out of labels, and give a request with a secret in its URL a \`name\` tag`;
+  const changed = files
+    .filter((file) => file.startsWith(RUN_FILES.prometheus))
+    .flatMap((file) => expressionsIn(join(directory, file)))
+    .find((expression) => mask(expression) !== expression);
+  return changed && `a rule seems to have a secret, and would judge differently with its mask: ${mask(changed)}`;
+}
+
+function expressionsIn(file: string): string[] {
+  const expressions: string[] = [];
+  const collect = (key: unknown, value: unknown) => {
+    if (key === 'expr') expressions.push(String(value));
+    return value;
+  };
+  orUndefined(() => parse(readFileSync(file, 'utf8'), collect));
+  return expressions;
 }
 
 /** The regular files at or below `path`, relative to `directory`. A link is not followed. */

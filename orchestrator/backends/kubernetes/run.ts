@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../../../basics/message_of.ts';
-import { mask } from '../../../basics/secrets/mask.ts';
+import { knownSecrets, mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { plannedOperations } from '../../../loadtests/profiles.ts';
 import { yamlOf } from '../../files/index.ts';
@@ -93,6 +93,8 @@ class KubernetesRun {
     const { context, version } = this.#destination;
     const { namespace } = this.#kubectl;
     const { image } = templateOf(find(this.#objects, 'Pod', RUNNER)!)!.spec.containers[0]!;
+    // `down --all` finds the pods of a killed run by these names in its record.
+    knownSecrets().keepReadable([context, namespace, claim.cleanUp, ...Object.values(claim.owned)]);
     const kubernetes = { context, namespace, image, overlay: this.#overlay, version };
     const note = (now: KubernetesRecord) => journal.update({ kubernetes: now, backendFacts: kubernetesFacts(now) });
     note({ ...kubernetes, cleanUp: claim.cleanUp, owned: claim.owned });

@@ -29,7 +29,7 @@ export function learnScenario(scenario: Scenario, manifest: SystemManifest, home
   const secrets = knownSecrets();
   secrets.keepReadable([
     ...[home, id, system, load.script, load.workload, manifest.metrics?.job],
-    ...manifest.files.rules,
+    ...Object.values(manifest.files).flat(),
     ...groupsOf(manifest).map(({ name }) => name),
     ...criteria.map(({ alert }) => alert),
     ...faults.flatMap(({ name, kind }) => [name, kind]),

@@ -44,6 +44,16 @@ test('OwnCheckerFailed fires for a finding, which the terminal, the report and r
   expect((await playground.run('recheck')).stderr).toContain('`ownCheckers` were not run again');
 });
 
+test('recheck keeps the verdict if an own checker depends on a masked parameter', async () => {
+  const flags = system(`parameters: { ...base.parameters, token: { default: 'first' } },
+    ownCheckers: { mode: ({ parameters }) => (parameters.token === 'monotonic' ? [] : ['wrong mode']) }`);
+  expect(await playground.run('run', 'only', ...flags, '--set', 'token=monotonic')).toMatchObject({ code: 0 });
+  expect(await playground.run('recheck', ...flags)).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('the parameter token is masked'),
+  });
+});
+
 test('a run whose own checker throws does not pass', async () => {
   const flags = system("ownCheckers: { broken() { throw new Error('no such row'); } }");
   const { code } = await playground.run('run', 'only', ...flags);

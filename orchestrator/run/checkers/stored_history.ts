@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ENTRY_MODELS } from '../../../api/checkers.ts';
+import { hasMask } from '../../../basics/secrets/mask.ts';
 import type { Tally } from '../../../checkers/index.ts';
 import { finalEntries, type History, type NodeEntries } from '../../../checkers/index.ts';
 import { CHECKERS, readRunHistory, recordedResult } from '../../inputs/index.ts';
@@ -81,6 +82,12 @@ export async function recheckHistory(
     const recorded = recordedResult(record.checkers, checker);
     const { found } = checker.tally(again);
     const compared = compare(checker.tally(again), checker.tally(recorded));
+    const masked = Object.entries(own?.parameters ?? {}).find(([, value]) => hasMask(value));
+    if (checker.field !== undefined && masked !== undefined && !compared.same) {
+      const text = `the manifest's \`${checker.field}\` cannot be run again: the parameter ${masked[0]} is masked`;
+      results.push({ text, same: false });
+      continue;
+    }
     const completed = { [checker.name]: Object.assign({}, again, recorded) };
     results.push(compared.same && found > 0 ? { ...compared, completed } : compared);
   }
