@@ -31,9 +31,9 @@ import { callsOf, openFront, readScript } from './front.ts';
 import { copySources } from './mounts/host_copies.ts';
 import { isMounted, OwnMounts } from './mounts/own_mounts.ts';
 import { ownCopy, serviceOfReplica } from './own_copy.ts';
-import { assertBuildsStayApart, outsideReach, unguardedServices } from './reach/outside.ts';
+import { assertBuildsStayApart, outsideReach } from './reach/outside.ts';
 import { PortRedirect } from './reach/redirect.ts';
-import { runningContainers, withRunningPorts } from './reach/running_original.ts';
+import { assertOffHostNetwork, runningContainers, withRunningPorts } from './reach/running_original.ts';
 import { expectationsOf, type Needed, succeeds, untilContainersReady } from './readiness.ts';
 import { removeCopy } from './removal.ts';
 import { RunningCopy } from './running_copy.ts';
@@ -118,9 +118,9 @@ async function startCopy(
     const onEventsLost = () => run.journal.update({ inconclusive: [...run.journal.record.inconclusive, EVENTS_LOST] });
     copy = new RunningCopy(project, place, { ...options, projectDirectory, onEventsLost });
     const built = Object.keys(project.services).filter((name) => project.services[name]!.build !== undefined);
+    assertOffHostNetwork(running, layout);
     assertBuildsStayApart(exposed, built, running);
-    for (const message of [...outsideReach(exposed, mounts), ...unguardedServices(layout, running)])
-      run.options.emit({ type: 'warning', message });
+    for (const message of outsideReach(exposed, mounts)) run.options.emit({ type: 'warning', message });
     if (built.length > 0)
       await obtainImages(place, run.options.images, async () => {
         say(`building ${listText(built)}`);

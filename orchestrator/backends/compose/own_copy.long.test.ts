@@ -13,7 +13,7 @@ import { freePort } from '../../programs/process/ports.ts';
 import { Playground } from '../../testing/cli.ts';
 import { placeInCache } from './copy_place.ts';
 import { writeBusyProject } from './testing/busy_project.ts';
-import { describeWithDocker, docker, importEmptyImage, works } from './testing/docker.ts';
+import { describeWithDocker, docker, importEmptyImage, SYSTEM_MOUNTS, works } from './testing/docker.ts';
 import { specifiedKeys } from './testing/specification.ts';
 
 const NAME = `busy-${randomBytes(4).toString('hex')}`;
@@ -186,6 +186,16 @@ describeWithDocker('the copy of a project', () => {
       const { code, stdout, stderr } = await playground.run('run', ...scenario('load'));
       fs.rmSync(join(shop, 'compose.override.yaml'));
       expect((stdout + stderr).replaceAll(/\s+/g, ' ')).toContain(`the build of api can reach it at localhost:${PORT}`);
+      expect(code).toBe(4);
+    });
+
+    test("is refused while a service of the original runs in the host's network", async () => {
+      const labels = [`project=${NAME}`, 'service=db'].map((label) => `--label=com.docker.compose.${label}`);
+      const mounts = SYSTEM_MOUNTS.map((mount) => `--volume=${mount}`);
+      const container = docker(['run', '-d', '--network=host', ...labels, ...mounts, NAME, '/usr/bin/sleep', '300']);
+      const { code, stdout, stderr } = await playground.run('run', ...scenario('load'));
+      docker(['rm', '--force', container.trim()]);
+      expect((stdout + stderr).replaceAll(/\s+/g, ' ')).toMatch(/runs with `network_mode: host`.*docker compose stop/);
       expect(code).toBe(4);
     });
 

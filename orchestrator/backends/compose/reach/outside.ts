@@ -27,13 +27,6 @@ export function outsideReach(layout: Layout, { sockets }: Pick<OwnMounts, 'socke
   });
 }
 
-/** Returns a sentence for each service that the original runs in the host's network, where it publishes no port to redirect. */
-export function unguardedServices({ started }: Layout, running: readonly RunningContainer[]): string[] {
-  return running
-    .filter(({ service = '', isOnHostNetwork }) => isOnHostNetwork && started.includes(service))
-    .map(({ name }) => `the copy can reach your own ${name}, which has \`network_mode: host\`: stop it to be safe`);
-}
-
 /** A build runs outside the copy's networks, where nothing is redirected. Throws COMPOSE if one names a running service. */
 export function assertBuildsStayApart(
   { project }: Layout,

@@ -77,6 +77,13 @@ export function assertServicesStopped(running: readonly RunningContainer[], { st
   if (twin !== undefined) throw stopFirst(`the container ${twin.name} runs, and its copy needs the same addresses`);
 }
 
+/** A container in the host's network publishes no port, so there is none to redirect. Throws COMPOSE. */
+export function assertOffHostNetwork(running: readonly RunningContainer[], { started }: Layout): void {
+  const twin = running.find(({ service = '', isOnHostNetwork }) => isOnHostNetwork && started.includes(service));
+  if (twin !== undefined)
+    throw stopFirst(`the container ${twin.name} runs with \`network_mode: host\`, where the copy could reach it`);
+}
+
 function stopFirst(message: string): GamedayError {
   return new GamedayError('COMPOSE', message, { hint: 'stop your stack for the run: `docker compose stop`' });
 }
