@@ -11,6 +11,8 @@ import { addResults, type StageContext, type StageResult } from './stage.ts';
 const ENDING = '.suite.mjs';
 /** The title of the placeholder for a file that a suite cannot import. */
 const POSTPONED = 'runs outside the suite';
+/** Each of these folders is a suite. The others import much of the same code, and share one. */
+const FOLDERS = ['basics', 'checkers', 'orchestrator', 'services'];
 /** A file that does one of these would affect the other files of a suite. */
 const SHARED_STATE = [
   /^jest\./m,
@@ -46,9 +48,9 @@ export function canShareContext(source: string): boolean {
   return !SHARED_STATE.some((pattern) => pattern.test(source));
 }
 
-/** Groups files by room, by system, or else by top-level folder. A single file needs no suite. */
+/** Groups files by their top-level folder. A single file needs no suite. */
 export function groupIntoSuites(paths: readonly string[]): Map<string, string[]> {
-  const folderOf = (path: string) => /^(?:(?:orchestrator|services)\/)?[^/]+/.exec(path)![0];
+  const folderOf = (path: string) => FOLDERS.find((folder) => path.startsWith(`${folder}/`)) ?? 'others';
   return new Map([...Map.groupBy(paths, folderOf)].filter(([, files]) => files.length > 1));
 }
 
@@ -64,7 +66,7 @@ async function startSuites(suites: Map<string, string[]>, flags: readonly string
     return await startJest({ paths: files, flags }, context, (ok, file) => {
       const folder = file.slice(directory.length + 1, -ENDING.length);
       onLine(`${ok ? '✓' : '✗'} ${folder}`);
-      onStep(`${++done} of ${suites.size} folders`);
+      onStep(`${++done} of ${suites.size} suites`);
     });
   } finally {
     rmSync(directory, { recursive: true, force: true });

@@ -67,7 +67,8 @@ export class Builds {
     const { folder, packages, output, tags, ldflags, cgo, unoptimised = [] } = compilation;
     // The binaries hold no debugging information, so the compiler need not write any.
     const flags = ['-mod=readonly', '-trimpath', '-buildvcs=false', '-gcflags=all=-dwarf=false', `-tags=${tags}`];
-    flags.push(...unoptimised.map((pattern) => `-gcflags=${pattern}=-dwarf=false -N -l`));
+    // There are enough of these to keep all cores busy, and a compiler with one thread needs less processor time.
+    flags.push(...unoptimised.map((pattern) => `-gcflags=${pattern}=-dwarf=false -N -l -c=1`));
     const run = (parameters: readonly string[], onLine: (line: string) => void) =>
       runGo(go, parameters, { cwd: folder, cgo }, onLine, options);
 

@@ -1,7 +1,10 @@
-import { expect, test } from '@jest/globals';
+import { beforeAll, expect, test } from '@jest/globals';
 import { commandsPage } from './commands.ts';
 
-const page = await commandsPage();
+let page: string;
+beforeAll(async () => {
+  page = await commandsPage();
+});
 const section = (heading: string) => page.split(/^## /m).find((text) => text.startsWith(`${heading}\n`));
 
 test('a flag that commands share is explained once, and each of them names it', () => {

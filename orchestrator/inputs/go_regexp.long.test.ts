@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { until } from '../../basics/until.ts';
-import { obtain } from '../../tools/obtain.ts';
-import { type Prometheus, startPrometheus } from '../programs/prometheus/server.ts';
+import type { Prometheus } from '../programs/prometheus/server.ts';
 import { type ScrapeProxy, startScrapeProxy } from '../run/prometheus/scrape_proxy.ts';
+import { startScraper } from '../testing/prometheus.ts';
 import { relabelled } from './compose/scrape_relabelling.ts';
 import { labelMatchers, meets } from './index.ts';
 
@@ -65,13 +65,7 @@ beforeAll(async () => {
   ];
   const configFile = join(directory, 'prometheus.yml');
   writeFileSync(configFile, JSON.stringify({ scrape_configs: jobs }));
-  prometheus = await startPrometheus({
-    binary: (await obtain(['prometheus'])).get('prometheus')!.path,
-    configFile,
-    mode: 'run',
-    directory: join(directory, 'tsdb'),
-    logFile: join(directory, 'prometheus.log'),
-  });
+  prometheus = await startScraper(directory, configFile);
   await until(async () => (await prometheus.api.query('up{job="plain"}')).length === TARGETS.length);
   await until(
     async () => new Set((await prometheus.api.targets()).map(({ labels }) => labels.job)).size === jobs.length,

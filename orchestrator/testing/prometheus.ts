@@ -8,11 +8,20 @@ import { judgeConfiguration, type Prometheus, startPrometheus } from '../program
 export async function startJudge(folder: string): Promise<Prometheus> {
   const configFile = join(folder, 'store.yml');
   await writeFile(configFile, judgeConfiguration());
+  return startIn(folder, configFile, 'judge');
+}
+
+/** Starts a Prometheus that scrapes and evaluates as the file says. */
+export function startScraper(folder: string, configFile: string): Promise<Prometheus> {
+  return startIn(folder, configFile, 'run');
+}
+
+async function startIn(folder: string, configFile: string, mode: 'run' | 'judge'): Promise<Prometheus> {
   return startPrometheus({
     binary: (await obtain(['prometheus'])).get('prometheus')!.path,
     directory: join(folder, 'tsdb'),
     configFile,
     logFile: join(folder, 'logs/store.log'),
-    mode: 'judge',
+    mode,
   });
 }

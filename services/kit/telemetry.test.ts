@@ -4,7 +4,7 @@ import { createServer, request, type Server } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { context, ROOT_CONTEXT, SpanKind, SpanStatusCode } from '@opentelemetry/api';
+import { context, diag, propagation, ROOT_CONTEXT, SpanKind, SpanStatusCode, trace } from '@opentelemetry/api';
 import type { FastifyInstance } from 'fastify';
 import { createMetrics } from '../../basics/metrics.ts';
 import { createApp } from './http.ts';
@@ -58,6 +58,11 @@ async function postSlowly(url: string, headers: Record<string, string>, body: st
   response.resume();
   await once(response, 'end');
 }
+
+// The SDK registers itself globally, and stays registered after it has stopped.
+afterAll(() => {
+  for (const api of [trace, context, propagation, diag]) api.disable();
+});
 
 const SPAN_KIND_SERVER = 2;
 const SPAN_KIND_CONSUMER = 5;

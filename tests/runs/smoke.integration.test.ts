@@ -5,9 +5,10 @@ import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { PromApi } from '../../orchestrator/programs/prometheus/api.ts';
-import { judgeConfiguration, type Prometheus, startPrometheus } from '../../orchestrator/programs/prometheus/server.ts';
+import type { Prometheus } from '../../orchestrator/programs/prometheus/server.ts';
 import { withStoredSeries } from '../../orchestrator/programs/prometheus/stored.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
+import { startJudge } from '../../orchestrator/testing/prometheus.ts';
 import { obtain } from '../../tools/obtain.ts';
 
 const playground = new Playground();
@@ -18,9 +19,11 @@ let stderr: string;
 let receiver: Prometheus;
 
 beforeAll(async () => {
-  receiver = await startReceiver(join(playground.directory, 'receiver'));
+  const folder = join(playground.directory, 'receiver');
+  mkdirSync(folder);
+  receiver = await startJudge(folder);
   const copy = ['--remote-write', `${receiver.url}/api/v1/write`];
-  const ended = await playground.runScenario('kv/smoke', '--json', '--seed', '7', ...copy);
+  const ended = await playground.runScenario('kv/smoke', '--json', '--seed', '7', '--duration', '10s', ...copy);
   ({ stdout, stderr } = ended);
   if (ended.code !== 0)
     throw new Error(`kv/smoke ended with ${ended.code}:\n${/"reasons": \[[^\]]*/.exec(stdout)}\n${stderr}`);
@@ -30,14 +33,6 @@ afterAll(async () => {
   await receiver?.stop();
   await playground.remove();
 });
-
-async function startReceiver(directory: string): Promise<Prometheus> {
-  mkdirSync(directory, { recursive: true });
-  const configFile = join(directory, 'prometheus.yml');
-  writeFileSync(configFile, judgeConfiguration());
-  const logFile = join(directory, 'log');
-  return startPrometheus({ binary: await prometheusBinary(), configFile, logFile, directory, mode: 'judge' });
-}
 
 async function prometheusBinary(): Promise<string> {
   return (await obtain(['prometheus'])).get('prometheus')!.path;
@@ -77,9 +72,9 @@ describe('a run without faults', () => {
       linearizability: { linearizable: true },
       durability: { durable: true },
     });
-    // 120 a second for 20 s, and what was looked at besides.
-    expect(checkers!.linearizability!.operations).toBeGreaterThan(2200);
-    expect(checkers!.durability!.writes).toBeGreaterThan(750);
+    // 120 a second for 10 s, and what was looked at besides.
+    expect(checkers!.linearizability!.operations).toBeGreaterThan(1100);
+    expect(checkers!.durability!.writes).toBeGreaterThan(375);
   });
 
   test('has sent a copy of every series of nodes, clients and orchestrator, sample by sample, with its id', async () => {
@@ -109,7 +104,7 @@ describe('a run without faults', () => {
   test('leaves no process', () => expect(playground.processes()).toEqual([]));
 
   test('shows its progress in plain lines', () => {
-    for (const line of ['cluster    3 of 3 nodes ready', 'load       running for 20s', 'settle     waiting 8s']) {
+    for (const line of ['cluster    3 of 3 nodes ready', 'load       running for 10s', 'settle     waiting 8s']) {
       expect(stderr).toContain(line);
     }
     expect(stderr).not.toContain('\u001b');
@@ -119,7 +114,7 @@ describe('a run without faults', () => {
     const screen = stderr.split('\n').slice(-12).join('\n');
     expect(screen).toMatch(/^throughput +[\d.,]+\/s served\nlatency +p50 .+\navailability +[\d.]+ % /m);
     expect(screen).toContain('✔ PASS  kv-smoke');
-    expect(screen).toMatch(/^repeat +npx gameday run kv\/smoke --seed \d+/m);
+    expect(screen).toMatch(/^repeat +npx gameday run kv\/smoke (?=.*--duration 10s).*--seed 7/m);
   });
 });
 
@@ -128,7 +123,13 @@ function testOnCopy(title: string, body: (copy: Playground) => Promise<void>): v
   test.concurrent(title, async () => {
     const copy = new Playground();
     cpSync(join(playground.directory, 'runs'), join(copy.directory, 'runs'), { recursive: true });
-    await body(copy).finally(() => copy.remove());
+    try {
+      await body(copy);
+    } finally {
+      // `remove` starts a command to end the processes, which takes a second.
+      if (copy.processes().length > 0) await copy.remove();
+      else rmSync(copy.directory, { recursive: true });
+    }
   });
 }
 

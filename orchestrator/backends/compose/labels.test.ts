@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import type { SystemManifest } from '../../../api/system.ts';
 import { readLabelledLayout } from '../../inputs/index.ts';
 import { dockerError } from '../../programs/index.ts';
@@ -49,10 +49,10 @@ async function copyOf(services: object) {
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), 'gameday-compose-'));
   writeFileSync(join(directory, 'docker'), DOCKER, { mode: 0o755 });
-  process.env.PATH = `${directory}:${PATH}`;
+  jest.replaceProperty(process.env, 'PATH', `${directory}:${PATH}`);
 });
 afterEach(() => {
-  process.env.PATH = PATH;
+  jest.restoreAllMocks();
   rmSync(directory, { recursive: true });
 });
 
@@ -86,7 +86,7 @@ test('what is missing is said: a system, a port, Docker itself', async () => {
   await expect(withContainers(manifest, directory)).rejects.toThrow(/has no services with the labels/);
   describe({ 'kv-a': labelled('node', '0') });
   await expect(withContainers(manifest, directory)).rejects.toThrow(/the service kv-a publishes no port/);
-  process.env.PATH = join(directory, 'nothing');
+  jest.replaceProperty(process.env, 'PATH', join(directory, 'nothing'));
   await expect(withContainers(manifest, directory)).rejects.toThrow(/install Docker with Compose/);
 });
 

@@ -1,5 +1,6 @@
-import { expect, test } from '@jest/globals';
+import { beforeAll, expect, test } from '@jest/globals';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
+import type { LoadedScenario } from '../../inputs/index.ts';
 import { Systems } from '../../inputs/index.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import { whyNoCallWatcher } from '../../programs/index.ts';
@@ -9,16 +10,22 @@ import { BackendChoice } from '../choice.ts';
 import { elsewhere } from '../elsewhere/backend.ts';
 import { callObstacle } from './watched_calls.ts';
 
-const systems = await Systems.project(PROJECT_ROOT);
-const plain = await scenarioLoader(PROJECT_ROOT, systems).load('scenarios/kv/leader-kill.yaml', {
-  ci: true,
-  timeScale: 1,
+let systems: Systems;
+let plain: LoadedScenario;
+let loaded: LoadedScenario;
+
+beforeAll(async () => {
+  systems = await Systems.project(PROJECT_ROOT);
+  plain = await scenarioLoader(PROJECT_ROOT, systems).load('scenarios/kv/leader-kill.yaml', {
+    ci: true,
+    timeScale: 1,
+  });
+  const faults = plain.scenario.faults.map((plan) => ({
+    ...plan,
+    parameters: { call: 'rename', moment: 'before' } as const,
+  }));
+  loaded = { ...plain, scenario: { ...plain.scenario, faults } };
 });
-const faults = plain.scenario.faults.map((plan) => ({
-  ...plan,
-  parameters: { call: 'rename', moment: 'before' } as const,
-}));
-const loaded = { ...plain, scenario: { ...plain.scenario, faults } };
 
 test('on macOS only a scenario with a crash point is refused', () => {
   const lack = whyNoCallWatcher({ platform: 'darwin', architecture: 'arm64', release: '23.4.0' });

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Systems } from '../../inputs/manifest/systems.ts';
 import { scenarioLoader } from '../../inputs/project.ts';
 import { ScenarioCatalogue } from '../../inputs/scenario/catalogue.ts';
@@ -13,7 +13,10 @@ const directory = mkdtempSync(join(tmpdir(), 'gameday-limits-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 const holes = join(directory, 'holes.csv');
 writeFileSync(holes, ',Oslo,Lima\nOslo,1,\nLima,,1\n');
-const loader = scenarioLoader(root, await Systems.project(root));
+let loader: ReturnType<typeof scenarioLoader>;
+beforeAll(async () => {
+  loader = scenarioLoader(root, await Systems.project(root));
+});
 
 async function refusal(name: string, options: Partial<ScenarioOptions> = {}) {
   const loaded = await loader.load(name.endsWith('.yaml') ? name : `scenarios/${name}.yaml`, {

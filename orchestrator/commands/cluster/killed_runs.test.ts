@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
 import { commandLine } from '../testing/command_line.ts';
 
 const ID = '20260101T000000Z-kv-smoke-abcd';
@@ -13,11 +13,11 @@ beforeEach(() => {
   // This Docker has the containers a and b, and notes what it is asked.
   const script = `#!/bin/sh\necho "$@" >> ${base}/asked\ncase "$*" in *' ps '*) printf 'a\\nb\\n';; esac\n`;
   writeFileSync(join(base, 'docker'), script, { mode: 0o755 });
-  process.env.PATH = `${base}${delimiter}${PATH}`;
+  jest.replaceProperty(process.env, 'PATH', `${base}${delimiter}${PATH}`);
 });
 
 afterEach(() => {
-  process.env.PATH = PATH;
+  jest.restoreAllMocks();
   rmSync(base, { recursive: true });
 });
 

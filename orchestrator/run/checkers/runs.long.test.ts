@@ -45,7 +45,7 @@ test('OwnCheckerFailed fires for a finding, which the terminal, the report and r
 });
 
 test('recheck keeps the verdict if an own checker depends on a masked parameter', async () => {
-  const flags = system(`parameters: { ...base.parameters, token: { default: 'first' } },
+  const flags = system(`parameters: { ...base.parameters, token: 'first' },
     ownCheckers: { mode: ({ parameters }) => (parameters.token === 'monotonic' ? [] : ['wrong mode']) }`);
   expect(await playground.run('run', 'only', ...flags, '--set', 'token=monotonic')).toMatchObject({ code: 0 });
   expect(await playground.run('recheck', ...flags)).toMatchObject({

@@ -10,10 +10,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { SystemMetrics } from '../../../api/system.ts';
 import { until } from '../../../basics/until.ts';
-import { obtain } from '../../../tools/obtain.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
-import { type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
+import type { Prometheus } from '../../programs/prometheus/server.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
+import { startScraper } from '../../testing/prometheus.ts';
 import { writePrometheusFiles, writeTargets } from './files.ts';
 import { nodeTarget, slowPages, untilScraped } from './scrape.ts';
 import { unboundedSeries } from './series_growth.ts';
@@ -102,13 +102,7 @@ beforeAll(async () => {
   const { configFile } = writePrometheusFiles(root, directory, [], [rules]);
   nodes = urls.map((url, index) => ({ index, url, place: { index, host: '', ports: {}, dataDirectory: '' } }));
   target({ timeoutSeconds: 2 });
-  prometheus = await startPrometheus({
-    binary: (await obtain(['prometheus'])).get('prometheus')!.path,
-    configFile,
-    mode: 'run',
-    directory: join(directory, 'tsdb'),
-    logFile: join(directory, 'prometheus.log'),
-  });
+  prometheus = await startScraper(directory, configFile);
   await untilScraped(prometheus.api, PAGES.length, new AbortController().signal);
   await until(async () => {
     // No scrape from before this time is still under way.

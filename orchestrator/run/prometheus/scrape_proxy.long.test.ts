@@ -8,9 +8,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
-import { obtain } from '../../../tools/obtain.ts';
 import { httpAnswer } from '../../programs/http_answer.ts';
-import { type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
+import type { Prometheus } from '../../programs/prometheus/server.ts';
+import { startScraper } from '../../testing/prometheus.ts';
 import { type ScrapeProxy, startScrapeProxy } from './scrape_proxy.ts';
 
 const OK = 'HTTP/1.1 200 OK\r\n';
@@ -93,13 +93,7 @@ beforeAll(async () => {
   ];
   const configFile = join(directory, 'prometheus.yml');
   writeFileSync(configFile, JSON.stringify({ global: { scrape_interval: '3s' }, scrape_configs: jobs }));
-  prometheus = await startPrometheus({
-    binary: (await obtain(['prometheus'])).get('prometheus')!.path,
-    configFile,
-    mode: 'run',
-    directory: join(directory, 'tsdb'),
-    logFile: join(directory, 'prometheus.log'),
-  });
+  prometheus = await startScraper(directory, configFile);
   await until(async () => (await prometheus.api.query('count_over_time(up[5m]) > 1')).length === 2 * NAMES.length);
 }, 120_000);
 

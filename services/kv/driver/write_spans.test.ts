@@ -1,4 +1,4 @@
-import { beforeEach, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import { type Tracer, trace } from '@opentelemetry/api';
 import type { Entry, Message } from '../core/raft/types.ts';
 import { encodeCommand } from '../core/store/command.ts';
@@ -12,7 +12,10 @@ const startSpan: Tracer['startSpan'] = (name, _options, context) => {
   recorded.push(`${name} ${parent.traceId[0]}`);
   return trace.wrapSpanContext(parent);
 };
-trace.setGlobalTracerProvider({ getTracer: () => ({ startSpan }) as Tracer });
+beforeAll(() => {
+  trace.setGlobalTracerProvider({ getTracer: () => ({ startSpan }) as Tracer });
+});
+afterAll(() => trace.disable());
 
 beforeEach(() => {
   recorded = [];

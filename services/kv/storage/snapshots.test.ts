@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import { describe, expect, test } from '@jest/globals';
 import type { SnapshotMeta } from '../core/raft/types.ts';
 import { DiskFullError, StorageCorruptError } from './errors.ts';
@@ -57,7 +58,7 @@ describe('snapshots', () => {
     expect(stored).toEqual(meta(10, size));
     const again = await open(disk.crash());
     expect(again.latest).toEqual(stored);
-    expect(await data(again)).toEqual(Buffer.concat(pieces(size)));
+    deepStrictEqual(await data(again), Buffer.concat(pieces(size)));
   });
 
   test('travel in chunks from one store to another', async () => {
@@ -75,7 +76,7 @@ describe('snapshots', () => {
     }
     const again = await open(disk.crash());
     expect(again.latest).toEqual(stored);
-    expect(await data(again)).toEqual(await data(from));
+    deepStrictEqual(await data(again), await data(from));
   });
 
   test('a chunk out of order is refused', async () => {
@@ -96,7 +97,7 @@ describe('snapshots', () => {
     await expect(store.receive(stored, 10, all.subarray(10), true)).rejects.toThrow('no space left');
     disk.capacityBytes = 1_000_000;
     await store.receive(stored, 10, all.subarray(10), true);
-    expect(await data(await open(disk.crash()))).toEqual(Buffer.from(all));
+    deepStrictEqual(await data(await open(disk.crash())), Buffer.from(all));
   });
 
   test('a disk that is full when the file is made is full, not broken', async () => {
@@ -176,7 +177,7 @@ describe('snapshots', () => {
         const store = await open(disk.crash(undefined, survival));
         const { index } = store.latest!;
         expect(index).toBeGreaterThanOrEqual(acknowledged);
-        expect(await data(store)).toEqual(Buffer.concat(pieces(70_000, index)));
+        deepStrictEqual(await data(store), Buffer.concat(pieces(70_000, index)));
       }
     }
   });
