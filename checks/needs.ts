@@ -22,7 +22,7 @@ const FURTHER_PROGRAMS = PROGRAMS.filter((program) => program !== 'node' && !PRO
 
 export function testKind(path: string): Kind {
   if (path.endsWith('.long.test.ts')) return 'long';
-  return path.endsWith('.integration.test.ts') ? 'integration' : 'unit';
+  return /\.integration\.(test\.ts|suite\.mjs)$/.test(path) ? 'integration' : 'unit';
 }
 
 export function readNeeds(path: string): Needs {

@@ -11,7 +11,7 @@ const stagesOf = (...words: string[]) =>
     .filter((lane) => lane.length > 0);
 
 test('`npm test` begins with what needs no program, ends with the runs, and has no long test', () => {
-  expect(stagesOf('test')).toEqual([['lint', 'types', 'integration', 'tools', 'rules'], ['unit'], ['runs']]);
+  expect(stagesOf('test')).toEqual([['lint', 'types'], ['unit'], ['integration', 'tools', 'rules'], ['runs']]);
 });
 
 test('no other stage works beside the smoke run', () => {

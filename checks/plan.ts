@@ -1,5 +1,6 @@
 /** From the command line of `npm test` to the stages that it runs. */
 import { existsSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { closest } from 'fastest-levenshtein';
@@ -10,7 +11,7 @@ import { PROGRAMS } from './needs.ts';
 import { isSelected, type Selection } from './selection.ts';
 import type { SkipPolicy } from './skips.ts';
 import type { Stage } from './stage.ts';
-import { alone, kubernetes, lint, rules, together, tools, types, unit } from './stages.ts';
+import { alone, inSuites, kubernetes, lint, rules, together, tools, types } from './stages.ts';
 
 export const USAGE = `usage: npm test [-- SYSTEM…] [-- FILE…] [-- --only STAGE] [-- --strict] [-- --without NEED]\nsystems: ${Object.keys(systems).join(', ')}`;
 
@@ -76,16 +77,14 @@ function arrange(files: readonly TestFile[], checks: Mode['checks']): Phase[] {
   const needed = [...files.flatMap(({ programs }) => programs), ...(checks.includes('rules') ? ['promtool'] : [])];
   const programs = PROGRAMS.filter((program) => needed.includes(program));
   const check = (stage: Stage): Lane => (checks.some((name) => name === stage.name) ? [stage] : []);
-  const integration = tests('integration', (own) => together('integration', own, 4));
+  const integration = tests('integration', (own) => inSuites('integration', own, 3));
+  const unit = tests('unit', (own) => inSuites('unit', own, availableParallelism()));
   const builds = programs.length > 0 ? [tools(programs)] : [];
   // The stages that need no program come first. The integration tests wait much of the time, so they run beside the unit tests.
-  const short: Phase = [
-    [...check(lint), ...check(types), ...integration, ...builds, ...check(rules)],
-    tests('unit', unit),
-  ];
+  const short: Phase = [[...check(lint), ...check(types)], unit, [...integration, ...builds, ...check(rules)]];
   // A run that waits for the processors is inconclusive, so runs begin when the builds and the unit tests have ended.
   const later: Lane = [
-    ...tests('runs', (own) => together('runs', own, 2)),
+    ...tests('runs', (own) => inSuites('runs', own, 2)),
     ...tests('long', (own) => together('long', own, 4)),
     ...tests('alone', (own) => alone('alone', own)),
     ...tests('kubernetes', kubernetes),

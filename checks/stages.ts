@@ -1,5 +1,4 @@
 /** The stages of the checks. `plan.ts` chooses among them. */
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { counted } from '../basics/counted.ts';
 import { type ObtainedTool, obtain, type ToolName, type ToolProgress, ToolUnavailableError } from '../tools/obtain.ts';
@@ -89,9 +88,10 @@ export const rules: Stage = {
   },
 };
 
-export function unit(files: readonly TestFile[]): Stage {
+/** Runs suites of test files beside each other. */
+export function inSuites(name: string, files: readonly TestFile[], workers: number): Stage {
   const paths = files.map(({ path }) => path);
-  return { name: 'unit', run: (context) => runInSuites(paths, [`--maxWorkers=${availableParallelism()}`], context) };
+  return { name, run: (context) => runInSuites(paths, [`--maxWorkers=${workers}`], context) };
 }
 
 /** Runs test files beside each other. */

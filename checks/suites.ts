@@ -1,14 +1,14 @@
 /**
- * Jest loads all modules again for each test file, and for most unit tests that takes longer than the tests themselves. So the unit
+ * Jest loads all modules again for each test file, and for most files that takes longer than their tests. So the unit or integration
  * tests of a folder run as one suite: a generated test file that imports them all.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { Suite } from './declare_suite.ts';
 import { type JestReport, judgeRun, runJest, startJest } from './jest.ts';
+import { readNeeds, testKind } from './needs.ts';
 import { addResults, type StageContext, type StageResult } from './stage.ts';
 
-const ENDING = '.suite.mjs';
 /** The title of the placeholder for a file that a suite cannot import. */
 const POSTPONED = 'runs outside the suite';
 /** Each of these folders is a suite. The others import much of the same code, and share one. */
@@ -21,7 +21,7 @@ const SHARED_STATE = [
   /\b(assign\(|delete )process\.env\b/,
 ];
 
-/** Runs test files in suites, and then those that need a context of their own. */
+/** Runs test files of one kind in suites, and then those that need a context of their own. */
 export async function runInSuites(
   paths: readonly string[],
   flags: readonly string[],
@@ -29,7 +29,7 @@ export async function runInSuites(
 ): Promise<StageResult> {
   const { root } = context;
   const suites = groupIntoSuites(paths.filter((path) => canShareContext(readFileSync(join(root, path), 'utf8'))));
-  if (suites.size === 0) return runJest({ paths, flags }, context);
+  if (suites.size === 0 || paths.length === 1) return runJest({ paths, flags }, context);
 
   const { report: ofSuites, ...ended } = await startSuites(suites, flags, context);
   const report = ofSuites && splitByFile(ofSuites, root);
@@ -48,10 +48,10 @@ export function canShareContext(source: string): boolean {
   return !SHARED_STATE.some((pattern) => pattern.test(source));
 }
 
-/** Groups files by their top-level folder. A single file needs no suite. */
+/** Groups files by their top-level folder. */
 export function groupIntoSuites(paths: readonly string[]): Map<string, string[]> {
   const folderOf = (path: string) => FOLDERS.find((folder) => path.startsWith(`${folder}/`)) ?? 'others';
-  return new Map([...Map.groupBy(paths, folderOf)].filter(([, files]) => files.length > 1));
+  return Map.groupBy(paths, folderOf);
 }
 
 async function startSuites(suites: Map<string, string[]>, flags: readonly string[], context: StageContext) {
@@ -61,11 +61,11 @@ async function startSuites(suites: Map<string, string[]>, flags: readonly string
   mkdirSync(cache, { recursive: true });
   const directory = mkdtempSync(join(cache, 'suites-'));
   try {
-    const files = [...suites].map(([folder, paths]) => writeSuite(join(directory, folder + ENDING), root, paths));
+    const files = [...suites].map(([folder, paths]) => writeSuite(join(directory, folder), root, paths));
     let done = 0;
     return await startJest({ paths: files, flags }, context, (ok, file) => {
-      const folder = file.slice(directory.length + 1, -ENDING.length);
-      onLine(`${ok ? '✓' : '✗'} ${folder}`);
+      const [folder, kind] = basename(file).split('.');
+      onLine(`${ok ? '✓' : '✗'} ${kind} tests of ${folder}`);
       onStep(`${++done} of ${suites.size} suites`);
     });
   } finally {
@@ -73,13 +73,16 @@ async function startSuites(suites: Map<string, string[]>, flags: readonly string
   }
 }
 
-function writeSuite(file: string, root: string, paths: readonly string[]): string {
+/** Writes a file that has the kind and the needs of its tests, and returns its path. */
+function writeSuite(stem: string, root: string, paths: readonly string[]): string {
+  const file = `${stem}.${testKind(paths[0]!)}.suite.mjs`;
+  const programs = paths.flatMap((path) => readNeeds(join(root, path)).programs);
   const suite: Suite = { root, paths, postponedTitle: POSTPONED };
   const lines = [
+    programs.length > 0 ? `// @needs ${programs.join(' ')}` : '',
     `import { declareSuite } from ${JSON.stringify(join(import.meta.dirname, 'declare_suite.ts'))};`,
     `await declareSuite(${JSON.stringify(suite)});`,
   ];
-  mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, lines.join('\n'));
   return file;
 }
