@@ -190,7 +190,7 @@ describeWithDocker('the copy of a project', () => {
     });
 
     test("is refused while a service of the original runs in the host's network", async () => {
-      const labels = [`project=${NAME}`, 'service=db'].map((label) => `--label=com.docker.compose.${label}`);
+      const labels = [`project=${NAME}`, 'service=queue'].map((label) => `--label=com.docker.compose.${label}`);
       const mounts = SYSTEM_MOUNTS.map((mount) => `--volume=${mount}`);
       const container = docker(['run', '-d', '--network=host', ...labels, ...mounts, NAME, '/usr/bin/sleep', '300']);
       const { code, stdout, stderr } = await playground.run('run', ...scenario('load'));

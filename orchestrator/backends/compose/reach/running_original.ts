@@ -1,6 +1,6 @@
 /** Asks Docker what runs of the user's own project. It may have been started with other files or variables than those of a run. */
 
-import { type Layout, publishedAs, type Service } from '../../../inputs/index.ts';
+import { type Layout, publishedAs, type Service, whyLeftOut } from '../../../inputs/index.ts';
 import { GamedayError } from '../../../model/index.ts';
 import { docker } from '../../../programs/index.ts';
 import { isCopyName } from '../copy_place.ts';
@@ -78,8 +78,9 @@ export function assertServicesStopped(running: readonly RunningContainer[], { st
 }
 
 /** A container in the host's network publishes no port, so there is none to redirect. Throws COMPOSE. */
-export function assertOffHostNetwork(running: readonly RunningContainer[], { started }: Layout): void {
-  const twin = running.find(({ service = '', isOnHostNetwork }) => isOnHostNetwork && started.includes(service));
+export function assertOffHostNetwork(running: readonly RunningContainer[], { project }: Layout): void {
+  const isPartOfSystem = (name: string) => whyLeftOut(name, project.services[name] ?? {}) === undefined;
+  const twin = running.find(({ service, isOnHostNetwork }) => isOnHostNetwork && service && isPartOfSystem(service));
   if (twin !== undefined)
     throw stopFirst(`the container ${twin.name} runs with \`network_mode: host\`, where the copy could reach it`);
 }
