@@ -80,7 +80,7 @@ function arrange(files: readonly TestFile[], checks: Mode['checks']): Phase[] {
   const integration = tests('integration', (own) => inSuites('integration', own, 3));
   const unit = tests('unit', (own) => inSuites('unit', own, availableParallelism()));
   const builds = programs.length > 0 ? [tools(programs)] : [];
-  // The stages that need no program come first. The integration tests wait much of the time, so they run beside the unit tests.
+  // The stages that need no program come first. Tests wait much of the time, so it takes three lanes to keep the cores busy.
   const short: Phase = [[...check(lint), ...check(types)], unit, [...integration, ...builds, ...check(rules)]];
   // A run that waits for the processors is inconclusive, so runs begin when the builds and the unit tests have ended.
   const later: Lane = [

@@ -21,7 +21,7 @@ test('an unknown system is refused with the nearest name', async () => {
 test('an unknown stage is refused with the nearest name', async () => {
   const { code, output } = await check('--only', 'lnt');
   expect(output).toContain(
-    'unknown stage "lnt": did you mean "lint"? There are: lint, types, integration, tools, rules, unit,',
+    'unknown stage "lnt": did you mean "lint"? There are: lint, types, unit, integration, tools, rules,',
   );
   expect(code).toBe(2);
 });

@@ -48,7 +48,7 @@ export function canShareContext(source: string): boolean {
   return !SHARED_STATE.some((pattern) => pattern.test(source));
 }
 
-/** Groups files by their top-level folder. */
+/** Groups files by the name of their suite: one of `FOLDERS`, or `others`. */
 export function groupIntoSuites(paths: readonly string[]): Map<string, string[]> {
   const folderOf = (path: string) => FOLDERS.find((folder) => path.startsWith(`${folder}/`)) ?? 'others';
   return Map.groupBy(paths, folderOf);
