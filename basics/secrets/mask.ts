@@ -4,8 +4,11 @@
  * A mask is as long as its secret, because the times of log lines are stored by byte offset. It is also a valid
  * password, so a server and a client that shared one still do.
  */
-import { isSecretName, type TextKind } from './secret_patterns.ts';
+import type { TextKind } from './secret_patterns.ts';
 import { flagBefore, Secrets } from './secrets.ts';
+
+/** A `history` is masked like `values`, but different secrets get different masks, so that checkers find the same. */
+export type MaskKind = TextKind | 'history';
 
 /** The secrets belong to the process, as its terminal does: any message may quote any input that was read. */
 let known: Secrets | undefined;
@@ -33,19 +36,19 @@ export function forgetSecrets(): void {
  * Returns a text without its secrets, or a copy of data in which each text is masked. The names of fields stay.
  * Call it before a text is escaped, shortened or compressed.
  */
-export function mask<Data>(data: Data, kind: TextKind = 'output'): Data {
+export function mask<Data>(data: Data, kind: MaskKind = 'output'): Data {
   return maskValue(data, kind, '', new Map()) as Data;
 }
 
-/** Whether a stored text may have lost a secret to a mask. */
-export function hasMask(text: string): boolean {
-  return /REDACTED|\b(X+|9{4,})\b/.test(text);
+/** Whether the stored value of a setting has lost a secret to a mask. */
+export function hasMask(name: string, value: string): boolean {
+  return value.includes('REDACTED') || (/^(X+|9{4,})$/.test(value) && knownSecrets().isSecretSetting(name));
 }
 
 /** An object that occurs twice has one copy, since it may also be the key of a map. */
-function maskValue(data: unknown, kind: TextKind, name: string, copies: Map<object, object>): unknown {
+function maskValue(data: unknown, kind: MaskKind, name: string, copies: Map<object, object>): unknown {
   if (typeof data === 'string') return maskText(data, kind, name);
-  if (Number.isSafeInteger(data) && kind === 'message' && isSecretName(name))
+  if (typeof data === 'number' && kind === 'message' && /passw(or)?d$/i.test(name) && /^\d+$/.test(`${data}`))
     return Number(maskText(String(data), kind, name));
   if (typeof data !== 'object' || data === null) return data;
   if (Array.isArray(data))
@@ -66,14 +69,16 @@ function maskValue(data: unknown, kind: TextKind, name: string, copies: Map<obje
   return copy;
 }
 
-function maskText(text: string, kind: TextKind, field: string): string {
+function maskText(text: string, kind: MaskKind, field: string): string {
   const secrets = knownSecrets();
-  const found = secrets.find(text, kind, field).sort((a, b) => a.at - b.at || b.value.length - a.value.length);
+  const found = secrets
+    .find(text, kind === 'history' ? 'values' : kind, field)
+    .sort((a, b) => a.at - b.at || b.value.length - a.value.length);
   let masked = '';
   for (const { name, value, at } of found) {
     const end = masked.length;
     if (at + value.length <= end) continue;
-    const ending = kind === 'values' ? endingOf(secrets.ordinalOf(value)) : '';
+    const ending = kind === 'history' ? endingOf(secrets.ordinalOf(value)) : '';
     const whole = maskOf(value).slice(0, value.length - ending.length) + ending;
     masked += text.slice(end, at) + whole.slice(Math.max(0, end - at));
     if (name !== '') secrets.masked.add(name);

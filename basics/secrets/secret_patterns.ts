@@ -2,7 +2,7 @@
 
 /**
  * The kind of a text decides which forms count as a secret, besides the values that are known.
- * - `values`: none. This is for a history, so different secrets also get different masks.
+ * - `values`: none. This is for data, in which any text may be a value.
  * - `output`: only those that leave no doubt, such as a password in a URL. This is for Gameday's own text.
  * - `code`: also settings with a quoted value. A word without quotes is a variable.
  * - `message`: also `password=…`. This is for what other programs log.
@@ -109,8 +109,11 @@ const OF_SERVERS: readonly Pattern[] = [
   ),
   pattern(String.raw`set[_-]header [\w-]{0,40}${NAME} +["']?${BARE}`, 'a header'),
   pattern(`(?:client-key-data|initial_management)${THEN}${GENERATED}`),
-  pattern(String.raw`htpasswd(?: -\w+)* -\w*b\w*(?: -\w+)*(?: [^\s>|;&]+){1,2} ["']?(?![>|&])${BARE}`),
-  pattern(String.raw`\bmc (?:alias set|config host add) \S+ \S+ \S+ ["']?${BARE}`, 'a password of MinIO'),
+  pattern(String.raw`htpasswd(?: -\w+)* -\w*b\w*(?: -\w+)*(?: [^\s>|;&#]+){1,2} ["']?(?![>|&#]|\d>)${BARE}`),
+  pattern(
+    String.raw`\bmc (?:alias set|config host add) [^\n]{1,80}?https?://\S+ \S+ ["']?${BARE}`,
+    'a password of MinIO',
+  ),
   variablePattern(String.raw`\bldap(?:search|add|modify|delete|whoami)[^\n;&|]{0,200}?[ "']-w${THEN}${BARE}`),
   pattern(String.raw`^\[admins\]\r?\n[\w.@-]+ *= *${BARE}`, 'a password of CouchDB'),
   pattern(String.raw`(?:routing|service)_key${THEN}(?<value>[a-z\d]{32})\b`, 'a key of PagerDuty'),

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: These are the variables of users' files.
 import { beforeEach, expect, test } from '@jest/globals';
-import { forgetSecrets, knownSecrets, mask } from './mask.ts';
+import { forgetSecrets, hasMask, knownSecrets, mask } from './mask.ts';
 
 const VALUE = 'tr0ub4dor';
 
@@ -94,8 +94,9 @@ test.each([
   'openssl rsa -passin pass:%',
   'curl -su elastic:% localhost',
   'htpasswd -bc /etc/nginx/users admin %',
-  'htpasswd -Bbn admin % > users',
-  'mc alias set local http://minio:9000 admin %',
+  'htpasswd -Bbn admin % 2>/dev/null',
+  'htpasswd -Bbn admin % # for nginx',
+  'mc alias set --insecure local http://minio:9000 admin %',
   'ldapsearch -x -D cn=admin -w % -b dc=shop',
   '[admins]\nadmin = %',
 ])('the secret in %j is masked there, and wherever else it turns up', (form) => {
@@ -234,7 +235,7 @@ test('a declared setting is a secret as a variable, as a flag and in a file', ()
   secrets.learnVariables({ JOIN_CODE: 'one1' });
   secrets.learnWords(['--join-code', 'second2']);
   secrets.learnText('port 80\njoin_code third33');
-  expect(mask('one1 second2 third33 join_code=other', 'message')).toBe('XXXX XXXXXXX XXXXXXX join_code=XXXXX');
+  expect(mask('one1 second2 third33 join_code=other')).toBe('XXXX XXXXXXX XXXXXXX join_code=XXXXX');
 });
 
 test("a declared name leaves Gameday's own fields, flags and labels as they are", () => {
@@ -246,15 +247,15 @@ test("a declared name leaves Gameday's own fields, flags and labels as they are"
 test('the values of a history stay equal or different', () => {
   const accounts = Array.from({ length: 30 }, (_, index) => `account-${index + 10}`);
   for (const account of accounts) knownSecrets().learnVariables({ FROM_KEY: account });
-  const masks = mask(accounts, 'values');
+  const masks = mask(accounts, 'history');
   expect(new Set(masks).size).toBe(30);
   expect(masks.filter((each) => !/^REDACTED\w\w$/.test(each))).toEqual([]);
-  expect(mask(accounts.toReversed(), 'values')).toEqual(masks.toReversed());
+  expect(mask(accounts.toReversed(), 'history')).toEqual(masks.toReversed());
 });
 
 test('lists and numbers are masked by the names of their fields', () => {
-  const masked = mask({ token: [VALUE], password: 12345678, count: 12345678 }, 'message');
-  expect(masked).toEqual({ token: ['REDACTEDX'], password: 99999999, count: 12345678 });
+  const masked = mask({ token: [VALUE], password: 12345678, pass: 1200 }, 'message');
+  expect(masked).toEqual({ token: ['REDACTEDX'], password: 99999999, pass: 1200 });
 });
 
 test('keys that differ only in a secret keep their entries', () => {
@@ -265,4 +266,18 @@ test('an object still finds its entry in a map', () => {
   const criterion = { alert: 'Slow' };
   const { criteria, charts } = mask({ criteria: [criterion], charts: new Map([[criterion, 'chart']]) });
   expect(charts.get(criteria[0]!)).toBe('chart');
+});
+
+test("a token of digits, and a part of a server's name, are secrets", () => {
+  knownSecrets().learnVariables({ DB_PASSWORD: 'sandra' });
+  expect(mask('GET /reset?token=48151623 with sandra')).toBe('GET /reset?token=99999999 with XXXXXX');
+});
+
+test.each([
+  ['url', 'postgres://app:REDACTEDX@db', true],
+  ['password', '9999', true],
+  ['port', '9999', false],
+  ['header', 'X-Request-Id', false],
+])('%s=%s has a mask: %s', (name, value, expected) => {
+  expect(hasMask(name, value)).toBe(expected);
 });

@@ -16,13 +16,16 @@ import { PREFIX_LENGTH, ValueSearch } from './value_search.ts';
 export const CLUSTER_SECRET = /gdsecret[0-9a-f]{32}/g;
 /** A shorter value would match by chance. */
 const SEARCHED_LENGTH_MIN = 6;
-/** Usual placeholders, the servers whose names serve as default passwords, and the words of Gameday's own results. */
+/** Usual placeholders, and the words of Gameday's own results. */
 const COMMON_WORDS = `password secret default example required optional string enabled disabled localhost 127.0.0.1
-  postgresql mariadb mongodb cassandra clickhouse couchdb elasticsearch influxdb keycloak rabbitmq valkey zookeeper
-  database server client cluster service system primary replica master leader follower development production
+  postgresql database server client cluster service system primary replica master leader follower development production
   gameday prometheus grafana docker compose processes kubernetes elsewhere simulator testing passed failed failure
   inconclusive expected skipped silent pending firing unknown timeout warning critical starting loading settling
   stopping judging running stopped restart partition recovery safety register requests latency history report`;
+/** A server's name is often its default password. It is also in the names of its packages and files. */
+const SERVER_NAME = /^(cassandra|clickhouse|couchdb|elastic|influxdb|keycloak|mariadb|mongodb|rabbitmq|valkey)$/;
+/** Gameday's own fields, flags and labels have these names, which a manifest may also declare as secret. */
+const OWN_NAMES = ['code', 'id', 'key', 'name', 'seed', 'value'];
 /** The value of such a variable is a name, which logs and metrics show everywhere. */
 const NAMING_VARIABLE = /(^|_|PG)(USER(NAME)?|DB|DATABASE|DB_?NAME|HOST(NAME)?)$/;
 /** The value of such a variable may look generated, and is no secret. */
@@ -149,14 +152,11 @@ export class Secrets {
   find(text: string, kind: TextKind, name = ''): FoundSecret[] {
     // In Gameday's own text, a word after `--token` is a secret only if it was learnt as one.
     const isTaken = (value: string) => (kind === 'output' ? this.#values.has(value) : mayBeSecret(value));
-    // Gameday's own fields, flags and labels may have a declared name, such as `seed` or `code`.
-    const isOwnText = kind === 'output' || kind === 'values';
-    const fitsDeclared = (value: string) => !isOwnText || this.#values.has(value) || looksRandom(value);
-    const isSecretField = () => (this.#isDeclared(name) ? fitsDeclared(text) : isTaken(text) && isSecretName(name));
-    if (name !== '' && isSecretField()) return [{ name, value: text, at: 0 }];
+    const isSecretField = () => this.#isDeclared(name) || (isTaken(text) && isSecretName(name));
+    const whole = { name, value: text, at: 0 };
+    if (name !== '' && isSecretField() && !this.#isHarmless(whole, text, kind)) return [whole];
     const found = findSecrets(text, kind, this.#patterns)
-      .filter((match) => !this.settings.has(match.name) || isSecretName(match.name) || fitsDeclared(match.value))
-      .filter((match) => this.#values.has(match.value) || !isFencingToken(match))
+      .filter((match) => !this.#isHarmless(match, text, kind))
       .concat(clusterSecrets(text));
     const addLearnt = (matches: Iterable<FoundSecret>) => {
       for (const match of matches)
@@ -177,8 +177,20 @@ export class Secrets {
     return value.length < SEARCHED_LENGTH_MIN || this.#isReadable(value);
   }
 
+  isSecretSetting(name: string): boolean {
+    return this.#isDeclared(name) || isSecretName(name);
+  }
+
+  /** Whether a value only has the name of a secret. */
+  #isHarmless(match: FoundSecret, text: string, kind: TextKind): boolean {
+    const { name, value } = match;
+    if (this.#values.has(value)) return false;
+    if (!this.#isDeclared(name)) return (kind === 'output' || kind === 'message') && isFencingToken(match, text);
+    return (kind === 'output' || kind === 'values') && OWN_NAMES.includes(settingOf(name)) && !looksRandom(value);
+  }
+
   #isReadable(value: string): boolean {
-    return this.#readableText.includes(value.toLowerCase());
+    return SERVER_NAME.test(value) || this.#readableText.includes(value.toLowerCase());
   }
 
   #isDeclared(name: string): boolean {
@@ -223,9 +235,14 @@ function settingOf(name: string): string {
   return name.replace(/^-+/, '').replaceAll('-', '_').toLowerCase();
 }
 
-/** A token that is a plain number is most likely that of a lock, and evidence in a log. */
-function isFencingToken({ name, value }: FoundSecret): boolean {
-  return /^(fenc\w*|lock_?|lease_?)?token$/i.test(name) && /^\d{1,11}$/.test(value);
+/** In a line about a lock, a token that is a plain number is evidence. */
+function isFencingToken({ name, value, at }: FoundSecret, text: string): boolean {
+  if (!/token$/i.test(name) || !/^\d{1,11}$/.test(value)) return false;
+  const line = text
+    .slice(Math.max(0, at - 200), at)
+    .split('\n')
+    .at(-1);
+  return /\b(fenc|lock|lease)/i.test(`${line} ${name}`);
 }
 
 function clusterSecrets(text: string): FoundSecret[] {

@@ -3,8 +3,7 @@ import { createWriteStream } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { mask } from '../../basics/secrets/mask.ts';
-import type { TextKind } from '../../basics/secrets/secret_patterns.ts';
+import { type MaskKind, mask } from '../../basics/secrets/mask.ts';
 import { jsonOrUndefined } from '../files/index.ts';
 import { RUN_FILES } from '../model/index.ts';
 import { piecesOf } from './run_files.ts';
@@ -23,9 +22,10 @@ export async function copyMasked(file: string, from: string, to: string, signal?
   await pipeline(masked, createWriteStream(copy), { signal });
 }
 
-function kindOfRunFile(file: string): TextKind {
+function kindOfRunFile(file: string): MaskKind {
   const [top] = file.split('/');
-  if (top === RUN_FILES.history || file === `${RUN_FILES.logs}/marks.ndjson`) return 'values';
+  if (top === RUN_FILES.history) return 'history';
+  if (file === `${RUN_FILES.logs}/marks.ndjson`) return 'values';
   if (top === RUN_FILES.logs || file.endsWith('.ndjson')) return 'message';
   // k6's summary has what the script's `setup` returned, which is often the token of a login.
   if (file.startsWith('k6-summary')) return 'message';

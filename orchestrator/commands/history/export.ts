@@ -23,13 +23,13 @@ export async function exportCommand(context: Context, word: string | undefined, 
   let lines: string[] = [];
   for (const line of all) {
     if (lines.length === LINES_AT_ONCE) {
-      printExport(context, mask(lines.join('\n'), 'values'));
+      printExport(context, mask(lines.join('\n'), 'history'));
       lines = [];
       await setImmediate(undefined, { signal });
     }
     lines.push(line);
   }
-  printExport(context, mask(lines.join('\n'), 'values'));
+  printExport(context, mask(lines.join('\n'), 'history'));
   note(context, `exported ${counted(operations, 'operation')} of ${directory.id}`);
   if (doubt !== undefined) note(context, `the run has no result, so the export's is unknown: ${doubt}`);
   return EXIT.pass;

@@ -82,9 +82,9 @@ export async function recheckHistory(
     const recorded = recordedResult(record.checkers, checker);
     const { found } = checker.tally(again);
     const compared = compare(checker.tally(again), checker.tally(recorded));
-    const masked = Object.entries(own?.parameters ?? {}).find(([, value]) => hasMask(value));
+    const masked = Object.entries(own?.parameters ?? {}).find(([name, value]) => hasMask(name, value));
     if (checker.field !== undefined && masked !== undefined && !compared.same) {
-      const text = `the manifest's \`${checker.field}\` cannot be run again: the parameter ${masked[0]} is masked`;
+      const text = `the recorded result of \`${checker.field}\` stays, because the parameter ${masked[0]} is masked: with the mask they find ${found}`;
       results.push({ text, same: false });
       continue;
     }
