@@ -44,6 +44,14 @@ const RAW_OUTPUT: Readonly<Record<string, string>> = {
   'orchestrator/report/page/generate.ts': 'a script for developers',
 };
 
+/** Code that makes a vote of QR-Avalanche, and the paths in `services/avalanche/` that may have it beside `core/voter/`. */
+const VOTING: readonly { readonly code: RegExp; readonly places: readonly string[] }[] = [
+  { code: /\b(ballotBy|inNameOf)\b/, places: ['core/statements.ts', 'core/byzantine/'] },
+  { code: /digest\.(ballot|proposal)\b/i, places: ['core/statements.ts', 'core/byzantine/', 'wire/'] },
+  { code: /\bas Cast\b/, places: [] },
+  { code: /\bnew Ballots\b/, places: ['core/consensus.ts', 'model/'] },
+];
+
 const LINES_MAX = 500;
 
 /** Files over the limit, each with its reason. */
@@ -61,6 +69,7 @@ export function violations(path: string, source: string): string[] {
     ...tooLong(path, source),
     ...impure(path, facts),
     ...pastTheTerminal(path, source),
+    ...pastTheVoter(path, source),
     ...forbiddenImports(path, facts),
   ].map((problem) => `${path}: ${problem}`);
 }
@@ -95,6 +104,14 @@ function impure(path: string, { uses }: SourceFacts): string[] {
   const who = path.includes('/core/') ? 'a core' : isSimulated ? 'the simulator' : null;
   if (who === null || isTest(path) || IMPURE_FILES[path]) return [];
   return PURITY.filter(({ use }) => uses.has(use)).map(({ use, instead }) => `${who} may not use ${use}: ${instead}`);
+}
+
+function pastTheVoter(path: string, source: string): string[] {
+  const isIn = (place: string) => path.startsWith(`services/avalanche/${place}`);
+  if (!isIn('') || isIn('core/voter/') || isTest(path) || !path.endsWith('.ts')) return [];
+  return VOTING.filter(({ places }) => !places.some(isIn))
+    .flatMap(({ code }) => code.exec(source)?.[0] ?? [])
+    .map((use) => `uses ${use}: ask the process's voter (core/voter/), which checks that a vote is safe`);
 }
 
 /** The terminal of a command shows control characters as text. Nothing may go around it. */

@@ -31,6 +31,7 @@ import type {
   Statement,
   Vertex,
 } from './types.ts';
+import { Ballots } from './voter/ballots.ts';
 
 /** Nodes that are told now and then how far this one is. */
 export const TOLD = 2;
@@ -114,7 +115,8 @@ export class Consensus implements ConsensusNode {
     this.#queries = new Queries(limits, this.#graph, this.#requests, this.#nodes.length);
     const state = { chain: this.#chain, conflicts: this.#conflicts, graph: this.#graph };
     this.#issuer = new Issuer({ config, digest, random, ...state });
-    this.#parts = { config, digest, rules: allRules, electorate, ...state };
+    const parts = { config, digest, rules: allRules, electorate, ...state };
+    this.#parts = { ...parts, ballots: new Ballots(parts, this.#chain, restored?.statements ?? []) };
     // Sort by height: a statement that took long to sign is stored after later ones.
     this.#restored = [...(restored?.statements ?? [])].sort((a, b) => heightOf(a) - heightOf(b));
     for (const certificate of restored?.certificates ?? [])
@@ -284,7 +286,7 @@ export class Consensus implements ConsensusNode {
     this.#requests.forget(this.#tick);
     this.#queries.forget(this.#tick - this.#config.pollTimeoutTicks);
     outbox.send(this.#others(TOLD), { type: 'progress', height: this.height, view: this.view, last: this.last });
-    if (this.#round.isSlow(this.#tick)) for (const statement of this.#round.own) outbox.state(statement);
+    if (this.#round.isSlow(this.#tick)) outbox.repeat(this.#round.own);
   }
 
   /** Asks for missing content: first the nodes that are known to have it, then any other one. */
@@ -454,6 +456,7 @@ export class Consensus implements ConsensusNode {
     this.#attached(attached, outbox);
     this.#remember(certificate);
     outbox.certify(certificate);
+    this.#parts.ballots.advance(certificate);
     this.#round = this.#nextRound(outbox);
     this.#conflicts.expect(this.#issuer.orphaned);
     const early = this.#early;

@@ -1,5 +1,5 @@
+import { isSigned } from './statements.ts';
 import type {
-  Ballot,
   Certificate,
   Evidence,
   Height,
@@ -11,6 +11,7 @@ import type {
   Statement,
   TransactionEvent,
 } from './types.ts';
+import type { Cast } from './voter/ballots.ts';
 
 interface Asked {
   readonly tick: number;
@@ -66,7 +67,7 @@ export class Requests {
 }
 
 /** Most steps put out nothing of most kinds. */
-const NONE: readonly never[] = [];
+export const NONE: readonly never[] = [];
 
 /** Gathers what one step puts out. */
 export class Outbox {
@@ -85,9 +86,18 @@ export class Outbox {
     this.#tick = tick;
   }
 
-  /** To be signed, unless it is already, and sent to all nodes. @param basis see `Output` */
-  state(statement: Statement, basis: readonly Ballot[] = NONE): void {
-    this.#statements = added(this.#statements, basis.length === 0 ? { statement } : { statement, basis });
+  /** To be signed, stored and sent to all nodes. */
+  state(statement: Exclude<Statement, { type: 'ballot' | 'proposal' }>): void {
+    this.#statements = added(this.#statements, { statement });
+  }
+
+  cast(cast: Cast | null): void {
+    if (cast !== null) this.#statements = added(this.#statements, cast);
+  }
+
+  /** Sends signed statements again. */
+  repeat(statements: readonly Statement[]): void {
+    for (const statement of statements.filter(isSigned)) this.#statements = added(this.#statements, { statement });
   }
 
   /** To be made durable, but not sent. */

@@ -1,5 +1,6 @@
 import type { Graph } from './graph.ts';
-import type { Checkpoint, Id, Report } from './types.ts';
+import { signersOf } from './statements.ts';
+import type { Checkpoint, Id, NodeIndex, Report } from './types.ts';
 
 type Vertices = Pick<Graph, 'isKnown'>;
 
@@ -64,6 +65,18 @@ export class Reports {
   /** The reports of a checkpoint, if all are here and complete. */
   of(checkpoint: Checkpoint): Report[] | null {
     return this.firstLacking(checkpoint) === undefined ? checkpoint.reports.map((id) => this.get(id)!) : null;
+  }
+
+  /** The first complete report of each node, ascending by reporter. */
+  complete(): { readonly reports: Id[]; readonly signers: Set<NodeIndex> } {
+    const signers = new Set<NodeIndex>();
+    const chosen: Report[] = [];
+    for (const report of this.#received) {
+      if (!this.isComplete(report) || signersOf(report).some((signer) => signers.has(signer))) continue;
+      for (const signer of signersOf(report)) signers.add(signer);
+      chosen.push(report);
+    }
+    return { reports: chosen.sort((a, b) => a.reporter - b.reporter).map(({ id }) => id), signers };
   }
 
   /** @returns whether it is complete */

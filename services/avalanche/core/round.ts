@@ -1,13 +1,12 @@
-import { Agreement, type Electorate } from './agreement.ts';
-import { Casts, without } from './casts.ts';
+import type { Electorate } from './agreement.ts';
 import type { Chain } from './chain.ts';
 import type { Conflicts } from './conflicts.ts';
 import type { Graph } from './graph.ts';
-import type { Outbox } from './outbox.ts';
+import { NONE, type Outbox } from './outbox.ts';
 import { Reports, verticesOf } from './reports.ts';
 import type { Rules } from './rules.ts';
 import { Signed } from './signed.ts';
-import { ballotBy, nodesOf, reportBy, signersOf, UNSIGNED } from './statements.ts';
+import { nodesOf, reportBy, signersOf, without } from './statements.ts';
 import type {
   Ballot,
   Certificate,
@@ -22,6 +21,7 @@ import type {
   Report,
   Statement,
 } from './types.ts';
+import type { Ballots } from './voter/ballots.ts';
 
 /** A leader that has not even reported gets this share of its view; but half of a short one, or so many ticks. */
 const ABSENT = { share: 1 / 8, ticksMin: 50 };
@@ -34,6 +34,7 @@ export interface RoundParts {
   readonly digest: Digest;
   readonly electorate: Electorate;
   readonly rules: Rules;
+  readonly ballots: Ballots;
   readonly chain: Pick<Chain, 'height' | 'last'>;
   readonly conflicts: Pick<Conflicts, 'size'>;
   readonly graph: Pick<Graph, 'tips' | 'loose' | 'isKnown' | 'isMissing' | 'missing' | 'hasFullIssuer'>;
@@ -54,21 +55,13 @@ export interface IdlePeriod {
   readonly ballotStake: number;
 }
 
-/** What a node knows of one view, apart from the ballots of others. */
-interface View {
-  readonly leader: NodeIndex;
-  /** Whether the leader is a node of this core. */
-  readonly isOwn: boolean;
-  readonly proposals: Proposal[];
-  readonly casts: Casts;
-}
-
-/** One height: from the reports to the certificate; see README.md, "Tier two". */
+/** One height, from the reports to the certificate. It decides when to ask for a ballot; see README.md, "Tier two". */
 export class Round {
   readonly height: Height;
   readonly #parts: RoundParts;
   readonly #limits: Limits;
-  readonly #agreement: Agreement;
+  readonly #ballots: Ballots;
+  readonly #agreement: Ballots['agreement'];
   /** By reporter; more than one are evidence. */
   readonly #reported: Signed<Report>;
   readonly #reports: Reports;
@@ -78,7 +71,8 @@ export class Round {
   readonly #nodes: readonly NodeIndex[];
   readonly #firstNode: NodeIndex;
   readonly #lastNode: NodeIndex;
-  readonly #views: View[] = [];
+  /** By view; more than one are evidence. */
+  readonly #proposals: Proposal[][] = [];
   /** The statements that this node has signed. They are repeated when the round makes no progress. */
   readonly #own = new Map<Id, Statement>();
   /** The tick at which the previous checkpoint became final. */
@@ -101,7 +95,8 @@ export class Round {
     this.#parts = parts;
     this.height = parts.chain.height + 1;
     this.#limits = parts.config.limits;
-    this.#agreement = new Agreement(this.#limits, parts.electorate);
+    this.#ballots = parts.ballots;
+    this.#agreement = parts.ballots.agreement;
     this.#reported = new Signed(parts.config.stakes);
     this.#reports = new Reports(parts.graph);
     this.#nodes = this.#unreported = nodesOf(parts.config);
@@ -129,20 +124,14 @@ export class Round {
     return [...this.#own.values()];
   }
 
-  /** Restores what this node signed before a restart, which binds it, and proposals of others, which no other node may have. */
+  /** Restores what this node signed before a restart, to repeat it, and proposals of others, which no other node may have. */
   restore(statements: readonly Statement[], tick: number, outbox: Outbox): void {
     for (const statement of statements) {
       if (statement.type === 'report') {
         this.#unreported = without(this.#unreported, signersOf(statement.report));
         this.#begin(tick);
-      } else if (statement.type === 'ballot') {
-        const { ballot } = statement;
-        if (this.#isOwn(ballot)) this.#viewAt(ballot.view).casts.note(ballot.kind, signersOf(ballot));
-      } else if (statement.type === 'proposal') {
-        const { leader, view, checkpoint } = statement.proposal;
-        this.#checkpoints.set(checkpoint.id, checkpoint);
-        if (this.#nodes.includes(leader)) this.#viewAt(view).casts.hasProposed = true;
-      }
+      } else if (statement.type === 'proposal')
+        this.#checkpoints.set(statement.proposal.checkpoint.id, statement.proposal.checkpoint);
       this.receive(statement, outbox, true);
     }
   }
@@ -168,7 +157,7 @@ export class Round {
     if (this.#unreported.length > 0) this.#report(outbox);
     if (!this.#parts.electorate.isQuorum(this.#reported.stake)) this.#waitingTick = tick;
     if (tick < this.#viewEndTick && !this.#isLeaderAbsent(tick) && !this.#agreement.isSplit(this.#view)) return;
-    this.#vote('skip', this.#view, '', outbox);
+    outbox.cast(this.#ballots.skip(this.#view));
     this.advance(tick, outbox);
   }
 
@@ -181,7 +170,7 @@ export class Round {
       const isOwn = this.#isOwn(ballot);
       if (isOwn) this.#own.set(ballot.id, statement);
       // After a start this node is in the first view again, and these ballots come only once.
-      const evidence = this.#agreement.record(ballot, isOwn || isRestored ? ballot.view : this.#view);
+      const evidence = this.#ballots.count(ballot, isOwn || isRestored ? ballot.view : this.#view);
       if (evidence !== null) outbox.accuse(evidence);
     }
   }
@@ -195,18 +184,15 @@ export class Round {
   advance(tick: number, outbox: Outbox): void {
     if (!this.#hasReported) return;
     for (;;) {
-      const view = this.#view;
-      const { casts, isOwn, proposals } = this.#viewAt(view);
-      const notarized = this.#agreement.notarized(view);
-      if (notarized !== undefined) this.#vote('finalize', view, notarized, outbox);
-      const isLate = tick >= this.#viewEndTick;
-      if (this.#agreement.isSkipped(view) || (notarized !== undefined && (isLate || casts.hasSkipped))) {
-        this.#enter(view + 1, tick);
-        continue;
-      }
-      if (isOwn && !casts.hasProposed) this.#propose(view, outbox);
-      if (proposals.length > 0 && casts.left('notarize').length > 0) this.#notarize(view, outbox);
-      return;
+      outbox.cast(this.#ballots.finalize(this.#view));
+      if (!this.#isViewOver(tick)) break;
+      this.#enter(this.#view + 1, tick);
+    }
+    const free = this.#ballots.viewAt(this.#view);
+    if (free.propose.length > 0) this.#propose(outbox);
+    for (const proposal of this.#proposals[this.#view] ?? NONE) {
+      const reports = free.notarize.length > 0 ? this.reportsOf(proposal.checkpoint) : null;
+      if (reports !== null) outbox.cast(this.#ballots.notarize(proposal, reports));
     }
   }
 
@@ -222,13 +208,13 @@ export class Round {
       const tick = isDue ? 0 : this.#beginTick;
       return { tick, transactions: this.#limits.crowd, reportStake, reports: [], ballotStake };
     }
-    const { isOwn, casts, proposals } = this.#viewAt(this.#view);
+    const free = this.#ballots.viewAt(this.#view);
     const absentTick = this.#isLeaderSilent() ? this.#waitingTick + this.#absentTicks : never;
-    const waiting = casts.left('notarize').length > 0 ? proposals : [];
+    const waiting = free.notarize.length > 0 ? (this.#proposals[this.#view] ?? NONE) : NONE;
     return {
       tick: isDue ? 0 : Math.min(this.#viewEndTick, absentTick),
       transactions: never,
-      reportStake: stake < quorum || (isOwn && !casts.hasProposed) ? quorum - stake : never,
+      reportStake: stake < quorum || free.propose.length > 0 ? quorum - stake : never,
       reports: waiting.flatMap(({ checkpoint }) => this.#reports.firstLacking(checkpoint) ?? []),
       ballotStake,
     };
@@ -250,16 +236,14 @@ export class Round {
 
   /** Asks for what is missing to resolve a checkpoint. @param from who has it, if honest */
   ask({ reports }: Checkpoint, from: NodeIndex, outbox: Outbox): void {
-    outbox.want(
-      reports.filter((id) => this.#reports.get(id) === undefined),
-      from,
-    );
+    const missing = reports.filter((id) => this.#reports.get(id) === undefined);
+    outbox.want(missing, from);
     for (const id of reports) this.#askFor(this.#reports.get(id), from, outbox);
   }
 
   /** Asks for what is missing of all that was said of this height. */
   askAll(outbox: Outbox): void {
-    for (const proposal of this.#viewAt(this.#view).proposals)
+    for (const proposal of this.#proposals[this.#view] ?? NONE)
       if (!this.#unasked.has(proposal)) this.ask(proposal.checkpoint, proposal.leader, outbox);
     for (const report of this.#reports.received) this.#askFor(report, report.reporter, outbox);
   }
@@ -289,10 +273,8 @@ export class Round {
     if (report === undefined || this.#reports.isComplete(report)) return;
     const { graph } = this.#parts;
     const isWaiting = verticesOf(report).some((id) => !graph.isKnown(id) && !graph.isMissing(id));
-    outbox.want(
-      verticesOf(report).filter((id) => graph.isMissing(id)),
-      from,
-    );
+    const missing = verticesOf(report).filter((id) => graph.isMissing(id));
+    outbox.want(missing, from);
     if (isWaiting) outbox.want(graph.missing(), from);
   }
 
@@ -315,20 +297,14 @@ export class Round {
   }
 
   #isLeaderSilent(): boolean {
-    const { leader, proposals } = this.#viewAt(this.#view);
-    return proposals.length === 0 && !this.#reported.has(leader);
+    return this.#proposals[this.#view] === undefined && !this.#reported.has(this.#ballots.viewAt(this.#view).leader);
   }
 
-  #viewAt(view: number): View {
-    return this.#views[view] ?? this.#addView(view);
-  }
-
-  #addView(view: number): View {
-    const { electorate, rules } = this.#parts;
-    const leader = electorate.leaderOf(this.height, view);
-    const casts = new Casts(this.#nodes, rules);
-    this.#views[view] = { leader, isOwn: this.#nodes.includes(leader), proposals: [], casts };
-    return this.#views[view];
+  /** A node stays in a notarized view for as long as it can hope for the certificate. */
+  #isViewOver(tick: number): boolean {
+    if (this.#agreement.isSkipped(this.#view)) return true;
+    if (this.#agreement.notarized(this.#view) === undefined) return false;
+    return tick >= this.#viewEndTick || this.#ballots.viewAt(this.#view).hasSkipped;
   }
 
   /** Vertices whose transactions are all decided may fill the limit of an issuer, too, until they are void. */
@@ -348,68 +324,20 @@ export class Round {
     this.#unreported = [];
   }
 
-  /** Casts a ballot for all nodes that may. */
-  #vote(kind: Ballot['kind'], view: number, checkpoint: Id, outbox: Outbox): void {
-    const { casts } = this.#viewAt(view);
-    const voters = casts.left(kind);
-    if (voters.length === 0) return;
-    casts.note(kind, voters);
-    // A node that has finalized cannot skip any more. Without the ballots that led to it, all nodes could be stuck in this view after a power cut.
-    const basis = kind === 'finalize' ? this.#agreement.quorum('notarize', view, checkpoint) : [];
-    outbox.state(ballotBy(voters, { kind, height: this.height, view, checkpoint }, this.#parts.digest), basis);
-  }
-
-  #propose(view: number, outbox: Outbox): void {
-    const { digest } = this.#parts;
-    const repeated = this.#agreement.toRepeat(view);
+  #propose(outbox: Outbox): void {
+    const repeated = this.#agreement.toRepeat(this.#view);
     const checkpoint = repeated === null ? this.#newCheckpoint() : this.#checkpoints.get(repeated);
-    if (checkpoint === null || checkpoint === undefined) return;
-    this.#viewAt(view).casts.hasProposed = true;
-    const content = { leader: this.#viewAt(view).leader, view, checkpoint };
-    outbox.state({ type: 'proposal', proposal: { ...content, id: digest.proposal(content), signature: UNSIGNED } });
+    if (checkpoint !== undefined) outbox.cast(this.#ballots.propose(this.#view, checkpoint));
   }
 
-  /** Builds a checkpoint from all complete reports; null while they are short of a quorum. */
-  #newCheckpoint(): Checkpoint | null {
+  /** Builds a checkpoint from all complete reports, unless they are short of a quorum. */
+  #newCheckpoint(): Checkpoint | undefined {
     const { electorate, chain, digest } = this.#parts;
-    if (!electorate.isQuorum(this.#reported.stake)) return null;
-    const counted = new Set<NodeIndex>();
-    const complete: Report[] = [];
-    for (const report of this.#reports.received) {
-      const signers = signersOf(report);
-      if (!this.#reports.isComplete(report) || signers.some((signer) => counted.has(signer))) continue;
-      for (const signer of signers) counted.add(signer);
-      complete.push(report);
-    }
-    if (!electorate.isQuorum(electorate.stakeOf(counted))) return null;
-    complete.sort((a, b) => a.reporter - b.reporter);
-    const content = { height: this.height, previous: chain.last, reports: complete.map(({ id }) => id) };
+    if (!electorate.isQuorum(this.#reported.stake)) return undefined;
+    const { reports, signers } = this.#reports.complete();
+    if (!electorate.isQuorum(electorate.stakeOf(signers))) return undefined;
+    const content = { height: this.height, previous: chain.last, reports };
     return { ...content, id: digest.checkpoint(content) };
-  }
-
-  #notarize(view: number, outbox: Outbox): void {
-    for (const { checkpoint } of this.#viewAt(view).proposals) {
-      if (!this.#agreement.mayPropose(checkpoint.id, view)) continue;
-      const reports = this.reportsOf(checkpoint);
-      if (reports === null || !this.#isValid(reports)) continue;
-      this.#vote('notarize', view, checkpoint.id, outbox);
-      return;
-    }
-  }
-
-  #isValid(reports: readonly Report[]): boolean {
-    const { electorate } = this.#parts;
-    const isInOrder = reports.every(
-      ({ reporter, height }, i) => height === this.height && (i === 0 || reports[i - 1]!.reporter < reporter),
-    );
-    const counted = new Signed<Report>(electorate.stakes);
-    let isRepeated = false;
-    const repeat = () => {
-      isRepeated = true;
-      return true;
-    };
-    for (const report of reports) counted.add(report, repeat);
-    return isInOrder && !isRepeated && electorate.isQuorum(counted.stake);
   }
 
   #receiveReport(report: Report, outbox: Outbox): void {
@@ -428,15 +356,15 @@ export class Round {
     const { electorate, chain } = this.#parts;
     const { leader, view, checkpoint } = proposal;
     if (view > this.#view + this.#limits.viewsAhead || checkpoint.reports.length > electorate.stakes.length) return;
-    if (leader !== this.#viewAt(view).leader || checkpoint.previous !== chain.last) return;
-    const variants = this.#viewAt(view).proposals;
+    if (leader !== this.#ballots.viewAt(view).leader || checkpoint.previous !== chain.last) return;
+    const variants = this.#proposals[view] ?? NONE;
     if (variants.length >= this.#limits.variants || variants.some(({ id }) => id === proposal.id)) return;
     if (this.#nodes.includes(leader)) this.#own.set(proposal.id, { type: 'proposal', proposal });
-    variants.push(proposal);
+    this.#proposals[view] = [...variants, proposal];
     this.#checkpoints.set(checkpoint.id, checkpoint);
     const { spreadTicks = 0 } = this.#parts.config;
     if (spreadTicks === 0) this.ask(checkpoint, leader, outbox);
     else this.#unasked.set(proposal, spreadTicks);
-    if (variants.length > 1) outbox.accuse({ type: 'proposals', culprit: leader, pair: [variants[0]!, proposal] });
+    if (variants.length > 0) outbox.accuse({ type: 'proposals', culprit: leader, pair: [variants[0]!, proposal] });
   }
 }

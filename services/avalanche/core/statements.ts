@@ -6,6 +6,10 @@ export function nodesOf({ index, nodes }: Pick<ConsensusConfig, 'index' | 'nodes
   return nodes ?? [index];
 }
 
+export function without(nodes: readonly NodeIndex[], others: readonly NodeIndex[]): readonly NodeIndex[] {
+  return nodes === others ? [] : nodes.filter((node) => !others.includes(node));
+}
+
 /** An unsigned report of these nodes. @param nodes ascending */
 export function reportBy(
   nodes: readonly NodeIndex[],

@@ -2,6 +2,7 @@ import { hash64, hashToHex } from '../../../../basics/hash.ts';
 import type { Digest, Id, NodeIndex, Report, Transaction, TransactionPlace, Vertex } from '../types.ts';
 
 const EMPTY = new Uint8Array(0);
+export const SIGNATURE = Uint8Array.of(1);
 
 /** A transaction whose id says what it is. */
 export function transaction(id: Id, account: Id, ...sequences: number[]): Transaction {

@@ -3,6 +3,7 @@ import { BEGINNING } from '../chain.ts';
 import { Consensus } from '../consensus.ts';
 import { LIMITS } from '../limits.ts';
 import { pollParameters } from '../parameters.ts';
+import { withSignature } from '../statements.ts';
 import type {
   Certificate,
   ChainSnapshot,
@@ -18,7 +19,7 @@ import type {
   TransactionEvent,
   Vertex,
 } from '../types.ts';
-import { digest } from './content.ts';
+import { digest, SIGNATURE } from './content.ts';
 
 /** The durable state of a node. */
 export interface Stored {
@@ -159,7 +160,8 @@ export class Network {
     const { index, nodes: senders } = this.config(node);
     this.#store(node, input);
     const output = this.onStep(node, input, this.nodes[node]!.step(input));
-    for (const { statement, to, basis = [] } of output.statements) {
+    for (const { statement: stated, to, basis = [] } of output.statements) {
+      const statement = stated.type === 'preference' ? stated : withSignature(stated, SIGNATURE);
       stored.statements.push(...basis.map((ballot): Statement => ({ type: 'ballot', ballot })));
       if (statement.type !== 'vertex') stored.statements.push(statement);
       const others = to?.map((each) => this.#coreOf(each)) ?? this.nodes.keys();

@@ -3,12 +3,14 @@ import { simulatedDigest } from '../../../../simulator/avalanche/digest.ts';
 import { SIGNATURE } from '../../../../simulator/avalanche/node.ts';
 import type { Micros } from '../../../../simulator/types.ts';
 import { Accomplices, type Spoken } from '../../core/byzantine/accomplices.ts';
+import { BEGINNING } from '../../core/chain.ts';
 import { TOLD } from '../../core/consensus.ts';
 import { Outbox, Requests } from '../../core/outbox.ts';
 import { Round, type RoundParts } from '../../core/round.ts';
 import { consensusRules } from '../../core/rules.ts';
 import { authorsOf, heightOf, idOf, withSignature } from '../../core/statements.ts';
 import type { Ballot, Id, Input, NodeIndex, Output } from '../../core/types.ts';
+import { Ballots } from '../../core/voter/ballots.ts';
 import type { RepeatableStatement } from '../../host/repeat_filter.ts';
 import { BYTES } from '../costs.ts';
 import { PROGRESS } from './events.ts';
@@ -67,11 +69,10 @@ export class Checkpoints {
     const config = { ...shared.parameters, stakes, index: nodes[0]!, nodes };
     this.#process = host;
     this.#validators = nodes;
+    const parts = { config, electorate, digest: simulatedDigest, rules: consensusRules };
     this.#parts = {
-      config,
-      electorate,
-      digest: simulatedDigest,
-      rules: consensusRules,
+      ...parts,
+      ballots: new Ballots(parts, BEGINNING, []),
       chain: host,
       conflicts,
       graph: { ...GRAPH, tips: () => this.#show() },
@@ -175,7 +176,7 @@ export class Checkpoints {
     if (tick % this.#parts.config.repeatTicks !== 0) return;
     this.#requests.forget(tick);
     this.#round.askAll(outbox);
-    if (this.#round.isSlow(tick)) for (const statement of this.#round.own) outbox.state(statement);
+    if (this.#round.isSlow(tick)) outbox.repeat(this.#round.own);
   }
 
   /** Gives the round the statements that arrived during its idle period, and advances it to `tick`. */
@@ -225,7 +226,9 @@ export class Checkpoints {
   #next(): void {
     const { network, tick } = this.#process;
     this.#wake(tick);
-    this.#process.apply(network.ledger.at(this.#round.height));
+    const decision = network.ledger.at(this.#round.height);
+    this.#process.apply(decision);
+    this.#parts.ballots.advance(decision.certificate);
     this.#round = new Round(this.#parts, tick);
     this.#said.clear();
     for (const said of this.#early.splice(0)) this.take(said);

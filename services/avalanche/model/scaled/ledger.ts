@@ -22,6 +22,7 @@ const NOTHING_SHOWN: Shown = { vertices: new Map(), transactions: [] };
 export interface Decision {
   readonly id: Id;
   readonly height: Height;
+  readonly certificate: Certificate;
   /** The size of the checkpoint's certificate. */
   readonly bytes: number;
   readonly ballots: number;
@@ -115,6 +116,7 @@ export class Ledger {
     this.#decisions.push({
       id,
       height,
+      certificate,
       bytes: BYTES.certificate(certificate),
       ballots: certificate.ballots.length,
       reports: reports.length,

@@ -2,8 +2,8 @@ import { expect, test } from '@jest/globals';
 import { Prng } from '../../../basics/prng.ts';
 import { BEGINNING } from './chain.ts';
 import { Consensus } from './consensus.ts';
-import { authorsOf, ballotBy, reportBy, UNSIGNED } from './statements.ts';
-import { digest } from './testing/content.ts';
+import { authorsOf, ballotBy, reportBy, UNSIGNED, withSignature } from './statements.ts';
+import { digest, SIGNATURE } from './testing/content.ts';
 import { Network } from './testing/network.ts';
 import type { Ballot, Input, Statement } from './types.ts';
 
@@ -11,7 +11,7 @@ import type { Ballot, Input, Statement } from './types.ts';
 const OTHERS = [3, 4, 5, 6, 7, 8, 9, 10, 11];
 const report = (nodes: number[]) => reportBy(nodes, { height: 1, tips: [], loose: [] }, digest);
 const ballot = (nodes: number[], kind: Ballot['kind'], checkpoint = '') =>
-  ballotBy(nodes, { kind, height: 1, view: 0, checkpoint }, digest);
+  withSignature(ballotBy(nodes, { kind, height: 1, view: 0, checkpoint }, digest), SIGNATURE);
 
 /** Starts a core that had signed these. @returns a function that steps it, and tells who states what */
 function start(...statements: Statement[]): (...inputs: Input[]) => string[] {
