@@ -23,11 +23,15 @@ const PURITY: readonly { readonly use: string; readonly instead: string }[] = [
 /** Files of the simulator that use the machine's clock or threads, each with its reason. */
 const IMPURE_FILES: Readonly<Record<string, string>> = {
   'simulator/fleet.ts': 'runs seeds on all cores; what a seed does does not depend on it',
+  'simulator/microtasks.ts': 'waits for promises, whose order depends on no clock',
   'simulator/seed_worker.ts': 'the thread that the fleet starts',
   'simulator/exhaustive/search.ts': 'runs searches on all cores; what a search finds does not depend on it',
   'simulator/exhaustive/worker.ts': 'the thread that a search starts',
   'simulator/kv/measure.ts': 'measures the simulator by the clock',
 };
+
+/** The host of QR-Avalanche uses promises, so the simulator's files that run it may. Only virtual events resolve them. */
+const WITH_PROMISES = /^simulator\/(run|shrink|simulated_system|avalanche\/(system|process\/\w+|node))\.ts$/;
 
 /** Files of the orchestrator that use the process's own streams or hand them on, each with its reason. */
 const RAW_OUTPUT: Readonly<Record<string, string>> = {
@@ -103,7 +107,10 @@ function impure(path: string, { uses }: SourceFacts): string[] {
   const isSimulated = /^(simulator\/(?!command\/)|services\/\w+\/model\/)/.test(path);
   const who = path.includes('/core/') ? 'a core' : isSimulated ? 'the simulator' : null;
   if (who === null || isTest(path) || IMPURE_FILES[path]) return [];
-  return PURITY.filter(({ use }) => uses.has(use)).map(({ use, instead }) => `${who} may not use ${use}: ${instead}`);
+  const allowed = WITH_PROMISES.test(path) ? ['async', 'await', 'Promise'] : [];
+  return PURITY.filter(({ use }) => uses.has(use) && !allowed.includes(use)).map(
+    ({ use, instead }) => `${who} may not use ${use}: ${instead}`,
+  );
 }
 
 function pastTheVoter(path: string, source: string): string[] {

@@ -1,6 +1,7 @@
 import { AssertionError } from '../basics/assert.ts';
 import type { Event } from './event_queue.ts';
 import { Faults } from './faults.ts';
+import { promisesSettled } from './microtasks.ts';
 import { Trace } from './trace.ts';
 import {
   type Driver,
@@ -37,6 +38,13 @@ export function simulate<Message, Operation extends Scheduled, Action>(
   return new Run(plan, format, makeDriver, options).run();
 }
 
+/** The same for nodes that use promises. All work that an event causes is done before the next event. */
+export function simulateAsync<Message, Operation extends Scheduled, Action>(
+  ...parameters: Parameters<typeof simulate<Message, Operation, Action>>
+): Promise<Outcome> {
+  return new Run(...parameters).runAsync();
+}
+
 class Run<Message, Operation extends Scheduled, Action> {
   readonly #plan: Plan<unknown, Operation, Action>;
   readonly #format: MessageFormat<Message>;
@@ -51,7 +59,7 @@ class Run<Message, Operation extends Scheduled, Action> {
     plan: Plan<unknown, Operation, Action>,
     format: MessageFormat<Message>,
     makeDriver: (world: World<Message>) => Driver<Message, Operation, Action>,
-    options: RunOptions,
+    options: RunOptions = {},
   ) {
     this.#plan = plan;
     this.#format = format;
@@ -65,14 +73,32 @@ class Run<Message, Operation extends Scheduled, Action> {
   }
 
   run(): Outcome {
-    let failure: Failure | null = null;
     try {
       this.#begin();
       while (!this.#next());
     } catch (error) {
-      failure = this.#failure(error);
-      if (this.#trace.isReadable) this.#say(`${failure.invariant}: ${failure.message}`);
+      return this.#outcome(this.#failure(error));
     }
+    return this.#outcome(null);
+  }
+
+  async runAsync(): Promise<Outcome> {
+    // From here on this function runs as a microtask, as `promisesSettled` requires.
+    await Promise.resolve();
+    try {
+      this.#begin();
+      do {
+        do await promisesSettled();
+        while (this.#driver.endTurn?.());
+      } while (!this.#next());
+    } catch (error) {
+      return this.#outcome(this.#failure(error));
+    }
+    return this.#outcome(null);
+  }
+
+  #outcome(failure: Failure | null): Outcome {
+    if (failure !== null && this.#trace.isReadable) this.#say(`${failure.invariant}: ${failure.message}`);
     const { network } = this.#world;
     const engine = { 'network.lost': network.lost, 'network.duplicated': network.duplicated };
     return {

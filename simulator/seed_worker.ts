@@ -16,8 +16,8 @@ async function startCoverage() {
   return session;
 }
 
-function runSeed(seed: number): Tally {
-  const outcome = simulated.run(simulated.plan(seed), { bug });
+async function runSeed(seed: number): Promise<Tally> {
+  const outcome = await simulated.run(simulated.plan(seed), { bug });
   const { messages, events, endUs, stats, failure, traceHash } = outcome;
   const failures = failure === null ? [] : [{ seed, failure, traceHash }];
   return { seeds: 1, messages, events, simulatedUs: endUs, stats, failures };
@@ -26,7 +26,7 @@ function runSeed(seed: number): Tally {
 parentPort?.on('message', async ({ from, count }: Batch) => {
   let tally = EMPTY_TALLY;
   for (let seed = from; seed < from + count; seed++) {
-    tally = addTallies(tally, runSeed(seed));
+    tally = addTallies(tally, await runSeed(seed));
     if (tally.failures.length > 0 && !keepGoing) break;
   }
   const taken = await profiler?.post('Profiler.takePreciseCoverage');

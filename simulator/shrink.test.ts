@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { reduce } from './reduction.ts';
-import { type Shrunk, shrink } from './shrink.ts';
+import { shrink } from './shrink.ts';
 import type { Failure, Fault, Outcome, Plan } from './types.ts';
 
 const weather: Plan['weather'] = {
@@ -51,72 +51,63 @@ function outcome(invariant: string | null, atUs: number): Outcome {
   return { failure, messages: 0, events: 0, endUs: 0, traceHash: '', trace: [], stats: {} };
 }
 
-/** To the end, without a pause. */
-function shrinkAll(...parameters: Parameters<typeof shrink<Plan>>): Shrunk<Plan> {
-  const steps = shrink(...parameters);
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
-}
-
 describe('a failing plan becomes as small as what makes it fail', () => {
-  test('few of many faults and operations', () => {
+  test('few of many faults and operations', async () => {
     const { run } = failsWith({ faults: [3, 17], operations: [5, 6, 40] });
-    const { reduction, plan: smaller } = shrinkAll(plan, run, { runsMax: 1000 });
+    const { reduction, plan: smaller } = await shrink(plan, run, { runsMax: 1000 });
     expect(reduction.faults).toEqual([3, 17]);
     expect(reduction.operations).toEqual([5, 6, 40]);
     expect(smaller).toEqual(reduce(plan, reduction));
     expect(smaller.faults).toHaveLength(2);
   });
 
-  test('nothing at all', () => {
+  test('nothing at all', async () => {
     const { run } = failsWith({ faults: [], operations: [] });
-    const { reduction, plan: smaller } = shrinkAll(plan, run, { runsMax: 1000 });
+    const { reduction, plan: smaller } = await shrink(plan, run, { runsMax: 1000 });
     expect(reduction).toMatchObject({ faults: [], operations: [], nodes: 1 });
     expect(smaller.weather.clocks).toEqual([]);
   });
 
-  test('weather that matters stays, the rest is made fair; nodes that matter stay', () => {
+  test('weather that matters stays, the rest is made fair; nodes that matter stay', async () => {
     const { run } = failsWith({ faults: [], operations: [1], loss: true, nodes: 3 });
-    const { reduction, plan: smaller } = shrinkAll(plan, run, { runsMax: 1000 });
+    const { reduction, plan: smaller } = await shrink(plan, run, { runsMax: 1000 });
     expect(reduction.calm).not.toContain('loss');
     expect(reduction.calm).toContain('clocks');
     expect(smaller.weather.network).toMatchObject({ loss: 0.1, duplication: 0, reordering: 0 });
     expect(smaller.nodes).toBe(3);
   });
 
-  test('what happens after the failure goes with one run', () => {
+  test('what happens after the failure goes with one run', async () => {
     const { run, count } = failsWith({ faults: [3], operations: [2], atUs: 3 });
-    const { runs } = shrinkAll(plan, run, { runsMax: 2 });
+    const { runs } = await shrink(plan, run, { runsMax: 2 });
     expect(runs).toBe(2);
     expect(count()).toBe(2);
-    const { reduction } = shrinkAll(plan, run, { runsMax: 2 });
+    const { reduction } = await shrink(plan, run, { runsMax: 2 });
     expect(reduction.faults).toEqual([0, 1, 2, 3]);
     expect(reduction.operations).toEqual([0, 1, 2, 3]);
   });
 });
 
-test('another invariant is another failure', () => {
+test('another invariant is another failure', async () => {
   const run = (smaller: Plan) => outcome(smaller.faults.some(({ atUs }) => atUs === 7) ? 'first' : 'second', 100);
-  const { reduction, outcome: found } = shrinkAll(plan, run, { runsMax: 1000 });
+  const { reduction, outcome: found } = await shrink(plan, run, { runsMax: 1000 });
   expect(reduction.faults).toEqual([7]);
   expect(found.failure.invariant).toBe('first');
 });
 
-test('the runs are bounded, and what was found by then is a plan that fails', () => {
+test('the runs are bounded, and what was found by then is a plan that fails', async () => {
   const { run, count } = failsWith({ faults: [3, 17], operations: [5, 6, 40] });
-  const { plan: smaller } = shrinkAll(plan, run, { runsMax: 10 });
+  const { plan: smaller } = await shrink(plan, run, { runsMax: 10 });
   expect(count()).toBe(10);
   expect(run(smaller).failure).not.toBeNull();
 });
 
-test('whoever cancels gets what was found so far', () => {
+test('whoever cancels gets what was found so far', async () => {
   const { run, count } = failsWith({ faults: [3], operations: [] });
-  const { runs } = shrinkAll(plan, run, { runsMax: 1000, isCancelled: () => count() >= 5 });
+  const { runs } = await shrink(plan, run, { runsMax: 1000, isCancelled: () => count() >= 5 });
   expect(runs).toBe(5);
 });
 
-test('a plan that does not fail cannot be made smaller', () => {
-  expect(() => shrinkAll(plan, () => outcome(null, 0), { runsMax: 10 })).toThrow('seed 1 does not fail');
+test('a plan that does not fail cannot be made smaller', async () => {
+  await expect(shrink(plan, () => outcome(null, 0), { runsMax: 10 })).rejects.toThrow('seed 1 does not fail');
 });

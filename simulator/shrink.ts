@@ -11,7 +11,7 @@ export interface ShrinkOptions {
 }
 
 /** Repeats a plan; must be deterministic. */
-export type Runner<P extends Plan> = (plan: P) => Outcome;
+export type Runner<P extends Plan> = (plan: P) => Outcome | Promise<Outcome>;
 
 export interface Shrunk<P extends Plan> {
   readonly reduction: Reduction;
@@ -24,27 +24,23 @@ export interface Shrunk<P extends Plan> {
 /**
  * Makes a failing plan smaller as long as the same invariant fails: fewer faults, fewer operations (delta debugging, Zeller and
  * Hildebrandt 2002, ddmin), fair weather, fewer nodes, an earlier end. The result is not the smallest plan there is, but nothing single
- * can be taken from it, unless the runs were used up. It yields after each run, so that whoever drives it can look after other things.
+ * can be taken from it, unless the runs were used up.
  * @throws RangeError when `plan` does not fail
  */
-export function* shrink<P extends Plan>(
-  plan: P,
-  run: Runner<P>,
-  options: ShrinkOptions,
-): Generator<undefined, Shrunk<P>, undefined> {
-  const first = run(plan);
+export async function shrink<P extends Plan>(plan: P, run: Runner<P>, options: ShrinkOptions): Promise<Shrunk<P>> {
+  const first = await run(plan);
   if (first.failure === null) throw new RangeError(`seed ${plan.seed} does not fail: there is nothing to make smaller`);
   const search = new Search(plan, run, options, { ...first, failure: first.failure });
-  yield* search.dropWhatCameAfter();
+  await search.dropWhatCameAfter();
   let size = Infinity;
   while (search.size < size) {
     size = search.size;
-    yield* search.drop('faults');
-    yield* search.drop('operations');
-    yield* search.calm();
-    yield* search.dropNodes();
+    await search.drop('faults');
+    await search.drop('operations');
+    await search.calm();
+    await search.dropNodes();
   }
-  yield* search.healEarlier();
+  await search.healEarlier();
   return search.result();
 }
 
@@ -77,12 +73,11 @@ class Search<P extends Plan> {
   }
 
   /** Keeps a reduction if the run still breaks the same invariant. Returns whether it was kept. */
-  *#try(change: Reduction): Generator<undefined, boolean, undefined> {
+  async #try(change: Reduction): Promise<boolean> {
     if (this.#isOver) return false;
     const reduction = { ...this.#reduction, ...change };
-    const outcome = this.#run(reduce(this.#plan, reduction));
+    const outcome = await this.#run(reduce(this.#plan, reduction));
     this.#runs += 1;
-    yield;
     const { failure } = outcome;
     if (failure === null || failure.invariant !== this.#best.failure.invariant) return false;
     this.#reduction = reduction;
@@ -93,15 +88,15 @@ class Search<P extends Plan> {
   }
 
   /** Drops the faults and operations that begin after the failure, since they cannot have caused it. */
-  *dropWhatCameAfter(): Generator<undefined, void, undefined> {
+  async dropWhatCameAfter(): Promise<void> {
     const { atUs } = this.#best.failure;
     const before = (list: List) => this.#reduction[list].filter((i) => this.#plan[list][i]!.atUs <= atUs);
-    yield* this.#try({ faults: before('faults'), operations: before('operations') });
+    await this.#try({ faults: before('faults'), operations: before('operations') });
   }
 
   /** ddmin: takes away ever smaller parts of the list, until no single item can go. */
-  *drop(list: List): Generator<undefined, void, undefined> {
-    if (this.#reduction[list].length > 0 && (yield* this.#try({ [list]: [] }))) return;
+  async drop(list: List): Promise<void> {
+    if (this.#reduction[list].length > 0 && (await this.#try({ [list]: [] }))) return;
     let parts = 2;
     while (this.#reduction[list].length >= 2 && !this.#isOver) {
       const kept = this.#reduction[list];
@@ -110,7 +105,7 @@ class Search<P extends Plan> {
       // From the end: what happened long before the failure matters more often than what came last.
       let smaller = false;
       for (const start of starts.reverse()) {
-        smaller = yield* this.#try({ [list]: kept.toSpliced(start, length) });
+        smaller = await this.#try({ [list]: kept.toSpliced(start, length) });
         if (smaller) break;
       }
       if (smaller) parts = Math.max(parts - 1, 2);
@@ -119,22 +114,22 @@ class Search<P extends Plan> {
     }
   }
 
-  *calm(): Generator<undefined, void, undefined> {
+  async calm(): Promise<void> {
     for (const part of CALMS) {
       const calm = this.#reduction.calm ?? [];
-      if (!calm.includes(part)) yield* this.#try({ calm: [...calm, part] });
+      if (!calm.includes(part)) await this.#try({ calm: [...calm, part] });
     }
   }
 
-  *dropNodes(): Generator<undefined, void, undefined> {
+  async dropNodes(): Promise<void> {
     const { nodes = this.#plan.nodes } = this.#reduction;
-    for (const fewer of [1, 2, 3, 4]) if (fewer < nodes && (yield* this.#try({ nodes: fewer }))) return;
+    for (const fewer of [1, 2, 3, 4]) if (fewer < nodes && (await this.#try({ nodes: fewer }))) return;
   }
 
   /** A failure of liveness comes after the healing: the sooner that is, the shorter is the run. */
-  *healEarlier(): Generator<undefined, void, undefined> {
+  async healEarlier(): Promise<void> {
     for (const share of [0.1, 0.25, 0.5, 0.75]) {
-      if (yield* this.#try({ healAtUs: Math.round(this.#plan.healAtUs * share) })) return;
+      if (await this.#try({ healAtUs: Math.round(this.#plan.healAtUs * share) })) return;
     }
   }
 

@@ -10,7 +10,7 @@ export interface SimulatedSystem {
   readonly describer: Describer;
   plan(seed: number): Plan;
   /** @param plan one of this system's. `bug`: name of a planted one, or null */
-  run(plan: Plan, options: RunOptions & { readonly bug: string | null }): Outcome;
+  run(plan: Plan, options: RunOptions & { readonly bug: string | null }): Outcome | Promise<Outcome>;
   /** What `--exhaustive` searches, if the system has anything. @param bug name of a planted one, or null */
   spaces?(bug: string | null): readonly Space[];
   /** The parts of the system that no space covers. */

@@ -219,6 +219,11 @@ export interface Driver<Message, Operation extends Scheduled = Scheduled, Action
   deliver(to: NodeNumber, message: Message, sameLife: boolean): void;
   /** A timer set with `World.timer`; those of a crashed node never come. `NO_NODE` when it belongs to nobody. */
   timer(node: NodeNumber, what: number, data: unknown): void;
+  /**
+   * Only in `simulateAsync`: does the work that nodes have put off until the end of a turn of their event loop.
+   * @returns whether there was any
+   */
+  endTurn?(): boolean;
   /** A write begun with `World.write` is durable. */
   written(node: NodeNumber, file: number): void;
   /** A write found no space; nothing of it is on the disk. */

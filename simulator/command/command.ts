@@ -88,7 +88,7 @@ class Simulation {
     this.#checkPositions(plan);
     const startedAt = performance.now();
     const onTrace = trace ? { onTrace: (line: string) => (json ? note : print)(this.#context, line) } : {};
-    const outcome = this.#run(reduce(plan, this.#reduction), onTrace);
+    const outcome = await this.#run(reduce(plan, this.#reduction), onTrace);
     const { failure, traceHash, messages, events, endUs, stats } = outcome;
     const failures = failure === null ? [] : [{ seed, failure, traceHash }];
     const tally = { seeds: 1, messages, events, simulatedUs: endUs, stats, failures };
@@ -148,7 +148,7 @@ class Simulation {
       printJson(this.#context, { exitCode, ...this.#document(tally, elapsedMs, findings, outcome), unreached });
       return exitCode;
     }
-    for (const finding of findings) this.#show(finding);
+    for (const finding of findings) await this.#show(finding);
     if (unreached !== undefined) print(this.#context, describeUnreached(unreached));
     print(this.#context, this.#summary(tally, elapsedMs, outcome));
     return exitCode;
@@ -158,7 +158,9 @@ class Simulation {
     return this.#system.plan(seed);
   }
 
-  #run(plan: Plan, options: { traceLines?: number; onTrace?: (line: string) => void } = {}): Outcome {
+  async #run(plan: Plan, options: { traceLines?: number; onTrace?: (line: string) => void } = {}): Promise<Outcome> {
+    // Signals are handled only between two runs.
+    await setImmediate();
     return this.#system.run(plan, { bug: this.#bug, ...options });
   }
 
@@ -168,15 +170,13 @@ class Simulation {
     const { signal } = this.#context.signals;
     if (signal.aborted) return null;
     const progress = new SimulationProgress(this.#context.terminal, null);
-    const steps = shrink(this.#plan(seed), (plan) => this.#run(plan), {
+    const shrunk = await shrink(this.#plan(seed), (plan) => this.#run(plan), {
       runsMax: SHRINK_RUNS_MAX,
       isCancelled: () => signal.aborted,
       onProgress: (step) => progress.shrinking(step),
     });
-    let step = steps.next();
-    for (; step.done !== true; step = steps.next()) await setImmediate();
     progress.end();
-    return step.value;
+    return shrunk;
   }
 
   #repetition(seed: number, reduction: Reduction): string {
@@ -184,13 +184,13 @@ class Simulation {
     return withProgramNames(this.#context, command);
   }
 
-  #show({ found, shrunk }: Finding): void {
+  async #show({ found, shrunk }: Finding): Promise<void> {
     const { outColors: colors } = this.#context.terminal;
     const { seed } = found;
     const reduction = shrunk?.reduction ?? this.#reduction;
     const plan = reduce(this.#plan(seed), reduction);
     const failure = shrunk?.outcome.failure ?? found.failure;
-    const { trace, traceHash } = this.#run(plan, { traceLines: TRACE_LINES });
+    const { trace, traceHash } = await this.#run(plan, { traceLines: TRACE_LINES });
     const lines = [
       colors.red(`seed ${seed} breaks ${failure.invariant} (${failure.kind}) at ${milliseconds(failure.atUs)}`),
       `  ${failure.message}`,

@@ -18,10 +18,7 @@ test('a planted bug shrinks to a few faults and operations, and what is left fai
   const staleRead = plantedBugs.find(({ name }) => name === 'stale-read')!;
   const { seed } = await firstCatch('kv', staleRead);
   const run = (smaller: KvPlan) => runKv(smaller, { variation: staleRead.variation });
-  const steps = shrink(generateKvPlan(seed), run, { runsMax: 400 });
-  let step = steps.next();
-  while (step.done !== true) step = steps.next();
-  const { plan: smaller, outcome } = step.value;
+  const { plan: smaller, outcome } = await shrink(generateKvPlan(seed), run, { runsMax: 400 });
   expect(outcome.failure.invariant).toBe('linearizability');
   expect(smaller.faults.length).toBeLessThanOrEqual(4);
   // A write that another leader commits, and the read that misses it.

@@ -19,11 +19,11 @@ type Means = Readonly<Record<string, number>>;
 
 /** Defines the test that the first seeds of a simulated system hold. */
 export function testSeeds(system: string, means: Means): void {
-  test(`${SEEDS} seeds are safe, and well again when everything is mended`, () => {
+  test(`${SEEDS} seeds are safe, and well again when everything is mended`, async () => {
     const { plan, run } = simulatedSystem(system);
     const stats = new Map<string, number>();
     for (let seed = 1; seed <= SEEDS; seed++) {
-      const outcome = run(plan(seed), { bug: null });
+      const outcome = await run(plan(seed), { bug: null });
       if (outcome.failure) throw new Error(describeFailure(system, seed, outcome.failure));
       for (const [name, count] of Object.entries(outcome.stats)) stats.set(name, (stats.get(name) ?? 0) + count);
     }
@@ -80,16 +80,16 @@ type Bug = Omit<PlantedBug<unknown>, 'variation'>;
 
 /** The first seed from 1 on whose run fails, within the bound that the bug states. */
 export async function firstCatch(system: string, bug: Bug): Promise<Omit<Found, 'traceHash'>> {
-  const found = isSoonNoticed(bug) ? firstHere(system, bug) : await firstOfFleet(system, bug);
+  const found = isSoonNoticed(bug) ? await firstHere(system, bug) : await firstOfFleet(system, bug);
   if (found === undefined) throw new Error(`${bug.name}: not noticed in seeds 1 to ${bug.seedsMax}`);
   return found;
 }
 
 /** Most bugs show within a few seeds: before a worker thread has loaded the core. */
-function firstHere(system: string, { name, seedsMax }: Bug) {
+async function firstHere(system: string, { name, seedsMax }: Bug) {
   const { plan, run } = simulatedSystem(system);
   for (let seed = 1; seed <= seedsMax; seed++) {
-    const { failure } = run(plan(seed), { bug: name });
+    const { failure } = await run(plan(seed), { bug: name });
     if (failure) return { seed, failure };
   }
   return undefined;
@@ -111,6 +111,6 @@ export function testPlantedBugs(system: string, bugs: readonly Bug[]): void {
     });
     // No false alarm: the same run without the bug.
     const { plan, run } = simulatedSystem(system);
-    expect(run(plan(seed), { bug: null }).failure).toBeNull();
+    expect((await run(plan(seed), { bug: null })).failure).toBeNull();
   });
 }

@@ -1,12 +1,10 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { Certificate, Height, Id } from '../core/types.ts';
 import type { Certificates } from './certificates.ts';
 import type { Content, ContentCache } from './content_cache.ts';
+import { type Clock, type Environment, PRODUCTION } from './environment.ts';
 import type { Outbox } from './outbox.ts';
 import type { TolerantArchive } from './tolerant_archive.ts';
 
-/** In one answer. */
-const IDS_MAX = 64;
 /** A vertex of 32 transactions has 175 KB. */
 const VERTICES_IN_ENVELOPE = 4;
 /** Signatures after which an answer ends. With their keys these have 10 MB, and the queue of a link holds 16 MB. */
@@ -23,15 +21,21 @@ export interface AnswersParts {
 
 /** Answers requests of other processes: one at a time for each process, while its other requests wait. */
 export class Answers {
+  readonly #clock: Clock;
+  readonly #limits: Environment['limits'];
   readonly #parts: AnswersParts;
   readonly #last = new Map<number, Promise<void>>();
 
-  constructor(parts: AnswersParts) {
+  constructor(parts: AnswersParts, { clock, limits } = PRODUCTION) {
+    this.#clock = clock;
+    this.#limits = limits;
     this.#parts = parts;
   }
 
   content(ids: readonly Id[], process: number): Promise<void> {
-    return this.#inTurn(process, async () => this.#send(await this.#parts.cache.find(ids.slice(0, IDS_MAX)), process));
+    return this.#inTurn(process, async () =>
+      this.#send(await this.#parts.cache.find(ids.slice(0, this.#limits.idsInRequest)), process),
+    );
   }
 
   /** From a height on. */
@@ -71,9 +75,9 @@ export class Answers {
 
   #inTurn(process: number, answer: () => Promise<void>): Promise<void> {
     const answered = (this.#last.get(process) ?? Promise.resolve()).then(async () => {
-      const begunMs = performance.now();
+      const begunMs = this.#clock.now();
       await answer();
-      await delay(PAUSE * (performance.now() - begunMs));
+      await new Promise<void>((done) => this.#clock.after(PAUSE * (this.#clock.now() - begunMs), done));
     });
     this.#last.set(
       process,

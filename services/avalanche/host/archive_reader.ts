@@ -1,11 +1,8 @@
 import type { Id } from '../core/types.ts';
 import type { Content, ContentCache } from './content_cache.ts';
+import { type Clock, type Environment, PRODUCTION } from './environment.ts';
 import { Quotas } from './quotas.ts';
 
-/** In one read. */
-const IDS_MAX = 256;
-/** Waiting to be read, for each process that should have them. What exceeds it is ignored: nodes ask again. */
-const WAITING_MAX = 5000;
 /** Stands for this process. */
 const HERE = -1;
 
@@ -19,14 +16,19 @@ export interface ArchiveReaderParts {
 
 /** Reads vertices and reports from the archive for the core: many in one read, and one read at a time. */
 export class ArchiveReader {
+  readonly #clock: Clock;
+  readonly #limits: Environment['limits'];
   readonly #parts: ArchiveReaderParts;
   /** With the process that should have each. */
   readonly #waiting = new Map<Id, number | null>();
-  readonly #quotas = new Quotas(WAITING_MAX);
+  readonly #quotas: Quotas;
   #isBusy = false;
   #isClosed = false;
 
-  constructor(parts: ArchiveReaderParts) {
+  constructor(parts: ArchiveReaderParts, { clock, limits } = PRODUCTION) {
+    this.#clock = clock;
+    this.#limits = limits;
+    this.#quotas = new Quotas(limits.missingIds);
     this.#parts = parts;
   }
 
@@ -38,7 +40,7 @@ export class ArchiveReader {
     if (this.#isBusy) return;
     this.#isBusy = true;
     // Together with everything else that is asked for in this turn of the event loop.
-    setImmediate(() => void this.#readAll());
+    this.#clock.soon(() => void this.#readAll());
   }
 
   close(): void {
@@ -49,7 +51,7 @@ export class ArchiveReader {
   async #readAll(): Promise<void> {
     const { cache, onFound, onMissing, onFailure } = this.#parts;
     while (this.#waiting.size > 0 && !this.#isClosed) {
-      const batch = new Map([...this.#waiting].slice(0, IDS_MAX));
+      const batch = new Map([...this.#waiting].slice(0, this.#limits.idsInRead));
       for (const [id, process] of batch) {
         this.#waiting.delete(id);
         this.#quotas.remove(process ?? HERE);

@@ -1,4 +1,5 @@
 import { TRANSACTIONS_MAX } from '../core/types.ts';
+import { type Clock, PRODUCTION } from './environment.ts';
 
 /** Within this time an idle process verifies a transaction, and signs and stores its vertex. */
 const IDLE_MS = 6;
@@ -16,17 +17,6 @@ const TIMED_MS_MAX = 1000;
  */
 const SATURATED = { fromMs: 100, forMs: 30_000 };
 
-interface Clock {
-  /** Milliseconds. */
-  now(): number;
-  after(delayMs: number, action: () => void): void;
-}
-
-const REAL_TIME: Clock = {
-  now: () => performance.now(),
-  after: (delayMs, action) => setTimeout(action, delayMs).unref(),
-};
-
 /**
  * Gathers transactions for a vertex, which costs a signature, and a sync at every process. While a process keeps up, none waits. Every process works on
  * all vertices, so when its own take longer to be verified, signed and stored, all are busy: then the pause between two batches grows.
@@ -34,7 +24,7 @@ const REAL_TIME: Clock = {
 export class Batches<T> {
   readonly #pauseMsMax: number;
   readonly #onBatch: (items: readonly T[]) => void;
-  readonly #clock: Clock;
+  readonly #clock: Pick<Clock, 'now' | 'after'>;
   #items: T[] = [];
   #flushedMs = Number.NEGATIVE_INFINITY;
   /** For how long the first of the items was verified. */
@@ -44,7 +34,11 @@ export class Batches<T> {
   #averageMs = 0;
   #saturatedUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(processes: number, onBatch: (items: readonly T[]) => void, clock = REAL_TIME) {
+  constructor(
+    processes: number,
+    onBatch: (items: readonly T[]) => void,
+    clock: Pick<Clock, 'now' | 'after'> = PRODUCTION.clock,
+  ) {
     this.#pauseMsMax = Math.min(PAUSE_MS_MAX.most, PAUSE_MS_MAX.each * processes);
     this.#clock = clock;
     this.#onBatch = onBatch;

@@ -1,16 +1,8 @@
-import { type Certificate, type Height, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
+import type { Certificate, Height } from '../core/types.ts';
 import type { Checks } from './checks.ts';
+import { type Clock, type Environment, PRODUCTION } from './environment.ts';
 import type { Outbox } from './outbox.ts';
 import type { TolerantArchive } from './tolerant_archive.ts';
-
-/** Maximum number of certificates in one read. Nodes ignore vertices that are further ahead. */
-const CERTIFICATES_MAX = VERTEX_HEIGHTS_MAX;
-const AGAIN_MS = 500;
-/**
- * Limits of the in-memory certificates that serve processes that are a little behind. A ballot takes 3.3 KB, and a
- * certificate holds a ballot from most processes.
- */
-const REMEMBERED = { heights: 64, ballots: 4096 };
 
 export interface CertificatesParts {
   readonly tolerantArchive: Pick<TolerantArchive, 'certificates'>;
@@ -22,6 +14,8 @@ export interface CertificatesParts {
 
 /** Serves certificates to processes that are behind, and fetches certificates when this process is behind. */
 export class Certificates {
+  readonly #clock: Clock;
+  readonly #limits: Environment['limits'];
   readonly #parts: CertificatesParts;
   readonly #recent = new Map<Height, Certificate>();
   #highest: Height;
@@ -34,7 +28,9 @@ export class Certificates {
   #next: Height | null = null;
 
   /** @param height of the last one */
-  constructor(parts: CertificatesParts, height: Height = 0) {
+  constructor(parts: CertificatesParts, height: Height = 0, { clock, limits } = PRODUCTION) {
+    this.#clock = clock;
+    this.#limits = limits;
     this.#parts = parts;
     this.#highest = height;
   }
@@ -57,15 +53,15 @@ export class Certificates {
    */
   wanted(from: Height, process: number): void {
     // The claim may be false, so other processes are asked first the next time.
-    const timeoutMs = process === this.#asked.process ? 4 * AGAIN_MS : AGAIN_MS;
-    if (performance.now() - this.#asked.sinceMs > timeoutMs) this.#ask(from, process);
+    const timeoutMs = process === this.#asked.process ? 4 * this.#limits.retryMs : this.#limits.retryMs;
+    if (this.#clock.now() - this.#asked.sinceMs > timeoutMs) this.#ask(from, process);
   }
 
   /** Another process has answered. @returns whether all signatures are valid */
   async take(certificates: readonly Certificate[], process: number): Promise<boolean> {
     const last = certificates.at(-1)?.checkpoint.height ?? 0;
     // Certificates so far ahead were not requested.
-    if (last > this.#highest + CERTIFICATES_MAX) return true;
+    if (last > this.#highest + this.#limits.certificatesInAnswer) return true;
     const valid = await Promise.all(certificates.map((certificate) => this.#parts.checks.certificate(certificate)));
     if (!valid.every(Boolean)) return false;
     this.#noteAnswer(certificates, process);
@@ -76,12 +72,12 @@ export class Certificates {
   /** Ascending from a height on. */
   async from(height: Height): Promise<readonly Certificate[]> {
     const near: Certificate[] = [];
-    for (let at = height; near.length < CERTIFICATES_MAX; at++) {
+    for (let at = height; near.length < this.#limits.certificatesInAnswer; at++) {
       const certificate = this.#recent.get(at);
       if (certificate === undefined) break;
       near.push(certificate);
     }
-    return near.length > 0 ? near : this.#parts.tolerantArchive.certificates(height, CERTIFICATES_MAX);
+    return near.length > 0 ? near : this.#parts.tolerantArchive.certificates(height, this.#limits.certificatesInAnswer);
   }
 
   /** Only an answer to a question decides what is asked next, and of whom. */
@@ -97,7 +93,8 @@ export class Certificates {
   #forgetOld(): void {
     let ballots = 0;
     for (const [height, certificate] of [...this.#recent].reverse()) {
-      if (height <= this.#highest - REMEMBERED.heights || ballots >= REMEMBERED.ballots) this.#recent.delete(height);
+      if (height <= this.#highest - this.#limits.cachedCertificates || ballots >= this.#limits.cachedBallots)
+        this.#recent.delete(height);
       ballots += certificate.ballots.length;
     }
   }
@@ -106,7 +103,7 @@ export class Certificates {
     this.#questions.set(process, height);
     this.#answered.delete(process);
     this.#next = null;
-    this.#asked = { process, sinceMs: performance.now() };
+    this.#asked = { process, sinceMs: this.#clock.now() };
     this.#parts.outbox.post({ type: 'wantCertificates', height }, [process]);
   }
 }

@@ -1,7 +1,7 @@
 import type { Consensus } from '../core/consensus.ts';
 import type { Certificate, ChainSnapshot, Height, TransactionEvent } from '../core/types.ts';
 import type { Archive } from '../storage/archive.ts';
-import { SNAPSHOT_HEIGHTS } from './parameters.ts';
+import { type Environment, PRODUCTION } from './environment.ts';
 
 export interface CheckpointsParts {
   readonly archive: Pick<Archive, 'putCertificate' | 'putDecisions' | 'putSnapshot'>;
@@ -11,6 +11,7 @@ export interface CheckpointsParts {
 
 /** Stores final checkpoints, what they decide, and now and then a snapshot: see `recovery.ts`. */
 export class Checkpoints {
+  readonly #limits: Environment['limits'];
   readonly #parts: CheckpointsParts;
   #snapshotHeight: Height;
   /** It is stored as soon as a start from it would find every undecided transaction. */
@@ -19,7 +20,8 @@ export class Checkpoints {
   #storing = 0;
 
   /** @param height of the last snapshot */
-  constructor(parts: CheckpointsParts, height: Height) {
+  constructor(parts: CheckpointsParts, height: Height, { limits } = PRODUCTION) {
+    this.#limits = limits;
     this.#parts = parts;
     this.#snapshotHeight = height;
   }
@@ -52,7 +54,7 @@ export class Checkpoints {
 
   #keepSnapshot(): void {
     const { archive, core, onFailure } = this.#parts;
-    if (core.height >= this.#snapshotHeight + SNAPSHOT_HEIGHTS) this.#snapshot ??= core.snapshot();
+    if (core.height >= this.#snapshotHeight + this.#limits.snapshotHeights) this.#snapshot ??= core.snapshot();
     if (this.#snapshot === null || this.#snapshot.height > core.snapshotHeightMax) return;
     archive.putSnapshot(this.#snapshot).catch(onFailure);
     this.#snapshotHeight = this.#snapshot.height;

@@ -1,18 +1,16 @@
 import { forgetOldest } from '../../kit/forget_oldest.ts';
-import { type Height, type Id, type Report, VERTEX_HEIGHTS_MAX, type Vertex } from '../core/types.ts';
+import type { Height, Id, Report, Vertex } from '../core/types.ts';
+import { type Environment, PRODUCTION } from './environment.ts';
 import type { Content, TolerantArchive } from './tolerant_archive.ts';
 
 export type { Content };
 
 /** Reports are in memory for this number of heights, and then only in the archive. */
 const REPORT_HEIGHTS = 2;
-/** A process that claims heights far ahead could fill the memory otherwise. */
-const ITEMS_MAX = 20_000;
-/** The transactions, of 5 to 9 KB each, in the vertices that are kept whole. Other processes ask mostly for the newest. */
-const TRANSACTIONS_MAX = 1024;
 
 /** The vertices and reports that this process has: recent ones in memory, all in the archive. */
 export class ContentCache {
+  readonly #limits: Environment['limits'];
   readonly #archive: Pick<TolerantArchive, 'find'>;
   /** Of the vertices that are not void yet. */
   readonly #heights = new Map<Id, Height>();
@@ -21,7 +19,8 @@ export class ContentCache {
   #transactions = 0;
   readonly #reports = new Map<Id, Report>();
 
-  constructor(archive: Pick<TolerantArchive, 'find'>) {
+  constructor(archive: Pick<TolerantArchive, 'find'>, { limits } = PRODUCTION) {
+    this.#limits = limits;
     this.#archive = archive;
   }
 
@@ -37,20 +36,20 @@ export class ContentCache {
 
   /** @param vertex is durable */
   keepVertex(vertex: Vertex): void {
-    forgetOldest(this.#heights.set(vertex.id, vertex.height), ITEMS_MAX);
+    forgetOldest(this.#heights.set(vertex.id, vertex.height), this.#limits.cachedItems);
     if (this.#vertices.has(vertex.id)) return;
     this.#vertices.set(vertex.id, vertex);
     this.#transactions += vertex.transactions.length;
-    if (this.#transactions <= TRANSACTIONS_MAX) return;
+    if (this.#transactions <= this.#limits.cachedTransactions) return;
     // Many at once: each look for the oldest begins by passing all that were deleted.
     for (const oldest of this.#vertices.values()) {
       this.#drop(oldest);
-      if (this.#transactions <= 0.9 * TRANSACTIONS_MAX) return;
+      if (this.#transactions <= 0.9 * this.#limits.cachedTransactions) return;
     }
   }
 
   keepReport(report: Report): void {
-    forgetOldest(this.#reports.set(report.id, report), ITEMS_MAX);
+    forgetOldest(this.#reports.set(report.id, report), this.#limits.cachedItems);
   }
 
   /** Only from memory. */
@@ -77,7 +76,7 @@ export class ContentCache {
 
   /** Removes from memory what only earlier checkpoints needed. @param height of a checkpoint that the core knows */
   forget(height: Height): void {
-    const lowest = height - VERTEX_HEIGHTS_MAX;
+    const lowest = height - this.#limits.vertexHeights;
     for (const [id, ofVertex] of this.#heights) if (ofVertex < lowest) this.#heights.delete(id);
     for (const vertex of this.#vertices.values()) if (vertex.height < lowest) this.#drop(vertex);
     for (const report of this.#reports.values())

@@ -5,6 +5,8 @@ import { Groups } from '../relay/groups.ts';
 import type { RelayParts } from '../relay/parts.ts';
 import { Relay } from '../relay/relay.ts';
 import { Spreader } from '../relay/spreader.ts';
+import type { Validators } from '../signatures/validators.ts';
+import { PRODUCTION } from './environment.ts';
 import { Pacer } from './pacer.ts';
 import { type RepeatableStatement, RepeatFilter, type Standing } from './repeat_filter.ts';
 
@@ -12,6 +14,9 @@ export interface DeliveryParts extends Omit<RelayParts, 'groups'> {
   readonly processes: number;
   /** See `Groups`. */
   readonly isGrid?: boolean;
+  readonly directMax?: number;
+  /** Needed if not all processes have `hostNodes` nodes. */
+  readonly validators?: Pick<Validators, 'stakes' | 'processOf'>;
   /** Progress of the core. */
   readonly standing: Standing;
   readonly isBusy: () => boolean;
@@ -39,12 +44,12 @@ export class Delivery {
   readonly spreader: Spreader;
   readonly relay: Relay;
 
-  constructor(parts: DeliveryParts) {
+  constructor(parts: DeliveryParts, environment = PRODUCTION) {
     const { process, processes, post } = parts;
-    const relayParts = { ...parts, groups: new Groups(process, processes, parts.isGrid) };
+    const relayParts = { ...parts, groups: new Groups(process, processes, parts.isGrid, parts.directMax) };
     this.#parts = parts;
     this.#others = Array.from({ length: processes }, (_, each) => each).filter((each) => each !== process);
-    this.#repeatFilter = new RepeatFilter(parts.standing);
+    this.#repeatFilter = new RepeatFilter(parts.standing, environment);
     this.#pacer = new Pacer(process, processes, (statement, to) => post({ type: 'statement', statement }, to));
     this.spreader = new Spreader(relayParts);
     this.relay = new Relay(relayParts);
@@ -142,9 +147,10 @@ export class Delivery {
 
   /** @param to distinct nodes */
   #split(to: readonly NodeIndex[]): { readonly isHere: boolean; readonly elsewhere: readonly number[] } {
-    const { process, processes, hostNodes } = this.#parts;
-    if (to.length === processes * hostNodes) return { isHere: true, elsewhere: this.#others };
-    const reached = new Set(to.map((node) => Math.floor(node / hostNodes)));
+    const { process, processes, hostNodes, validators } = this.#parts;
+    if (to.length === (validators?.stakes.length ?? processes * hostNodes))
+      return { isHere: true, elsewhere: this.#others };
+    const reached = new Set(to.map((node) => validators?.processOf(node) ?? Math.floor(node / hostNodes)));
     return { isHere: reached.delete(process), elsewhere: [...reached] };
   }
 }

@@ -2,6 +2,7 @@ import type { Spoken } from '../core/byzantine/accomplices.ts';
 import type { SignedStatement } from '../core/statements.ts';
 import type {
   Certificate,
+  Digest,
   Evidence,
   Height,
   Id,
@@ -29,6 +30,7 @@ import { Checkpoints } from './checkpoints.ts';
 import { Checks } from './checks.ts';
 import { ContentCache } from './content_cache.ts';
 import { Delivery } from './delivery.ts';
+import { type Environment, PRODUCTION } from './environment.ts';
 import { EvidenceFilter } from './evidence_filter.ts';
 import { Heights } from './heights.ts';
 import { Incoming } from './incoming.ts';
@@ -42,17 +44,26 @@ import { Statements } from './statements.ts';
 import type { TolerantArchive } from './tolerant_archive.ts';
 import { Vertices } from './vertices.ts';
 
-const REMIND_MS = 250;
+/** The simulator runs a host with these in place of the real ones. */
+export interface Substitutes {
+  readonly environment?: Environment;
+  readonly digest?: Digest;
+  readonly checks?: Checks;
+  /** See `Groups`. */
+  readonly directMax?: number;
+  /** Is called in place of `Nodes.step`. */
+  readonly step?: (input: Input) => Spoken;
+}
 
-export interface HostParts extends NodesParts {
+export interface HostParts extends NodesParts, Substitutes {
   readonly validators: Validators;
   /** See `Groups`. */
   readonly isGrid?: boolean;
   readonly recovered: Recovered | null;
-  readonly archive: Archive;
+  readonly archive: Pick<Archive, Extract<keyof Archive, `put${string}`>>;
   readonly tolerantArchive: TolerantArchive;
-  readonly verifier: Verifier;
-  readonly outbox: Outbox;
+  readonly verifier: Pick<Verifier, 'verify'>;
+  readonly outbox: Pick<Outbox, 'post' | 'flush'>;
   readonly delays?: BacklogsParts['delays'];
   /** See `Transport.avoid`. */
   readonly avoid?: (process: number) => void;
@@ -88,7 +99,8 @@ export class Host {
   readonly #checkpoints: Checkpoints;
   readonly #statements: Statements;
   readonly #evidence = new EvidenceFilter();
-  readonly #timers: readonly NodeJS.Timeout[];
+  readonly #stopTimers: readonly (() => void)[];
+  readonly #now: () => number;
   readonly #batches: Batches<Transaction>;
   readonly #backlogs: Backlogs;
   readonly #heights: Heights;
@@ -101,48 +113,65 @@ export class Host {
   constructor(parts: HostParts) {
     this.#parts = parts;
     const { validators, parameters, archive, tolerantArchive, verifier, outbox, recovered, onFailure } = parts;
-    const checks = new Checks(verifier, validators);
-    const processes = validators.stakes.length / validators.own.length;
+    const { environment = PRODUCTION, checks = new Checks(verifier, validators) } = parts;
+    const { clock, limits } = environment;
+    this.#now = clock.now;
+    const processes = new Set(validators.stakes.map((_, node) => validators.processOf(node))).size;
     const seals = new Seals();
     const queryMsMax = parameters.pollTimeoutTicks * TICK_MS;
-    const scheduler = new InputScheduler((input) => this.#step(input), queryMsMax, undefined, parts.accepting);
+    const scheduler = new InputScheduler(
+      (input) => this.#step(input),
+      queryMsMax,
+      clock.now,
+      parts.accepting,
+      clock.soon,
+    );
     scheduler.onSlice = () => outbox.flush();
     this.#scheduler = scheduler;
-    this.nodes = new Nodes(parts, digest);
+    this.nodes = new Nodes(parts, parts.digest ?? digest);
     const { core } = this.nodes;
-    this.#batches = new Batches(processes, (batch) => this.#issue(batch));
-    this.#delivery = new Delivery({
-      process: validators.processOf(validators.first),
-      processes,
-      isGrid: parts.isGrid,
-      avoid: parts.avoid,
-      hostNodes: validators.own.length,
-      pollTimeoutTicks: parameters.pollTimeoutTicks,
-      standing: core,
-      isBusy: () => this.#batches.isBusy,
-      pauseTicks: () => this.#batches.pauseMs / TICK_MS,
-      seals,
-      isConnected: (process) => this.#connected.has(process),
-      post: (envelope, to) => outbox.post(envelope, to),
-      deliver: (input) => scheduler.deliver(input),
-    });
-    const cache = new ContentCache(tolerantArchive);
+    this.#batches = new Batches(processes, (batch) => this.#issue(batch), clock);
+    this.#delivery = new Delivery(
+      {
+        process: validators.processOf(validators.first),
+        processes,
+        isGrid: parts.isGrid,
+        directMax: parts.directMax,
+        validators,
+        avoid: parts.avoid,
+        hostNodes: validators.own.length,
+        pollTimeoutTicks: parameters.pollTimeoutTicks,
+        standing: core,
+        isBusy: () => this.#batches.isBusy,
+        pauseTicks: () => this.#batches.pauseMs / TICK_MS,
+        seals,
+        isConnected: (process) => this.#connected.has(process),
+        post: (envelope, to) => outbox.post(envelope, to),
+        deliver: (input) => scheduler.deliver(input),
+      },
+      environment,
+    );
+    const cache = new ContentCache(tolerantArchive, environment);
     this.#cache = cache;
     for (const vertex of recovered?.vertices ?? []) cache.keepVertex(vertex);
-    this.#checkpoints = new Checkpoints({ archive, core, onFailure }, recovered?.snapshotHeight ?? 0);
-    this.#archiveReader = new ArchiveReader({
-      cache,
-      onFailure,
-      onFound: (content) => scheduler.deliver({ type: 'found', ...content }),
-      onMissing: (id, process) => {
-        // It may have arrived meanwhile.
-        if (process !== null && !cache.has(id) && !this.#vertices.has(id)) this.#peerRequests.request([id], process);
+    this.#checkpoints = new Checkpoints({ archive, core, onFailure }, recovered?.snapshotHeight ?? 0, environment);
+    this.#archiveReader = new ArchiveReader(
+      {
+        cache,
+        onFailure,
+        onFound: (content) => scheduler.deliver({ type: 'found', ...content }),
+        onMissing: (id, process) => {
+          // It may have arrived meanwhile.
+          if (process !== null && !cache.has(id) && !this.#vertices.has(id)) this.#peerRequests.request([id], process);
+        },
       },
-    });
+      environment,
+    );
     const peerRequests = new PeerRequests(
       outbox,
       (id) => this.#vertices.isWaiting(id),
       (id) => this.#vertices.abandon(id),
+      environment,
     );
     this.#peerRequests = peerRequests;
     const onDurable = (vertex: Vertex) =>
@@ -151,15 +180,19 @@ export class Host {
       parts.onVertexRefused(reason);
       if (reason === 'signature') this.incoming.ignore(from);
     };
-    const vertices = new Vertices({ archive, cache, checks, peerRequests, onDurable, onRefused }, core.height);
+    const vertices = new Vertices(
+      { archive, cache, checks, peerRequests, onDurable, onRefused },
+      core.height,
+      environment,
+    );
     this.#vertices = vertices;
     const deliver = (certificates: readonly Certificate[]) => scheduler.deliver({ type: 'certificates', certificates });
-    const certificates = new Certificates({ tolerantArchive, checks, outbox, deliver }, core.height);
+    const certificates = new Certificates({ tolerantArchive, checks, outbox, deliver }, core.height, environment);
     this.#certificates = certificates;
     this.#statements = new Statements({
       archive,
       onSigned: parts.onSigned,
-      keysOf: (signer) => validators.own[signer - validators.first]!,
+      keysOf: (signer) => validators.own[this.nodes.all.indexOf(signer)]!,
       storeVertex: (vertex) => vertices.store(vertex),
     });
     const stakes = Array<number>(processes).fill(0);
@@ -167,33 +200,37 @@ export class Host {
     const backlogs = new Backlogs({
       stakes,
       delays: parts.delays,
+      now: clock.now,
       post: (ms, to) => outbox.post({ type: 'backlog', ms }, [to]),
     });
     this.#backlogs = backlogs;
     this.#heights = new Heights(stakes);
-    this.incoming = new Incoming({
-      backlogs,
-      heights: this.#heights,
-      validators,
-      checks,
-      archive,
-      cache,
-      peerRequests,
-      vertices,
-      certificates,
-      scheduler,
-      seals,
-      onFailure,
-      answers: new Answers({ cache, tolerantArchive, certificates, outbox }),
-      delivery: this.#delivery,
-      standing: core,
-      deliver: parts.deliver,
-      onRefused: parts.onMessageRefused,
-    });
-    this.#timers = [
-      setInterval(() => scheduler.tick(), TICK_MS),
-      setInterval(() => peerRequests.retry(), REMIND_MS),
-      setInterval(() => backlogs.tell(), TELL_MS),
+    this.incoming = new Incoming(
+      {
+        backlogs,
+        heights: this.#heights,
+        validators,
+        checks,
+        archive,
+        cache,
+        peerRequests,
+        vertices,
+        certificates,
+        scheduler,
+        seals,
+        onFailure,
+        answers: new Answers({ cache, tolerantArchive, certificates, outbox }, environment),
+        delivery: this.#delivery,
+        standing: core,
+        deliver: parts.deliver,
+        onRefused: parts.onMessageRefused,
+      },
+      environment,
+    );
+    this.#stopTimers = [
+      clock.every(TICK_MS, () => scheduler.tick()),
+      clock.every(limits.retryMs / 2, () => peerRequests.retry()),
+      clock.every(TELL_MS, () => backlogs.tell()),
     ];
   }
 
@@ -258,7 +295,7 @@ export class Host {
   }
 
   close(): void {
-    for (const timer of this.#timers) clearInterval(timer);
+    for (const stop of this.#stopTimers) stop();
     this.#archiveReader.close();
     this.#scheduler.close();
   }
@@ -270,13 +307,13 @@ export class Host {
 
   #step(input: Input): void {
     this.#parts.hinder?.(this.nodes.all.length);
-    if (input.type === 'tick') this.#delivery.tick(performance.now());
+    if (input.type === 'tick') this.#delivery.tick(this.#now());
     // A rival became final while it waited. The core does not report that.
     if (input.type === 'submit' && this.nodes.core.stateOf(input.transaction) === 'spent') {
       this.#show([{ type: 'rejected', transaction: input.transaction.id, wasAccepted: false }]);
       return;
     }
-    const output = this.nodes.step(input);
+    const output = this.#parts.step?.(input) ?? this.nodes.step(input);
     const vertex = input.type === 'statement' && input.statement.type === 'vertex' ? input.statement.vertex : null;
     if (vertex !== null) this.#delivery.took(vertex);
     const isNew = vertex !== null && this.#unsent.delete(vertex.id);

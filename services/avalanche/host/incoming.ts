@@ -13,6 +13,7 @@ import type { Certificates } from './certificates.ts';
 import type { Checks } from './checks.ts';
 import type { ContentCache } from './content_cache.ts';
 import type { Delivery } from './delivery.ts';
+import { type Clock, type Environment, PRODUCTION } from './environment.ts';
 import type { Heights } from './heights.ts';
 import type { InputScheduler } from './input_scheduler.ts';
 import { Offers } from './offers.ts';
@@ -22,15 +23,16 @@ import { Quotas } from './quotas.ts';
 import type { RepeatableStatement } from './repeat_filter.ts';
 import type { Vertices } from './vertices.ts';
 
-/**
- * Bytes from one process that are worked on at once. Until then nothing more is read from it, so a flood costs little memory and time, as with
- * avalanchego's throttler of inbound messages (`network/throttling`).
- */
-const UNDER_WAY_MAX = 2 * 1024 * 1024;
 /** Added for each envelope: it costs more than its bytes. */
 const ENVELOPE_BYTES = 2048;
 /** For this long a process is ignored after it sent something invalid, which no honest process does. */
 const IGNORED_MS = 100;
+
+export interface Received {
+  readonly envelope: Envelope;
+  /** Its size on the wire. */
+  readonly bytes: number;
+}
 
 export interface IncomingParts {
   readonly validators: Validators;
@@ -56,34 +58,43 @@ export interface IncomingParts {
 
 /** Checks everything that other processes send before it reaches the core. */
 export class Incoming {
+  readonly #clock: Clock;
+  readonly #limits: Environment['limits'];
   readonly #parts: IncomingParts;
-  readonly #underWay = new Quotas(UNDER_WAY_MAX);
+  readonly #underWay: Quotas;
   readonly #offers: Offers;
 
-  constructor(parts: IncomingParts) {
+  constructor(parts: IncomingParts, { clock, limits } = PRODUCTION) {
+    this.#clock = clock;
+    this.#limits = limits;
+    this.#underWay = new Quotas(limits.underWayBytes);
     this.#parts = parts;
-    this.#offers = new Offers(parts.standing);
+    this.#offers = new Offers(parts.standing, { clock, limits });
   }
 
   /** @param process the authenticated sender @returns null, or a promise to wait for before more of its frames are read */
   receive(process: number, frame: Uint8Array): Promise<void> | null {
-    const envelopes = envelopesIn(frame);
+    return this.receiveEnvelopes(process, decoded(frame));
+  }
+
+  /** The same for the envelopes of a frame. The iterator may throw `MalformedError`. */
+  receiveEnvelopes(process: number, envelopes: Iterator<Received>): Promise<void> | null {
     return this.#begin(process, envelopes) ? null : this.#goOn(process, envelopes);
   }
 
   /** Ignores the process for a moment. */
   ignore(process: number): void {
-    this.#underWay.add(process, UNDER_WAY_MAX);
-    setTimeout(() => this.#underWay.remove(process, UNDER_WAY_MAX), IGNORED_MS).unref();
+    this.#underWay.add(process, this.#limits.underWayBytes);
+    this.#clock.after(IGNORED_MS, () => this.#underWay.remove(process, this.#limits.underWayBytes));
   }
 
-  async #goOn(process: number, envelopes: Iterator<Uint8Array>): Promise<void> {
+  async #goOn(process: number, envelopes: Iterator<Received>): Promise<void> {
     do await this.#underWay.room(process);
     while (!this.#begin(process, envelopes));
   }
 
   /** @returns false when the quota of the process is used up and envelopes are left */
-  #begin(process: number, envelopes: Iterator<Uint8Array>): boolean {
+  #begin(process: number, envelopes: Iterator<Received>): boolean {
     while (!this.#underWay.isFull(process))
       try {
         const { value, done } = envelopes.next();
@@ -98,10 +109,9 @@ export class Incoming {
     return false;
   }
 
-  /** @throws MalformedError */
-  #open(process: number, bytes: Uint8Array): void {
+  #open(process: number, { envelope, bytes }: Received): void {
     const { deliver = (it, next) => next(it) } = this.#parts;
-    deliver(decodeEnvelope(bytes), (it) => void this.#work(process, it, ENVELOPE_BYTES + bytes.length));
+    deliver(envelope, (it) => void this.#work(process, it, ENVELOPE_BYTES + bytes));
   }
 
   #refuse(process: number, reason: MessageRefusal, problem?: string): void {
@@ -251,4 +261,9 @@ export class Incoming {
     cache.keepReport(report);
     await archive.putReports([report]);
   }
+}
+
+/** Decodes each envelope only when it is taken. @throws MalformedError */
+function* decoded(frame: Uint8Array): Generator<Received> {
+  for (const bytes of envelopesIn(frame)) yield { envelope: decodeEnvelope(bytes), bytes: bytes.length };
 }

@@ -1,6 +1,7 @@
 import { Queue } from '../../kit/queue.ts';
 import type { Input } from '../core/types.ts';
 import { Accepting } from './accepting.ts';
+import { PRODUCTION } from './environment.ts';
 
 /** Milliseconds for which the core works before sockets and timers are served. It is longer when those took longer, so that it gets half of the time. */
 const SLICE_MS = 5;
@@ -21,6 +22,7 @@ export class InputScheduler {
   readonly #step: (input: Input) => void;
   readonly #queryMsMax: number;
   readonly #now: () => number;
+  readonly #soon: (action: () => void) => void;
   readonly #accepting: Accepting;
   readonly #turns = new Queue<Turn>();
   #isScheduled = false;
@@ -41,7 +43,9 @@ export class InputScheduler {
     queryMsMax = 1000,
     now = () => performance.now(),
     accepting = new Accepting(now),
+    soon = PRODUCTION.clock.soon,
   ) {
+    this.#soon = soon;
     this.#accepting = accepting;
     this.#step = step;
     this.#queryMsMax = queryMsMax;
@@ -80,7 +84,7 @@ export class InputScheduler {
     if (this.#isScheduled) return;
     this.#isScheduled = true;
     this.#scheduledMs = this.#now();
-    setImmediate(() => this.#accepting.after(() => this.#slice(), this.#scheduledMs));
+    this.#soon(() => this.#accepting.after(() => this.#slice(), this.#scheduledMs));
   }
 
   #slice(): void {

@@ -3,6 +3,7 @@ import { Accomplices, type Spoken } from '../core/byzantine/accomplices.ts';
 import type { Attacks } from '../core/byzantine/misbehave.ts';
 import { Consensus } from '../core/consensus.ts';
 import type { Resolver } from '../core/resolve.ts';
+import type { Rules } from '../core/rules.ts';
 import type { Digest, Input, NodeIndex, Restored } from '../core/types.ts';
 import type { Parameters, Size } from './parameters.ts';
 
@@ -11,6 +12,9 @@ export interface NodesParts {
   readonly parameters: Parameters;
   readonly recovered: Restored | null;
   readonly random: Prng;
+  /** For the simulator: the nodes, if they are not consecutive, and the rules that a planted bug replaces. */
+  readonly nodes?: readonly NodeIndex[];
+  readonly rules?: Partial<Rules>;
 }
 
 /** The consensus nodes of a process: one core does the work for all, and any of them can misbehave. */
@@ -28,9 +32,9 @@ export class Nodes {
     const { first, stakes, own } = validators;
     this.#parts = parts;
     this.#digest = digest;
-    this.all = Array.from({ length: own.length }, (_, place) => first + place);
+    this.all = parts.nodes ?? Array.from({ length: own.length }, (_, place) => first + place);
     const config = { ...parameters, index: first, nodes: this.all, stakes };
-    this.core = new Consensus(config, digest, random.fork('core'), recovered, {}, resolver);
+    this.core = new Consensus(config, digest, random.fork('core'), recovered, parts.rules, resolver);
   }
 
   /** Those that misbehave. */

@@ -5,7 +5,7 @@ import { PACE_MIN } from './pacer.ts';
 
 export const TICK_MS = 10;
 /** A start goes through all certificates since the last snapshot. */
-export const SNAPSHOT_HEIGHTS = 16;
+export const SNAPSHOT_HEIGHTS: number = 16;
 /** The default of `--unfinished-max`. */
 export const UNFINISHED_MAX = 10_000;
 

@@ -1,4 +1,5 @@
 import type { Id } from '../core/types.ts';
+import { type Clock, type Environment, PRODUCTION } from './environment.ts';
 import type { Outbox } from './outbox.ts';
 import { Quotas } from './quotas.ts';
 
@@ -11,20 +12,15 @@ interface Requested {
   readonly holders: number[];
 }
 
-const AGAIN_MS = 500;
-const GIVE_UP_MS = 20_000;
-/** In one message. */
-const IDS_MAX = 64;
-/** Missing at one time, for each process that should have it. */
-const REQUESTED_MAX = 5000;
-
 /** Requests missing vertices and reports from other processes, each once. */
 export class PeerRequests {
+  readonly #clock: Clock;
+  readonly #limits: Environment['limits'];
   readonly #outbox: Pick<Outbox, 'post'>;
   readonly #isHere: (id: Id) => boolean;
   readonly #onAbandoned: (id: Id) => void;
   readonly #requested = new Map<Id, Requested>();
-  readonly #quotas = new Quotas(REQUESTED_MAX);
+  readonly #quotas: Quotas;
   /** Requested at the end of this turn of the event loop, by process. */
   readonly #fresh = new Map<number, Id[]>();
 
@@ -32,7 +28,15 @@ export class PeerRequests {
    * @param isHere whether it has arrived and waits for something else
    * @param onAbandoned called when no process has sent it in time
    */
-  constructor(outbox: Pick<Outbox, 'post'>, isHere: (id: Id) => boolean, onAbandoned: (id: Id) => void) {
+  constructor(
+    outbox: Pick<Outbox, 'post'>,
+    isHere: (id: Id) => boolean,
+    onAbandoned: (id: Id) => void,
+    { clock, limits } = PRODUCTION,
+  ) {
+    this.#clock = clock;
+    this.#limits = limits;
+    this.#quotas = new Quotas(limits.missingIds);
     this.#outbox = outbox;
     this.#isHere = isHere;
     this.#onAbandoned = onAbandoned;
@@ -56,11 +60,11 @@ export class PeerRequests {
 
   /** Asks the next process for what has not arrived. To be called regularly. */
   retry(): void {
-    const nowMs = performance.now();
+    const nowMs = this.#clock.now();
     const again = new Map<number, Id[]>();
     for (const [id, requested] of this.#requested) {
-      if (nowMs - requested.askedMs < AGAIN_MS || this.#isHere(id)) continue;
-      if (nowMs - requested.sinceMs > GIVE_UP_MS) {
+      if (nowMs - requested.askedMs < this.#limits.retryMs || this.#isHere(id)) continue;
+      if (nowMs - requested.sinceMs > this.#limits.giveUpMs) {
         this.found(id);
         this.#onAbandoned(id);
         continue;
@@ -82,7 +86,7 @@ export class PeerRequests {
       return true;
     }
     if (this.#quotas.isFull(process)) return false;
-    const nowMs = performance.now();
+    const nowMs = this.#clock.now();
     this.#quotas.add(process);
     this.#requested.set(id, { by: process, sinceMs: nowMs, askedMs: nowMs, holders: [process] });
     this.#askSoon(id, process);
@@ -92,7 +96,7 @@ export class PeerRequests {
   /** Together with everything else that is requested in this turn of the event loop. */
   #askSoon(id: Id, process: number): void {
     if (this.#fresh.size === 0)
-      setImmediate(() => {
+      this.#clock.soon(() => {
         const fresh = [...this.#fresh];
         this.#fresh.clear();
         for (const [holder, ids] of fresh) this.#ask(ids, holder);
@@ -103,7 +107,7 @@ export class PeerRequests {
   }
 
   #ask(ids: readonly Id[], process: number): void {
-    for (let i = 0; i < ids.length; i += IDS_MAX)
-      this.#outbox.post({ type: 'want', ids: ids.slice(i, i + IDS_MAX) }, [process]);
+    for (let i = 0; i < ids.length; i += this.#limits.idsInRequest)
+      this.#outbox.post({ type: 'want', ids: ids.slice(i, i + this.#limits.idsInRequest) }, [process]);
   }
 }

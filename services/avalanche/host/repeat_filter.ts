@@ -1,6 +1,6 @@
-import { LIMITS } from '../core/limits.ts';
 import { authorOf, heightOf, idOf, type SignedStatement } from '../core/statements.ts';
 import type { Height, Id, NodeIndex } from '../core/types.ts';
+import { type Environment, PRODUCTION } from './environment.ts';
 
 /** Vertices are known by their id everywhere. */
 export type RepeatableStatement = Exclude<SignedStatement, { type: 'vertex' }>;
@@ -19,21 +19,22 @@ export interface Standing {
 }
 
 /**
- * An honest node signs at most four statements in a view. Those of a node that is more views ahead are ignored for now: it repeats them from the first
+ * An honest node signs at most four statements in a view. Those of a node that is more than `signedViewsAhead` views ahead are ignored for now: it repeats them from the first
  * view on.
  */
 const OF_VIEW_MAX = 4;
-const VIEWS_AHEAD_MAX = 64;
 
 /** Nodes repeat their statements when there is no progress. A repeat is passed to the core only if that could not use the statement when it came first. */
 export class RepeatFilter {
+  readonly #limits: Environment['limits'];
   readonly #standing: Standing;
   readonly #known = new Map<Height, Map<Id, Known>>();
   /** Statements by signer. */
   readonly #counts = new Map<Height, Map<NodeIndex, number>>();
 
   /** @param standing is read anew each time */
-  constructor(standing: Standing) {
+  constructor(standing: Standing, { limits } = PRODUCTION) {
+    this.#limits = limits;
     this.#standing = standing;
   }
 
@@ -50,7 +51,7 @@ export class RepeatFilter {
     const known = this.#entryOf(height, statement);
     if (known.isTaken) return false;
     // The core keeps only some statements for the height after its next one, and none for views far ahead, so these may be passed to it again.
-    known.isTaken = ahead === 1 && viewOf(statement) <= this.#standing.view + LIMITS.viewsAhead;
+    known.isTaken = ahead === 1 && viewOf(statement) <= this.#standing.view + this.#limits.viewsAhead;
     return true;
   }
 
@@ -72,10 +73,10 @@ export class RepeatFilter {
     if (
       statement.type === 'ballot' &&
       statement.ballot.signers !== undefined &&
-      statement.ballot.view > view + VIEWS_AHEAD_MAX
+      statement.ballot.view > view + this.#limits.signedViewsAhead
     )
       return false;
-    if (count > OF_VIEW_MAX * (view + VIEWS_AHEAD_MAX)) return false;
+    if (count > OF_VIEW_MAX * (view + this.#limits.signedViewsAhead)) return false;
     counts.set(author, count);
     return true;
   }

@@ -1,31 +1,11 @@
-import { VERTICES_VOTED_MAX } from '../core/graph.ts';
-import {
-  type Height,
-  type Id,
-  type NodeIndex,
-  TRANSACTIONS_MAX,
-  VERTEX_HEIGHTS_MAX,
-  type Vertex,
-} from '../core/types.ts';
+import type { Height, Id, NodeIndex, Vertex } from '../core/types.ts';
 import type { Refusal } from '../metrics.ts';
 import type { Archive } from '../storage/archive.ts';
 import type { Checks } from './checks.ts';
 import type { ContentCache } from './content_cache.ts';
+import { type Clock, type Environment, PRODUCTION } from './environment.ts';
 import type { PeerRequests } from './peer_requests.ts';
 import { Quotas } from './quotas.ts';
-
-/** Transactions taken from one issuer between two checkpoints: 20 MB. Further ones are taken only when a node needs them. */
-const ISSUED_MAX = 4096;
-/**
- * Transactions of one issuer that one process may send on request, within `ASKED_MS` or between two checkpoints: an honest process votes on no more.
- * Each process has its own limit, so that none can use up that of another.
- */
-const ASKED_MAX = VERTICES_VOTED_MAX * TRANSACTIONS_MAX;
-const ASKED_MS = 10_000;
-/** Number of remembered vertices that are too far ahead. */
-const FAR_MAX = 20_000;
-/** Transactions, of 5 KB each, in vertices from one process that wait for their parents. Further vertices are refused, and come again if they matter. */
-const WAITING_MAX = 8192;
 
 interface Waiting {
   readonly vertex: Vertex;
@@ -62,6 +42,8 @@ export interface VerticesParts {
  * two rivals.
  */
 export class Vertices {
+  readonly #clock: Clock;
+  readonly #limits: Environment['limits'];
   readonly #parts: VerticesParts;
   /** On their way to the disk. */
   readonly #storing = new Set<Id>();
@@ -70,7 +52,7 @@ export class Vertices {
   /** Their signatures are being verified. */
   readonly #checking = new Map<Id, Promise<unknown>>();
   readonly #waiting = new Map<Id, Waiting>();
-  readonly #waitingOf = new Quotas(WAITING_MAX);
+  readonly #waitingOf: Quotas;
   /** By missing vertex: those that wait for it. */
   readonly #children = new Map<Id, Set<Id>>();
   /** Vertices that are too far ahead. The nodes ask for them later. */
@@ -83,7 +65,10 @@ export class Vertices {
   #height: Height;
 
   /** @param height of the last checkpoint */
-  constructor(parts: VerticesParts, height: Height = 0) {
+  constructor(parts: VerticesParts, height: Height = 0, { clock, limits } = PRODUCTION) {
+    this.#clock = clock;
+    this.#limits = limits;
+    this.#waitingOf = new Quotas(limits.waitingTransactions);
     this.#parts = parts;
     this.#height = height;
   }
@@ -129,9 +114,9 @@ export class Vertices {
     const { id, height, parents } = vertex;
     const isKnown = () => this.has(id) || this.#waiting.has(id);
     if (isKnown()) return;
-    if (height > this.#height + VERTEX_HEIGHTS_MAX) return this.#leave(vertex);
+    if (height > this.#height + this.#limits.vertexHeights) return this.#leave(vertex);
     // Anybody can send an old vertex again, which must not count against its issuer.
-    if (height <= this.#height - VERTEX_HEIGHTS_MAX && !this.#parts.peerRequests.isRequested(id)) return;
+    if (height <= this.#height - this.#limits.vertexHeights && !this.#parts.peerRequests.isRequested(id)) return;
     // Wait for parents that are being verified, so that they are not requested. Do not wait for their syncs: a chain shares one.
     const checked = Promise.all([checks.vertex(vertex), ...parents.map((parent) => this.#checking.get(parent))]).then(
       ([isValid]) => isValid,
@@ -185,7 +170,7 @@ export class Vertices {
     this.#height = Math.max(this.#height, height);
     this.#issued.clear();
     this.#asked.clear();
-    for (const [id, far] of this.#far) if (far <= this.#height + VERTEX_HEIGHTS_MAX) this.#far.delete(id);
+    for (const [id, far] of this.#far) if (far <= this.#height + this.#limits.vertexHeights) this.#far.delete(id);
   }
 
   async #write(vertex: Vertex): Promise<void> {
@@ -204,18 +189,19 @@ export class Vertices {
     this.abandon(id);
     this.#far.set(id, height);
     // The ids of far vertices are only a hint, which saves requests.
-    if (this.#far.size > FAR_MAX) this.#far.clear();
+    if (this.#far.size > this.#limits.farIds) this.#far.clear();
   }
 
   /** Whether the limits of its issuer, and of the process that sends it, leave room for it. */
   #isWelcome({ id, issuer, transactions }: Vertex, from: number): boolean {
-    if (!this.#parts.peerRequests.isRequested(id)) return fits(this.#issued, issuer, transactions.length, ISSUED_MAX);
-    const nowMs = performance.now();
-    if (nowMs > this.#askedSinceMs + ASKED_MS) {
+    if (!this.#parts.peerRequests.isRequested(id))
+      return fits(this.#issued, issuer, transactions.length, this.#limits.issuedTransactions);
+    const nowMs = this.#clock.now();
+    if (nowMs > this.#askedSinceMs + this.#limits.renewMs) {
       this.#asked.clear();
       this.#askedSinceMs = nowMs;
     }
-    return fits(this.#asked, `${from}/${issuer}`, transactions.length, ASKED_MAX);
+    return fits(this.#asked, `${from}/${issuer}`, transactions.length, this.#limits.requestedTransactions);
   }
 
   /** @returns whether there is room for it */

@@ -50,15 +50,15 @@ export class Groups {
   readonly size: number;
 
   /** @param isGrid whether this process is connected to only one member of each other group: that at its own place */
-  constructor(process: number, processes: number, isGrid = false) {
+  constructor(process: number, processes: number, isGrid = false, directMax = DIRECT_MAX) {
     this.#isGrid = isGrid;
-    const size = processes <= DIRECT_MAX ? processes : Math.ceil(Math.sqrt(processes));
+    const size = processes <= directMax ? processes : Math.ceil(Math.sqrt(processes));
     this.#process = process;
     this.#processes = processes;
     this.size = size;
-    this.#hasRelays = processes > DIRECT_MAX;
+    this.#hasRelays = processes > directMax;
     this.#groups = Array.from({ length: Math.ceil(processes / size) }, () => ({
-      directUntilTick: processes <= DIRECT_MAX ? Number.POSITIVE_INFINITY : 0,
+      directUntilTick: processes <= directMax ? Number.POSITIVE_INFINITY : 0,
       directTicks: DIRECT_TICKS.first,
     }));
   }
