@@ -52,7 +52,9 @@ const RAW_OUTPUT: Readonly<Record<string, string>> = {
 const VOTING: readonly { readonly code: RegExp; readonly places: readonly string[] }[] = [
   { code: /\b(ballotBy|inNameOf)\b/, places: ['core/statements.ts', 'core/byzantine/'] },
   { code: /digest\.(ballot|proposal)\b/i, places: ['core/statements.ts', 'core/byzantine/', 'wire/'] },
-  { code: /\bas Cast\b/, places: [] },
+  { code: /\breportBy\b|digest\.report\b/i, places: ['core/statements.ts', 'core/byzantine/', 'wire/', 'model/'] },
+  { code: /\bas Write\b/, places: ['model/'] },
+  { code: /\bas (Cast|Votes)\b/, places: [] },
   { code: /\bnew Ballots\b/, places: ['core/consensus.ts', 'model/'] },
 ];
 

@@ -44,13 +44,17 @@ test.each(['process.stdout.write(a);', 'console.log(a);', "spawn(a, { stdio: 'in
   (source) => expect(complaint('orchestrator/commands/bad.ts', source)).toContain("write to the command's terminal"),
 );
 
-test.each(['ballotBy(nodes);', 'this.digest.proposal(content);', 'stated as Cast;', 'new Ballots(parts);'])(
-  'only the voter of QR-Avalanche may write %s',
-  (source) => {
-    expect(complaint('services/avalanche/core/round.ts', source)).toContain("ask the process's voter");
-    expect(violations('services/avalanche/core/voter/ballots.ts', source)).toEqual([]);
-  },
-);
+test.each([
+  'ballotBy(nodes);',
+  'this.digest.proposal(content);',
+  'stated as Cast;',
+  'bits as Votes;',
+  'reportBy(nodes);',
+  'new Ballots(parts);',
+])('only the voter of QR-Avalanche may write %s', (source) => {
+  expect(complaint('services/avalanche/core/round.ts', source)).toContain("ask the process's voter");
+  expect(violations('services/avalanche/core/voter/ballots.ts', source)).toEqual([]);
+});
 
 describe('a core is pure', () => {
   test.each([

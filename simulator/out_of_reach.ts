@@ -33,10 +33,7 @@ export const OUT_OF_REACH: readonly OutOfReach[] = [
   {
     reason: 'only the host of a real node asks for it, to sign, trace or advise',
     lines: {
-      'avalanche/core/statements.ts': [
-        "case 'preference': return statement.preference.node",
-        "case 'vertex': return statement.vertex.height",
-      ],
+      'avalanche/core/statements.ts': ["case 'vertex': return statement.vertex.height"],
       'kv/core/raft/membership.ts': ['function nextNodeId('],
       'kv/core/store/command.ts': ['function longRequestId('],
     },

@@ -1,12 +1,14 @@
 /** All that can happen to a system within some bounds, as states and the moves between them. */
 export interface Space<State extends object = object, Move = unknown> {
   readonly name: string;
+  /** A name that earlier releases had, and that selects this space too. */
+  readonly formerName?: string | undefined;
   /** The bounds, in words. */
   readonly bounds: string;
   /** Names of fields that only say whether a cache is fresh. States that differ in nothing else count as one. */
   readonly cacheFields: readonly string[];
   start(): State;
-  /** Every path of moves must end. */
+  /** They must lead to a finite number of states. */
   moves(state: State): readonly Move[];
   /**
    * Changes the state by a move.

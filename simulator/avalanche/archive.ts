@@ -29,11 +29,11 @@ export type Entry =
   /** No crash keeps one of these without the others. */
   | { readonly kind: 'together'; readonly entries: readonly Entry[] };
 
-/** The write for the preferences and certificates of one step, if there are any. They become durable together. */
+/** The write for the locks and certificates of one step, if there are any. They become durable together. */
 export function decisionWrites({ statements, certificates }: Pick<Output, 'statements' | 'certificates'>): Entry[][] {
   const entries: Entry[] = [
     ...statements.flatMap(({ statement }): Entry[] =>
-      statement.type === 'preference' ? [{ kind: 'binding', statement }] : [],
+      statement.type === 'lock' ? [{ kind: 'binding', statement }] : [],
     ),
     ...certificates.map((certificate): Entry => ({ kind: 'certificate', certificate })),
   ];
@@ -117,8 +117,7 @@ export class Archive {
     return found;
   }
 
-  /** @param restoresParents false for a planted bug */
-  restore(restoresParents = true): Restored | null {
+  restore(): Restored | null {
     if (this.#chain === null && this.#vertices.size === 0 && this.#binding.length === 0) return null;
     const chain = this.#chain ?? BEGINNING;
     const settled = new Map(chain.settled);
@@ -128,7 +127,7 @@ export class Archive {
     );
     const ids = new Set(open.map(({ id }) => id));
     const pastParents = open.flatMap(({ parents }) => parents.filter((id) => this.has(id) && !ids.has(id)));
-    return { chain, vertices: open, pastParents: restoresParents ? pastParents : [], statements: this.#binding };
+    return { chain, vertices: open, pastParents, statements: this.#binding };
   }
 
   #bind(statement: Statement): void {

@@ -1,4 +1,4 @@
-import { inputsOf } from '../../services/avalanche/core/conflicts.ts';
+import { inputsOf } from '../../services/avalanche/core/inputs.ts';
 import { signersOf } from '../../services/avalanche/core/statements.ts';
 import type { Id, Input, NodeIndex, Output, Transaction } from '../../services/avalanche/core/types.ts';
 import { violated } from '../types.ts';
@@ -38,7 +38,7 @@ export class Argument {
     const onBreach = (duty: string, message: string) => violated(duty, `node ${node.index} ${message}`);
     const duties = this.#duties.get(node) ?? new Duties(this.#setup.core, onBreach);
     this.#duties.set(node, duties);
-    duties.started(node);
+    for (const vote of duties.started(node)) this.#count(node, vote);
     this.counts['checked.votes'] += duties.size;
     this.stored(node);
   }
@@ -49,13 +49,13 @@ export class Argument {
     const statements = output.statements.filter(
       ({ statement }) => statement.type !== 'report' || signersOf(statement.report).some(isHonest),
     );
-    this.#duties.get(node)!.stepped(node, input, { ...output, statements });
+    for (const vote of this.#duties.get(node)!.stepped(node, input, { ...output, statements })) this.#count(node, vote);
     this.stored(node);
   }
 
-  /** More certificates may be durable, so that votes leave. */
+  /** More certificates may be durable. */
   stored(node: SimulatedNode): void {
-    for (const vote of this.#duties.get(node)!.stored(node, node.votingHeight)) this.#count(node, vote);
+    this.#duties.get(node)!.stored(node, node.storedHeight);
   }
 
   /** Step 1: a transaction with enough votes is strong. Holds while the threshold tolerates the adversary. */

@@ -1,6 +1,6 @@
 import { Chain } from '../../services/avalanche/core/chain.ts';
-import { inputsOf } from '../../services/avalanche/core/conflicts.ts';
 import type { Consensus } from '../../services/avalanche/core/consensus.ts';
+import { inputsOf } from '../../services/avalanche/core/inputs.ts';
 import { resolve } from '../../services/avalanche/core/resolve.ts';
 import type {
   ConsensusConfig,
@@ -19,11 +19,6 @@ import type { Archive } from './archive.ts';
 export interface Vote {
   readonly vertex: Vertex;
   readonly transaction: Transaction;
-}
-
-interface Cast extends Vote {
-  /** The checkpoint that must be durable before the vote is sent; null once it is. */
-  waitsFor: Height | null;
 }
 
 /** A report that the process has made, and the transactions for which a checkpoint counts it. */
@@ -52,7 +47,7 @@ export class Duties {
   readonly #config: Config;
   readonly #onBreach: OnBreach;
   /** The votes that still bind, by vertex and transaction. */
-  readonly #votes = new Map<string, Cast>();
+  readonly #votes = new Map<string, Vote>();
   #reports: readonly Reported[] = [];
 
   constructor(config: Config, onBreach: OnBreach) {
@@ -65,36 +60,27 @@ export class Duties {
     return this.#votes.size;
   }
 
-  /** The process has started. Votes and reports that it never sent do not bind it. */
-  started(voter: Voter): void {
-    for (const [key, { waitsFor }] of this.#votes) if (waitsFor !== null) this.#votes.delete(key);
+  /** The process has started. Reports that it never sent do not bind it. @returns its new votes */
+  started(voter: Voter): Vote[] {
     this.#reports = this.#reports.filter(({ id }) => voter.archive.find([id]).reports.length > 0);
     this.#checkPreferences(voter, 'after its start');
-    this.#findVotes(voter);
+    return this.#findVotes(voter);
   }
 
-  /** @param output without the lies of hostile nodes in the same process */
-  stepped(voter: Voter, input: Input, output: Pick<Output, 'statements' | 'certificates'>): void {
+  /** @param output without the lies of hostile nodes in the same process @returns its new votes */
+  stepped(voter: Voter, input: Input, output: Pick<Output, 'statements' | 'certificates'>): Vote[] {
     for (const { statement } of output.statements)
       if (statement.type === 'report' && statement.report.signature.length === 0)
         this.#checkReport(voter, statement.report);
     this.#checkPreferences(voter, 'any more');
-    if (output.certificates.length > 0 || mayBringVotes(input)) this.#findVotes(voter);
+    return output.certificates.length > 0 || mayBringVotes(input) ? this.#findVotes(voter) : [];
   }
 
-  /** The certificates up to a height are durable. @returns the votes that can be sent from now on */
-  stored({ core }: Voter, height: Height): Vote[] {
-    const sent: Vote[] = [];
-    for (const [key, vote] of this.#votes) {
-      if (vote.waitsFor !== null && vote.waitsFor <= height) {
-        vote.waitsFor = null;
-        sent.push(vote);
-      }
-      // Until then a crash can take the process back to a checkpoint at which the vote still binds.
-      if (height === core.height && !this.#binds(core, vote)) this.#votes.delete(key);
-    }
+  /** The certificates up to a height are durable. Until then a crash can take the process back to where a vote still binds. */
+  stored({ core }: Voter, height: Height): void {
+    if (height === core.height)
+      for (const [key, vote] of this.#votes) if (!this.#binds(core, vote)) this.#votes.delete(key);
     if (this.#reports.length > 0) this.#reports = this.#reports.filter((report) => report.height > height);
-    return sent;
   }
 
   #binds(core: Consensus, { vertex, transaction }: Vote): boolean {
@@ -109,7 +95,7 @@ export class Duties {
   #checkPreferences({ core }: Voter, when: string): void {
     for (const vote of this.#votes.values())
       if (!core.isPreferred(vote.transaction.id) && this.#binds(core, vote))
-        this.#onBreach('votes', `${describe(vote)}, and does not prefer it ${when}`);
+        this.#onBreach('votes', `${describeVote(vote)}, and does not prefer it ${when}`);
   }
 
   /** Duty 2: a report shows everything that its process has voted for. */
@@ -124,50 +110,59 @@ export class Duties {
     this.#reports = [...this.#reports, { id: report.id, height: report.height, shown }];
     for (const vote of this.#votes.values())
       if (this.#binds(core, vote) && !shown.some(({ id }) => id === vote.transaction.id))
-        this.#onBreach('reports', `${describe(vote)}, and its report for checkpoint ${report.height} does not show it`);
+        this.#onBreach(
+          'reports',
+          `${describeVote(vote)}, and its report for checkpoint ${report.height} does not show it`,
+        );
   }
 
-  #findVotes({ core, archive }: Voter): void {
+  #findVotes({ core, archive }: Voter): Vote[] {
+    const found: Vote[] = [];
     for (const vertex of archive.vertices) {
       const bits = core.votesOn(vertex.id);
       if (bits === 0) continue;
       for (const [bit, transaction] of vertex.transactions.entries()) {
         const key = `${vertex.id}/${transaction.id}`;
         if (((bits >>> bit) & 1) === 0 || this.#votes.has(key)) continue;
-        const vote = { vertex, transaction, waitsFor: core.height };
+        const vote = { vertex, transaction };
         this.#checkVote(core, vote);
         this.#votes.set(key, vote);
+        found.push(vote);
       }
     }
+    return found;
   }
 
   /** Duties 3 and 4: a vote fits the report that its process has made before, and comes in time. */
   #checkVote(core: Consensus, vote: Vote): void {
     const { vertex, transaction } = vote;
     if (core.height >= vertex.height + this.#config.limits.votingHeights)
-      this.#onBreach('votes', `${describe(vote)} as late as checkpoint ${core.height}`);
+      this.#onBreach('votes', `${describeVote(vote)} as late as checkpoint ${core.height}`);
     for (const { height, shown } of this.#reports) {
       if (height !== core.height + 1 || shown.some(({ id }) => id === transaction.id)) continue;
       const rival = shown.find((other) => areRivals(other, transaction));
       if (rival !== undefined)
-        this.#onBreach('reports', `${describe(vote)} after it reported the rival ${rival.id} for checkpoint ${height}`);
+        this.#onBreach(
+          'reports',
+          `${describeVote(vote)} after it reported the rival ${rival.id} for checkpoint ${height}`,
+        );
       if (core.snapshot().contested.some((other) => shareInput(other, transaction)))
-        this.#onBreach('reports', `${describe(vote)} on a contested input, and its report did not show it`);
+        this.#onBreach('reports', `${describeVote(vote)} on a contested input, and its report did not show it`);
     }
   }
 }
 
-/** Without a new checkpoint, only vertices and stored preferences lead to new votes. */
+/** Without a new checkpoint, only vertices and stored locks lead to new votes. */
 function mayBringVotes(input: Input): boolean {
   if (input.type !== 'statement') return input.type === 'found';
-  return input.statement.type === 'vertex' || input.statement.type === 'preference';
+  return input.statement.type === 'vertex' || input.statement.type === 'lock';
 }
 
-function describe({ vertex, transaction }: Vote): string {
+export function describeVote({ vertex, transaction }: Vote): string {
   return `voted for ${transaction.id} in vertex ${vertex.id}`;
 }
 
-function shareInput(a: Spending, b: Spending): boolean {
+export function shareInput(a: Spending, b: Spending): boolean {
   return inputsOf(a).some((input) => inputsOf(b).includes(input));
 }
 

@@ -1,5 +1,5 @@
 import type { Prng } from '../../basics/prng.ts';
-import { inputsOf } from '../../services/avalanche/core/conflicts.ts';
+import { inputsOf } from '../../services/avalanche/core/inputs.ts';
 import type {
   Height,
   Id,

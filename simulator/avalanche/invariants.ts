@@ -1,6 +1,6 @@
 import { hash64, hashToHex } from '../../basics/hash.ts';
 import { Electorate } from '../../services/avalanche/core/agreement.ts';
-import { inputsOf } from '../../services/avalanche/core/conflicts.ts';
+import { inputsOf } from '../../services/avalanche/core/inputs.ts';
 import { toleratedBy } from '../../services/avalanche/core/parameters.ts';
 import { consensusRules } from '../../services/avalanche/core/rules.ts';
 import type {

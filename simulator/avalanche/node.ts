@@ -44,7 +44,7 @@ export interface NodeParts {
   /** @param to the first node of a process */
   send(from: SimulatedNode, to: NodeIndex, letter: Letter): void;
   stepped(node: SimulatedNode, input: Input, output: Output): void;
-  /** A certificate or a preference has become durable. */
+  /** A certificate or a lock has become durable. */
   stored(node: SimulatedNode): void;
 }
 
@@ -93,9 +93,8 @@ export class SimulatedNode {
     return this.#waiting.length === 0 && this.#writing.length === 0;
   }
 
-  /** Votes that were cast at this checkpoint or an earlier one are sent. Later ones wait for the disk. */
-  get votingHeight(): Height {
-    return this.#parts.variation.votesEarly === true ? this.core.height : this.#storedHeight;
+  get storedHeight(): Height {
+    return this.#storedHeight;
   }
 
   start(): void {
@@ -203,10 +202,8 @@ export class SimulatedNode {
     for (const entries of decisionWrites(output))
       this.#write({ kind: 'together', entries }, () => this.#decisionsStored(entries));
     for (const { statement, ...about } of output.statements)
-      if (statement.type !== 'preference') this.#state(statement, about);
-    for (const sent of output.messages)
-      if (sent.message.type !== 'votes' || this.votingHeight === this.core.height) this.#say(sent);
-      else this.#write(BARRIER, () => this.#say(sent));
+      if (statement.type !== 'lock') this.#state(statement, about);
+    for (const sent of output.messages) this.#say(sent);
     for (const { ids, from } of output.wanted) this.#send(from, { type: 'want', from: this.index, ids });
     if (output.behind !== null)
       this.#send(output.behind.from, { type: 'wantCertificates', from: this.index, height: output.behind.height });

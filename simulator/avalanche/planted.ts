@@ -1,6 +1,13 @@
 import type { Prng } from '../../basics/prng.ts';
 import { StakeSampler } from '../../services/avalanche/core/sampler.ts';
 import type { PlantedBug } from '../planted.ts';
+import {
+  AppliesLimitAtStart,
+  IgnoresParentsAfterStart,
+  RestoresFirstLocks,
+  VotesBeforeStoring,
+  VotesOnGuests,
+} from './faulty_voters.ts';
 import type { AvalancheVariation } from './types.ts';
 
 type Bug = PlantedBug<AvalancheVariation>;
@@ -91,30 +98,37 @@ export const plantedAvalancheBugs: readonly Bug[] = [
   },
   {
     name: 'voted-before-certificate',
-    mistake: 'votes are sent while a certificate that they rest on is not durable',
+    mistake: 'votes are sent while their lock, and any certificate before it, is not durable',
     caughtBy: ['votes'],
     seedsMax: 500,
-    variation: { votesEarly: true },
+    variation: { rules: { Voter: VotesBeforeStoring } },
   },
   {
     name: 'parents-not-restored',
-    mistake: 'a start does not read the void parents of vertices',
-    caughtBy: ['votes'],
+    mistake: 'after a start the voter reports tips without looking at their parents',
+    caughtBy: ['reports'],
     seedsMax: 1000,
-    variation: { restoresParents: false },
+    variation: { rules: { Voter: IgnoresParentsAfterStart } },
   },
   {
     name: 'votes-on-guests',
     mistake: 'a node votes on a vertex that is beyond the limit of its issuer',
     caughtBy: ['votes', 'reports'],
     seedsMax: 1000,
-    variation: { rules: { votesOnGuests: true } },
+    variation: { rules: { Voter: VotesOnGuests } },
   },
   {
     name: 'guest-after-start',
     mistake: 'a start makes a guest of a vertex that the node has voted on',
     caughtBy: ['votes', 'reports'],
-    seedsMax: Number.POSITIVE_INFINITY,
-    variation: { rules: { storesLaterPlaces: false } },
+    seedsMax: 1000,
+    variation: { rules: { Voter: AppliesLimitAtStart } },
+  },
+  {
+    name: 'lock-not-prolonged',
+    mistake: 'a start restores only the first lock of a transaction, and not those in later vertices',
+    caughtBy: ['votes', 'reports'],
+    seedsMax: 1000,
+    variation: { rules: { Voter: RestoresFirstLocks } },
   },
 ];

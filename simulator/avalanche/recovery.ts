@@ -13,9 +13,9 @@ import type { AvalancheVariation } from './types.ts';
 export function recover(
   archive: Archive,
   config: ConsensusConfig,
-  { rules, restoresParents }: AvalancheVariation = {},
+  { rules }: AvalancheVariation = {},
 ): Restored | null {
-  const restored = archive.restore(restoresParents);
+  const restored = archive.restore();
   if (restored === null) return null;
   // As in the product, the core that replays speaks for one node only.
   const { nodes: _, ...alone } = config;

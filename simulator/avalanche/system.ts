@@ -33,8 +33,8 @@ const format: MessageFormat<Letter> = {
 
 function describeStatement(statement: Statement): string {
   switch (statement.type) {
-    case 'preference':
-      return `${statement.preference.node} prefers ${statement.preference.transaction}`;
+    case 'lock':
+      return `lock on ${statement.lock.places.map(({ transaction }) => transaction.id)} in ${statement.lock.vertex.id}`;
     case 'vertex': {
       const { issuer, id, height, transactions } = statement.vertex;
       return `${issuer} issues vertex ${id} at ${height}: ${transactions.map((transaction) => transaction.id)}`;

@@ -11,6 +11,7 @@ import type {
   Statement,
   Vertex,
 } from '../../services/avalanche/core/types.ts';
+import type { Voter } from '../../services/avalanche/core/voter/voter.ts';
 import type { Micros, Plan, Scheduled } from '../types.ts';
 
 /**
@@ -101,17 +102,13 @@ export type Letter =
 
 /** The changes that plant a bug in a run. */
 export interface AvalancheVariation {
-  readonly rules?: Partial<Rules>;
+  readonly rules?: Partial<Rules> & { readonly Voter?: typeof Voter };
   /** Whether a node that starts again is told what it had signed. */
   readonly remembers?: boolean;
   /** Units of stake that both thresholds of polls are too low. */
   readonly votesMissing?: number;
   /** Whether a snapshot is stored whatever `snapshotHeightMax` says. */
   readonly storesEverySnapshot?: boolean;
-  /** Whether votes are sent although a certificate before them is not durable. */
-  readonly votesEarly?: boolean;
-  /** Whether a start reads the void parents of vertices. */
-  readonly restoresParents?: boolean;
   /** An invariant that would notice the mistake before it does any harm. */
   readonly overlooks?: 'evidence' | 'quorum' | 'argument';
 }

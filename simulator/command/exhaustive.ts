@@ -83,9 +83,11 @@ function chooseSpaces(system: SimulatedSystem, chosen: SimulateFlags['exhaustive
     const others = simulatedSystemNames.filter((name) => simulatedSystem(name).spaces !== undefined);
     throw new GamedayError('USAGE', `${system.name} has no exhaustive search; ${others.join(', ')} has one`);
   }
-  const names = system.spaces(null).map(({ name }) => name);
+  const spaces = system.spaces(null);
+  const names = spaces.map(({ name }) => name);
   if (typeof chosen !== 'string') return names;
-  const wanted = [...new Set(chosen.split(','))];
+  const current = (name: string) => spaces.find(({ formerName }) => formerName === name)?.name ?? name;
+  const wanted = [...new Set(chosen.split(',').map(current))];
   const unknown = wanted.find((name) => !names.includes(name));
   if (unknown === undefined) return wanted;
   throw new GamedayError(

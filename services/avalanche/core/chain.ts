@@ -13,6 +13,9 @@ export interface Resolution {
 /** The state before the first checkpoint. */
 export const BEGINNING: ChainSnapshot = { height: 0, last: '', accounts: [], settled: [], contested: [] };
 
+/** The chain for those that only read it: all but the voter. */
+export type ChainView = Omit<Chain, 'spend' | 'advance'>;
+
 /** The state that all nodes share after a checkpoint. */
 export class Chain {
   readonly #limits: Limits;
@@ -59,8 +62,18 @@ export class Chain {
     return sequences.at(-1)! < base + this.#limits.sequenceWindow ? 'open' : 'premature';
   }
 
+  /** Whether a vertex has to wait for a later checkpoint. Its issuer may be ahead of this node. */
+  isPremature({ height, transactions }: Vertex): boolean {
+    return height > this.#height || transactions.some((each) => this.stateOf(each) === 'premature');
+  }
+
+  /** Whether a vertex is young enough to get votes, and children. */
+  isRecent({ height }: Pick<Vertex, 'height'>): boolean {
+    return height > this.#height - this.#limits.votingHeights;
+  }
+
   /** Whether a vertex has expired for the next checkpoint. The transactions of such a vertex must be issued again. */
-  isVoid({ height }: Vertex): boolean {
+  isVoid({ height }: Pick<Vertex, 'height'>): boolean {
     return height <= this.#height + 1 - this.#limits.vertexHeights;
   }
 

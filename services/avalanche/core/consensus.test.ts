@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { Electorate } from './agreement.ts';
 import { LIMITS } from './limits.ts';
 import { consensusRules } from './rules.ts';
-import { report, transaction, vertex } from './testing/content.ts';
+import { lockOn, report, transaction, vertex } from './testing/content.ts';
 import { Network } from './testing/network.ts';
 import type { Message, Transaction } from './types.ts';
 
@@ -208,11 +208,10 @@ test('on inputs that a checkpoint left contested a node prefers after a start wh
   const rivals = [transaction('a', 'x', 0), transaction('b', 'x', 0)];
   network.tell({ type: 'vertex', vertex: vertex('of both', rivals) });
   const contested = { height: 1, last: 'one', accounts: [], settled: [], contested: rivals } as const;
-  network.restart(0, contested);
+  network.restart(0, contested, []);
   const preferred = () => rivals.map(({ id }) => network.nodes[0]!.isPreferred(id));
   expect(preferred()).toEqual([false, false]);
-  const preference = { node: 0, height: 2, transaction: 'b' };
-  network.restart(0, contested, [{ type: 'preference', preference }]);
+  network.restart(0, contested, [lockOn(vertex('of one', rivals.slice(1)))]);
   expect(preferred()).toEqual([false, true]);
 });
 

@@ -1,18 +1,19 @@
 import type { Prng } from '../../../basics/prng.ts';
 import { Electorate } from './agreement.ts';
-import { Chain } from './chain.ts';
-import { Conflicts } from './conflicts.ts';
+import { Candidates } from './candidates.ts';
+import { BEGINNING, type ChainView } from './chain.ts';
 import { Graph } from './graph.ts';
 import { Issuer } from './issuer.ts';
 import { assertLimits } from './limits.ts';
 import { Outbox, Requests } from './outbox.ts';
 import { Polls } from './polls.ts';
 import { Queries } from './queries.ts';
+import { verticesOf } from './reports.ts';
 import { Resolver } from './resolve.ts';
 import { Round, type RoundParts } from './round.ts';
 import { consensusRules, type Rules } from './rules.ts';
 import { StakeSampler } from './sampler.ts';
-import { authorOf, heightOf, idOf, nodesOf } from './statements.ts';
+import { authorOf, heightOf, nodesOf, type SignedStatement } from './statements.ts';
 import type {
   Certificate,
   ChainSnapshot,
@@ -32,6 +33,7 @@ import type {
   Vertex,
 } from './types.ts';
 import { Ballots } from './voter/ballots.ts';
+import { Voter } from './voter/voter.ts';
 
 /** Nodes that are told now and then how far this one is. */
 export const TOLD = 2;
@@ -54,8 +56,9 @@ export class Consensus implements ConsensusNode {
   readonly #limits: Limits;
   readonly #nodes: readonly NodeIndex[];
   readonly #random: Prng;
-  readonly #chain: Chain;
-  readonly #conflicts: Conflicts;
+  readonly #voter: Voter;
+  readonly #chain: ChainView;
+  readonly #candidates: Candidates;
   readonly #graph: Graph;
   /** Samples the nodes of other cores by stake; null when none of them has stake. */
   readonly #sampler: StakeSampler | null;
@@ -64,7 +67,6 @@ export class Consensus implements ConsensusNode {
   readonly #issuer: Issuer;
   readonly #parts: RoundParts;
   readonly #requests: Requests;
-  readonly #resolver: Resolver;
   /** Recent certificates, kept to compare them with those of other nodes. */
   readonly #recent = new Map<Height, Certificate>();
   /** Certificates of later heights, whose content is on its way. */
@@ -87,56 +89,45 @@ export class Consensus implements ConsensusNode {
     digest: Digest,
     random: Prng,
     restored: Restored | null = null,
-    rules: Partial<Rules> = {},
+    rules: Partial<Rules> & { readonly Voter?: typeof Voter } = {},
     resolver = new Resolver(),
   ) {
     const { limits } = config;
     assertLimits(limits);
     this.#limits = limits;
-    this.#resolver = resolver;
     this.#config = config;
     this.#nodes = nodesOf(config);
     this.#random = random;
     const allRules = { ...consensusRules, ...rules };
-    this.#chain = new Chain(limits, restored?.chain);
-    this.#conflicts = new Conflicts(limits);
-    this.#graph = new Graph(limits, this.#chain, this.#conflicts, allRules);
     const electorate = new Electorate(config.stakes, allRules);
+    const record = restored ?? { chain: BEGINNING, statements: [] };
+    this.#voter = new (rules.Voter ?? Voter)({ config, digest, electorate, resolver }, record);
+    this.#chain = this.#voter.chain;
+    this.#candidates = new Candidates();
+    this.#graph = new Graph(limits, this.#voter, this.#candidates);
     const others = config.stakes.slice();
     for (const node of this.#nodes) others[node] = 0;
     this.#sampler = others.some((stake) => stake > 0) ? new StakeSampler(others) : null;
     this.#polls = new Polls({
       config,
-      conflicts: this.#conflicts,
+      candidates: this.#candidates,
       weights: () => allRules.weightsInPoll(config.stakes, random),
       firstNumber: random.nextUint32() * POLL_NUMBERS,
     });
     this.#requests = new Requests(config.repeatTicks);
-    this.#queries = new Queries(limits, this.#graph, this.#requests, this.#nodes.length);
-    const state = { chain: this.#chain, conflicts: this.#conflicts, graph: this.#graph };
+    this.#queries = new Queries(limits, this.#graph, this.#voter, this.#requests, this.#nodes.length);
+    const state = { chain: this.#chain, candidates: this.#candidates, graph: this.#graph, voter: this.#voter };
     this.#issuer = new Issuer({ config, digest, random, ...state });
     const parts = { config, digest, rules: allRules, electorate, ...state };
-    this.#parts = { ...parts, ballots: new Ballots(parts, this.#chain, restored?.statements ?? []) };
-    // Sort by height: a statement that took long to sign is stored after later ones.
-    this.#restored = [...(restored?.statements ?? [])].sort((a, b) => heightOf(a) - heightOf(b));
+    this.#parts = { ...parts, ballots: new Ballots(parts, this.#chain, record.statements) };
+    this.#restored = record.statements;
     for (const certificate of restored?.certificates ?? [])
       this.#recent.set(certificate.checkpoint.height, certificate);
     const outbox = new Outbox(this.#requests, 0);
-    // On contested inputs the first transaction to arrive is not preferred: the node may have preferred none there.
-    this.#conflicts.settle(this.#chain.contested);
-    // These ids include the transactions that were preferred after other vertices of their issuer were left out.
-    const preferred = new Set(this.#restored.filter(({ type }) => type === 'preference').map(idOf));
     for (const id of restored?.pastParents ?? []) this.#graph.pass(id);
-    for (const vertex of restored?.vertices ?? [])
-      this.#addVertex(
-        vertex,
-        vertex.issuer,
-        outbox,
-        vertex.transactions.some(({ id }) => preferred.has(id)),
-      );
+    for (const vertex of restored?.vertices ?? []) this.#addVertex(vertex, vertex.issuer, outbox);
     this.#round = this.#nextRound(outbox);
     this.resumed = this.#resume(restored?.vertices ?? []);
-    this.#conflicts.expect(this.#issuer.orphaned);
   }
 
   /** Height of the last final checkpoint. */
@@ -155,7 +146,7 @@ export class Consensus implements ConsensusNode {
   }
 
   get underWay(): { readonly transactions: number; readonly vertices: number; readonly polls: number } {
-    const transactions = this.#conflicts.size + this.#issuer.orphans;
+    const transactions = this.#candidates.size + this.#issuer.orphans;
     return { transactions, vertices: this.#graph.size, polls: this.#polls.size };
   }
 
@@ -178,12 +169,12 @@ export class Consensus implements ConsensusNode {
   }
 
   isPreferred(transaction: Id): boolean {
-    return this.#conflicts.get(transaction)?.isPreferred === true;
+    return this.#voter.isLocked(transaction);
   }
 
   /** What a query about the vertex would be answered now: one bit for each of its transactions. */
   votesOn(vertex: Id): number {
-    return this.#queries.votesOn(vertex);
+    return this.#voter.votesOn(vertex);
   }
 
   step(input: Input): Output {
@@ -218,8 +209,7 @@ export class Consensus implements ConsensusNode {
       case 'message':
         this.#onMessage(input, outbox);
     }
-    for (const transaction of this.#conflicts.takeRemembered())
-      outbox.note({ node: this.#config.index, height: this.#round.height, transaction });
+    outbox.write(this.#voter.takeWrites());
     return outbox.toOutput();
   }
 
@@ -232,7 +222,7 @@ export class Consensus implements ConsensusNode {
         const { id } = transaction;
         if (this.#chain.stateOf(transaction) !== 'open') continue;
         // Its vertex is void, or waits for something that may never come.
-        const isOrphan = this.#conflicts.get(id) === undefined;
+        const isOrphan = this.#candidates.get(id) === undefined;
         resumed.push({ transaction: id, vertex: vertex.id, isOwn });
         if (!this.#parts.rules.adoptsOrphans) continue;
         if (isOwn) this.#issuer.submit(transaction);
@@ -244,30 +234,19 @@ export class Consensus implements ConsensusNode {
   }
 
   #watch(transaction: Id): void {
-    const candidate = this.#conflicts.get(transaction);
+    const candidate = this.#candidates.get(transaction);
     if (candidate !== undefined) this.#polls.watch(candidate);
   }
 
   /** Begins the height after the last checkpoint. What this node has said of it before it was started again binds it. */
   #nextRound(outbox: Outbox): Round {
     const height = this.#chain.height + 1;
-    for (const statement of this.#restored) {
-      const isFixed = heightOf(statement) === height;
-      if (heightOf(statement) > height) continue;
-      else if (statement.type === 'preference') this.#conflicts.restore(statement.preference.transaction, isFixed);
-      else if (statement.type === 'report')
-        for (const { transaction } of this.#graph.shownBy(statement.report))
-          this.#conflicts.restore(transaction.id, isFixed);
-    }
-    this.#conflicts.fix();
     const round = new Round(this.#parts, this.#tick);
     round.restore(
       this.#restored.filter((statement) => heightOf(statement) === height),
       this.#tick,
       outbox,
     );
-    const shown = round.own.flatMap((own) => (own.type === 'report' ? [[own.report.tips, own.report.loose]] : []));
-    this.#queries.isDivided = new Set(shown.map((each) => JSON.stringify(each))).size > 1;
     this.#restored = this.#restored.filter((statement) => heightOf(statement) > height);
     return round;
   }
@@ -306,9 +285,10 @@ export class Consensus implements ConsensusNode {
 
   #onStatement(statement: Statement, outbox: Outbox): void {
     if (statement.type === 'vertex') this.#onVertex(statement.vertex, outbox);
-    else if (statement.type === 'preference') {
-      this.#conflicts.stored(statement.preference.transaction);
-      this.#queries.stored(outbox);
+    else if (statement.type === 'lock') {
+      this.#voter.stored(statement.lock);
+      this.#queries.answer(statement.lock.vertex.id, outbox);
+      return;
     } else {
       const height = heightOf(statement);
       if (height === this.#round.height) this.#round.receive(statement, outbox);
@@ -317,7 +297,7 @@ export class Consensus implements ConsensusNode {
     this.#advance(outbox);
   }
 
-  #keepEarly(statement: Statement): void {
+  #keepEarly(statement: SignedStatement): void {
     const author = authorOf(statement);
     const early = this.#early.get(author) ?? [];
     if (early.length < this.#limits.earlyStatements) this.#early.set(author, [...early, statement]);
@@ -332,10 +312,9 @@ export class Consensus implements ConsensusNode {
     const isWelcome =
       from === null
         ? this.#graph.countOf(vertex.issuer) < this.#limits.verticesOfIssuer &&
-          (this.#graph.isRecent(vertex) || this.#issuer.orphans < this.#limits.orphans)
-        : !this.#graph.isCrowdedBy(vertex.issuer) || this.#isAgreeing();
+          (this.#chain.isRecent(vertex) || this.#issuer.orphans < this.#limits.orphans)
+        : this.#graph.countOf(vertex.issuer) < this.#limits.verticesVoted || this.#isAgreeing();
     if (isWelcome) this.#addVertex(vertex, from ?? vertex.issuer, outbox);
-    else this.#conflicts.leftOut();
   }
 
   /** Whether reports for the next checkpoint are needed, with all that they show. */
@@ -343,19 +322,13 @@ export class Consensus implements ConsensusNode {
     return this.#round.hasReported || this.#ahead.has(this.#round.height) || this.#round.certificate() !== null;
   }
 
-  /**
-   * @param from the node that showed the vertex, and so has its ancestors
-   * @param isVoted see `Graph.add`
-   */
-  #addVertex(vertex: Vertex, from: NodeIndex, outbox: Outbox, isVoted = false): void {
+  /** @param from the node that showed the vertex, and so has its ancestors */
+  #addVertex(vertex: Vertex, from: NodeIndex, outbox: Outbox): void {
     const isFar = vertex.height > this.#chain.height + this.#limits.vertexHeights;
-    if (isFar) this.#conflicts.leftOut();
     if (isFar || this.#graph.get(vertex.id) !== undefined || this.#chain.isSettled(vertex.id)) return;
-    this.#attached(this.#graph.add(vertex, isVoted), outbox);
+    this.#attached(this.#graph.add(vertex), outbox);
     if (this.#graph.isAttached(vertex.id)) return;
     const missing = vertex.parents.filter((id) => this.#graph.isMissing(id));
-    // The parent may be in the archive. After a start this vertex would then not wait, and come before what is preferred meanwhile.
-    if (missing.length > 0) this.#conflicts.leftOut();
     outbox.want(missing, from);
   }
 
@@ -364,11 +337,11 @@ export class Consensus implements ConsensusNode {
       // Vertices that are restored before the first tick start no poll.
       const isAsked = this.#nodes.includes(vertex.issuer) && this.#tick > 0;
       for (const { id } of vertex.transactions) {
-        if (this.#conflicts.get(id) === undefined) continue;
+        if (this.#candidates.get(id) === undefined) continue;
         outbox.tell({ type: 'processing', transaction: id, vertex: vertex.id });
         if (this.#issuer.found(id) && !isAsked) this.#watch(id);
       }
-      this.#queries.attached(vertex.id, outbox);
+      this.#queries.answer(vertex.id, outbox);
       if (isAsked) this.#polls.ask(vertex, this.#tick, outbox);
     }
   }
@@ -444,21 +417,15 @@ export class Consensus implements ConsensusNode {
       }
       return false;
     }
-    const resolution = this.#resolver.resolve(checkpoint.id, reports, this.#chain, this.#config.stakes, (id) =>
-      this.#graph.get(id),
-    );
-    this.#chain.advance(checkpoint.id, resolution);
-    this.#decide(resolution.final, outbox);
-    // Transactions that arrive from now on are not preferred on inputs that the checkpoint left contested.
-    this.#conflicts.settle(this.#chain.contested);
-    const { attached, orphans } = this.#graph.settle(reports);
+    const { final } = this.#voter.advance(certificate, reports, (id) => this.#graph.find(id));
+    this.#decide(final, outbox);
+    const { attached, orphans } = this.#graph.settle(reports.flatMap(verticesOf));
     if (this.#parts.rules.adoptsOrphans) for (const each of orphans) this.#issuer.adopt(each, this.height, this.#tick);
     this.#attached(attached, outbox);
     this.#remember(certificate);
     outbox.certify(certificate);
     this.#parts.ballots.advance(certificate);
     this.#round = this.#nextRound(outbox);
-    this.#conflicts.expect(this.#issuer.orphaned);
     const early = this.#early;
     this.#early = new Map();
     for (const statement of [...early.values()].flat()) this.#onStatement(statement, outbox);
@@ -470,15 +437,15 @@ export class Consensus implements ConsensusNode {
     for (const { id } of final) {
       outbox.tell({ type: 'final', transaction: id });
       this.#issuer.forget(id);
-      const candidate = this.#conflicts.get(id);
-      if (candidate !== undefined) this.#conflicts.remove(candidate);
+      const candidate = this.#candidates.get(id);
+      if (candidate !== undefined) this.#candidates.remove(candidate);
     }
-    for (const candidate of this.#conflicts.values()) {
+    for (const candidate of this.#candidates.values()) {
       const { transaction, isAccepted } = candidate;
       if (this.#chain.stateOf(transaction) !== 'spent') continue;
       outbox.tell({ type: 'rejected', transaction: transaction.id, wasAccepted: isAccepted });
       this.#issuer.forget(transaction.id);
-      this.#conflicts.remove(candidate);
+      this.#candidates.remove(candidate);
     }
     this.#issuer.rejectSpent(outbox);
   }

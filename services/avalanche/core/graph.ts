@@ -1,8 +1,7 @@
-import type { Prng } from '../../../basics/prng.ts';
-import type { Chain } from './chain.ts';
-import type { Candidate, Conflicts } from './conflicts.ts';
-import { consensusRules, type Rules } from './rules.ts';
-import type { Height, Id, Limits, NodeIndex, Report, Transaction, TransactionPlace, Vertex } from './types.ts';
+import type { Candidates } from './candidates.ts';
+import type { ChainView } from './chain.ts';
+import type { Height, Id, Limits, NodeIndex, Transaction, Vertex } from './types.ts';
+import type { Voter } from './voter/voter.ts';
 
 /** Vertices of one issuer that wait to be decided; an honest one has no more. Further ones are ignored until a report shows them. */
 export const VERTICES_OF_ISSUER_MAX = 512;
@@ -12,45 +11,28 @@ export const VERTICES_OF_ISSUER_MAX = 512;
  */
 export const VERTICES_VOTED_MAX = 4 * VERTICES_OF_ISSUER_MAX;
 
-/** A vertex whose parents are known. */
-interface Attached {
-  readonly vertex: Vertex;
-  /** Its transactions and everything below it are preferred. */
-  isVirtuous: boolean;
-  /** One bit for each preferred transaction, valid for a value of `Conflicts.changes`. */
-  votes: number;
-  votesOf: number;
-}
-
 /** The vertices under way: those that are attached, parents first, and those that wait for their parents. */
 export class Graph {
   readonly #limits: Limits;
-  readonly #rules: Rules;
-  readonly #chain: Chain;
-  readonly #conflicts: Conflicts;
-  readonly #attached = new Map<Id, Attached>();
+  readonly #voter: Voter;
+  readonly #chain: ChainView;
+  readonly #candidates: Candidates;
+  readonly #attached = new Map<Id, Vertex>();
   readonly #waiting = new Map<Id, Vertex>();
-  /**
-   * Vertices beyond `verticesVoted`, which are here only because reports of others show them. This node neither votes on them nor shows them.
-   * Otherwise an issuer with different vertices for each node could make reports of honest nodes grow without end.
-   */
+  /** Attached vertices for which the voter has no room. They are here because reports of others show them. */
   readonly #guests = new Set<Id>();
-  /** How many there are of each issuer, without guests. */
+  /** How many there are of each issuer. */
   readonly #issued = new Map<NodeIndex, number>();
-  /** Vertices that are known to be void, by the height at which that was seen: as parents they block no vertex. */
+  /** Vertices that are known to be void or settled, by the height at which that was seen: as parents they block no vertex. */
   readonly #void = new Map<Id, Height>();
   /** For a vertex that is not here: those that wait for it. */
   readonly #children = new Map<Id, Id[]>();
-  /** Virtuous vertices without virtuous children. */
-  readonly #frontier = new Set<Id>();
-  /** `Conflicts.changes` when virtue was last looked at. */
-  #seen = 0;
 
-  constructor(limits: Limits, chain: Chain, conflicts: Conflicts, rules = consensusRules) {
-    this.#rules = rules;
+  constructor(limits: Limits, voter: Voter, candidates: Candidates) {
     this.#limits = limits;
-    this.#chain = chain;
-    this.#conflicts = conflicts;
+    this.#voter = voter;
+    this.#chain = voter.chain;
+    this.#candidates = candidates;
   }
 
   get size(): number {
@@ -59,38 +41,17 @@ export class Graph {
 
   /** Attached or waiting. */
   get(id: Id): Vertex | undefined {
-    return this.#attached.get(id)?.vertex ?? this.#waiting.get(id);
+    return this.#attached.get(id) ?? this.#waiting.get(id);
   }
 
-  /** Whether it is here with all that is below it, and votes on it count. */
+  /** Whether it is here with all that is below it. */
   isAttached(id: Id): boolean {
     return this.#attached.has(id);
   }
 
-  /**
-   * One bit for each of its transactions: whether it is preferred. It is 0 while something below the vertex is missing,
-   * and for an old vertex or a guest: what these votes accept must be in a report before the vertex is void.
-   */
-  votes(id: Id): number {
-    const attached = this.#attached.get(id);
-    if (attached === undefined || !this.isRecent(attached.vertex)) return 0;
-    if (this.#guests.has(id) && !this.#rules.votesOnGuests) return 0;
-    if (attached.votesOf !== this.#conflicts.changes) {
-      attached.votesOf = this.#conflicts.changes;
-      attached.votes = 0;
-      const { transactions } = attached.vertex;
-      for (let bit = 0; bit < transactions.length; bit++) {
-        const candidate = this.#conflicts.get(transactions[bit]!.id);
-        if (candidate?.isPreferred === true && candidate.isStored) attached.votes |= 1 << bit;
-      }
-    }
-    return attached.votes;
-  }
-
-  /** Whether a vote on it will change as soon as a preference is durable. */
-  isStoring(id: Id): boolean {
-    const transactions = this.#attached.get(id)?.vertex.transactions ?? [];
-    return transactions.some((each) => this.#conflicts.get(each.id)?.isStored === false);
+  /** What `Voter.advance` needs to know of a vertex. */
+  find(id: Id): Vertex | 'void' | undefined {
+    return this.get(id) ?? (this.#void.has(id) ? 'void' : undefined);
   }
 
   /** A vertex is settled or void, and need not come. */
@@ -103,20 +64,15 @@ export class Graph {
     return !this.isKnown(id) && !this.#waiting.has(id);
   }
 
-  /** Vertices of an issuer that are not settled, without guests. */
+  /** Vertices of an issuer that are not settled. */
   countOf(issuer: NodeIndex): number {
     return this.#issued.get(issuer) ?? 0;
   }
 
-  /** Whether some issuer has as many vertices here as it may. Only checkpoints make room for more. */
+  /** Whether some issuer has as many vertices here as it may, or the voter is full. Only checkpoints make room for more. */
   hasFullIssuer(): boolean {
     for (const count of this.#issued.values()) if (count >= this.#limits.verticesOfIssuer) return true;
-    return false;
-  }
-
-  /** Whether further vertices of this issuer are guests until a checkpoint speaks of them. */
-  isCrowdedBy(issuer: NodeIndex): boolean {
-    return this.countOf(issuer) >= this.#limits.verticesVoted;
+    return this.#guests.size > 0;
   }
 
   /** Whether this vertex and all below it have come here. */
@@ -129,26 +85,13 @@ export class Graph {
     return [...this.#children.keys()].filter((id) => !this.#waiting.has(id));
   }
 
-  /** The open transactions that a report shows. */
-  shownBy({ tips, loose }: Report): Candidate[] {
-    const below = this.#upTo(tips);
-    const transactions = [...below].flatMap((id) => this.#attached.get(id)?.vertex.transactions ?? []);
-    for (const { vertex, index } of loose)
-      transactions.push(...(this.#attached.get(vertex)?.vertex.transactions.slice(index, index + 1) ?? []));
-    return transactions.flatMap(({ id }) => this.#conflicts.get(id) ?? []);
-  }
-
   /**
    * Takes a vertex that is not here yet.
-   * @param isVoted never a guest: this node has preferred something in it
    * @returns those that are attached by it, parents first; none while it waits
    */
-  add(vertex: Vertex, isVoted = false): Vertex[] {
+  add(vertex: Vertex): Vertex[] {
     this.#waiting.set(vertex.id, vertex);
-    if (!isVoted && this.isCrowdedBy(vertex.issuer)) {
-      this.#guests.add(vertex.id);
-      this.#conflicts.leftOut();
-    } else if (!this.#chain.isVoid(vertex)) this.#count(vertex);
+    if (!this.#chain.isVoid(vertex)) this.#count(vertex);
     const attached: Vertex[] = [];
     const ahead = [vertex.id];
     for (let id = ahead.pop(); id !== undefined; id = ahead.pop()) {
@@ -165,105 +108,55 @@ export class Graph {
     return attached;
   }
 
-  /** Vertices of the virtuous frontier, as many as a vertex may have as parents. */
-  parents(random: Prng): Id[] {
-    const tips = this.tips();
-    for (let i = 0; i < Math.min(this.#limits.parents, tips.length - 1); i++) {
-      const j = random.integer(i, tips.length);
-      [tips[i], tips[j]] = [tips[j]!, tips[i]!];
-    }
-    return tips.slice(0, this.#limits.parents);
-  }
-
-  /** The virtuous frontier: everything in these vertices and below them is preferred. */
-  tips(): Id[] {
-    this.#refresh();
-    return [...this.#frontier];
-  }
-
-  /** Preferred transactions that no virtuous vertex holds, in the order in which they came, each at one place. */
-  loose(): Map<Candidate, TransactionPlace> {
-    this.#refresh();
-    const held = new Set<Candidate>();
-    const places = new Map<Candidate, TransactionPlace>();
-    if ([...this.#attached.values()].every(({ isVirtuous }) => isVirtuous)) return places;
-    for (const { vertex, isVirtuous } of this.#attached.values()) {
-      if (this.#guests.has(vertex.id)) continue;
-      for (const [index, { id }] of vertex.transactions.entries()) {
-        const candidate = this.#conflicts.get(id);
-        if (candidate?.isPreferred !== true) continue;
-        if (isVirtuous) held.add(candidate);
-        else if (!places.has(candidate)) places.set(candidate, { vertex: vertex.id, index });
-      }
-    }
-    for (const candidate of held) places.delete(candidate);
-    return places;
-  }
-
   /**
-   * A checkpoint is known: forgets vertices that are settled or void, with transactions that are in no other vertex, and tries waiting vertices again.
-   * @param reports of the checkpoint: what they show all nodes have, and vote on from now on
-   * @returns vertices that are attached by this, and the undecided transactions that it has forgotten
+   * A checkpoint is known: forgets vertices that are settled or void, with transactions that are in no other vertex,
+   * and tries all other vertices again.
+   * @param named the vertices that its reports name. All nodes have them and all below them, so none stays a guest.
+   * @returns vertices that are attached by this or no longer guests, and the undecided transactions that it has forgotten
    */
-  settle(reports: readonly Report[]): { readonly attached: Vertex[]; readonly orphans: Transaction[] } {
-    const { height } = this.#chain;
-    for (const [id, since] of this.#void) if (since <= height - this.#limits.vertexHeights) this.#void.delete(id);
-    for (const { vertex } of this.#attached.values())
-      if (this.#chain.isSettled(vertex.id)) this.#attached.delete(vertex.id);
-      else if (this.#chain.isVoid(vertex)) {
-        this.#attached.delete(vertex.id);
-        this.#void.set(vertex.id, height);
+  settle(named: readonly Id[]): { readonly attached: Vertex[]; readonly orphans: Transaction[] } {
+    const chain = this.#chain;
+    for (const [id, since] of this.#void) if (since <= chain.height - this.#limits.vertexHeights) this.#void.delete(id);
+    const shown = new Set(this.#guests.size > 0 ? named : []);
+    // The set grows while it is walked through.
+    for (const id of shown) for (const parent of this.#attached.get(id)?.parents ?? []) shown.add(parent);
+    const admitted: Vertex[] = [];
+    this.#issued.clear();
+    for (const [id, vertex] of this.#attached) {
+      const wasGuest = this.#guests.delete(id);
+      if (chain.isSettled(id)) this.#attached.delete(id);
+      else if (chain.isVoid(vertex)) {
+        this.#attached.delete(id);
+        this.pass(id);
+      } else {
+        this.#count(vertex);
+        if (this.#offer(vertex, shown.has(id)) && wasGuest) admitted.push(vertex);
       }
-    for (const id of this.#guests) if (!this.#attached.has(id)) this.#guests.delete(id);
-    const welcome = this.#welcome(reports);
-    const voted = [...this.#attached.values()].flatMap(({ vertex }) => (this.#guests.has(vertex.id) ? [] : [vertex]));
-    const held = new Set(voted.flatMap(({ transactions }) => transactions.map(({ id }) => id)));
-    const orphans = [...this.#conflicts.values()].filter(({ transaction }) => !held.has(transaction.id));
-    for (const candidate of orphans) this.#conflicts.remove(candidate);
-    const waiting = [...this.#waiting.values()].filter(({ id }) => !this.#chain.isSettled(id));
+    }
+    const orphans = [...this.#candidates.values()].filter(({ place }) => chain.isVoid(place!));
+    for (const candidate of orphans) this.#candidates.remove(candidate);
+    const waiting = [...this.#waiting.values()].filter(({ id }) => !chain.isSettled(id));
     this.#waiting.clear();
     this.#children.clear();
-    this.#issued.clear();
-    for (const vertex of voted) this.#count(vertex);
-    this.#seen = -1;
     return {
-      attached: [...welcome, ...waiting.flatMap((vertex) => this.add(vertex))],
+      attached: [...admitted, ...waiting.flatMap((vertex) => this.add(vertex))],
       orphans: orphans.map(({ transaction }) => transaction),
     };
   }
 
-  /** Votes on what the reports show from now on. @returns those that were guests */
-  #welcome(reports: readonly Report[]): Vertex[] {
-    if (this.#guests.size === 0) return [];
-    const shown = this.#upTo(reports.flatMap(({ tips, loose }) => [...tips, ...loose.map(({ vertex }) => vertex)]));
-    const welcome = [...this.#attached.values()].filter(
-      ({ vertex: { id } }) => shown.has(id) && this.#guests.delete(id),
-    );
-    for (const attached of welcome) {
-      this.#nominate(attached.vertex);
-      attached.votesOf = -1;
+  /** Offers a vertex to the voter. @returns whether that took it: then its transactions are candidates */
+  #offer(vertex: Vertex, isExempt = false): boolean {
+    const { id, height, transactions } = vertex;
+    if (!this.#voter.offer(vertex, isExempt)) {
+      this.#guests.add(id);
+      return false;
     }
-    return welcome.map(({ vertex }) => vertex);
-  }
-
-  /** These and all below them that are not settled. */
-  #upTo(ids: readonly Id[]): Set<Id> {
-    const below = new Set(ids);
-    // Grows while it is walked through.
-    for (const id of below) for (const parent of this.#attached.get(id)?.vertex.parents ?? []) below.add(parent);
-    return below;
-  }
-
-  /** Its transactions are asked about from now on. */
-  #nominate({ id, height, transactions }: Vertex): void {
     for (const [index, transaction] of transactions.entries()) {
       if (this.#chain.stateOf(transaction) !== 'open') continue;
-      const candidate = this.#conflicts.get(transaction.id) ?? this.#conflicts.add(transaction);
-      if (candidate.place !== null && candidate.place.height >= height) continue;
-      // Votes on this vertex bind for longer than the earlier one lasts, so this one must not be a guest after a start.
-      if (candidate.place !== null && this.#rules.storesLaterPlaces) this.#conflicts.storeIfDoubtful(candidate);
-      candidate.place = { vertex: id, index, height };
+      const candidate = this.#candidates.get(transaction.id) ?? this.#candidates.add(transaction);
+      if (candidate.place === null || candidate.place.height < height) candidate.place = { vertex: id, index, height };
     }
+    return true;
   }
 
   #count({ issuer }: Vertex): void {
@@ -278,42 +171,12 @@ export class Graph {
       if (children === undefined) this.#children.set(parent, [vertex.id]);
       else if (!children.includes(vertex.id)) children.push(vertex.id);
     }
-    // This node may be behind: the next checkpoint shows.
-    const isPremature =
-      vertex.height > this.#chain.height ||
-      vertex.transactions.some((each) => this.#chain.stateOf(each) === 'premature');
-    if (missing.length > 0 || isPremature) return false;
+    if (missing.length > 0 || this.#chain.isPremature(vertex)) return false;
+    // A parent that is gone must stay known for as long as this vertex lasts.
+    for (const parent of vertex.parents) if (!this.#attached.has(parent)) this.pass(parent);
     this.#waiting.delete(vertex.id);
-    if (!this.#guests.has(vertex.id)) this.#nominate(vertex);
-    const attached: Attached = { vertex, isVirtuous: false, votes: 0, votesOf: -1 };
-    this.#attached.set(vertex.id, attached);
-    if (this.#seen === this.#conflicts.changes) this.#judge(attached);
+    this.#attached.set(vertex.id, vertex);
+    this.#offer(vertex);
     return true;
-  }
-
-  /** Whether votes on it count, and others may build on it. */
-  isRecent({ height }: Vertex): boolean {
-    return height > this.#chain.height - this.#limits.votingHeights;
-  }
-
-  /** Looks at the virtue of all, if a preference has changed. */
-  #refresh(): void {
-    if (this.#seen === this.#conflicts.changes) return;
-    this.#seen = this.#conflicts.changes;
-    this.#frontier.clear();
-    for (const attached of this.#attached.values()) this.#judge(attached);
-  }
-
-  #judge(attached: Attached): void {
-    const { id, parents, transactions } = attached.vertex;
-    attached.isVirtuous =
-      !this.#guests.has(id) &&
-      this.isRecent(attached.vertex) &&
-      // One that is no candidate has been decided and blocks no vertex.
-      transactions.every((transaction) => this.#conflicts.get(transaction.id)?.isPreferred !== false) &&
-      parents.every((parent) => this.#attached.get(parent)?.isVirtuous !== false);
-    if (!attached.isVirtuous) return;
-    for (const parent of parents) this.#frontier.delete(parent);
-    this.#frontier.add(id);
   }
 }

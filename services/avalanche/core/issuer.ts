@@ -1,18 +1,21 @@
 import type { Prng } from '../../../basics/prng.ts';
-import type { Chain } from './chain.ts';
-import { type Conflicts, inputsOf } from './conflicts.ts';
+import type { Candidates } from './candidates.ts';
+import type { ChainView } from './chain.ts';
 import type { Graph } from './graph.ts';
+import { inputsOf } from './inputs.ts';
 import type { Outbox } from './outbox.ts';
 import { nodesOf, UNSIGNED } from './statements.ts';
 import type { ConsensusConfig, Digest, Height, Id, NodeIndex, Transaction } from './types.ts';
+import type { Voter } from './voter/voter.ts';
 
 export interface IssuerParts {
   readonly config: ConsensusConfig;
   readonly digest: Digest;
   readonly random: Prng;
-  readonly chain: Chain;
-  readonly conflicts: Conflicts;
+  readonly chain: ChainView;
+  readonly candidates: Candidates;
   readonly graph: Graph;
+  readonly voter: Pick<Voter, 'tips' | 'loose'>;
 }
 
 /** A transaction that goes into a vertex at a tick, unless it is in one by then. */
@@ -36,7 +39,7 @@ export class Issuer {
   readonly #orphans = new Map<Id, Orphan>();
   /** Transactions that wait for the next vertex. */
   readonly #pending = new Map<Id, Transaction>();
-  /** Preferred transactions in no virtuous vertex, by the tick at which this node issues them again. */
+  /** Locked transactions in no virtuous vertex, by the tick at which this node issues them again. */
   #loose = new Map<Id, number>();
   #nextTick = 0;
 
@@ -47,10 +50,6 @@ export class Issuer {
 
   get orphans(): number {
     return this.#orphans.size;
-  }
-
-  get orphaned(): Transaction[] {
-    return Array.from(this.#orphans.values(), ({ transaction }) => transaction);
   }
 
   /** A start from a later snapshot would not read the only vertex that holds an orphan. */
@@ -65,7 +64,7 @@ export class Issuer {
     const { id } = transaction;
     if (this.#submitted.has(id) || this.#parts.chain.stateOf(transaction) !== 'open') return;
     this.#submitted.set(id, { transaction, dueTick: 0 });
-    if (this.#parts.conflicts.get(id) === undefined) this.#pending.set(id, transaction);
+    if (this.#parts.candidates.get(id) === undefined) this.#pending.set(id, transaction);
   }
 
   /**
@@ -113,12 +112,23 @@ export class Issuer {
 
   /** Makes a vertex, if anything waits for one. */
   issue(tick: number, outbox: Outbox): void {
-    const { config, digest, random, chain, graph } = this.#parts;
+    const { config, digest, chain } = this.#parts;
     const issuer = this.#pending.size === 0 ? undefined : this.#chooseIssuer();
     if (issuer === undefined) return;
     this.#nextTick = tick + config.vertexTicks;
-    const content = { issuer, height: chain.height, parents: graph.parents(random), transactions: this.#take(tick) };
+    const content = { issuer, height: chain.height, parents: this.#chooseParents(), transactions: this.#take(tick) };
     outbox.state({ type: 'vertex', vertex: { ...content, id: digest.vertex(content), signature: UNSIGNED } });
+  }
+
+  /** Random tips, as many as a vertex may have as parents. */
+  #chooseParents(): Id[] {
+    const { config, random, voter } = this.#parts;
+    const tips = voter.tips();
+    for (let i = 0; i < Math.min(config.limits.parents, tips.length - 1); i++) {
+      const j = random.integer(i, tips.length);
+      [tips[i], tips[j]] = [tips[j]!, tips[i]!];
+    }
+    return tips.slice(0, config.limits.parents);
   }
 
   /** The first node with room for a vertex. Others keep few keys at hand that way. */
@@ -155,16 +165,16 @@ export class Issuer {
   #findLost(tick: number): void {
     for (const owed of [this.#submitted, this.#orphans])
       for (const [id, { transaction, dueTick }] of owed)
-        if (tick >= dueTick && this.#parts.conflicts.get(id) === undefined) this.#pending.set(id, transaction);
+        if (tick >= dueTick && this.#parts.candidates.get(id) === undefined) this.#pending.set(id, transaction);
   }
 
   #findLoose(tick: number): void {
     const loose = new Map<Id, number>();
-    for (const { transaction } of this.#parts.graph.loose().keys()) {
-      const { id } = transaction;
+    for (const id of this.#parts.voter.loose().keys()) {
+      const candidate = this.#parts.candidates.get(id);
       const due = this.#loose.get(id) ?? this.#someTickAfter(tick);
       if (tick < due) loose.set(id, due);
-      else this.#pending.set(id, transaction);
+      else if (candidate !== undefined) this.#pending.set(id, candidate.transaction);
     }
     this.#loose = loose;
   }

@@ -20,6 +20,7 @@ export const LIMITS: Limits = {
   transactions: TRANSACTIONS_MAX,
   verticesOfIssuer: VERTICES_OF_ISSUER_MAX,
   verticesVoted: VERTICES_VOTED_MAX,
+  record: 250_000,
   orphans: 4096,
   crowd: 4096,
   verticesInQuery: 128,

@@ -7,11 +7,11 @@ import type {
   Message,
   NodeIndex,
   Output,
-  Preference,
   Statement,
   TransactionEvent,
 } from './types.ts';
 import type { Cast } from './voter/ballots.ts';
+import type { Votes, Write } from './voter/voter.ts';
 
 interface Asked {
   readonly tick: number;
@@ -87,8 +87,14 @@ export class Outbox {
   }
 
   /** To be signed, stored and sent to all nodes. */
-  state(statement: Exclude<Statement, { type: 'ballot' | 'proposal' }>): void {
+  state(statement: Statement & { type: 'vertex' }): void {
     this.#statements = added(this.#statements, { statement });
+  }
+
+  /** A lock is stored, but not sent. */
+  write(writes: readonly Write[]): void {
+    for (const statement of writes)
+      this.#statements = added(this.#statements, statement.type === 'lock' ? { statement, to: NONE } : { statement });
   }
 
   cast(cast: Cast | null): void {
@@ -100,12 +106,11 @@ export class Outbox {
     for (const statement of statements.filter(isSigned)) this.#statements = added(this.#statements, { statement });
   }
 
-  /** To be made durable, but not sent. */
-  note(preference: Preference): void {
-    this.#statements = added(this.#statements, { statement: { type: 'preference', preference }, to: [] });
+  vote(asker: NodeIndex, poll: number, preferred: readonly Votes[]): void {
+    this.#messages = added(this.#messages, { to: [asker], message: { type: 'votes', poll, preferred } });
   }
 
-  send(to: readonly NodeIndex[], message: Message): void {
+  send(to: readonly NodeIndex[], message: Exclude<Message, { type: 'votes' }>): void {
     if (to.length > 0) this.#messages = added(this.#messages, { to, message });
   }
 

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from '@jest/globals';
-import { Conflicts } from './conflicts.ts';
+import { Candidates } from './candidates.ts';
 import { LIMITS } from './limits.ts';
 import { Outbox, Requests } from './outbox.ts';
 import { Polls } from './polls.ts';
@@ -22,11 +22,11 @@ const config: ConsensusConfig = {
 };
 const FIRST = 700;
 const own = vertex('v', [transaction('a', 'x', 0), transaction('b', 'y', 0)]);
-let conflicts: Conflicts;
+let candidates: Candidates;
 let polls: Polls;
 
 function add({ id, transactions }: Vertex): void {
-  for (const [index, each] of transactions.entries()) conflicts.add(each).place = { vertex: id, index, height: 0 };
+  for (const [index, each] of transactions.entries()) candidates.add(each).place = { vertex: id, index, height: 0 };
 }
 
 function outputOf(act: (outbox: Outbox) => void): Output {
@@ -45,8 +45,8 @@ const answer = (voters: number[], votes: number, poll = FIRST) =>
   acceptedIn(outputOf((outbox) => polls.answer(voters, poll, [votes], outbox)));
 
 beforeEach(() => {
-  conflicts = new Conflicts(LIMITS);
-  polls = new Polls({ config, conflicts, weights: () => [...config.stakes], firstNumber: FIRST });
+  candidates = new Candidates();
+  polls = new Polls({ config, candidates, weights: () => [...config.stakes], firstNumber: FIRST });
   add(own);
 });
 
@@ -85,14 +85,6 @@ test('a poll that has accepted, and waits in vain to confirm, has not timed out'
   expect({ open: polls.size, timeouts: polls.counts.timeouts }).toEqual({ open: 0, timeouts: 0 });
 });
 
-test('a poll accepts the rival of what the node prefers, and leaves the preference as it is', () => {
-  add(vertex('w', [transaction('rival', 'x', 0)]));
-  polls.watch(conflicts.get('rival')!);
-  tick(1);
-  expect(answer([1, 2, 4], 1)).toEqual(['rival']);
-  expect(conflicts.get('a')!.isPreferred).toBe(true);
-});
-
 test('a node counts once, and one without stake, a made-up name or an answer to another poll not at all', () => {
   ask();
   for (const voters of [[4, 4], [4, 0], [0], [3], [5, 99]]) expect(answer(voters, 0b11)).toEqual([]);
@@ -118,14 +110,14 @@ test('what is not accepted is asked about again after a pause, as a repeat, in a
 
 test('a transaction of another node is asked about once it is watched, and that is no repeat', () => {
   expect(queriesAt(1)).toEqual([]);
-  polls.watch(conflicts.get('b')!);
+  polls.watch(candidates.get('b')!);
   expect(queriesAt(2)).toEqual([{ type: 'query', poll: FIRST, vertices: ['v'] }]);
   expect(answer([0, 1, 4], 0b11)).toEqual(['b']);
 });
 
 test('what is accepted or decided is asked about no longer, and what is decided is not accepted', () => {
   ask();
-  conflicts.remove(conflicts.get('b')!);
+  candidates.remove(candidates.get('b')!);
   expect(answer([0, 1, 4], 0b11)).toEqual(['a']);
   expect([queriesAt(20), ask().messages]).toEqual([[], []]);
 });
@@ -133,7 +125,7 @@ test('what is accepted or decided is asked about no longer, and what is decided 
 test('where there are more vertices than a query holds, all get their turn', () => {
   for (let i = 0; i <= LIMITS.verticesInQuery; i++) {
     add(vertex(`${i}`, [transaction(`of ${i}`, `${i}`, 0)]));
-    polls.watch(conflicts.get(`of ${i}`)!);
+    polls.watch(candidates.get(`of ${i}`)!);
   }
   const [first, second] = [1, 4].flatMap(queriesAt).map((query) => (query.type === 'query' ? query.vertices : []));
   expect([first!.length, second![0]]).toEqual([LIMITS.verticesInQuery, `${LIMITS.verticesInQuery}`]);

@@ -1,4 +1,4 @@
-import type { Candidate, Conflicts } from './conflicts.ts';
+import type { Candidate, Candidates } from './candidates.ts';
 import type { Outbox } from './outbox.ts';
 import type { Thresholds } from './parameters.ts';
 import type { ConsensusConfig, Id, NodeIndex, TransactionPlace, Vertex } from './types.ts';
@@ -31,7 +31,7 @@ interface Watched {
 
 export interface PollsParts {
   readonly config: ConsensusConfig;
-  readonly conflicts: Conflicts;
+  readonly candidates: Candidates;
   /** Returns the weight of each node's vote in the next poll. The caller may modify the list. */
   readonly weights: () => number[];
   /** Number of the first poll. It must differ from that of an earlier start, whose answers may still arrive. */
@@ -64,7 +64,7 @@ export class Polls {
   ask({ id, transactions }: Vertex, tick: number, outbox: Outbox): void {
     const places = new Map<Candidate, TransactionPlace>();
     for (const [index, transaction] of transactions.entries()) {
-      const candidate = this.#parts.conflicts.get(transaction.id);
+      const candidate = this.#parts.candidates.get(transaction.id);
       if (candidate?.isAccepted === false) places.set(candidate, { vertex: id, index });
     }
     if (places.size > 0) this.#begin(places, false, tick, outbox);

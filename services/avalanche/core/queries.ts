@@ -1,6 +1,7 @@
 import type { Graph } from './graph.ts';
 import type { Outbox, Requests } from './outbox.ts';
 import type { Id, Limits, Message, NodeIndex } from './types.ts';
+import type { Voter } from './voter/voter.ts';
 
 interface Held {
   readonly from: NodeIndex;
@@ -10,27 +11,23 @@ interface Held {
 
 /**
  * Answers the polls of others. A query about one vertex that cannot be voted on yet waits for it: its issuer may know a checkpoint or a parent
- * a moment earlier than this node, or a preference may be on its way to the disk. A "no" would cost its clients a further poll.
+ * a moment earlier than this node, or a lock may be on its way to the disk. A "no" would cost its clients a further poll.
  */
 export class Queries {
   readonly #limits: Limits;
   readonly #graph: Graph;
+  readonly #voter: Voter;
   readonly #requests: Requests;
   readonly #held = new Map<Id, Held[]>();
-  /** The vertices in `#held` whose queries wait for a preference to become durable. */
-  readonly #storing = new Set<Id>();
   /** Number of queries in `#held`, by the process that sent them. */
   readonly #counts = new Map<number, number>();
   readonly #hostNodes: number;
-  /**
-   * True if this core's nodes made different reports. No single answer is then true for all, so they vote for nothing.
-   */
-  isDivided = false;
 
-  constructor(limits: Limits, graph: Graph, requests: Requests, hostNodes: number) {
+  constructor(limits: Limits, graph: Graph, voter: Voter, requests: Requests, hostNodes: number) {
     this.#limits = limits;
     this.#hostNodes = hostNodes;
     this.#graph = graph;
+    this.#voter = voter;
     this.#requests = requests;
   }
 
@@ -40,33 +37,22 @@ export class Queries {
     const room = Math.max(0, this.#limits.namedVertices - this.#requests.countOf(from));
     outbox.want(missing.slice(0, room), from);
     const [id] = vertices;
-    const isEarly = vertices.length === 1 && (!graph.isKnown(id!) || graph.isStoring(id!));
+    const isEarly = vertices.length === 1 && (!graph.isKnown(id!) || this.#voter.isStoring(id!));
     if (isEarly && this.#count(from, 0) < this.#limits.heldQueries) {
       if (!this.#held.get(id!)?.push({ from, poll, tick })) this.#held.set(id!, [{ from, poll, tick }]);
       this.#count(from, 1);
-      if (graph.isKnown(id!)) this.#storing.add(id!);
-    } else outbox.send([from], { type: 'votes', poll, preferred: vertices.map((each) => this.votesOn(each)) });
+    } else
+      outbox.vote(
+        from,
+        poll,
+        vertices.map((each) => this.#voter.votesOn(each)),
+      );
   }
 
-  votesOn(id: Id): number {
-    return this.isDivided ? 0 : this.#graph.votes(id);
-  }
-
-  /** The vertex is here, with all below it. */
-  attached(id: Id, outbox: Outbox): void {
-    if (!this.#held.has(id)) return;
-    if (this.#graph.isStoring(id)) this.#storing.add(id);
-    else
-      for (const { from, poll } of this.#release(id))
-        outbox.send([from], { type: 'votes', poll, preferred: [this.votesOn(id)] });
-  }
-
-  /** A preference is durable. They become so in their order, so only the first vertices are looked at. */
-  stored(outbox: Outbox): void {
-    for (const id of this.#storing) {
-      if (this.#graph.isStoring(id)) return;
-      this.attached(id, outbox);
-    }
+  /** The vertex is attached, or a lock in it is durable. */
+  answer(id: Id, outbox: Outbox): void {
+    if (!this.#held.has(id) || this.#voter.isStoring(id)) return;
+    for (const { from, poll } of this.#release(id)) outbox.vote(from, poll, [this.#voter.votesOn(id)]);
   }
 
   /** Drops the queries about vertices that have not come since this tick. */
@@ -77,7 +63,6 @@ export class Queries {
   #release(id: Id): readonly Held[] {
     const held = this.#held.get(id) ?? [];
     this.#held.delete(id);
-    this.#storing.delete(id);
     for (const { from } of held) this.#count(from, -1);
     return held;
   }

@@ -1,5 +1,5 @@
 import type { Chain, Resolution } from './chain.ts';
-import { inputsOf } from './conflicts.ts';
+import { inputsOf } from './inputs.ts';
 import { signersOf } from './statements.ts';
 import type { Id, Report, Transaction, Vertex } from './types.ts';
 

@@ -1,12 +1,12 @@
 import type { Electorate } from './agreement.ts';
+import type { Candidates } from './candidates.ts';
 import type { Chain } from './chain.ts';
-import type { Conflicts } from './conflicts.ts';
 import type { Graph } from './graph.ts';
 import { NONE, type Outbox } from './outbox.ts';
 import { Reports, verticesOf } from './reports.ts';
 import type { Rules } from './rules.ts';
 import { Signed } from './signed.ts';
-import { nodesOf, reportBy, signersOf, without } from './statements.ts';
+import { nodesOf, signersOf } from './statements.ts';
 import type {
   Ballot,
   Certificate,
@@ -22,6 +22,7 @@ import type {
   Statement,
 } from './types.ts';
 import type { Ballots } from './voter/ballots.ts';
+import type { Voter } from './voter/voter.ts';
 
 /** A leader that has not even reported gets this share of its view; but half of a short one, or so many ticks. */
 const ABSENT = { share: 1 / 8, ticksMin: 50 };
@@ -36,8 +37,9 @@ export interface RoundParts {
   readonly rules: Rules;
   readonly ballots: Ballots;
   readonly chain: Pick<Chain, 'height' | 'last'>;
-  readonly conflicts: Pick<Conflicts, 'size'>;
-  readonly graph: Pick<Graph, 'tips' | 'loose' | 'isKnown' | 'isMissing' | 'missing' | 'hasFullIssuer'>;
+  readonly candidates: Pick<Candidates, 'size'>;
+  readonly voter: Pick<Voter, 'report'>;
+  readonly graph: Pick<Graph, 'isKnown' | 'isMissing' | 'missing' | 'hasFullIssuer'>;
 }
 
 /**
@@ -79,8 +81,6 @@ export class Round {
   readonly #firstTick: number;
   #beginTick: number;
   #hasReported = false;
-  /** This core's nodes that have not reported yet. After a restart some may have reported and others not. */
-  #unreported: readonly NodeIndex[];
   #view = 0;
   #viewEndTick = Number.POSITIVE_INFINITY;
   /**
@@ -99,7 +99,7 @@ export class Round {
     this.#agreement = parts.ballots.agreement;
     this.#reported = new Signed(parts.config.stakes);
     this.#reports = new Reports(parts.graph);
-    this.#nodes = this.#unreported = nodesOf(parts.config);
+    this.#nodes = nodesOf(parts.config);
     this.#firstNode = this.#nodes[0]!;
     this.#lastNode = this.#nodes.at(-1)!;
     this.#firstTick = tick;
@@ -127,10 +127,8 @@ export class Round {
   /** Restores what this node signed before a restart, to repeat it, and proposals of others, which no other node may have. */
   restore(statements: readonly Statement[], tick: number, outbox: Outbox): void {
     for (const statement of statements) {
-      if (statement.type === 'report') {
-        this.#unreported = without(this.#unreported, signersOf(statement.report));
-        this.#begin(tick);
-      } else if (statement.type === 'proposal')
+      if (statement.type === 'report') this.#begin(tick);
+      else if (statement.type === 'proposal')
         this.#checkpoints.set(statement.proposal.checkpoint.id, statement.proposal.checkpoint);
       this.receive(statement, outbox, true);
     }
@@ -145,16 +143,17 @@ export class Round {
     if (this.#unasked.size > 0) this.#askForLate(outbox);
     if (!this.#hasReported) {
       // It follows the others, or an issuer could crowd all but the leader and have it skipped.
-      const isCrowded = this.#parts.conflicts.size >= this.#limits.crowd;
+      const isCrowded = this.#parts.candidates.size >= this.#limits.crowd;
       if (tick >= this.#firstTick + CROWDED_TICKS && (isCrowded || this.#othersReport()))
         this.#beginTick = Math.min(this.#beginTick, tick);
       if (tick >= this.#beginTick && (this.#needsCheckpoint() || this.#othersReport())) {
-        this.#report(outbox);
+        outbox.write(this.#parts.voter.report());
         this.#begin(tick);
       }
       return;
     }
-    if (this.#unreported.length > 0) this.#report(outbox);
+    // Before a restart some nodes of this core may have reported, and others not.
+    outbox.write(this.#parts.voter.report());
     if (!this.#parts.electorate.isQuorum(this.#reported.stake)) this.#waitingTick = tick;
     if (tick < this.#viewEndTick && !this.#isLeaderAbsent(tick) && !this.#agreement.isSplit(this.#view)) return;
     outbox.cast(this.#ballots.skip(this.#view));
@@ -202,7 +201,7 @@ export class Round {
     const { stake } = this.#reported;
     const never = Number.POSITIVE_INFINITY;
     const ballotStake = this.#agreement.lacking;
-    const isDue = this.#unasked.size > 0 || (this.#hasReported ? this.#unreported.length > 0 : this.#othersReport());
+    const isDue = this.#unasked.size > 0 || (!this.#hasReported && this.#othersReport());
     if (!this.#hasReported) {
       const reportStake = Math.floor(total / 3) + 1 - stake;
       const tick = isDue ? 0 : this.#beginTick;
@@ -309,19 +308,12 @@ export class Round {
 
   /** Vertices whose transactions are all decided may fill the limit of an issuer, too, until they are void. */
   #needsCheckpoint(): boolean {
-    return this.#parts.conflicts.size > 0 || this.#parts.graph.hasFullIssuer();
+    return this.#parts.candidates.size > 0 || this.#parts.graph.hasFullIssuer();
   }
 
   /** Whether more than the Byzantine nodes alone want a checkpoint. */
   #othersReport(): boolean {
     return 3 * this.#reported.stake > this.#parts.electorate.total;
-  }
-
-  #report(outbox: Outbox): void {
-    const { graph, digest } = this.#parts;
-    const content = { height: this.height, tips: graph.tips(), loose: [...graph.loose().values()] };
-    outbox.state(reportBy(this.#unreported, content, digest));
-    this.#unreported = [];
   }
 
   #propose(outbox: Outbox): void {

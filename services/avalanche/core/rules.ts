@@ -14,10 +14,6 @@ export interface Rules {
   weightsInPoll(stakes: readonly number[], random: Prng): number[];
   /** Whether a stored transaction is issued again when its vertices have become void. */
   readonly adoptsOrphans: boolean;
-  /** Whether a node votes on a guest. Its reports do not show a guest, and it forgets what only guests hold. */
-  readonly votesOnGuests: boolean;
-  /** Whether a preference is stored again when a later vertex holds its transaction, and a start could make that vertex a guest. */
-  readonly storesLaterPlaces: boolean;
 }
 
 export const consensusRules: Rules = {
@@ -25,6 +21,4 @@ export const consensusRules: Rules = {
   mayFinalize: (hasSkipped) => !hasSkipped,
   weightsInPoll: (stakes) => stakes.slice(),
   adoptsOrphans: true,
-  votesOnGuests: false,
-  storesLaterPlaces: true,
 };

@@ -10,7 +10,7 @@ const RUNS = 25;
 
 /** The content of a statement, without its signers. Vertices are left out: their parents and timing are random. */
 function contentOf(statement: Statement, node: NodeIndex): unknown[] {
-  if (statement.type === 'preference') return [{ ...statement.preference, node }];
+  if (statement.type === 'lock') return [statement.lock];
   if (statement.type === 'vertex' || !authorsOf(statement).includes(node)) return [];
   if (statement.type === 'proposal') return [statement.proposal];
   if (statement.type === 'report') return [[statement.report.height, statement.report.tips, statement.report.loose]];
@@ -70,6 +70,6 @@ test.each([
   { nodes: [0], issues: true },
 ])('a shared core says what each of the nodes $nodes would say alone (it issues: $issues)', ({ nodes, issues }) => {
   const kinds = new Set(Array.from({ length: RUNS }, (_, seed) => compare(seed, nodes, issues)).flat());
-  const expected = ['query', 'votes', 'preference', 'report', 'proposal', 'notarize', 'skip', 'finalize'];
+  const expected = ['query', 'votes', 'lock', 'report', 'proposal', 'notarize', 'skip', 'finalize'];
   expect([...kinds]).toEqual(expect.arrayContaining([...expected, 'accepted', 'final', 'rejected']));
 });

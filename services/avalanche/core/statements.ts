@@ -42,12 +42,13 @@ export function signersOf(signed: Report | Ballot): readonly NodeIndex[] {
 }
 
 export function authorsOf(statement: Statement): readonly NodeIndex[] {
+  if (statement.type === 'lock') return [];
   if (statement.type === 'report') return signersOf(statement.report);
   return statement.type === 'ballot' ? signersOf(statement.ballot) : [authorOf(statement)];
 }
 
 /** Those that carry a signature. */
-export type SignedStatement = Exclude<Statement, { type: 'preference' }>;
+export type SignedStatement = Exclude<Statement, { type: 'lock' }>;
 
 /** The signature of what its author has still to sign. */
 export const UNSIGNED = new Uint8Array(0);
@@ -66,14 +67,14 @@ export function contentOf(statement: SignedStatement): { readonly id: Id; readon
   }
 }
 
-/** A preference has that of its transaction. */
+/** A lock has that of its vertex. */
 export function idOf(statement: Statement): Id {
-  return statement.type === 'preference' ? statement.preference.transaction : contentOf(statement).id;
+  return statement.type === 'lock' ? statement.lock.vertex.id : contentOf(statement).id;
 }
 
-/** Preferences never are. */
+/** Locks never are. */
 export function isSigned(statement: Statement): boolean {
-  return statement.type !== 'preference' && contentOf(statement).signature.length > 0;
+  return statement.type !== 'lock' && contentOf(statement).signature.length > 0;
 }
 
 export function withSignature(statement: SignedStatement, signature: Uint8Array): SignedStatement {
@@ -90,10 +91,8 @@ export function withSignature(statement: SignedStatement, signature: Uint8Array)
 }
 
 /** The node whose key signs it. */
-export function authorOf(statement: Statement): NodeIndex {
+export function authorOf(statement: SignedStatement): NodeIndex {
   switch (statement.type) {
-    case 'preference':
-      return statement.preference.node;
     case 'vertex':
       return statement.vertex.issuer;
     case 'report':
@@ -108,8 +107,8 @@ export function authorOf(statement: Statement): NodeIndex {
 /** The height of the checkpoint that a statement is about. For a vertex, the last height that its issuer knew. */
 export function heightOf(statement: Statement): Height {
   switch (statement.type) {
-    case 'preference':
-      return statement.preference.height;
+    case 'lock':
+      return statement.lock.height;
     case 'vertex':
       return statement.vertex.height;
     case 'report':

@@ -132,20 +132,17 @@ export type Evidence =
   | { readonly type: 'proposals'; readonly culprit: NodeIndex; readonly pair: readonly [Proposal, Proposal] }
   | { readonly type: 'certificates'; readonly pair: readonly [Certificate, Certificate] };
 
-/**
- * Records that a node prefers a transaction that might not arrive first after a restart. The record is not sent to
- * other nodes. The node votes for the transaction once the record is durable.
- */
-export interface Preference {
-  readonly node: NodeIndex;
+/** Binds a process to transactions of one vertex, until each is decided or the vertex is void. See `voter/voter.ts`. */
+export interface Lock {
   /** Height of the checkpoint that was being agreed on. */
   readonly height: Height;
-  readonly transaction: Id;
+  readonly vertex: Pick<Vertex, 'id' | 'issuer' | 'height'>;
+  readonly places: readonly { readonly index: number; readonly transaction: Spending }[];
 }
 
-/** A record that a node must keep across restarts. All but preferences are signed and sent to all nodes. */
+/** A record that a node must keep across restarts. All but locks are signed and sent to all nodes. */
 export type Statement =
-  | { readonly type: 'preference'; readonly preference: Preference }
+  | { readonly type: 'lock'; readonly lock: Lock }
   | { readonly type: 'vertex'; readonly vertex: Vertex }
   | { readonly type: 'report'; readonly report: Report }
   | { readonly type: 'proposal'; readonly proposal: Proposal }
@@ -208,27 +205,22 @@ export interface Output {
   /**
    * To be signed, then made durable, then handed back to this node and sent to `to` (all nodes if absent, none if empty). The field
    * `signature` is still empty. If it is not, the statement is a repeat, and is only sent. `basis` has to be durable before it: ballots
-   * that the node needs to continue after a restart, and that no other node may repeat.
+   * that the node needs to continue after a restart, and that no other node may repeat. A lock has to be durable no later than
+   * any statement after it.
    */
   readonly statements: readonly {
     readonly statement: Statement;
     readonly to?: readonly NodeIndex[];
     readonly basis?: readonly Ballot[];
   }[];
-  /**
-   * To be sent in the name of all nodes of this core; also to this core, if one of them is among `to`. `votes` wait until the certificates of
-   * this step and of earlier ones are durable: a start from the checkpoint before could prefer a rival. All others are sent now.
-   */
+  /** To be sent now, in the name of all nodes of this core; also to this core, if one of them is among `to`. */
   readonly messages: readonly { readonly to: readonly NodeIndex[]; readonly message: Message }[];
   /** Vertices and reports that are missing; `from` is who has them for certain, if honest. Asked again after a while. */
   readonly wanted: readonly { readonly ids: readonly Id[]; readonly from: NodeIndex }[];
   /** The certificates from this height on are missing, and `from` says that it has them. */
   readonly behind: { readonly height: Height; readonly from: NodeIndex } | null;
   readonly events: readonly TransactionEvent[];
-  /**
-   * Checkpoints that became final here, ascending. They must become durable together with the preferences among
-   * `statements`: a start that finds one without the other could prefer a rival.
-   */
+  /** Checkpoints that became final here, ascending. They have to be durable no later than `statements`. */
   readonly certificates: readonly Certificate[];
   /** To be made durable, and to be alerted on. */
   readonly evidence: readonly Evidence[];
@@ -266,6 +258,8 @@ export interface Limits {
   readonly verticesOfIssuer: number;
   /** See `VERTICES_VOTED_MAX`. At least `verticesOfIssuer`. */
   readonly verticesVoted: number;
+  /** Vertices and locked transactions in the voter's record. A report of them all must fit into a frame. */
+  readonly record: number;
   /** With this many orphans a node ignores old vertices that it has not asked for, as they could create more. */
   readonly orphans: number;
   /** With this many undecided transactions the pause before a checkpoint ends early. */
@@ -324,10 +318,7 @@ export interface Restored {
   readonly chain: ChainSnapshot;
   /** The vertices that were neither settled nor void at the stored snapshot, in order of arrival. */
   readonly vertices: readonly Vertex[];
-  /**
-   * The parents of `vertices` that were settled or void. A vertex that waited for such a parent after a restart would
-   * let a rival come first.
-   */
+  /** The parents of `vertices` that were settled or void. They may be deleted by now, so no vertex waits for them. */
   readonly pastParents?: readonly Id[];
   /**
    * The node's own statements, proposals, and the `basis` of its ballots, in their order, for heights from

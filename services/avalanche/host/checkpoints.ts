@@ -17,7 +17,6 @@ export class Checkpoints {
   /** It is stored as soon as a start from it would find every undecided transaction. */
   #snapshot: ChainSnapshot | null = null;
   #decisions = Promise.resolve();
-  #storing = 0;
 
   /** @param height of the last snapshot */
   constructor(parts: CheckpointsParts, height: Height, { limits } = PRODUCTION) {
@@ -31,11 +30,6 @@ export class Checkpoints {
     return this.#decisions;
   }
 
-  /** Whether a certificate is on its way to the disk. */
-  get isStoring(): boolean {
-    return this.#storing > 0;
-  }
-
   /** The core knows these now. @param events of the same step: clients may ask for their transactions after a restart */
   reached(certificates: readonly Certificate[], events: readonly TransactionEvent[]): void {
     const { archive, onFailure } = this.#parts;
@@ -45,10 +39,7 @@ export class Checkpoints {
     const { height } = certificates.at(-1)!.checkpoint;
     const decisions = { height, atMs: Date.now(), final: idsOf('final'), rejected: idsOf('rejected') };
     this.#decisions = archive.putDecisions(decisions);
-    this.#storing += 1;
-    this.#decisions.then(() => {
-      this.#storing -= 1;
-    }, onFailure);
+    this.#decisions.catch(onFailure);
     this.#keepSnapshot();
   }
 

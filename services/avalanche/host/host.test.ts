@@ -25,6 +25,7 @@ let syncing: Promise<void> | undefined;
 /** Answers that were sent to another process. */
 let votes: number;
 let onCheckpoint: () => void;
+let onVertex: (id: string) => void;
 const events: TransactionEvent[] = [];
 const failures: string[] = [];
 /** Statements that were sent to another process. */
@@ -37,6 +38,7 @@ beforeEach(async () => {
   syncing = undefined;
   votes = 0;
   onCheckpoint = () => {};
+  onVertex = () => {};
   events.length = 0;
   failures.length = 0;
   archive = await Archive.open(root, {
@@ -63,7 +65,10 @@ beforeEach(async () => {
     tolerantArchive: new TolerantArchive(archive, nothing),
     verifier: new Verifier(),
     outbox: new Outbox({ send: (_, frame) => show(frame) }, [1]),
-    onEvents: (happened) => events.push(...happened),
+    onEvents: (happened) => {
+      events.push(...happened);
+      for (const event of happened) if (event.type === 'processing') onVertex(event.vertex);
+    },
     onCheckpoint: () => onCheckpoint(),
     onReport: nothing,
     onEvidence: nothing,
@@ -112,20 +117,21 @@ test('a transaction whose input was spent while it waited for its turn is reject
   expect(new Set(shown)).toEqual(new Set(['vertex', 'report', 'proposal', 'ballot']));
 });
 
-test('votes wait until the certificate that the core knows is durable', async () => {
-  const query = { type: 'query', poll: 1, vertices: [] } as const;
-  const writer = new BinaryWriter();
-  writer.bytes(encodeEnvelope({ type: 'messages', from: [4], message: query }));
+test('a vote waits until its lock is durable', async () => {
+  const first = await transaction(new Account(), 'first');
   const disk = deferred<void>();
-  onCheckpoint = () => {
+  onVertex = (id) => {
     syncing = disk.promise;
+    const writer = new BinaryWriter();
+    writer.bytes(encodeEnvelope({ type: 'messages', from: [4], message: { type: 'query', poll: 1, vertices: [id] } }));
     host.incoming.receive(1, writer.view());
   };
-  host.submit(await transaction(new Account(), 'first'));
-  await until(() => host.nodes.core.height === 1);
+  host.submit(first);
+  await until(() => host.nodes.core.isPreferred(first.id));
   for (let i = 0; i < 5; i++) await new Promise(setImmediate);
-  expect(votes).toBe(0);
+  const early = votes;
   disk.resolve();
+  expect(early).toBe(0);
   await until(() => votes === 1);
 });
 

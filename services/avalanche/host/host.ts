@@ -319,32 +319,16 @@ export class Host {
     const isNew = vertex !== null && this.#unsent.delete(vertex.id);
     if (isNew) this.#batches.stored(vertex.transactions, this.#backlogs.linksMs);
     this.#handle(output);
-    this.#send(output.messages, isNew ? vertex : null);
-  }
-
-  /** Votes wait for the certificates so far: a start from the checkpoint before could prefer a rival. */
-  #send(messages: Spoken['messages'], vertex: Vertex | null): void {
-    const waiting = this.#checkpoints.isStoring ? messages.filter(({ message }) => message.type === 'votes') : [];
-    // `Checkpoints` reports a failure.
-    if (waiting.length > 0)
-      this.#checkpoints.decisionsStored.then(
-        () => this.#delivery.send(waiting, null),
-        () => {},
-      );
-    this.#delivery.send(
-      messages.filter((each) => !waiting.includes(each)),
-      vertex,
-    );
+    this.#delivery.send(output.messages, isNew ? vertex : null);
   }
 
   #handle({ statements, certificates, events, evidence, wanted, behind }: Spoken): void {
-    // Preferences and certificates must become durable together, so nothing may be awaited between their puts.
-    const preferences = statements.flatMap(({ statement }) => (statement.type === 'preference' ? [statement] : []));
-    if (preferences.length > 0) void this.#keep(preferences);
     // This comes before the statements, so that a crash never leaves one without what it refers to.
     if (certificates.length > 0) this.#reached(certificates, events);
+    const locks = statements.flatMap(({ statement }) => (statement.type === 'lock' ? [statement] : []));
+    if (locks.length > 0) void this.#keep(locks);
     for (const { statement, ...about } of statements)
-      if (statement.type !== 'preference') void this.#publish(statement, about);
+      if (statement.type !== 'lock') void this.#publish(statement, about);
     if (events.length > 0) this.#show(events);
     for (const each of evidence) this.#onEvidence(each);
     for (const { ids, from } of wanted) this.#find(ids, from);
@@ -360,15 +344,15 @@ export class Host {
     else show();
   }
 
-  /** Preferences are stored, but not sent. */
-  async #keep(preferences: readonly Statement[]): Promise<void> {
+  /** Locks are stored, but not sent. */
+  async #keep(locks: readonly Statement[]): Promise<void> {
     const { archive, onFailure } = this.#parts;
     try {
-      await archive.putStatements(preferences);
+      await archive.putStatements(locks);
     } catch (error) {
       return onFailure(error as Error);
     }
-    for (const statement of preferences) this.#scheduler.deliver({ type: 'statement', statement });
+    for (const statement of locks) this.#scheduler.deliver({ type: 'statement', statement });
   }
 
   async #publish(statement: SignedStatement, about: Omit<Spoken['statements'][number], 'statement'>): Promise<void> {

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { BinaryWriter } from '../../../basics/binary.ts';
 import { idOf } from '../core/statements.ts';
+import { lockOn } from '../core/testing/content.ts';
 import type { Input, Report, Statement } from '../core/types.ts';
 import { decodeEnvelope, type Envelope, encodeEnvelope } from '../wire/envelope.ts';
 import { Samples } from '../wire/testing/samples.ts';
@@ -81,11 +82,10 @@ test('nobody speaks for others, and what is malformed or not signed reaches no n
     type: 'statement',
     statement: { type: 'ballot', ballot: samples.ballot('skip') },
   };
-  const preference = { node: 0, height: 1, transaction: samples.id() };
   const frames = [
     frameOf([progress(2), progress(77)]),
     frameOf([ballot]),
-    frameOf([{ type: 'statement', statement: { type: 'preference', preference } }]),
+    frameOf([{ type: 'statement', statement: lockOn(samples.vertex()) }]),
     Buffer.from('02ffff', 'hex'),
     Buffer.alloc(5000),
   ];

@@ -223,8 +223,7 @@ export class Incoming {
   async #takeStatement(process: number, statement: Statement, bytes: number): Promise<void> {
     const { vertices, checks, delivery, backlogs, heights } = this.#parts;
     if (statement.type === 'vertex') return backlogs.during(process, vertices.take(statement.vertex, process));
-    if (statement.type === 'preference')
-      return this.#refuse(process, 'malformed', 'a preference, which no node may send');
+    if (statement.type === 'lock') return this.#refuse(process, 'malformed', 'a lock, which no node may send');
     heights.heard(process, heightOf(statement) - 1);
     const known = delivery.recall(statement);
     const isOffer = known === undefined && statement.type !== 'ballot';

@@ -30,7 +30,7 @@ test('a process goes on from its last checkpoint, however many there were since 
   await archive.close();
 });
 
-test('a vertex with a parent from before the snapshot still comes before its rival after a start', async () => {
+test('a vertex with a parent from before the snapshot does not wait for it after a start', async () => {
   const chain = { height: 20, last: 'twenty', accounts: [], settled: [], contested: [] };
   const vertices = [
     vertex('voted on', [transaction('first', 'x', 0)], ['ancient'], 20),
@@ -38,6 +38,7 @@ test('a vertex with a parent from before the snapshot still comes before its riv
   ];
   const archive = {
     restore: async () => ({ chain, vertices, statements: [] }),
+    upgrade: async () => {},
     certificates: async () => [],
     find: async () => ({ vertices: [], reports: [] }),
   };

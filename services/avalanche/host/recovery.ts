@@ -5,6 +5,7 @@ import { Consensus } from '../core/consensus.ts';
 import { replay } from '../core/replay.ts';
 import { type ConsensusConfig, type Height, RECENT_HEIGHTS_MAX, type Restored } from '../core/types.ts';
 import type { Archive } from '../storage/archive.ts';
+import { impliedLocks } from '../storage/implied_locks.ts';
 import { digest } from '../wire/digest.ts';
 
 const CERTIFICATES_MAX = 16;
@@ -14,17 +15,17 @@ export interface Recovered extends Restored {
 }
 
 export interface RecoveryParts {
-  readonly archive: Pick<Archive, 'restore' | 'certificates' | 'find'>;
+  readonly archive: Pick<Archive, 'restore' | 'certificates' | 'find' | 'upgrade'>;
   readonly config: ConsensusConfig;
   readonly logger: Pick<Logger, 'info'>;
 }
 
 /**
- * Finds where the core continues: at the last checkpoint that was final for it. It cannot continue from the snapshot itself, because it would sign
- * again for heights at which it has signed already. So another core, which sends nothing, replays the certificates since then.
+ * Finds where the core continues: at the last checkpoint that was final for it. Another core, which sends nothing,
+ * replays the certificates since the snapshot.
  */
 export async function recover({ archive, config, logger }: RecoveryParts): Promise<Recovered | null> {
-  const { chain, vertices, statements } = await archive.restore();
+  const { chain, vertices, statements, choices } = await archive.restore();
   const begin = chain ?? BEGINNING;
   // The archive never gets a vertex without its parents. It may have deleted these by now.
   const ids = new Set(vertices.map(({ id }) => id));
@@ -37,6 +38,12 @@ export async function recover({ archive, config, logger }: RecoveryParts): Promi
     for (let step = steps.next(); !step.done; ) step = steps.next(await archive.find(step.value));
   }
   const { height } = observer;
+  if (choices !== undefined) {
+    const locks = impliedLocks({ chain: observer.snapshot(), vertices }, choices, config.limits);
+    await archive.upgrade(locks);
+    for (const lock of locks) statements.push(lock);
+    logger.info({ locks: locks.length }, 'upgraded the archive');
+  }
   if (height === 0 && vertices.length === 0 && statements.length === 0) return null;
   logger.info({ height, snapshot: begin.height, vertices: vertices.length }, 'recovered');
   return {

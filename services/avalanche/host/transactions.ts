@@ -1,8 +1,8 @@
 import { deferred } from '../../../basics/deferred.ts';
 import { forgetOldest } from '../../kit/forget_oldest.ts';
 import type { TransactionView, WaitFor } from '../api.ts';
-import { inputsOf } from '../core/conflicts.ts';
 import type { Resumed } from '../core/consensus.ts';
+import { inputsOf } from '../core/inputs.ts';
 import type { Id, Spending, TransactionEvent } from '../core/types.ts';
 import type { AvalancheMetrics } from '../metrics.ts';
 import type { Decisions } from '../storage/decisions.ts';

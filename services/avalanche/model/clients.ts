@@ -3,7 +3,7 @@ import { backoffSeconds } from '../../../loadtests/lib/operation.ts';
 import { transactionOf } from '../../../simulator/avalanche/digest.ts';
 import type { ModelClients, ModelOptions } from '../../../simulator/cluster/types.ts';
 import type { Micros } from '../../../simulator/types.ts';
-import { inputsOf } from '../core/conflicts.ts';
+import { inputsOf } from '../core/inputs.ts';
 import { SEQUENCE_WINDOW, type Transaction } from '../core/types.ts';
 import type { Answer, Network, Process } from './network.ts';
 

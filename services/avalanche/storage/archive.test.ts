@@ -12,6 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { until } from '../../../basics/until.ts';
+import { lockOn } from '../core/testing/content.ts';
 import { type Statement, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import { Archive, type ArchiveOptions } from './archive.ts';
 import { memoryKey } from './keys.ts';
@@ -51,8 +52,8 @@ test('what was put is there after a start, in the order in which it came', async
   const b = eras[8]!.vertices[0]!;
   await first.putVertices([a, a]);
   await first.putVertices([b]);
-  const preference: Statement = { type: 'preference', preference: { node: 1, height: 9, transaction: a.id } };
-  await first.putStatements([preference]);
+  const lock: Statement = lockOn(a, 9);
+  await first.putStatements([lock]);
   for (const era of eras) await put(first, era);
   await first.putSnapshot(eras[9]!.chain);
   await first.close();
@@ -63,7 +64,7 @@ test('what was put is there after a start, in the order in which it came', async
   const settled = eras[9]!.vertices.map(({ id }) => id);
   const expected = [a, b, ...eras.slice(2).flatMap((era) => era.vertices)].map(({ id }) => id);
   expect(vertices.map(({ id }) => id)).toEqual([...new Set(expected)].filter((id) => !settled.includes(id)));
-  expect(statements).toEqual([preference, ...eras.slice(1).flatMap((era) => era.statements)]);
+  expect(statements).toEqual([lock, ...eras.slice(1).flatMap((era) => era.statements)]);
   expect(await second.certificates(3, 2)).toEqual([eras[2]!.certificate, eras[3]!.certificate]);
   const vertex = eras[0]!.vertices[1]!;
   const report = eras[0]!.reports[1]!;
@@ -87,15 +88,12 @@ test('what is put again is not written again, before and after a start', async (
   expect(commits).toBe(eras.length);
 });
 
-test('a preference and the certificate that it rests on are one commit, also while another is under way', async () => {
+test('a lock and the certificate that it rests on are one commit, also while another is under way', async () => {
   const { vertices, certificate } = new History('6').next();
-  const preference: Statement = {
-    type: 'preference',
-    preference: { node: 1, height: 2, transaction: vertices[0]!.id },
-  };
+  const lock: Statement = lockOn(vertices[0]!, 2);
   let commits = 0;
   const archive = await open({ onCommit: () => commits++ });
-  const putBoth = () => Promise.all([archive.putStatements([preference]), archive.putCertificate(certificate)]);
+  const putBoth = () => Promise.all([archive.putStatements([lock]), archive.putCertificate(certificate)]);
   await putBoth();
   expect(commits).toBe(1);
   const earlier = archive.putVertices(vertices);
@@ -258,16 +256,9 @@ test('a blob file that is lost is reported, and what is old is deleted all the s
   expect(await archive.vertices(20)).toHaveLength(4);
 });
 
-test('format 1 becomes 2 unless it is only read, and a later format is refused', async () => {
-  const key = memoryKey('format');
-  const reopened = async (format: string, options?: ArchiveOptions) => {
-    await archive.database.write([{ type: 'put', key, value: Buffer.from(format) }]);
-    await archive.close();
-    const [value] = await (await open(options)).database.get([key]);
-    return Buffer.from(value!).toString();
-  };
+test('a later format is refused', async () => {
   await open();
-  expect(await reopened('1', { keepsFormat: true })).toBe('1');
-  expect(await reopened('1')).toBe('2');
-  await expect(reopened('3')).rejects.toMatchObject({ name: 'ArchiveForeignError' });
+  await archive.database.write([{ type: 'put', key: memoryKey('format'), value: Buffer.from('4') }]);
+  await archive.close();
+  await expect(open()).rejects.toMatchObject({ name: 'ArchiveForeignError' });
 });

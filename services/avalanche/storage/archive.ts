@@ -26,6 +26,7 @@ import { Database, type DatabaseOptions, type Row } from './database.ts';
 import { type Decisions, decodeDecisions, encodeDecisions } from './decisions.ts';
 import { type ArchiveDamagedError, ArchiveForeignError } from './errors.ts';
 import { evidenceKey } from './evidence.ts';
+import { decodePreference, isPreference, type Preference } from './implied_locks.ts';
 import { contentKey, heightIn, heightKey, heights, indexKey, memoryKey, readContentKey, TABLES } from './keys.ts';
 import { readContent, readRecord } from './records.ts';
 import { Retention } from './retention.ts';
@@ -39,8 +40,6 @@ export interface ArchiveOptions extends DatabaseOptions {
   readonly onCommit?: (seconds: number) => void;
   /** Told of damage in what was about to be deleted. */
   readonly onDamaged?: (error: ArchiveDamagedError) => void;
-  /** For a reader: an archive of the first format keeps its mark, so the release that wrote it can still open it. */
-  readonly keepsFormat?: boolean;
 }
 
 /** The stored state that a process needs to restart. */
@@ -57,11 +56,14 @@ export interface Remembered {
    * `VERTEX_HEIGHTS_MAX` heights before the snapshot.
    */
   readonly statements: Statement[];
+  /** Only in an archive that needs `upgrade`: its preferences and reports, in order of arrival. */
+  readonly choices?: (Preference | Report)[];
 }
 
-const FORMAT = '2';
-/** The first format has no joint reports and ballots. All its records are valid in the current format. */
-const FIRST_FORMAT = '1';
+const FORMAT = '3';
+/** Format 2 has no locks, and format 1 no joint reports and ballots either. */
+const EARLIER_FORMATS = ['1', '2'];
+const FORMAT_MARK = { type: 'put', key: memoryKey('format'), value: Buffer.from(FORMAT) } as const;
 
 /**
  * Stores the data that a process needs after a crash, and the data that other processes may ask for. A put is durable
@@ -84,7 +86,7 @@ export class Archive {
   static async open(directory: string, options: ArchiveOptions = {}): Promise<Archive> {
     const database = await Database.open(directory, options);
     try {
-      await checkFormat(database, options);
+      await checkFormat(database);
       const writer = await Writer.open(database, options.onCommit ?? (() => {}));
       const { retentionCheckpoints: checkpoints = Number.POSITIVE_INFINITY, onDamaged = () => {} } = options;
       return new Archive(database, writer, await Retention.open(database, writer, { checkpoints, onDamaged }));
@@ -220,10 +222,23 @@ export class Archive {
     const vertices = await this.#inOrder('vertices', from, (row) =>
       settled.has(readContentKey(row.key).id) ? [] : [readContent(this.database, row, decodeVertex)],
     );
-    const statements = await this.#inOrder('statements', from, ({ value }) =>
-      readRecord(this.database, 'a statement', value, decodeStatement),
+    const records = await this.#inOrder('statements', from, ({ value }) =>
+      isPreference(value)
+        ? readRecord(this.database, 'a preference', value, decodePreference)
+        : readRecord(this.database, 'a statement', value, decodeStatement),
     );
-    return { chain, vertices: vertices.flat(), statements };
+    const remembered = { chain, vertices: vertices.flat(), statements: records.filter((each) => 'type' in each) };
+    if ((await formatOf(this.database)) === FORMAT) return remembered;
+    const choices = records.flatMap<Preference | Report>((each) => {
+      if (!('type' in each)) return each;
+      return each.type === 'report' ? each.report : [];
+    });
+    return { ...remembered, choices };
+  }
+
+  /** Gives an archive of an earlier format its locks and the current format, in one write. See `implied_locks.ts`. */
+  async upgrade(locks: readonly Statement[]): Promise<void> {
+    await Promise.all([this.putStatements(locks), this.#writer.apply([FORMAT_MARK])]);
   }
 
   /** After everything that was put. */
@@ -247,10 +262,16 @@ function bindingFrom(height: Height): Height {
   return Math.max(0, height - VERTEX_HEIGHTS_MAX);
 }
 
-async function checkFormat(database: Database, { keepsFormat }: ArchiveOptions): Promise<void> {
-  const [value] = await database.get([memoryKey('format')]);
-  const format = value == null ? FIRST_FORMAT : Buffer.from(value).toString();
-  if (format === FORMAT) return;
-  if (format !== FIRST_FORMAT) throw new ArchiveForeignError(database.directory, format);
-  if (!keepsFormat) await database.write([{ type: 'put', key: memoryKey('format'), value: Buffer.from(FORMAT) }]);
+/** Null for a new archive. */
+async function formatOf(database: Database): Promise<string | null> {
+  const [mark, arrival] = await database.get([memoryKey('format'), memoryKey('arrival')]);
+  if (mark != null) return Buffer.from(mark).toString();
+  return arrival == null ? null : '1';
+}
+
+async function checkFormat(database: Database): Promise<void> {
+  const format = await formatOf(database);
+  if (format === null) await database.write([FORMAT_MARK]);
+  else if (format !== FORMAT && !EARLIER_FORMATS.includes(format))
+    throw new ArchiveForeignError(database.directory, format);
 }

@@ -15,6 +15,7 @@ import type { Reader, Row } from './database.ts';
 import { decodeDecisions } from './decisions.ts';
 import { ArchiveDamagedError } from './errors.ts';
 import { evidenceKey } from './evidence.ts';
+import { decodePreference, isPreference } from './implied_locks.ts';
 import {
   contentKey,
   heightIn,
@@ -34,7 +35,7 @@ export interface Signatures {
   /** Its transactions as well. */
   vertex(vertex: Vertex): Promise<boolean>;
   report(report: Report): Promise<boolean>;
-  statement(statement: Exclude<Statement, { type: 'preference' }>): Promise<boolean>;
+  statement(statement: Exclude<Statement, { type: 'lock' }>): Promise<boolean>;
   /** Every ballot of it. */
   certificate(certificate: Certificate): Promise<boolean>;
 }
@@ -162,11 +163,12 @@ class Check {
 
   async #statement({ key, value }: Row): Promise<void> {
     const height = heightIn(key);
+    if (isPreference(value)) return void readRecord(this.#reader, 'a preference', value, decodePreference);
     const statement = readRecord(this.#reader, `a statement for height ${height}`, value, decodeStatement);
     const name = `a ${statement.type} for height ${height}`;
     if (heightOf(statement) !== height) this.#found(`${name} is for another one`);
-    // Preferences are not signed, because they are not sent.
-    if (statement.type !== 'preference' && !(await this.#signatures.statement(statement)))
+    // Locks are not signed, because they are not sent.
+    if (statement.type !== 'lock' && !(await this.#signatures.statement(statement)))
       this.#found(`${name} has no valid signature`);
   }
 

@@ -30,7 +30,7 @@ async function check(dataDirectory: string, sharedDirectory: string): Promise<Ch
   const directory = join(dataDirectory, 'archive');
   // Opening makes one where there is none.
   await readdir(directory);
-  const archive = await Archive.open(directory, { keepsFormat: true });
+  const archive = await Archive.open(directory);
   try {
     return await checkArchive(archive, new Checks(new Verifier(), validators), validators.stakes);
   } finally {

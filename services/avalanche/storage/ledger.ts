@@ -1,5 +1,5 @@
 /** Reads the final transactions back from the archive alone. */
-import { inputsOf } from '../core/conflicts.ts';
+import { inputsOf } from '../core/inputs.ts';
 import { type Height, type Id, VERTEX_HEIGHTS_MAX } from '../core/types.ts';
 import type { Archive } from './archive.ts';
 

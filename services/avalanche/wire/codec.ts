@@ -6,10 +6,10 @@ import {
   type Checkpoint,
   type Evidence,
   type Id,
+  type Lock,
   type NodeIndex,
   PARENTS_MAX,
   PAYLOAD_BYTES_MAX,
-  type Preference,
   type Proposal,
   type Report,
   SEQUENCES_MAX,
@@ -82,9 +82,14 @@ function writeTransaction(w: BinaryWriter, transaction: Transaction): void {
   w.bytes(transaction.signature);
 }
 
-function readTransaction(r: BinaryReader): Transaction {
+function readSequences(r: BinaryReader): number[] {
   const sequences = readArray(r, 1, (it) => it.varint(), { min: 1, max: SEQUENCES_MAX, what: 'sequences' });
   if (sequences.some((it, i) => i > 0 && it <= sequences[i - 1]!)) throw new MalformedError('sequences do not ascend');
+  return sequences;
+}
+
+function readTransaction(r: BinaryReader): Transaction {
+  const sequences = readSequences(r);
   const payload = r.bytes();
   if (payload.length > PAYLOAD_BYTES_MAX)
     throw new MalformedError(`a payload has ${payload.length} bytes, more than ${PAYLOAD_BYTES_MAX}`);
@@ -231,18 +236,34 @@ export function readCertificate(r: BinaryReader): Certificate {
   return { checkpoint, ballots };
 }
 
-function writePreference(w: BinaryWriter, { node, height, transaction }: Preference): void {
-  w.varint(node);
+function writeLock(w: BinaryWriter, { height, vertex, places }: Lock): void {
   w.varint(height);
-  writeId(w, transaction);
+  writeId(w, vertex.id);
+  w.varint(vertex.issuer);
+  w.varint(vertex.height);
+  w.varint(places.length);
+  for (const { index, transaction } of places) {
+    w.u8(index);
+    writeId(w, transaction.id);
+    writeId(w, transaction.account);
+    w.varint(transaction.sequences.length);
+    for (const sequence of transaction.sequences) w.varint(sequence);
+  }
 }
 
-function readPreference(r: BinaryReader): Preference {
-  return { node: r.varint(), height: readHeight(r), transaction: readId(r) };
+function readLock(r: BinaryReader): Lock {
+  const height = readHeight(r);
+  const vertex = { id: readId(r), issuer: r.varint(), height: r.varint() };
+  const read = () => ({
+    index: r.u8(),
+    transaction: { id: readId(r), account: readId(r), sequences: readSequences(r) },
+  });
+  return { height, vertex, places: readArray(r, 2 * ID_BYTES, read, { max: TRANSACTIONS_MAX, what: 'transactions' }) };
 }
 
-/** The place of a type is its tag. */
-const STATEMENT_TYPES: readonly Statement['type'][] = ['vertex', 'report', 'proposal', 'ballot', 'preference'];
+/** The place of a type is its tag. Only archives of formats 1 and 2 have preferences. */
+const STATEMENT_TYPES = ['vertex', 'report', 'proposal', 'ballot', 'preference', 'lock'] as const;
+export const PREFERENCE_TAG = STATEMENT_TYPES.indexOf('preference');
 const EVIDENCE_TYPES: readonly Evidence['type'][] = ['ballots', 'reports', 'proposals', 'certificates'];
 
 export function writeStatement(w: BinaryWriter, statement: Statement): void {
@@ -251,7 +272,7 @@ export function writeStatement(w: BinaryWriter, statement: Statement): void {
   else if (statement.type === 'report') writeReport(w, statement.report);
   else if (statement.type === 'proposal') writeProposal(w, statement.proposal);
   else if (statement.type === 'ballot') writeBallot(w, statement.ballot);
-  else writePreference(w, statement.preference);
+  else writeLock(w, statement.lock);
 }
 
 export function readStatement(r: BinaryReader): Statement {
@@ -260,7 +281,8 @@ export function readStatement(r: BinaryReader): Statement {
   if (type === 'report') return { type, report: readReport(r) };
   if (type === 'proposal') return { type, proposal: readProposal(r) };
   if (type === 'ballot') return { type, ballot: readBallot(r) };
-  return { type, preference: readPreference(r) };
+  if (type === 'lock') return { type, lock: readLock(r) };
+  throw new MalformedError('a preference is no statement');
 }
 
 function writeEvidence(w: BinaryWriter, evidence: Evidence): void {

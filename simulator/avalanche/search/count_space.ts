@@ -1,5 +1,5 @@
 import { BEGINNING, Chain } from '../../../services/avalanche/core/chain.ts';
-import { inputsOf } from '../../../services/avalanche/core/conflicts.ts';
+import { inputsOf } from '../../../services/avalanche/core/inputs.ts';
 import { resolve } from '../../../services/avalanche/core/resolve.ts';
 import { consensusRules } from '../../../services/avalanche/core/rules.ts';
 import type { ChainSnapshot, Limits, Report, Transaction, Vertex } from '../../../services/avalanche/core/types.ts';

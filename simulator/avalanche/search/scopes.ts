@@ -1,29 +1,13 @@
 import { LIMITS } from '../../../services/avalanche/core/limits.ts';
-import type { Height, Id, Limits, Transaction } from '../../../services/avalanche/core/types.ts';
-import { LEAST_LIMITS } from '../limits.ts';
+import type { Height, Id, Limits, Transaction, Vertex } from '../../../services/avalanche/core/types.ts';
 
-/** The bounds of one search of a process. */
+/** The bounds of one search of the voter. */
 export interface Scope {
   readonly name: string;
-  /**
-   * `anything`: the adversary has all other keys and makes any checkpoint, and the process must keep its duties.
-   * `alike`: one node in seven is hostile. The other five get the same inputs as the process and do the same, so what it
-   * votes for is accepted, and must not be rejected.
-   */
-  readonly others: 'anything' | 'alike';
-  /** A vertex holds one of these. */
-  readonly transactions: readonly Transaction[];
-  /** Vertices of the hostile issuer, and their greatest height. */
-  readonly vertices: number;
-  readonly vertexHeightMax: Height;
-  /** Whether a vertex may have a parent, which may come later or never. */
-  readonly hasParents: boolean;
+  readonly formerName?: string;
+  /** What the caller may offer, at any time and as often as it likes. */
+  readonly vertices: readonly Vertex[];
   readonly checkpoints: number;
-  /** A process reports at its first tick after a checkpoint, and issues orphans again at later ones. */
-  readonly ticks: number;
-  readonly crashes: number;
-  /** Whether checkpoints and crashes come only after all vertices, which leaves far fewer orders. */
-  readonly verticesFirst?: boolean;
   readonly limits: Limits;
 }
 
@@ -33,61 +17,52 @@ function spending(id: Id, ...sequences: number[]): Transaction {
   return Object.freeze({ id, account: 'payer', sequences, payload: NOTHING, publicKey: NOTHING, signature: NOTHING });
 }
 
-/** Two transactions that spend the same input. */
-const RIVALS = [spending('R', 0), spending('T', 0)];
+/** Its id names its transactions and its height, as in "R+U@0". */
+function vertex(transactions: Transaction[], height: Height, parents: Id[] = []): Vertex {
+  const id = `${transactions.map((each) => each.id).join('+')}@${height}`;
+  return Object.freeze({ id, issuer: 1, height, parents, transactions, signature: NOTHING });
+}
+
 /** T is a rival of both R and U. */
 export const CHAINED = [spending('R', 0), spending('T', 0, 1), spending('U', 1)] as const;
+const [R, T, U] = CHAINED;
+/** V is premature until R or T is final. */
+const V = spending('V', 2);
 
-/** With these limits every vertex of the hostile issuer is taken and voted on. */
-const UNCROWDED: Limits = {
-  ...LEAST_LIMITS,
-  sequenceWindow: 2,
-  verticesOfIssuer: LIMITS.verticesOfIssuer,
-  verticesVoted: LIMITS.verticesVoted,
-};
-/** The first vertex of an issuer is always taken, the second one only on request, and the third is a guest. */
-const ONE_ON_REQUEST: Limits = { ...LEAST_LIMITS, verticesVoted: 2 };
-
-const DUTIES = {
-  others: 'anything',
-  transactions: RIVALS,
-  vertices: 3,
-  vertexHeightMax: 2,
-  hasParents: false,
-  checkpoints: 2,
-  ticks: 1,
-  crashes: 1,
-} as const;
-const REVERSAL = { ...DUTIES, others: 'alike', checkpoints: 3, ticks: 3 } as const;
+/** A vertex gets votes at its own height only, and is void two checkpoints later. */
+const SHORT: Limits = { ...LIMITS, votingHeights: 1, vertexHeights: 3, sequenceWindow: 2 };
 
 export const SCOPES: readonly Scope[] = [
-  { ...REVERSAL, name: 'reversal', limits: LEAST_LIMITS },
-  { ...REVERSAL, name: 'reversal-on-request', limits: ONE_ON_REQUEST },
-  { ...DUTIES, name: 'guests', limits: LEAST_LIMITS },
-  { ...DUTIES, name: 'guests-on-request', limits: ONE_ON_REQUEST },
-  { ...DUTIES, name: 'parents', limits: UNCROWDED, hasParents: true, vertexHeightMax: 0 },
   {
-    ...DUTIES,
-    name: 'left-out',
-    limits: { ...UNCROWDED, verticesOfIssuer: 1, votingHeights: 2, vertexHeights: 4 },
-    transactions: [...CHAINED, spending('X', 0)],
-    vertices: 4,
-    vertexHeightMax: 0,
-    checkpoints: 1,
-    ticks: 0,
-    verticesFirst: true,
+    name: 'reversal',
+    formerName: 'reversal-on-request',
+    vertices: [vertex([R], 0), vertex([T], 0), vertex([R], 1), vertex([T], 2)],
+    checkpoints: 3,
+    limits: { ...SHORT, verticesVoted: 2 },
   },
-  { ...DUTIES, name: 'inputs', limits: UNCROWDED, transactions: CHAINED, vertexHeightMax: 1 },
+  {
+    name: 'guests',
+    formerName: 'guests-on-request',
+    vertices: [vertex([R], 0), vertex([R], 1), vertex([T], 1), vertex([T], 2)],
+    checkpoints: 2,
+    limits: { ...SHORT, verticesVoted: 1 },
+  },
+  {
+    name: 'left-out',
+    vertices: [vertex([R, U], 0), vertex([R, U], 1), vertex([T], 2)],
+    checkpoints: 2,
+    limits: { ...SHORT, record: 5 },
+  },
+  {
+    name: 'parents',
+    vertices: [vertex([R], 0), vertex([T], 0), vertex([U], 0, ['T@0']), vertex([V], 1, ['R@0', 'U@0'])],
+    checkpoints: 1,
+    limits: { ...SHORT, votingHeights: 2, vertexHeights: 4 },
+  },
+  {
+    name: 'inputs',
+    vertices: [vertex([R], 0), vertex([T], 0), vertex([U], 1)],
+    checkpoints: 2,
+    limits: { ...SHORT, votingHeights: 2, vertexHeights: 4 },
+  },
 ];
-
-export function describeScope(scope: Scope): string {
-  const { transactions, vertices, vertexHeightMax, hasParents, checkpoints, ticks, crashes } = scope;
-  const heights = vertexHeightMax === 0 ? 'height 0' : `heights 0 to ${vertexHeightMax}`;
-  return [
-    `${transactions.length} transactions`,
-    `${vertices} vertices of ${heights}${hasParents ? ' with parents' : ''}${scope.verticesFirst ? ' before all else' : ''}`,
-    `${checkpoints} ${checkpoints === 1 ? 'checkpoint' : 'checkpoints'}`,
-    `${ticks} ${ticks === 1 ? 'tick' : 'ticks'}`,
-    `${crashes} ${crashes === 1 ? 'crash' : 'crashes'}`,
-  ].join(', ');
-}

@@ -11,8 +11,11 @@ const search = (spaces: readonly string[], bug: string | null) =>
   searchSpaces({ system: 'avalanche', bug, spaces, workers: availableParallelism(), keepGoing: false });
 
 test.each([
-  ['votes-on-guests', 'reversal', 'acceptance'],
-  ['guest-after-start', 'reversal-on-request', 'acceptance'],
+  ['votes-on-guests', 'guests', expect.stringMatching(/votes|reports/)],
+  ['guest-after-start', 'reversal', expect.stringMatching(/votes|reports/)],
+  ['lock-not-prolonged', 'reversal', expect.stringMatching(/votes|reports/)],
+  ['voted-before-certificate', 'inputs', expect.stringMatching(/votes|reports/)],
+  ['parents-not-restored', 'parents', 'reports'],
   ['threshold-too-low', 'count', 'strong'],
 ])(
   '%s is found by the search %s',

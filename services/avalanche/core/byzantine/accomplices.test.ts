@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from '@jest/globals';
 import { Prng } from '../../../../basics/prng.ts';
 import { Consensus } from '../consensus.ts';
 import { authorsOf, idOf, withSignature } from '../statements.ts';
-import { digest, transaction, vertex } from '../testing/content.ts';
+import { digest, lockOn, transaction, vertex } from '../testing/content.ts';
 import { Network } from '../testing/network.ts';
 import type { Input, NodeIndex } from '../types.ts';
 import { Accomplices, type Spoken, SYBIL_NAMES } from './accomplices.ts';
@@ -25,7 +25,7 @@ function run(ticks: number): Spoken['statements'] {
     for (const stated of accomplices!.step(input).statements) {
       const { statement, isLie } = stated;
       said.push(stated);
-      if (isLie !== true && statement.type !== 'preference')
+      if (isLie !== true && statement.type !== 'lock')
         step({ type: 'statement', statement: withSignature(statement, new Uint8Array(1)) });
     }
   };
@@ -44,7 +44,9 @@ function votesOn(id: string): [readonly NodeIndex[], number][] {
 
 beforeEach(() => {
   core = new Consensus(new Network(1, { checkpointTicks: 1, repeatTicks: 1000 }, 6).config(0), digest, new Prng(1));
-  core.step({ type: 'statement', statement: { type: 'vertex', vertex: vertex('v', [transaction('a', 'x', 0)]) } });
+  const known = vertex('v', [transaction('a', 'x', 0)]);
+  core.step({ type: 'statement', statement: { type: 'vertex', vertex: known } });
+  core.step({ type: 'statement', statement: lockOn(known) });
   accomplices = null;
 });
 
@@ -96,7 +98,8 @@ test('hostile nodes lie at once about a vertex that the core waits for, and do n
   choose([1, 4], { votes: 'accept' });
   expect(votesOn('late')).toEqual([[[1, 4], 0xffffffff]]);
   const late = { ...vertex('late', [transaction('b', 'y', 0)]), issuer: 1 };
-  const { messages } = accomplices!.step({ type: 'statement', statement: { type: 'vertex', vertex: late } });
+  accomplices!.step({ type: 'statement', statement: { type: 'vertex', vertex: late } });
+  const { messages } = accomplices!.step({ type: 'statement', statement: lockOn(late) });
   expect(messages.filter(({ message }) => message.type === 'votes').map(({ from }) => from)).toEqual([[0, 2, 3, 5]]);
 });
 

@@ -87,8 +87,8 @@ export class Accomplices {
     const ofHostile: Stated[] = [];
     for (const stated of [...this.#released.splice(0), ...this.#output.statements]) {
       const { statement } = stated;
-      const isAboutCheckpoints = statement.type !== 'vertex' && statement.type !== 'preference';
-      const authors = isAboutCheckpoints && this.#attacks.checkpoints !== undefined ? authorsOf(statement) : [];
+      const authors =
+        statement.type !== 'vertex' && this.#attacks.checkpoints !== undefined ? authorsOf(statement) : [];
       const hostile = authors.filter((node) => this.hostile.includes(node));
       const honest = authors.filter((node) => !hostile.includes(node));
       if (hostile.length === 0 || (honest.length > 0 && isSigned(statement))) this.#honestly.push(stated);

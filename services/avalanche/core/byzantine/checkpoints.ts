@@ -119,7 +119,7 @@ export class Equivocator implements ConsensusNode {
 
   #contradict(statement: Statement): Statement | null {
     switch (statement.type) {
-      case 'preference':
+      case 'lock':
       case 'vertex':
         return null;
       case 'report': {

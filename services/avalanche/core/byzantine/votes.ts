@@ -50,7 +50,8 @@ export function lieTo(
   if (input.type !== 'message' || input.message.type !== 'query') return null;
   const { poll, vertices } = input.message;
   const [truth = []] = honest.messages.flatMap(({ message }) => (message.type === 'votes' ? [message.preferred] : []));
-  const preferred = vertices.map((id, i) => lyingVotes(attack, id, truth[i] ?? 0, random));
+  // The core holds a query back while it stores its yes.
+  const preferred = vertices.map((id, i) => lyingVotes(attack, id, truth[i] ?? ~0, random));
   return { to: [input.from], message: { type: 'votes', poll, preferred } };
 }
 

@@ -1,5 +1,5 @@
 import { hash64, hashToHex } from '../../../../basics/hash.ts';
-import type { Digest, Id, NodeIndex, Report, Transaction, TransactionPlace, Vertex } from '../types.ts';
+import type { Digest, Id, NodeIndex, Report, Statement, Transaction, TransactionPlace, Vertex } from '../types.ts';
 
 const EMPTY = new Uint8Array(0);
 export const SIGNATURE = Uint8Array.of(1);
@@ -20,6 +20,18 @@ export function report(
   height = 1,
 ): Report {
   return { id: `report of ${reporter} for ${height}`, reporter, height, tips, loose, signature: EMPTY };
+}
+
+/** A lock on all transactions of a vertex, as the archive returns it. */
+export function lockOn(locked: Vertex, height = 1): Statement & { type: 'lock' } {
+  const places = locked.transactions.map(({ id, account, sequences }, index) => ({
+    index,
+    transaction: { id, account, sequences },
+  }));
+  return {
+    type: 'lock',
+    lock: { height, vertex: { id: locked.id, issuer: locked.issuer, height: locked.height }, places },
+  };
 }
 
 /** Ids that are short, and not secure. */

@@ -161,7 +161,7 @@ export class Network {
     this.#store(node, input);
     const output = this.onStep(node, input, this.nodes[node]!.step(input));
     for (const { statement: stated, to, basis = [] } of output.statements) {
-      const statement = stated.type === 'preference' ? stated : withSignature(stated, SIGNATURE);
+      const statement = stated.type === 'lock' ? stated : withSignature(stated, SIGNATURE);
       stored.statements.push(...basis.map((ballot): Statement => ({ type: 'ballot', ballot })));
       if (statement.type !== 'vertex') stored.statements.push(statement);
       const others = to?.map((each) => this.#coreOf(each)) ?? this.nodes.keys();

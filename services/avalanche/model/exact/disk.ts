@@ -2,7 +2,7 @@ import { Archive, type Entry } from '../../../../simulator/avalanche/archive.ts'
 import type { Machines } from '../../../../simulator/cluster/machines.ts';
 import type { Entry as LedgerEntry } from '../../../../simulator/cluster/types.ts';
 import type { Micros } from '../../../../simulator/types.ts';
-import { inputsOf } from '../../core/conflicts.ts';
+import { inputsOf } from '../../core/inputs.ts';
 import { LIMITS } from '../../core/limits.ts';
 import type { Id } from '../../core/types.ts';
 

@@ -56,8 +56,6 @@ export class Host {
   readonly #unsent = new Set<Id>();
   #snapshot: ChainSnapshot | null = null;
   #snapshotHeight: Height;
-  /** The number of certificates that are being written. */
-  #storing = 0;
   readonly nodes: Nodes;
 
   constructor(network: Network, index: number, disk: Disk, requests: Requests) {
@@ -161,17 +159,7 @@ export class Host {
     const vertex = input.type === 'statement' && input.statement.type === 'vertex' ? input.statement.vertex : null;
     if (vertex !== null) this.#delivery.took(vertex);
     this.#handle(output);
-    // Votes are held back until all earlier certificates are durable.
-    const waiting = this.#storing > 0 ? output.messages.filter(({ message }) => message.type === 'votes') : [];
-    if (waiting.length > 0)
-      this.#disk.write([], 0, () => {
-        this.#delivery.send(waiting, null);
-        this.#turn(null);
-      });
-    this.#delivery.send(
-      output.messages.filter((each) => !waiting.includes(each)),
-      vertex !== null && this.#unsent.delete(vertex.id) ? vertex : null,
-    );
+    this.#delivery.send(output.messages, vertex !== null && this.#unsent.delete(vertex.id) ? vertex : null);
   }
 
   #charge(input: Input): void {
@@ -179,7 +167,7 @@ export class Host {
     const take = ({ transactions }: Vertex) => costs.takeVertex(this.#index, transactions.length);
     if (input.type === 'found') input.vertices.forEach(take);
     else if (input.type === 'tick') costs.tick(this.#index);
-    else if (input.type !== 'statement') costs.step(this.#index);
+    else if (input.type !== 'statement' || input.statement.type === 'lock') costs.step(this.#index);
     else if (input.statement.type === 'vertex') take(input.statement.vertex);
     else
       costs.takeStatement(
@@ -192,9 +180,6 @@ export class Host {
   #handle(output: Spoken): void {
     const { statements, certificates, events, evidence, wanted, behind } = output;
     const { machines, metrics } = this.#network;
-    for (const { statement } of statements)
-      if (statement.type === 'preference')
-        this.#write([{ kind: 'binding', statement }], () => this.#turn({ type: 'statement', statement }));
     const tell = () => {
       for (const event of events) this.#requests.happened(event);
     };
@@ -217,9 +202,7 @@ export class Host {
       entries.push({ kind: 'snapshot', chain: this.#snapshot });
       [this.#snapshotHeight, this.#snapshot] = [this.#snapshot.height, null];
     }
-    this.#storing += 1;
     this.#write(entries, () => {
-      this.#storing -= 1;
       for (const { transaction } of final) this.#disk.final.add(transaction);
       onDurable();
     });
@@ -228,7 +211,10 @@ export class Host {
 
   /** Signs a statement, makes it durable, and only then sends it. */
   #publish({ statement, to, basis = [], isLie }: Spoken['statements'][number]): void {
-    if (statement.type === 'preference') return;
+    if (statement.type === 'lock') {
+      this.#write([{ kind: 'binding', statement }], () => this.#turn({ type: 'statement', statement }));
+      return;
+    }
     const signed = withSignature(statement, SIGNATURE);
     const send = () => {
       if (signed.type !== 'vertex') {

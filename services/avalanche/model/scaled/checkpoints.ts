@@ -8,9 +8,10 @@ import { TOLD } from '../../core/consensus.ts';
 import { Outbox, Requests } from '../../core/outbox.ts';
 import { Round, type RoundParts } from '../../core/round.ts';
 import { consensusRules } from '../../core/rules.ts';
-import { authorsOf, heightOf, idOf, withSignature } from '../../core/statements.ts';
+import { authorsOf, heightOf, idOf, reportBy, withSignature } from '../../core/statements.ts';
 import type { Ballot, Id, Input, NodeIndex, Output } from '../../core/types.ts';
 import { Ballots } from '../../core/voter/ballots.ts';
+import type { Write } from '../../core/voter/voter.ts';
 import type { RepeatableStatement } from '../../host/repeat_filter.ts';
 import { BYTES } from '../costs.ts';
 import { PROGRESS } from './events.ts';
@@ -20,17 +21,15 @@ import type { Said } from './messages.ts';
 
 const ASK_AGAIN_US = 100_000;
 const TICK: Input = { type: 'tick' };
-const NO_LOOSE = new Map<never, never>();
 /** A stub of the graph: the `Ledger` holds the contents of reports. */
-const GRAPH: Omit<RoundParts['graph'], 'tips'> = {
-  loose: () => NO_LOOSE,
+const GRAPH: RoundParts['graph'] = {
   isKnown: () => true,
   isMissing: () => false,
   missing: () => [],
   hasFullIssuer: () => false,
 };
 
-/** The conflicts as a round sees them: the transactions of all vertices that the process has not settled. */
+/** The candidates as a round sees them: the transactions of all vertices that the process has not settled. */
 class Undecided {
   readonly #process: Host;
 
@@ -57,6 +56,7 @@ export class Checkpoints {
   /** The statements that this process has signed in this round. */
   readonly #said = new Map<Id, Said>();
   #shown: Shown | undefined;
+  #reportedHeight = 0;
   #askedUs: Micros = -ASK_AGAIN_US;
   /** The last tick that was given to the round. */
   #tick = 0;
@@ -64,7 +64,7 @@ export class Checkpoints {
   constructor(host: Host) {
     const { shared, electorate } = host.network;
     const { perProcess, stakes } = electorate;
-    const conflicts = new Undecided(host);
+    const candidates = new Undecided(host);
     const nodes = Array.from({ length: perProcess }, (_, place) => host.index * perProcess + place);
     const config = { ...shared.parameters, stakes, index: nodes[0]!, nodes };
     this.#process = host;
@@ -74,8 +74,9 @@ export class Checkpoints {
       ...parts,
       ballots: new Ballots(parts, BEGINNING, []),
       chain: host,
-      conflicts,
-      graph: { ...GRAPH, tips: () => this.#show() },
+      candidates,
+      graph: GRAPH,
+      voter: { report: () => this.#report() },
     };
     this.#requests = new Requests(shared.parameters.repeatTicks);
     this.#round = new Round(this.#parts, 0);
@@ -146,16 +147,21 @@ export class Checkpoints {
     for (const ballot of ballots) this.#step({ type: 'statement', statement: { type: 'ballot', ballot } });
   }
 
-  /** Records the contents of a report. Returns one tip, so that the report differs from an equivocator's empty one. */
-  #show(): Id[] {
-    const { conflicts, index, network } = this.#process;
+  /** Stands in for the voter's report, and notes what it shows. Its one tip sets it apart from an equivocator's empty one. */
+  #report(): Write[] {
+    const { candidates, locks, index, network } = this.#process;
+    const { height } = this.#round;
+    if (this.#reportedHeight === height) return [];
+    this.#reportedHeight = height;
     const { hasRivals } = network.shared;
-    const preferred = hasRivals ? [...conflicts.values()].filter(({ isPreferred }) => isPreferred) : [];
+    const preferred = hasRivals
+      ? [...candidates.values()].filter(({ transaction }) => locks.holds(transaction.id))
+      : [];
     this.#shown = {
       vertices: hasRivals ? new Map() : network.unsettled.verticesAt(index),
       transactions: preferred.map(({ transaction }) => transaction),
     };
-    return ['shown'];
+    return [reportBy(this.#validators, { height, tips: ['shown'], loose: [] }, simulatedDigest) as Write];
   }
 
   /** Steps the round as `Consensus` does. */

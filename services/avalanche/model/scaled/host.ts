@@ -3,8 +3,9 @@ import type { Prng } from '../../../../basics/prng.ts';
 import type { Machines } from '../../../../simulator/cluster/machines.ts';
 import type { Micros } from '../../../../simulator/types.ts';
 import type { Attacks } from '../../core/byzantine/misbehave.ts';
-import type { Conflicts } from '../../core/conflicts.ts';
+import type { Candidates } from '../../core/candidates.ts';
 import type { Ballot, Height, Id, NodeIndex, Transaction } from '../../core/types.ts';
+import type { InputLocks } from '../../core/voter/input_locks.ts';
 import type { Batches } from '../../host/batches.ts';
 import type { Costs } from '../costs.ts';
 import type { Network } from '../network.ts';
@@ -68,7 +69,8 @@ export interface Host {
   readonly nodes: readonly NodeIndex[];
   readonly costs: Costs;
   readonly requests: Requests;
-  readonly conflicts: Conflicts;
+  readonly candidates: Candidates;
+  readonly locks: InputLocks;
   readonly batches: Batches<Transaction>;
   readonly attacks: Attacks;
   readonly tick: number;
@@ -88,6 +90,5 @@ export interface Host {
     take(said: Said): void;
     admit(ballots: readonly Ballot[]): void;
   };
-  keepPreferences(): void;
   apply(decision: Decision): void;
 }

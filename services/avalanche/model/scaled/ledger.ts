@@ -1,7 +1,7 @@
 import { assert } from '../../../../basics/assert.ts';
 import type { Entry } from '../../../../simulator/cluster/types.ts';
 import { Chain } from '../../core/chain.ts';
-import { inputsOf } from '../../core/conflicts.ts';
+import { inputsOf } from '../../core/inputs.ts';
 import { LIMITS } from '../../core/limits.ts';
 import { resolve } from '../../core/resolve.ts';
 import { UNSIGNED } from '../../core/statements.ts';

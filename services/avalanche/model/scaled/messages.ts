@@ -1,5 +1,5 @@
 /** The objects that events carry between the processes of the scaled mode. */
-import type { Candidate } from '../../core/conflicts.ts';
+import type { Candidate } from '../../core/candidates.ts';
 import type { Statement } from '../../core/types.ts';
 import type { SharedVertex } from './shared_vertex.ts';
 

@@ -104,7 +104,7 @@ export class Polls {
   #votes({ vertex, bit, candidate }: Question, from: number): number {
     const { shared, random, processes, liars } = this.#process.network;
     const isPreferred = shared.hasRivals
-      ? processes[from]!.conflicts.get(candidate.transaction.id)?.isPreferred === true
+      ? processes[from]!.locks.holds(candidate.transaction.id)
       : vertex.states[from] === KNOWN;
     let votes = isPreferred ? shared.hostNodes - liars[from]! : 0;
     for (let liar = 0; liar < liars[from]!; liar++)
@@ -131,7 +131,7 @@ export class Polls {
 
   #questions(vertex: SharedVertex): Question[] {
     return vertex.transactions.flatMap(({ id }, bit) => {
-      const candidate = this.#process.conflicts.get(id);
+      const candidate = this.#process.candidates.get(id);
       return candidate?.isAccepted === false ? [{ vertex, bit, candidate, votes: 0 }] : [];
     });
   }

@@ -1,8 +1,9 @@
 import type { Machines } from '../../../../simulator/cluster/machines.ts';
 import type { Entry } from '../../../../simulator/cluster/types.ts';
 import type { Attacks } from '../../core/byzantine/misbehave.ts';
-import { Conflicts } from '../../core/conflicts.ts';
+import { Candidates } from '../../core/candidates.ts';
 import type { Height, Id, NodeIndex, Transaction } from '../../core/types.ts';
+import { InputLocks } from '../../core/voter/input_locks.ts';
 import { Batches } from '../../host/batches.ts';
 import type { Costs } from '../costs.ts';
 import type { Client, Process } from '../network.ts';
@@ -21,7 +22,8 @@ export class ScaledProcess implements Process, Host {
   readonly costs: Costs;
   readonly requests: Requests;
   /** With double spends this holds all transactions. Otherwise it holds only those that local clients wait for; the rest are preferred at once. */
-  readonly conflicts: Conflicts;
+  readonly candidates: Candidates;
+  locks = new InputLocks([], []);
   readonly polls: Polls;
   readonly checkpoints: Checkpoints;
   batches!: Batches<Transaction>;
@@ -30,14 +32,14 @@ export class ScaledProcess implements Process, Host {
   last: Id = '';
 
   constructor(network: Peers, index: number) {
-    const { machines, hostNodes, parameters } = network.shared;
+    const { machines, hostNodes } = network.shared;
     this.network = network;
     this.machines = machines;
     this.index = index;
     this.nodes = Array.from({ length: hostNodes }, (_, place) => index * hostNodes + place);
     this.costs = network.shared.costs;
     this.requests = new Requests(network.shared, index);
-    this.conflicts = new Conflicts(parameters.limits);
+    this.candidates = new Candidates();
     this.polls = new Polls(this);
     this.checkpoints = new Checkpoints(this);
   }
@@ -96,21 +98,18 @@ export class ScaledProcess implements Process, Host {
     return this.network.ledger.entries(this.height);
   }
 
-  /** Preferences take effect at once, since the model does not track their writes. */
-  keepPreferences(): void {
-    for (const id of this.conflicts.takeRemembered()) this.conflicts.stored(id);
-  }
-
   /** Applies a decided checkpoint. */
   apply({ id, height, final, reports, contested }: Decision): void {
     const { ledger, vertices, heights } = this.network;
     heights[this.index] = height;
     this.last = id;
     this.costs.apply(this.index, final, reports);
-    for (const candidate of this.conflicts.values())
-      if (ledger.outcome(candidate.transaction, height) !== null) this.conflicts.remove(candidate);
-    this.conflicts.settle(contested);
-    this.keepPreferences();
+    for (const candidate of this.candidates.values())
+      if (ledger.outcome(candidate.transaction, height) !== null) this.candidates.remove(candidate);
+    const open = Array.from(this.candidates.values(), ({ transaction }) => transaction);
+    const locked = open.filter((transaction) => this.locks.holds(transaction.id));
+    this.locks = new InputLocks(locked, contested);
+    for (const transaction of open) this.locks.take(transaction);
     vertices.reached(this.index, height);
     this.machines.at(this.index, this.costs.sync(this.index), () => {
       this.#tell(height);

@@ -63,8 +63,9 @@ export class Vertices {
 
   /** Called when a client submits a transaction here that is already in another process's vertex. */
   watch(index: number, vertex: SharedVertex, transaction: Transaction): void {
-    const { conflicts, polls, requests } = this.#network.processes[index]!;
-    if (conflicts.get(transaction.id) === undefined) conflicts.add(transaction);
+    const { candidates, locks, polls, requests } = this.#network.processes[index]!;
+    if (candidates.get(transaction.id) === undefined) candidates.add(transaction);
+    locks.take(transaction);
     requests.happened({ type: 'processing', transaction: transaction.id, vertex: vertex.id });
     polls.watch(vertex);
   }
@@ -148,11 +149,12 @@ export class Vertices {
 
   #addCandidates(index: number, { transactions }: SharedVertex): void {
     const host = this.#network.processes[index]!;
-    const { conflicts, network, height } = host;
+    const { candidates, network, height } = host;
     for (const transaction of transactions)
-      if (conflicts.get(transaction.id) === undefined && network.ledger.outcome(transaction, height) === null)
-        conflicts.add(transaction);
-    host.keepPreferences();
+      if (candidates.get(transaction.id) === undefined && network.ledger.outcome(transaction, height) === null) {
+        candidates.add(transaction);
+        host.locks.take(transaction);
+      }
   }
 
   #pairOf(index: number, issuer: number): number {

@@ -1,3 +1,4 @@
+import { lockOn } from '../../core/testing/content.ts';
 import type { Evidence, Message, Statement } from '../../core/types.ts';
 import * as codec from '../codec.ts';
 import { decodeEnvelope, type Envelope, encodeEnvelope, SEAL_BYTES } from '../envelope.ts';
@@ -34,7 +35,7 @@ export function allCases(): Case[] {
     { type: 'report', report: samples.report() },
     { type: 'proposal', proposal: samples.proposal() },
     { type: 'ballot', ballot: samples.ballot('skip') },
-    { type: 'preference', preference: { node: 7, height: 1, transaction: samples.id() } },
+    lockOn(samples.vertex()),
   ];
   const messages: Message[] = [
     { type: 'query', poll: 5, vertices: [samples.id(), samples.id()] },
