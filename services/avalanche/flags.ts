@@ -105,6 +105,13 @@ export const NODE_SCHEMA = {
       placeholder: 'N',
       description: 'Number of checkpoints to keep, with their transactions; one to four are made every second',
     },
+    warmUp: {
+      type: 'integer',
+      minimum: 0,
+      default: 10,
+      placeholder: 'N',
+      description: 'Number of transactions to run on a throwaway network before serving clients; 0 for none',
+    },
     ...FAULT_SETTINGS,
     requestsMax: REQUESTS_MAX,
     ...PROGRAM_SETTINGS,

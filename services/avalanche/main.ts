@@ -10,6 +10,7 @@ import { type AvalancheConfig, parseAvalancheConfig } from './config.ts';
 import { AvalancheFaults } from './faults/avalanche_faults.ts';
 import { AvalancheNode } from './node.ts';
 import { chooseTransport } from './transport/choice.ts';
+import { warmUp } from './warm_up.ts';
 
 // With less room than the young generation takes, V8 begins the next full collection as soon as one ends, and clients wait for each.
 setFlagsFromString('--heap-growing-percent=200');
@@ -43,6 +44,10 @@ async function open(config: AvalancheConfig, running: Running): Promise<void> {
   });
   lifecycle.opened('node', () => node.close());
   faults?.rule(node);
+  await warmUp(config).then(
+    (transactions) => logger.info({ transactions }, 'warmed up'),
+    (err) => logger.warn({ err }, 'could not warm up, so the first transactions will be slower'),
+  );
   const app = await createAvalancheApp({ config, node, logger, metrics, tracing, faults });
   app.server.on('connection', () => node.clientConnected());
   lifecycle.opened('app', () => app.close());

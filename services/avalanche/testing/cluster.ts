@@ -13,7 +13,7 @@ export class AvalancheProcess extends NodeProcess {
   readonly client: AvalancheClient;
 
   constructor(flags: Flags) {
-    super(join(import.meta.dirname, '../main.ts'), flags, { GAMEDAY_ADMIN_TOKEN: TOKEN });
+    super(join(import.meta.dirname, '../main.ts'), { 'warm-up': 0, ...flags }, { GAMEDAY_ADMIN_TOKEN: TOKEN });
     this.client = new AvalancheClient(this.url);
   }
 
